@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 #include <QLocale>
 
+#include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/systems/system_reasons.h"
 #include "core/systems/system_text.h"
@@ -41,6 +42,15 @@ QString kindOfRankText(const Scenario& scenario, TaskId rank) {
     const std::string_view kind = scenario.graph->kindName(scenario.graph->kind(rank));
     if (kind == "workers") return QCoreApplication::translate("RankTerms", "workers");
     return kind == "servers" ? QCoreApplication::translate("RankTerms", "parameter servers") : stageText(kind);
+}
+
+QString nodeOrReplicaText(const Scenario& scenario, NodeId node) {
+    QStringList names{toQString(scenario.platform->node(node).name)};
+    for (const std::vector<NodeId>& replica : scenario.system->replicas)
+        if (replica.front() == node)
+            for (const NodeId each : replica) names << toQString(scenario.platform->node(each).name);
+    names.removeDuplicates();
+    return names.size() <= 2 ? listed(names) : names.front() + QStringLiteral(" – ") + names.back();
 }
 
 QString tableRowText(const SystemTable& table, std::size_t row) { return messageText(systemRowTitle(table, row)); }

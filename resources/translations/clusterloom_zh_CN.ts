@@ -5316,6 +5316,18 @@
         <source>%1 times the task cost</source>
         <translation>%1 倍的任务开销</translation>
     </message>
+    <message>
+        <source>“%1” at %2 instead of %3</source>
+        <translation>“%1”为 %2 而不是 %3</translation>
+    </message>
+    <message>
+        <source>“%1” at %2</source>
+        <translation>“%1”为 %2</translation>
+    </message>
+    <message>
+        <source>Draw them under Build › Workflow.</source>
+        <translation>请在“搭建 › 工作流”中绘制任务。</translation>
+    </message>
 </context>
 <context>
     <name>RunMenus</name>
@@ -5624,6 +5636,14 @@
     <message>
         <source>changed edge devices</source>
         <translation>边缘设备有改动</translation>
+    </message>
+    <message>
+        <source>There is no repair of %1</source>
+        <translation>%1 未修复</translation>
+    </message>
+    <message>
+        <source>The repair of %1 came at %2</source>
+        <translation>%1 在 %2 时修复</translation>
     </message>
 </context>
 <context>
@@ -10957,6 +10977,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Positions are kept only for a drawing, and as a drawing this may run differently. Its boxes can be moved once something else in it has been edited.</source>
         <translation>只有绘制的图才会保存位置，而转为绘制的图后，运行结果可能不同。编辑其中的其他内容后，就可以移动方框。</translation>
     </message>
+    <message>
+        <source>This drawing now replaces the generator %1 and its parameters. Ctrl+Z brings it back.</source>
+        <translation>这幅图现已取代生成器 %1 及其参数。按 Ctrl+Z 可恢复。</translation>
+    </message>
 </context>
 <context>
     <name>loom::EditorPage</name>
@@ -15029,10 +15053,6 @@ every %2</source>
         <translation>线程有 %1 的时间在等待空闲核心。</translation>
     </message>
     <message>
-        <source>The dashed line is a simulation of this computer, not of the scenario&apos;s cluster, so its times differ from those on the left.</source>
-        <translation>虚线是对本机的仿真，而不是对场景中集群的仿真，所以时间与左侧不同。</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
     </message>
@@ -15043,6 +15063,18 @@ every %2</source>
     <message>
         <source>This computer, simulated</source>
         <translation>本机的仿真</translation>
+    </message>
+    <message>
+        <source>The dashed line is a simulation of this computer. The scenario&apos;s cluster has other speeds.</source>
+        <translation>虚线是对这台计算机的仿真。场景中的集群速度不同。</translation>
+    </message>
+    <message>
+        <source>Back to the scenario&apos;s cluster</source>
+        <translation>返回场景中的集群</translation>
+    </message>
+    <message>
+        <source>Watch the threads work</source>
+        <translation>观看线程工作</translation>
     </message>
 </context>
 <context>

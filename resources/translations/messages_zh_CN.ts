@@ -454,8 +454,6 @@
   <translation>%1 个任务需要内存</translation></message>
 <message><source>%1 %plural{task never succeeded and counts with its last attempt|tasks never succeeded and count with their last attempts}1</source>
   <translation>%1 个任务从未成功，以最后一次尝试计</translation></message>
-<message><source>%1 %plural{task runs|tasks run}1 again</source>
-  <translation>%1 个任务重新执行</translation></message>
 <message><source>%1 %plural{task runs|tasks run}1 in parts, on one node or several</source>
   <translation>%1 个任务分成多份，在一个或多个节点上运行</translation></message>
 <message><source>%1 %plural{task says how its time depends on its|tasks say how their time depends on their}1 cores</source>
@@ -510,6 +508,8 @@
   <translation>%1 年</translation></message>
 <message><source>%1 %select{is pending|fires}2, value %3</source>
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
+<message><source>%1 %select{more |}2%plural{task runs|tasks run}1 again</source>
+  <translation>%select{又有|有}2 %1 个任务重新运行</translation></message>
 <message><source>%1 '%2' is not supported; known: SHARED, FATPIPE, SPLITDUPLEX</source>
   <translation>不支持 %1 '%2'；已知的有：SHARED、FATPIPE、SPLITDUPLEX</translation></message>
 <message><source>%1 '%2', %3</source>
@@ -658,6 +658,10 @@
   <translation>后面应有 %1 个条目，实际有 %2 个</translation></message>
 <message><source>%1 entry %plural{or exit node costs|and exit nodes cost}1 nothing</source>
   <translation>%1 个入口或出口节点不花时间</translation></message>
+<message><source>%1 events are read again instead of %2</source>
+  <translation>重新读取 %1 个事件，而不是 %2 个</translation></message>
+<message><source>%1 events arrive a second instead of %2</source>
+  <translation>每秒到达 %1 个事件，而不是 %2 个</translation></message>
 <message><source>%1 failed permanently</source>
   <translation>%1 个彻底失败</translation></message>
 <message><source>%1 fails the node over</source>
@@ -940,6 +944,10 @@
   <translation>导致这一结果的消息和故障共 %2 项，以下是其中 %1 项：</translation></message>
 <message><source>%1 of the answers %plural{is|are}1 model-labelled.</source>
   <translation>其中 %1 个回答是模型标注。</translation></message>
+<message><source>%1 of the answers are right instead of %2</source>
+  <translation>%1 的回答正确，而不是 %2</translation></message>
+<message><source>%1 of the cores are idle while jobs wait, instead of %2</source>
+  <translation>作业等待期间有 %1 的核心空闲，而不是 %2</translation></message>
 <message><source>%1 of the data set is %2, not a number from 0 to %3</source>
   <translation>数据集的 %1 为 %2，不是 0 到 %3 的数</translation></message>
 <message><source>%1 of the difference lies in waiting, the rest in running</source>
@@ -1024,6 +1032,8 @@
   <translation>%1 停止运行</translation></message>
 <message><source>%1 subcircuits need 'gateCuts' and 'wireCuts' that add up to at least %2</source>
   <translation>%1 条子线路要求“gateCuts”与“wireCuts”之和至少为 %2</translation></message>
+<message><source>%1 subtasks run on average instead of %2</source>
+  <translation>平均有 %1 个并行实例运行，而不是 %2 个</translation></message>
 <message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
   <translation>%1 用了 %2 轮而不是 %3 轮</translation></message>
 <message><source>%1 takes %2%3%select{ numbers| number}4, found %5</source>
@@ -1494,6 +1504,8 @@
   <translation>使 %1 %select{低于|不超过|等于|不低于|高于}3 %2</translation></message>
 <message><source>%select{mean|median|p95|p99|longest}1 %select{end-to-end latency|time to first token|time per output token|inter-token latency}2</source>
   <translation>%select{端到端延迟|首词元延迟|每输出词元耗时|词元间延迟}2的%select{平均值|中位数|第 95 百分位数|第 99 百分位数|最大值}1</translation></message>
+<message><source>%select{mean|p%2}1 %select{wait|response time|slowdown|bounded slowdown}3</source>
+  <translation>%select{平均|p%2 }1%select{等待时间|响应时间|减速比|有界减速比}3</translation></message>
 <message><source>%select{miss|misses}4 %select{the goal for %1|that}3 %2</source>
   <translation>%2 达不到%select{ %1 的|}3目标</translation></message>
 <message><source>%select{never %select{get|gets}3 to the end|cannot run}2: %1</source>
@@ -2888,6 +2900,8 @@
   <translation>命令</translation></message>
 <message><source>Commands lost</source>
   <translation>丢失的指令</translation></message>
+<message><source>Compared with the baseline, %1.</source>
+  <translation>与基线相比，%1。</translation></message>
 <message><source>Computed in</source>
   <translation>计算用时</translation></message>
 <message><source>Computing</source>
@@ -3030,6 +3044,8 @@
   <translation>事件</translation></message>
 <message><source>Every computer has its own answer: measure it with Clusterloom.</source>
   <translation>每台计算机的答案都不一样：请用 Clusterloom 实测。</translation></message>
+<message><source>Every job starts at the same time as before.</source>
+  <translation>每个作业的开始时间都与之前相同。</translation></message>
 <message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their makespans, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight.</source>
   <translation>调度器两两比较：对完工时间的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。</translation></message>
 <message><source>Failure detector</source>
@@ -3070,10 +3086,6 @@
   <translation>发送方</translation></message>
 <message><source>From %1 an attempt that had timed out kept running on %2, but its result was not used.</source>
   <translation>从 %1 起，一次已超时的尝试继续在 %2 上运行，但其结果未被使用。</translation></message>
-<message><source>GPU speed</source>
-  <translation>GPU 速度</translation></message>
-<message><source>GPU streams</source>
-  <translation>GPU 流数</translation></message>
 <message><source>GPU utilisation</source>
   <translation>GPU 利用率</translation></message>
 <message><source>GPU-hours</source>
@@ -3534,6 +3546,8 @@
   <translation>单个回答的正确率是 %1，不高于随便猜的 %2，所以多问没有用，低于它时还会更差。需要水平更高的标注员。</translation></message>
 <message><source>One block by itself, as providers quote it</source>
   <translation>单个数据块（服务商公布的口径）</translation></message>
+<message><source>One reason is that %1.</source>
+  <translation>原因之一是%1。</translation></message>
 <message><source>One run per column</source>
   <translation>每列运行一次</translation></message>
 <message><source>One solution</source>
@@ -4778,6 +4792,8 @@
   <translation>主干不能是 SPLITDUPLEX</translation></message>
 <message><source>a backlog of %1 events is left when the input ends</source>
   <translation>输入结束时仍积压 %1 个事件</translation></message>
+<message><source>a batch has %1 requests on average instead of %2</source>
+  <translation>每批平均有 %1 个请求，而不是 %2 个</translation></message>
 <message><source>a batch must take some time; give 'work', 'time' or 'batchTime'</source>
   <translation>一个批次的耗时不能为零；请给出“work”、“time”或“batchTime”</translation></message>
 <message><source>a batch of %1 leaves some of the %2 workers without a sample; raise the workload's `batch`, or take fewer `workers`</source>
@@ -5026,6 +5042,8 @@
   <translation>消息不是有效的 JSON，或嵌套过深</translation></message>
 <message><source>a message needs a 'type' that is a text</source>
   <translation>消息必须有文本形式的“type”</translation></message>
+<message><source>a message takes %1 instead of %2</source>
+  <translation>每条消息用时 %1，而不是 %2</translation></message>
 <message><source>a method runs where its actor is</source>
   <translation>方法在它的 actor 所在的节点上运行</translation></message>
 <message><source>a metric is written 'figure: words | EXPRESSION'</source>
@@ -5220,6 +5238,12 @@
   <translation>重复定时器的周期必须大于 0</translation></message>
 <message><source>a request</source>
   <translation>请求</translation></message>
+<message><source>a request computes for %1 instead of %2</source>
+  <translation>每个请求计算 %1，而不是 %2</translation></message>
+<message><source>a request waits for %1 instead of %2</source>
+  <translation>每个请求等待 %1，而不是 %2</translation></message>
+<message><source>a request's data travels for %1 instead of %2</source>
+  <translation>每个请求的数据传输 %1，而不是 %2</translation></message>
 <message><source>a reserved node is paid whatever happens to it</source>
   <translation>预留节点无论发生什么都要付费</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
@@ -5704,6 +5728,8 @@
   <translation>输入</translation></message>
 <message><source>an instance type has a name of one word, and no 'on'</source>
   <translation>实例规格的名称只能是一个词，且实例规格不能有 'on'</translation></message>
+<message><source>an item gets %1 answers instead of %2</source>
+  <translation>每道题得到 %1 个回答，而不是 %2 个</translation></message>
 <message><source>an item needs %1 answers, but nobody is asked twice, so it gets at most %2</source>
   <translation>每道题需要 %1 个回答，但不会问同一个人两次，所以最多只能得到 %2 个</translation></message>
 <message><source>an object</source>
@@ -6054,8 +6080,6 @@
   <translation>大小</translation></message>
 <message><source>bytes</source><comment>data-parallel</comment>
   <translation>字节</translation></message>
-<message><source>bytes</source><comment>slider</comment>
-  <translation>数据量</translation></message>
 <message><source>bytes / bandwidth</source>
   <translation>字节数 / 带宽</translation></message>
 <message><source>bytes / bandwidth of the busiest link or disk%1%select{| + waits for maps and slots}2</source>
@@ -6208,8 +6232,6 @@
   <translation>检查点开销 d = 1 s（假定）：此场景中没有数据移动</translation></message>
 <message><source>checkpoint cost d = every worker moves its share of all outputs once</source>
   <translation>检查点开销 d = 每个工作节点把自己那份输出移动一次</translation></message>
-<message><source>checkpoint interval</source>
-  <translation>检查点间隔</translation></message>
 <message><source>checkpoint time</source>
   <translation>检查点耗时</translation></message>
 <message><source>checkpoint time so far</source>
@@ -6310,6 +6332,8 @@
   <translation>在设备上计算</translation></message>
 <message><source>computing on the critical path takes %1</source>
   <translation>关键路径上的计算耗时 %1</translation></message>
+<message><source>computing on the devices uses %1 instead of %2</source>
+  <translation>设备计算耗能 %1，而不是 %2</translation></message>
 <message><source>conditions are joined by 'and' and 'or'</source>
   <translation>条件要用 'and' 和 'or' 连接</translation></message>
 <message><source>configuration</source>
@@ -6612,6 +6636,8 @@
   <translation>驻留时间</translation></message>
 <message><source>each change must come later than the one before it</source>
   <translation>每次变化都必须晚于前一次</translation></message>
+<message><source>each core has %1 of work instead of %2</source>
+  <translation>每个核心要计算 %1，而不是 %2</translation></message>
 <message><source>each node has the most cores and GPUs that the log shows in use on it; the output of 'sinfo' or 'scontrol show node' states the real ones</source>
   <translation>每个节点的核数和 GPU 数取日志中它同时用到的最大值；'sinfo' 或 'scontrol show node' 的输出给出真实数值</translation></message>
 <message><source>each row is taken for an item, and each column for a worker</source>
@@ -7282,6 +7308,8 @@
   <translation>空闲</translation></message>
 <message><source>idle</source><comment>core</comment>
   <translation>空闲</translation></message>
+<message><source>idle devices use %1 instead of %2</source>
+  <translation>设备空闲时耗能 %1，而不是 %2</translation></message>
 <message><source>idle for %1</source>
   <translation>已空闲 %1</translation></message>
 <message><source>idle power (W)</source>
@@ -7290,8 +7318,6 @@
   <translation>如果</translation></message>
 <message><source>if it is</source>
   <translation>如果</translation></message>
-<message><source>images</source>
-  <translation>图像数</translation></message>
 <message><source>imbalance</source>
   <translation>不均衡度</translation></message>
 <message><source>imbalance (longest over mean)</source>
@@ -7578,8 +7604,6 @@
   <translation>它会管理所有节点；请在“nodes”中只写另一朵云的节点</translation></message>
 <message><source>item</source>
   <translation>题目</translation></message>
-<message><source>items</source>
-  <translation>题目数</translation></message>
 <message><source>items handed back</source>
   <translation>退回的题目</translation></message>
 <message><source>items over the time limit</source>
@@ -7846,8 +7870,6 @@
   <translation>列出了 %1 个文件；最多允许 %2 个</translation></message>
 <message><source>lives on %1</source>
   <translation>位于 %1 上</translation></message>
-<message><source>load</source>
-  <translation>负载</translation></message>
 <message><source>load</source><comment>assumed</comment>
   <translation>负载</translation></message>
 <message><source>load balance</source>
@@ -8884,6 +8906,8 @@
   <translation>节点</translation></message>
 <message><source>nodes and energy</source>
   <translation>节点与能耗</translation></message>
+<message><source>nodes are down for %1 in all instead of %2</source>
+  <translation>节点共宕机 %1，而不是 %2</translation></message>
 <message><source>nodes are ordered and taken back by their place in the platform: another order would be another scenario</source>
   <translation>节点按它在平台中的位置申请和收回：换一种次序就成了另一个场景</translation></message>
 <message><source>nodes at a time</source>
@@ -9350,8 +9374,6 @@
   <translation>待触发</translation></message>
 <message><source>pending tasks</source>
   <translation>挂起的任务</translation></message>
-<message><source>people</source>
-  <translation>人数</translation></message>
 <message><source>people</source><comment>labelled by</comment>
   <translation>人工</translation></message>
 <message><source>people are 5 points less accurate</source>
@@ -9376,8 +9398,6 @@
   <translation>periodicity 必须是秒数，写的是 '%1'</translation></message>
 <message><source>person</source>
   <translation>人员</translation></message>
-<message><source>pieces</source>
-  <translation>分块数</translation></message>
 <message><source>pipeline bubble</source>
   <translation>流水线气泡</translation></message>
 <message><source>pipeline stages</source>
@@ -9594,14 +9614,10 @@
   <translation>queues：'%1' 不是 0 到 1e6 的数</translation></message>
 <message><source>queues: there is no task</source>
   <translation>queues：没有任务</translation></message>
-<message><source>quorum</source>
-  <translation>法定人数</translation></message>
 <message><source>r</source>
   <translation>r</translation></message>
 <message><source>rack-local maps</source>
   <translation>机架本地的 map</translation></message>
-<message><source>racks</source>
-  <translation>机架数</translation></message>
 <message><source>radical '%1' must be a comma list of numbers and ranges a-b with a &lt;= b</source>
   <translation>radical '%1' 必须是用逗号分隔的数字和范围 a-b，且 a &lt;= b</translation></message>
 <message><source>radio</source>
@@ -9780,8 +9796,6 @@
   <translation>replicaInterval：至少为 1 ms，或用 0 表示关闭</translation></message>
 <message><source>replicas</source>
   <translation>副本</translation></message>
-<message><source>replicas</source><comment>slider</comment>
-  <translation>副本数</translation></message>
 <message><source>replicas do not use 'storage'; the system's parameters set the time to start one</source>
   <translation>副本不使用 'storage'；启动副本所需的时间由系统的参数决定</translation></message>
 <message><source>replicas dropped</source>
@@ -10358,8 +10372,6 @@
   <translation>阶段 %1 的 %3 个分区中还缺 %2 个</translation></message>
 <message><source>stage attempts</source>
   <translation>阶段尝试次数</translation></message>
-<message><source>stages</source>
-  <translation>阶段数</translation></message>
 <message><source>stages submitted again</source>
   <translation>重新提交的阶段</translation></message>
 <message><source>staging of inputs</source>
@@ -10666,8 +10678,6 @@
   <translation>taskDurations：'%1' 既不是 KIND:TIME 的形式，也不是不超过 1e7 s 的时间</translation></message>
 <message><source>tasks</source>
   <translation>任务</translation></message>
-<message><source>tasks</source><comment>slider</comment>
-  <translation>任务数</translation></message>
 <message><source>tasks %1 depend on themselves</source>
   <translation>任务 %1 都依赖自身</translation></message>
 <message><source>tasks / thread</source>
@@ -10840,6 +10850,8 @@
   <translation>档案中的通信域太多</translation></message>
 <message><source>the arguments of %1 do not reach %2</source>
   <translation>%1 的参数无法到达 %2</translation></message>
+<message><source>the arriving jobs need %1 of the cores instead of %2</source>
+  <translation>到达的作业需要 %1 的核心，而不是 %2</translation></message>
 <message><source>the assumed cores are not used: every task states its own</source>
   <translation>未使用假定的核数：每个任务都已给出</translation></message>
 <message><source>the assumed demand is not used: the file has no jobs that arrive over time</source>
@@ -11224,6 +11236,8 @@
   <translation>题目 '%1' 已经有预测了；每道题目只写一行</translation></message>
 <message><source>the job %select{is done at|takes}2 %1</source>
   <translation>作业%select{在 %1 完成|用时 %1}2</translation></message>
+<message><source>the job can process %1 events a second instead of %2</source>
+  <translation>作业每秒能处理 %1 个事件，而不是 %2 个</translation></message>
 <message><source>the job ends before it starts</source>
   <translation>作业的结束时间早于开始时间</translation></message>
 <message><source>the job has been interrupted %1 times, more than maxStops allows</source>
@@ -11236,8 +11250,12 @@
   <translation>回填到队首作业用不到的核心上；编号最小且有空余的节点</translation></message>
 <message><source>the job is backfilled on the lowest-numbered nodes with enough free resources, as it ends before the first job can start</source>
   <translation>回填，因为它会在队首作业能够开始之前结束；编号最小且有空余的节点</translation></message>
+<message><source>the job is down for %1 instead of %2</source>
+  <translation>作业中断 %1，而不是 %2</translation></message>
 <message><source>the job is not expected to end</source>
   <translation>预计作业无法结束</translation></message>
+<message><source>the job is under backpressure %1 of the time instead of %2</source>
+  <translation>作业有 %1 的时间处于反压，而不是 %2</translation></message>
 <message><source>the job names neither tokens nor steps, so %1 steps are planned; write tokens=15T or the like</source>
   <translation>作业既没有给出 tokens 也没有给出 steps，因此按 %1 个训练步规划；请写 tokens=15T 之类的值</translation></message>
 <message><source>the job starts at its reservation, in the first gap that delays no earlier job</source>
@@ -11468,10 +11486,20 @@
   <translation>数值太大，无法写出</translation></message>
 <message><source>the number of cores must be a whole number from 1 to %1</source>
   <translation>核心数必须是 1 到 %1 之间的整数</translation></message>
+<message><source>the number of jobs that overtake an earlier one is %1 instead of %2</source>
+  <translation>有 %1 个作业先于更早到达的作业开始，而不是 %2 个</translation></message>
+<message><source>the number of lost messages is %1 instead of %2</source>
+  <translation>丢失的消息为 %1 条，而不是 %2 条</translation></message>
+<message><source>the number of messages is %1 instead of %2</source>
+  <translation>消息为 %1 条，而不是 %2 条</translation></message>
 <message><source>the number of nodes must be a whole number from 1 to %1</source>
   <translation>节点数必须是 1 到 %1 之间的整数</translation></message>
 <message><source>the number of nodes of this platform must be a multiple of %1</source>
   <translation>这个平台的节点数必须是 %1 的倍数</translation></message>
+<message><source>the number of preemptions by a full KV cache is %1 instead of %2</source>
+  <translation>KV 缓存已满导致 %1 次抢占，而不是 %2 次</translation></message>
+<message><source>the number of retried requests is %1 instead of %2</source>
+  <translation>重试的请求为 %1 个，而不是 %2 个</translation></message>
 <message><source>the number of rounds is a whole number from 0 to 10^12, not %1</source>
   <translation>轮数应为 0 到 10^12 之间的整数，而不是 %1</translation></message>
 <message><source>the number of trials must be from 1 to %1</source>
@@ -11608,6 +11636,10 @@
   <translation>引号没有闭合</translation></message>
 <message><source>the radical names more than %1 hosts</source>
   <translation>radical 列出的主机超过 %1 台</translation></message>
+<message><source>the radios use %1 after transfers instead of %2</source>
+  <translation>无线模块在传输之后耗能 %1，而不是 %2</translation></message>
+<message><source>the radios use %1 for transfers instead of %2</source>
+  <translation>无线模块传输耗能 %1，而不是 %2</translation></message>
 <message><source>the ranks have been stopped</source>
   <translation>各进程已被停止</translation></message>
 <message><source>the ranks have ended, but %plural{a message was never received:|%1 messages were never received, such as}1 the %2 of %3.</source>
@@ -12822,8 +12854,6 @@
   <translation>但该通信域未知，或是组间通信域</translation></message>
 <message><source>whole requests</source>
   <translation>完整请求</translation></message>
-<message><source>width</source>
-  <translation>宽度</translation></message>
 <message><source>width must lie between min-width and max-width</source>
   <translation>width 必须在 min-width 和 max-width 之间</translation></message>
 <message><source>widths=%1 goes from min-width to max-width and takes no width</source>
@@ -12982,6 +13012,8 @@
   <translation>Σ（max（下载 + 本地训练 + 上传）+ 取平均）</translation></message>
 <message><source>τ / ((M + R + W)(e^((τ+δ)/M) − 1))</source>
   <translation>τ / ((M + R + W)(e^((τ+δ)/M) − 1))</translation></message>
+<message><source>“%1” is %2</source>
+  <translation>“%1”为 %2</translation></message>
 <message><source>“A random node” may be one of the whole cluster. Say how often each node fails.</source>
   <translation>“随机一个节点”可能指整个集群中的一个。请说明每个节点多久故障一次。</translation></message>
 <message><source>√(2δM)(1 + √(δ/2M)/3 + δ/18M) − δ</source>
@@ -13138,8 +13170,30 @@
   <translation>联邦学习：各站点用自己的数据训练，服务器对它们的模型取平均</translation></message>
 <message><source>Fibonacci numbers by tasks that start two tasks and wait for them.</source>
   <translation>斐波那契数：每个任务启动两个任务并等待它们。</translation></message>
+<message><source>GPU</source><comment>parameter</comment>
+  <translation>GPU 型号</translation></message>
+<message><source>GPU bandwidth</source><comment>parameter</comment>
+  <translation>GPU 带宽</translation></message>
+<message><source>GPU launch</source><comment>parameter</comment>
+  <translation>GPU 核函数启动时间</translation></message>
+<message><source>GPU memory</source><comment>parameter</comment>
+  <translation>GPU 显存</translation></message>
+<message><source>GPU memory bandwidth</source><comment>parameter</comment>
+  <translation>GPU 显存带宽</translation></message>
+<message><source>GPU memory utilization</source><comment>parameter</comment>
+  <translation>显存利用率</translation></message>
+<message><source>GPU setup</source><comment>parameter</comment>
+  <translation>GPU 配置时间</translation></message>
+<message><source>GPU speed</source><comment>parameter</comment>
+  <translation>GPU 速度</translation></message>
+<message><source>GPU streams</source><comment>parameter</comment>
+  <translation>GPU 流数</translation></message>
 <message><source>GPU time of work that finished / (GPUs x makespan)</source>
   <translation>已完成工作的 GPU 时间 /（GPU 数 × 总完工时间）</translation></message>
+<message><source>GPU utilisation</source><comment>metric</comment>
+  <translation>GPU 利用率</translation></message>
+<message><source>GPUs</source><comment>parameter</comment>
+  <translation>GPU 数</translation></message>
 <message><source>GPUs of a server; each is a node</source>
   <translation>每台服务器的 GPU 数；每个 GPU 是一个节点</translation></message>
 <message><source>GPUs that share every matrix product; empty = the fewest on which the model fits</source>
@@ -13186,6 +13240,8 @@
   <translation>条目分给多个工作节点，专用链路</translation></message>
 <message><source>Jobs of a batch system, with widths, users, estimates and a daily pattern</source>
   <translation>批处理系统的作业：有核心数、用户、申请时长和昼夜规律</translation></message>
+<message><source>KV cache dtype</source><comment>parameter</comment>
+  <translation>KV 缓存数值格式</translation></message>
 <message><source>Keep every reference, not only the last, so that the store fills.</source>
   <translation>保留全部引用而不只是最后一个，使对象存储被填满。</translation></message>
 <message><source>Kubernetes' cluster autoscaler: packs the tasks that fit nowhere onto new nodes</source>
@@ -13200,6 +13256,8 @@
   <translation>根以下的层数。</translation></message>
 <message><source>Lineage that an owner keeps before it evicts half (max_lineage_bytes).</source>
   <translation>所有者保留的血缘达到此大小后逐出一半（max_lineage_bytes）。</translation></message>
+<message><source>MTTR</source><comment>metric</comment>
+  <translation>平均修复时间</translation></message>
 <message><source>Maps over the blocks of a file, a shuffle from every map to every reduce, reduces</source>
   <translation>每个数据块一个 map 任务，输出混洗到所有 reduce 任务，再做归约</translation></message>
 <message><source>Memory of a worker process before it runs anything.</source>
@@ -13392,6 +13450,10 @@
   <translation>向量时钟能区分有因果关系的事件和并发事件。</translation></message>
 <message><source>Vertex programs in supersteps, with a barrier after each</source>
   <translation>按超步运行顶点程序，每个超步之后屏障同步</translation></message>
+<message><source>WAN bandwidth</source><comment>parameter</comment>
+  <translation>广域网带宽</translation></message>
+<message><source>WAN latency</source><comment>parameter</comment>
+  <translation>广域网延迟</translation></message>
 <message><source>Waiting for a spare server</source>
   <translation>等待备用服务器</translation></message>
 <message><source>Weakly connected components of a graph</source>
@@ -13528,10 +13590,22 @@
   <translation>工作进程合并它发往同一顶点的消息：giraph.messageCombinerClass</translation></message>
 <message><source>a worker's overhead before each task</source>
   <translation>工作进程在任务开始前的耗时</translation></message>
+<message><source>abandon</source><comment>parameter</comment>
+  <translation>放弃概率</translation></message>
+<message><source>abandoned seconds</source><comment>metric</comment>
+  <translation>超时后耗费的核心时间</translation></message>
+<message><source>above</source><comment>parameter</comment>
+  <translation>等待任务阈值</translation></message>
+<message><source>accelerator</source><comment>parameter</comment>
+  <translation>加速器</translation></message>
 <message><source>accelerators of kind gpu on a node</source>
   <translation>每个节点上 gpu 类加速器的个数</translation></message>
 <message><source>acceptable pause on top of the mean time between heartbeats, s</source>
   <translation>在平均心跳间隔之外还能容忍的停顿，s</translation></message>
+<message><source>accumulate</source><comment>parameter</comment>
+  <translation>梯度累积次数</translation></message>
+<message><source>accuracy</source><comment>parameter</comment>
+  <translation>正确率</translation></message>
 <message><source>accuracy expected of a newcomer, weighing as two answers; unset: as the crowd's</source>
   <translation>对新人正确率的预期，权重相当于两个回答；不设则取众人的水平</translation></message>
 <message><source>accuracy lost with every 10 answers when tired</source>
@@ -13544,10 +13618,20 @@
   <translation>第一个类别的题目上的正确率</translation></message>
 <message><source>acquisitions</source>
   <translation>加锁次数</translation></message>
+<message><source>activation bytes</source><comment>parameter</comment>
+  <translation>激活值大小</translation></message>
+<message><source>active</source><comment>parameter</comment>
+  <translation>活跃顶点数</translation></message>
 <message><source>active vertices of each superstep, separated by colons</source>
   <translation>各超步的活跃顶点数，用冒号分隔</translation></message>
 <message><source>active-memory-manager.interval: time between drops of spare replicas (2 s); 0: off</source>
   <translation>active-memory-manager.interval：丢弃多余副本的间隔（2 s）；0：关闭</translation></message>
+<message><source>actor cost</source><comment>parameter</comment>
+  <translation>actor 创建开销</translation></message>
+<message><source>actors</source><comment>parameter</comment>
+  <translation>actor 设置</translation></message>
+<message><source>adaptive</source><comment>parameter</comment>
+  <translation>自适应</translation></message>
 <message><source>added to the start of every transfer between nodes, in s</source>
   <translation>加到每次节点间传输开头的时间，s</translation></message>
 <message><source>addition</source>
@@ -13556,34 +13640,74 @@
   <translation>额外保留的空闲节点数</translation></message>
 <message><source>adds the person at the keyboard</source>
   <translation>加入坐在键盘前的人</translation></message>
+<message><source>admission</source><comment>parameter</comment>
+  <translation>准入策略</translation></message>
+<message><source>adversaries</source><comment>parameter</comment>
+  <translation>捣乱者比例</translation></message>
 <message><source>adversary</source>
   <translation>捣乱者</translation></message>
+<message><source>advisory size</source><comment>parameter</comment>
+  <translation>建议分区大小</translation></message>
+<message><source>after</source><comment>parameter</comment>
+  <translation>故障切换时间</translation></message>
+<message><source>after add</source><comment>parameter</comment>
+  <translation>扩容后冷却时间</translation></message>
 <message><source>after task</source>
   <translation>等待的任务</translation></message>
 <message><source>after this time it is switched on again</source>
   <translation>这么久之后重新开机</translation></message>
 <message><source>again after this time while the alert fires; unset: once</source>
   <translation>告警触发期间每隔这么久再做一次；不设置则只做一次</translation></message>
+<message><source>age</source><comment>parameter</comment>
+  <translation>等待时间权重</translation></message>
 <message><source>age at which a session ends after its running job, so that the loop queues again</source>
   <translation>会话的最长时间；到时运行完当前作业即结束，循环重新排队</translation></message>
 <message><source>age for a speculative attempt in stages that fit on one executor (spark.speculation.task.duration.threshold)</source>
   <translation>一个执行器就能容纳的阶段中，任务运行多久后启动推测尝试（spark.speculation.task.duration.threshold）</translation></message>
 <message><source>ageing, or failures that come in clusters</source>
   <translation>老化，或成簇出现的故障</translation></message>
+<message><source>aggregate</source><comment>parameter</comment>
+  <translation>节点内聚合</translation></message>
+<message><source>aggregation</source><comment>parameter</comment>
+  <translation>聚合方式</translation></message>
 <message><source>agreement</source>
   <translation>一致性</translation></message>
+<message><source>alert flaps</source><comment>metric</comment>
+  <translation>告警抖动次数</translation></message>
+<message><source>alert time to detect</source><comment>metric</comment>
+  <translation>告警检测用时</translation></message>
+<message><source>alert time to resolve</source><comment>metric</comment>
+  <translation>告警解除用时</translation></message>
+<message><source>alerts fired</source><comment>metric</comment>
+  <translation>触发的告警数</translation></message>
+<message><source>algorithm</source><comment>parameter</comment>
+  <translation>算法</translation></message>
 <message><source>alive again</source>
   <translation>恢复存活</translation></message>
 <message><source>all but the clients' operations</source>
   <translation>客户端操作以外的全部内容</translation></message>
+<message><source>all gather</source><comment>parameter</comment>
+  <translation>全收集</translation></message>
+<message><source>all reduce</source><comment>parameter</comment>
+  <translation>全归约</translation></message>
+<message><source>all to all</source><comment>parameter</comment>
+  <translation>全交换</translation></message>
+<message><source>allow other workers</source><comment>parameter</comment>
+  <translation>允许其他工作进程</translation></message>
 <message><source>allow_other_workers: a task goes to the nodes that it names, but may be stolen</source>
   <translation>allow_other_workers：任务去它指定的节点，但可以被窃取</translation></message>
+<message><source>allowed failures</source><comment>parameter</comment>
+  <translation>容许故障次数</translation></message>
 <message><source>allowed-failures: deaths of its workers that a task survives</source>
   <translation>allowed-failures：一个任务可以经历多少次工作进程死亡</translation></message>
+<message><source>alpha</source><comment>parameter</comment>
+  <translation>随机程度</translation></message>
 <message><source>always the mean</source>
   <translation>总是等于均值</translation></message>
 <message><source>always the same factor</source>
   <translation>固定的倍数</translation></message>
+<message><source>amplification</source><comment>metric</comment>
+  <translation>放大倍数</translation></message>
 <message><source>an image model with its times on a P100, or a small model that really learns</source>
   <translation>图像模型及其在 P100 上的用时，或真正学习的小模型</translation></message>
 <message><source>an object store: whole files by request, with latency, limits, and caches on the nodes</source>
@@ -13594,6 +13718,8 @@
   <translation>已答复</translation></message>
 <message><source>answered after, ns</source>
   <translation>答复用时（纳秒）</translation></message>
+<message><source>answers</source><comment>parameter</comment>
+  <translation>回答数</translation></message>
 <message><source>answers after which asking stops; unset: no limit, with posterior 15</source>
   <translation>回答达到这个数目就停止提问；不设则不限，posterior 为 15</translation></message>
 <message><source>answers quickly without looking at the item</source>
@@ -13602,10 +13728,24 @@
   <translation>任何故障都丢失全部工作；指数分布故障；故障之间为 R</translation></message>
 <message><source>append</source>
   <translation>追加条目</translation></message>
+<message><source>append size</source><comment>parameter</comment>
+  <translation>追加请求大小</translation></message>
 <message><source>appended</source>
   <translation>已追加</translation></message>
+<message><source>area bound</source><comment>metric</comment>
+  <translation>面积界</translation></message>
+<message><source>argument bytes</source><comment>parameter</comment>
+  <translation>参数大小</translation></message>
+<message><source>arguments</source><comment>parameter</comment>
+  <translation>参数个数</translation></message>
+<message><source>arrivals</source><comment>parameter</comment>
+  <translation>每小时到访次数</translation></message>
 <message><source>arrived</source>
   <translation>已到达</translation></message>
+<message><source>ask</source><comment>parameter</comment>
+  <translation>派题策略</translation></message>
+<message><source>async scheduling</source><comment>parameter</comment>
+  <translation>异步调度</translation></message>
 <message><source>at: </source>
   <translation>最早时刻：</translation></message>
 <message><source>atomic-commit: share of transactions in which a node votes no, 0 to 1</source>
@@ -13614,6 +13754,10 @@
   <translation>攻击次数</translation></message>
 <message><source>attempt</source>
   <translation>第几次尝试</translation></message>
+<message><source>attempts</source><comment>metric</comment>
+  <translation>尝试次数</translation></message>
+<message><source>attempts</source><comment>parameter</comment>
+  <translation>尝试次数</translation></message>
 <message><source>attempts at one transfer before the run fails</source>
   <translation>一次传输最多尝试的次数，用完则运行失败</translation></message>
 <message><source>attempts of the master (mapreduce.am.max-attempts); unset: by version</source>
@@ -13622,18 +13766,58 @@
   <translation>在设备上运行的尝试数</translation></message>
 <message><source>attempts, transfers, replicas and checkpoints that broke a privacy rule</source>
   <translation>违反隐私规则的尝试、传输、副本和检查点</translation></message>
+<message><source>attention efficiency</source><comment>parameter</comment>
+  <translation>注意力效率</translation></message>
 <message><source>attention heads</source>
   <translation>注意力头数</translation></message>
 <message><source>attention is one kernel that keeps no scores in memory (FlashAttention)</source>
   <translation>注意力由一个计算程序完成，不在显存中保留分数（FlashAttention）</translation></message>
 <message><source>auto: as the file says, else files and trees are directed</source>
   <translation>auto：以文件的说明为准；未说明时，文件和树是有向的</translation></message>
+<message><source>autoscaler</source><comment>parameter</comment>
+  <translation>自动伸缩器</translation></message>
 <message><source>availability</source>
   <translation>可用性</translation></message>
+<message><source>availability</source><comment>metric</comment>
+  <translation>可用性</translation></message>
+<message><source>availability</source><comment>parameter</comment>
+  <translation>可用性</translation></message>
+<message><source>average</source><comment>parameter</comment>
+  <translation>平均方式</translation></message>
 <message><source>b: the nth answer takes n^-b of the time of the first</source>
   <translation>b：第 n 次回答的用时是第一次的 n^-b 倍</translation></message>
+<message><source>backbone bandwidth</source><comment>parameter</comment>
+  <translation>主干带宽</translation></message>
+<message><source>backbone latency</source><comment>parameter</comment>
+  <translation>主干延迟</translation></message>
+<message><source>backbone sharing</source><comment>parameter</comment>
+  <translation>主干共享方式</translation></message>
+<message><source>backfill</source><comment>parameter</comment>
+  <translation>回填方式</translation></message>
+<message><source>backlog</source><comment>parameter</comment>
+  <translation>积压时限</translation></message>
+<message><source>backoff</source><comment>parameter</comment>
+  <translation>退避时间</translation></message>
+<message><source>backup share</source><comment>parameter</comment>
+  <translation>备份任务比例</translation></message>
+<message><source>backups</source><comment>parameter</comment>
+  <translation>备份工作进程数</translation></message>
+<message><source>backward</source><comment>parameter</comment>
+  <translation>反向传播用时</translation></message>
+<message><source>balance rate</source><comment>parameter</comment>
+  <translation>均衡带宽</translation></message>
+<message><source>balanced bytes</source><comment>metric</comment>
+  <translation>均衡流量</translation></message>
+<message><source>balancer</source><comment>parameter</comment>
+  <translation>均衡器</translation></message>
 <message><source>ballots</source>
   <translation>提案轮数</translation></message>
+<message><source>ban after</source><comment>parameter</comment>
+  <translation>封禁前最少题数</translation></message>
+<message><source>ban below</source><comment>parameter</comment>
+  <translation>封禁阈值</translation></message>
+<message><source>bandwidth</source><comment>parameter</comment>
+  <translation>带宽</translation></message>
 <message><source>bandwidth all routes share, B/s; 0 = no backbone</source>
   <translation>所有路由共享的带宽，B/s；0 = 无主干</translation></message>
 <message><source>bandwidth between a host and a QPU</source>
@@ -13646,6 +13830,8 @@
   <translation>站点与云之间的带宽，每方向，B/s</translation></message>
 <message><source>bandwidth between ranks of one node; unset: unlimited</source>
   <translation>同一节点内进程之间的带宽；未设置时：不限</translation></message>
+<message><source>bandwidth factor</source><comment>parameter</comment>
+  <translation>带宽因子</translation></message>
 <message><source>bandwidth from a GPU to the others in its server, each direction, B/s</source>
   <translation>一个 GPU 到同一服务器内其他 GPU 的单向带宽，B/s</translation></message>
 <message><source>bandwidth from a device, B/s</source>
@@ -13692,10 +13878,20 @@
   <translation>bandwidth：调度器最初估计的带宽</translation></message>
 <message><source>bandwidths in the same order, each direction; 0 = no cable between the two</source>
   <translation>同样次序的带宽，每方向；0 = 两者之间没有链路</translation></message>
+<message><source>barrier</source><comment>parameter</comment>
+  <translation>屏障同步</translation></message>
+<message><source>base</source><comment>parameter</comment>
+  <translation>递归终止阈值</translation></message>
+<message><source>baseline cost</source><comment>metric</comment>
+  <translation>基线费用</translation></message>
+<message><source>baseline makespan</source><comment>metric</comment>
+  <translation>基线完工时间</translation></message>
 <message><source>baselines</source>
   <translation>基线</translation></message>
 <message><source>basic: all go back; confined: only lost partitions, fed from logs of messages</source>
   <translation>basic：全部回滚；confined：只回滚丢失的分区，消息来自日志</translation></message>
+<message><source>batch</source><comment>parameter</comment>
+  <translation>批次大小</translation></message>
 <message><source>batch heuristics</source>
   <translation>批模式启发式</translation></message>
 <message><source>batch queues</source>
@@ -13704,6 +13900,8 @@
   <translation>批次大小，以序列数计；留空 = 词元数约为该模型的常用值</translation></message>
 <message><source>batch size of one worker, to which the times refer</source>
   <translation>单个工作进程的批次大小，各项用时以此为准</translation></message>
+<message><source>batch time</source><comment>parameter</comment>
+  <translation>每批固定耗时</translation></message>
 <message><source>batch: EASY backfilling as in Batsim; the first job reserves particular machines</source>
   <translation>批处理：与 Batsim 相同的 EASY 回填；队首作业预留指定的节点</translation></message>
 <message><source>batch: EASY backfilling; jobs may pass the first one if they leave it enough cores in time</source>
@@ -13720,34 +13918,92 @@
   <translation>批处理：像 Slurm 一样按等待时间、规模和公平共享计算优先级，并回填</translation></message>
 <message><source>batch: the shortest estimate first; no job passes it</source>
   <translation>批处理：申请时长最短的作业优先；其他作业不得插队</translation></message>
+<message><source>batching</source><comment>parameter</comment>
+  <translation>批处理方式</translation></message>
 <message><source>battery life</source>
+  <translation>电池续航</translation></message>
+<message><source>battery life</source><comment>metric</comment>
   <translation>电池续航</translation></message>
 <message><source>below 1 failures become rarer with age, above 1 more frequent</source>
   <translation>小于 1 时故障随时间变少，大于 1 时变多</translation></message>
 <message><source>best imaginary level: the task and node by the makespan they imply</source>
   <translation>最佳虚拟级：按由此推出的完工时间选择任务与节点</translation></message>
+<message><source>best save interval</source><comment>metric</comment>
+  <translation>最优检查点间隔</translation></message>
+<message><source>bias</source><comment>parameter</comment>
+  <translation>偏好概率</translation></message>
 <message><source>bits of the numbers in the layers' products</source>
   <translation>各层矩阵乘法所用数值的位数</translation></message>
+<message><source>block</source><comment>parameter</comment>
+  <translation>数据块大小</translation></message>
+<message><source>block size</source><comment>parameter</comment>
+  <translation>缓存块大小</translation></message>
+<message><source>blocking</source><comment>parameter</comment>
+  <translation>队首阻塞</translation></message>
+<message><source>blocks</source><comment>metric</comment>
+  <translation>数据块数</translation></message>
+<message><source>blocks</source><comment>parameter</comment>
+  <translation>块数</translation></message>
 <message><source>blocks mined</source>
   <translation>挖出的区块数</translation></message>
 <message><source>blocks of a rank in a sweep</source>
   <translation>每次扫描中每个进程的块数</translation></message>
 <message><source>blocks of the KV cache; empty = as many as fit, or unlimited with a measured step</source>
   <translation>KV 缓存的块数；留空 = 能容纳的最大数量，使用实测每步耗时时不限</translation></message>
+<message><source>bonus</source><comment>parameter</comment>
+  <translation>奖金</translation></message>
 <message><source>bonus for an answer that agrees with the decision</source>
   <translation>回答与结论一致时发放的奖金</translation></message>
+<message><source>bottleneck</source><comment>parameter</comment>
+  <translation>瓶颈带宽</translation></message>
+<message><source>bottleneck latency</source><comment>parameter</comment>
+  <translation>瓶颈延迟</translation></message>
 <message><source>bottom level</source>
   <translation>底层级</translation></message>
+<message><source>boundary</source><comment>parameter</comment>
+  <translation>容许偏差</translation></message>
 <message><source>branch and bound: the shortest schedule, or the gap that is left when the budget is spent; for small graphs</source>
   <translation>分支定界：求最短的调度方案；预算用完时给出剩余差距；适用于小图</translation></message>
 <message><source>branches of a stage</source>
   <translation>每个阶段的分支数</translation></message>
+<message><source>branching</source><comment>parameter</comment>
+  <translation>分支数</translation></message>
+<message><source>breaker openings</source><comment>metric</comment>
+  <translation>熔断器断开次数</translation></message>
+<message><source>breaker refusals</source><comment>metric</comment>
+  <translation>熔断器拒绝次数</translation></message>
+<message><source>broadcast</source><comment>parameter</comment>
+  <translation>广播</translation></message>
 <message><source>broadcast: the suggested neighbours</source>
   <translation>broadcast：建议的邻居</translation></message>
 <message><source>broadcasts</source>
   <translation>广播次数</translation></message>
+<message><source>bucket</source><comment>parameter</comment>
+  <translation>梯度桶大小</translation></message>
+<message><source>buckets</source><comment>parameter</comment>
+  <translation>分桶方式</translation></message>
+<message><source>budget</source><comment>parameter</comment>
+  <translation>预算</translation></message>
+<message><source>buffer timeout</source><comment>parameter</comment>
+  <translation>缓冲区超时时间</translation></message>
+<message><source>bug</source><comment>parameter</comment>
+  <translation>植入的缺陷</translation></message>
+<message><source>bundles</source><comment>parameter</comment>
+  <translation>资源束数</translation></message>
+<message><source>burn rate</source><comment>metric</comment>
+  <translation>消耗速率</translation></message>
+<message><source>burst</source><comment>parameter</comment>
+  <translation>连续提交数</translation></message>
+<message><source>burst gap</source><comment>parameter</comment>
+  <translation>连续提交间隔</translation></message>
+<message><source>burstiness</source><comment>parameter</comment>
+  <translation>突发性参数</translation></message>
+<message><source>busy seconds</source><comment>metric</comment>
+  <translation>忙碌的核心时间</translation></message>
 <message><source>by how much estimates are too long</source>
   <translation>申请时长偏长的倍数</translation></message>
+<message><source>bytes</source><comment>parameter</comment>
+  <translation>数据量</translation></message>
 <message><source>bytes / bandwidth of the busiest link or disk</source>
   <translation>字节数 / 最忙的链路或磁盘的带宽</translation></message>
 <message><source>bytes a map writes for each byte it reads</source>
@@ -13758,10 +14014,14 @@
   <translation>每个任务传给下一个任务的字节数</translation></message>
 <message><source>bytes in</source>
   <translation>接收</translation></message>
+<message><source>bytes in flight</source><comment>parameter</comment>
+  <translation>在途数据量</translation></message>
 <message><source>bytes in memory for each byte in a file</source>
   <translation>文件中每个字节在内存中占的字节数</translation></message>
 <message><source>bytes in which a weight or its gradient is sent</source>
   <translation>发送一个权重或其梯度所用的字节数</translation></message>
+<message><source>bytes moved</source><comment>metric</comment>
+  <translation>传输的字节数</translation></message>
 <message><source>bytes of a chunk</source>
   <translation>每个分块的字节数</translation></message>
 <message><source>bytes of a matrix element</source>
@@ -13786,6 +14046,8 @@
   <translation>每条依赖传输的字节数</translation></message>
 <message><source>bytes out</source>
   <translation>发送</translation></message>
+<message><source>bytes per weight</source><comment>parameter</comment>
+  <translation>每权重字节数</translation></message>
 <message><source>bytes that a kernel reads</source>
   <translation>一个核函数读取的字节数</translation></message>
 <message><source>bytes that a kernel writes</source>
@@ -13800,10 +14062,28 @@
   <translation>两组之间并行的链路数</translation></message>
 <message><source>cables in parallel between two routers of a chassis</source>
   <translation>机箱内两台路由器之间并行的链路数</translation></message>
+<message><source>cache</source><comment>parameter</comment>
+  <translation>缓存</translation></message>
+<message><source>cache efficiency</source><comment>parameter</comment>
+  <translation>缓存读取效率</translation></message>
 <message><source>cache eviction policy: least recently used, or oldest first</source>
   <translation>缓存淘汰策略：最近最少使用（LRU）或先进先出</translation></message>
+<message><source>cache evictions</source><comment>metric</comment>
+  <translation>缓存淘汰次数</translation></message>
+<message><source>cache hit bytes</source><comment>metric</comment>
+  <translation>缓存命中数据量</translation></message>
+<message><source>cache hit rate</source><comment>metric</comment>
+  <translation>缓存命中率</translation></message>
+<message><source>cache rate</source><comment>parameter</comment>
+  <translation>缓存读取速率</translation></message>
 <message><source>cache size per node, B</source>
   <translation>每个节点的缓存大小，B</translation></message>
+<message><source>cache writes</source><comment>parameter</comment>
+  <translation>写入时缓存</translation></message>
+<message><source>calibration</source><comment>parameter</comment>
+  <translation>校准时长</translation></message>
+<message><source>calibration every</source><comment>parameter</comment>
+  <translation>校准周期</translation></message>
 <message><source>calls</source>
   <translation>调用次数</translation></message>
 <message><source>candidate</source>
@@ -13812,8 +14092,18 @@
   <translation>候选，如 heft+cpop+peft[links=true]；all = 所有不搜索的静态调度器</translation></message>
 <message><source>candidates; all = every static scheduler that does not search</source>
   <translation>候选；all = 所有不搜索的静态调度器</translation></message>
+<message><source>capacity</source><comment>parameter</comment>
+  <translation>容量</translation></message>
+<message><source>carbon</source><comment>metric</comment>
+  <translation>碳排放</translation></message>
 <message><source>careless</source>
   <translation>粗心</translation></message>
+<message><source>cas</source><comment>parameter</comment>
+  <translation>比较并设置比例</translation></message>
+<message><source>catch up</source><comment>parameter</comment>
+  <translation>追平积压时限</translation></message>
+<message><source>caught results</source><comment>metric</comment>
+  <translation>拦截的错误结果数</translation></message>
 <message><source>chain length</source>
   <translation>链长</translation></message>
 <message><source>chance of a right answer to an item of difficulty 0</source>
@@ -13826,36 +14116,110 @@
   <translation>乱答者回答偏好类别而非任意类别的概率</translation></message>
 <message><source>chances passed over</source>
   <translation>放弃的机会数</translation></message>
+<message><source>chassis</source><comment>parameter</comment>
+  <translation>机箱数</translation></message>
+<message><source>chassis cables</source><comment>parameter</comment>
+  <translation>机箱间链路数</translation></message>
 <message><source>chassis of a group</source>
   <translation>每组的机箱数</translation></message>
+<message><source>check</source><comment>parameter</comment>
+  <translation>操作历史检查</translation></message>
+<message><source>check quorum</source><comment>parameter</comment>
+  <translation>多数派检查</translation></message>
+<message><source>checkpoint behind</source><comment>parameter</comment>
+  <translation>后台写检查点</translation></message>
+<message><source>checkpoint bytes</source><comment>parameter</comment>
+  <translation>检查点大小</translation></message>
+<message><source>checkpoint cost</source><comment>parameter</comment>
+  <translation>检查点耗时</translation></message>
+<message><source>checkpoint every</source><comment>parameter</comment>
+  <translation>检查点间隔步数</translation></message>
+<message><source>checkpoint interval</source><comment>parameter</comment>
+  <translation>检查点间隔</translation></message>
+<message><source>checkpoint pause</source><comment>parameter</comment>
+  <translation>检查点暂停时间</translation></message>
+<message><source>checkpoint rule</source><comment>parameter</comment>
+  <translation>检查点规则</translation></message>
+<message><source>checkpoint time</source><comment>parameter</comment>
+  <translation>检查点耗时</translation></message>
+<message><source>checkpoint timeout</source><comment>parameter</comment>
+  <translation>检查点超时时间</translation></message>
 <message><source>checkpoints much shorter than M</source>
   <translation>检查点远短于 M</translation></message>
 <message><source>checkpoints that may expire in a row before the job restarts</source>
   <translation>作业重启前容许连续超时的检查点数</translation></message>
+<message><source>checksums</source><comment>parameter</comment>
+  <translation>校验和</translation></message>
+<message><source>children</source><comment>parameter</comment>
+  <translation>子顶点数</translation></message>
 <message><source>children of a vertex in a tree</source>
   <translation>树中每个顶点的子顶点数</translation></message>
 <message><source>children;parents;cables of the levels, as 4x4;1x2;1x2; replaces k</source>
   <translation>各级的下级数、上级数与链路数，以 ';' 分隔，如 4x4;1x2;1x2；取代 k</translation></message>
 <message><source>choosers among others</source>
   <translation>从多种调度器中择优</translation></message>
+<message><source>chunk</source><comment>parameter</comment>
+  <translation>分块大小</translation></message>
+<message><source>chunks</source><comment>parameter</comment>
+  <translation>交错层块数</translation></message>
 <message><source>chunks of layers on each stage, interleaved; empty = automatic</source>
   <translation>每个流水级上交错执行的层块数；留空 = 自动选择</translation></message>
 <message><source>chunks that share a mean</source>
   <translation>共用一个均值的分块数</translation></message>
+<message><source>circuit time</source><comment>parameter</comment>
+  <translation>线路运行时间</translation></message>
+<message><source>circuits</source><comment>parameter</comment>
+  <translation>线路数</translation></message>
 <message><source>circuits per iteration</source>
   <translation>每次迭代的线路数</translation></message>
 <message><source>class of operation</source>
   <translation>运算类别</translation></message>
+<message><source>classes</source><comment>parameter</comment>
+  <translation>类别数</translation></message>
+<message><source>classical</source><comment>parameter</comment>
+  <translation>经典计算时间</translation></message>
 <message><source>classical hosts and remote quantum processors (QPUs)</source>
   <translation>经典主机和远程量子处理器（QPU）</translation></message>
 <message><source>classical nodes, which share the optimiser's step</source>
   <translation>经典节点数，它们分担优化器的计算</translation></message>
 <message><source>classical time per shot to recombine the results of a cut circuit</source>
   <translation>重组被切割线路的结果时，每次采样所需的经典计算时间</translation></message>
+<message><source>clients</source><comment>parameter</comment>
+  <translation>客户端数</translation></message>
+<message><source>cloud GPU</source><comment>parameter</comment>
+  <translation>云节点 GPU 速度</translation></message>
+<message><source>cloud bandwidth</source><comment>parameter</comment>
+  <translation>云节点带宽</translation></message>
 <message><source>cloud bursting: rents its nodes while too many tasks wait for the other nodes</source>
   <translation>云爆发：等待其他节点的任务过多时，租用它管理的节点</translation></message>
+<message><source>cloud cores</source><comment>parameter</comment>
+  <translation>云节点核心数</translation></message>
+<message><source>cloud latency</source><comment>parameter</comment>
+  <translation>云节点延迟</translation></message>
+<message><source>cloud speed</source><comment>parameter</comment>
+  <translation>云节点速度</translation></message>
+<message><source>clouds</source><comment>parameter</comment>
+  <translation>云节点数</translation></message>
+<message><source>cluster mtbf</source><comment>metric</comment>
+  <translation>集群平均故障间隔时间</translation></message>
 <message><source>clustering</source>
   <translation>任务聚簇</translation></message>
+<message><source>coalesce</source><comment>parameter</comment>
+  <translation>合并小分区</translation></message>
+<message><source>code</source><comment>parameter</comment>
+  <translation>编码方式</translation></message>
+<message><source>codec rate</source><comment>parameter</comment>
+  <translation>编解码速率</translation></message>
+<message><source>cold</source><comment>parameter</comment>
+  <translation>结束温度</translation></message>
+<message><source>columns</source><comment>parameter</comment>
+  <translation>列数</translation></message>
+<message><source>combine cost</source><comment>parameter</comment>
+  <translation>合并每字节计算量</translation></message>
+<message><source>combiner</source><comment>parameter</comment>
+  <translation>合并器</translation></message>
+<message><source>command size</source><comment>parameter</comment>
+  <translation>命令大小</translation></message>
 <message><source>commands answered</source>
   <translation>已答复的命令</translation></message>
 <message><source>commands committed</source>
@@ -13866,28 +14230,72 @@
   <translation>提交率</translation></message>
 <message><source>committed</source>
   <translation>完成</translation></message>
+<message><source>committed</source><comment>metric</comment>
+  <translation>已完成的任务数</translation></message>
+<message><source>communication</source><comment>parameter</comment>
+  <translation>经典通信</translation></message>
+<message><source>comparator</source><comment>parameter</comment>
+  <translation>节点比较准则</translation></message>
 <message><source>compress every transfer between nodes, one core of its own at each end (level 1, Silesia corpus)</source>
   <translation>压缩每次节点间传输，两端各用一个专用核心（级别 1，Silesia 语料）</translation></message>
+<message><source>compress rate</source><comment>parameter</comment>
+  <translation>压缩速率</translation></message>
+<message><source>compression</source><comment>parameter</comment>
+  <translation>压缩</translation></message>
+<message><source>compression mode</source><comment>parameter</comment>
+  <translation>压缩模式</translation></message>
+<message><source>compression ratio</source><comment>parameter</comment>
+  <translation>压缩比</translation></message>
 <message><source>compression ratio of gradients; it does not change what is learnt</source>
   <translation>梯度的压缩比；不影响学习结果</translation></message>
+<message><source>compute</source><comment>parameter</comment>
+  <translation>计算时间</translation></message>
+<message><source>compute efficiency</source><comment>parameter</comment>
+  <translation>计算效率</translation></message>
 <message><source>computing nodes</source>
   <translation>计算节点数</translation></message>
 <message><source>computing time between two checkpoints of a task, s; 0 = never</source>
   <translation>任务每计算多久保存一次检查点，s；0 = 不保存</translation></message>
+<message><source>concurrency</source><comment>parameter</comment>
+  <translation>并发数</translation></message>
 <message><source>concurrent messages</source>
   <translation>并发消息</translation></message>
+<message><source>condemned copies</source><comment>metric</comment>
+  <translation>检出的损坏副本数</translation></message>
+<message><source>confidence</source><comment>parameter</comment>
+  <translation>置信度</translation></message>
 <message><source>confidence from which a guess is accepted as model-labelled; unset: 0.9, with points 1</source>
   <translation>置信度达到此值时接受猜测，记为模型标注；不设则为 0.9，points 为 1</translation></message>
+<message><source>config</source><comment>parameter</comment>
+  <translation>配置文件</translation></message>
+<message><source>confirmations</source><comment>parameter</comment>
+  <translation>确认数</translation></message>
 <message><source>connections.incoming: workers that one serves at once</source>
   <translation>connections.incoming：同时为多少个工作进程服务</translation></message>
 <message><source>connections.outgoing: workers that one fetches from at once</source>
   <translation>connections.outgoing：同时从多少个工作进程拉取</translation></message>
 <message><source>consecutive evaluations that find a node idle before it is removed</source>
   <translation>连续多少次发现节点空闲后释放它</translation></message>
+<message><source>consistency</source><comment>parameter</comment>
+  <translation>一致性</translation></message>
+<message><source>contention</source><comment>parameter</comment>
+  <translation>争用指数</translation></message>
+<message><source>context</source><comment>parameter</comment>
+  <translation>上下文并行度</translation></message>
 <message><source>context parallelism: GPUs that share the tokens of a sequence; empty = automatic</source>
   <translation>分担一个序列的词元的 GPU 数（上下文并行）；留空 = 自动选择</translation></message>
+<message><source>context token time</source><comment>parameter</comment>
+  <translation>上下文词元耗时</translation></message>
 <message><source>convergence</source>
   <translation>收敛性</translation></message>
+<message><source>copy latency</source><comment>parameter</comment>
+  <translation>节点内复制延迟</translation></message>
+<message><source>copy rate</source><comment>parameter</comment>
+  <translation>节点内复制速率</translation></message>
+<message><source>cores</source><comment>metric</comment>
+  <translation>核心数</translation></message>
+<message><source>cores</source><comment>parameter</comment>
+  <translation>核心数</translation></message>
 <message><source>cores (slots) of a node</source>
   <translation>节点的核心（槽位）数</translation></message>
 <message><source>cores of a cloud node</source>
@@ -13908,34 +14316,88 @@
   <translation>每端用于加密的核心数</translation></message>
 <message><source>cores that the load refers to</source>
   <translation>负载按多少个核心计算</translation></message>
+<message><source>corrupt copies</source><comment>metric</comment>
+  <translation>损坏的副本数</translation></message>
+<message><source>corrupt results</source><comment>metric</comment>
+  <translation>损坏的结果数</translation></message>
+<message><source>cost</source><comment>metric</comment>
+  <translation>费用</translation></message>
+<message><source>cost</source><comment>parameter</comment>
+  <translation>每字节计算量</translation></message>
 <message><source>cost - baselineCost</source>
   <translation>隐私规则增加的费用</translation></message>
+<message><source>cost per million output tokens</source><comment>metric</comment>
+  <translation>每百万输出词元的费用</translation></message>
+<message><source>cost per million tokens</source><comment>metric</comment>
+  <translation>每百万词元的费用</translation></message>
+<message><source>cost per request</source><comment>metric</comment>
+  <translation>每个请求的费用</translation></message>
+<message><source>cost per task</source><comment>metric</comment>
+  <translation>每个任务的费用</translation></message>
+<message><source>count</source><comment>parameter</comment>
+  <translation>数量</translation></message>
 <message><source>count the supersteps by a formula and compute no values, as for very large graphs</source>
   <translation>像对待超大图那样，用公式为各超步计数，不计算顶点的值</translation></message>
 <message><source>count what the child that receives most data needs from each node (DL2)</source>
   <translation>计入接收数据最多的后继任务对各节点的需要（DL2）</translation></message>
+<message><source>counting</source><comment>parameter</comment>
+  <translation>计算量统计方式</translation></message>
+<message><source>cpus</source><comment>parameter</comment>
+  <translation>CPU 数</translation></message>
+<message><source>cpus per task</source><comment>parameter</comment>
+  <translation>每任务核心数</translation></message>
+<message><source>crash</source><comment>parameter</comment>
+  <translation>崩溃后的数据</translation></message>
+<message><source>crash notice</source><comment>parameter</comment>
+  <translation>崩溃发现时间</translation></message>
 <message><source>crashes</source>
   <translation>崩溃次数</translation></message>
+<message><source>critical path</source><comment>metric</comment>
+  <translation>关键路径</translation></message>
+<message><source>critical path</source><comment>parameter</comment>
+  <translation>关键路径</translation></message>
 <message><source>critical tasks in order, each after its parents</source>
   <translation>关键任务依次进行，各排在前驱之后</translation></message>
+<message><source>cross site bytes</source><comment>metric</comment>
+  <translation>跨站点数据量</translation></message>
+<message><source>cross traffic</source><comment>parameter</comment>
+  <translation>反向流量</translation></message>
 <message><source>currency</source>
+  <translation>币种</translation></message>
+<message><source>currency</source><comment>parameter</comment>
   <translation>币种</translation></message>
 <message><source>currency of pay, bonus and budget</source>
   <translation>报酬、奖金和预算的货币</translation></message>
 <message><source>currency of the QPU's prices</source>
   <translation>QPU 价格所用的货币</translation></message>
+<message><source>cut angle</source><comment>parameter</comment>
+  <translation>切割门角度</translation></message>
 <message><source>cut gates; each multiplies the shots by (1 + 2 sin(cutAngle))^2</source>
   <translation>切割的门数；每个门使采样次数乘以 (1 + 2 sin(cutAngle))^2</translation></message>
 <message><source>cut wires; each multiplies the shots by 16</source>
   <translation>切割的量子比特线数；每条使采样次数乘以 16</translation></message>
+<message><source>daily</source><comment>parameter</comment>
+  <translation>每日波动幅度</translation></message>
+<message><source>daily calibration</source><comment>parameter</comment>
+  <translation>每日校准时长</translation></message>
+<message><source>damping</source><comment>parameter</comment>
+  <translation>阻尼</translation></message>
 <message><source>damping factor; unset: as the data set says, else 0.85</source>
   <translation>阻尼系数；未设置：以数据集为准，否则为 0.85</translation></message>
 <message><source>data</source>
   <translation>数据</translation></message>
+<message><source>data</source><comment>parameter</comment>
+  <translation>数据份数</translation></message>
 <message><source>data in the object store, at the end</source>
   <translation>结束时对象存储中的数据量</translation></message>
+<message><source>data loss</source><comment>metric</comment>
+  <translation>数据丢失</translation></message>
+<message><source>data parallel size</source><comment>parameter</comment>
+  <translation>数据并行度</translation></message>
 <message><source>data parallelism: model replicas that share the batch; empty = as many as fit</source>
   <translation>分担一个批次的模型副本数（数据并行）；留空 = 能放下多少就用多少</translation></message>
+<message><source>data scale</source><comment>parameter</comment>
+  <translation>数据量倍数</translation></message>
 <message><source>data that a request needs from the one before, and that migrates with the work, bytes</source>
   <translation>请求需要从上一个请求获得、并随计算迁移的数据量，字节</translation></message>
 <message><source>data that a request takes from its device, bytes</source>
@@ -13946,26 +14408,68 @@
   <translation>在节点之间传输的受限数据</translation></message>
 <message><source>data units of the erasure code</source>
   <translation>纠删码的数据单元数</translation></message>
+<message><source>dataset</source><comment>parameter</comment>
+  <translation>数据集大小</translation></message>
 <message><source>date</source>
   <translation>日期</translation></message>
+<message><source>days</source><comment>parameter</comment>
+  <translation>工作日</translation></message>
 <message><source>days of work, such as Mon-Fri or Sat;Sun; empty = every day</source>
   <translation>工作日，如 Mon-Fri 或 Sat;Sun；留空 = 每天</translation></message>
 <message><source>days, times and nodes, with semicolons between several; without days: daily</source>
   <translation>星期、时段和节点数，多项以分号分隔；不写星期则为每天</translation></message>
+<message><source>dead</source><comment>parameter</comment>
+  <translation>失效判定时间</translation></message>
+<message><source>dead after</source><comment>parameter</comment>
+  <translation>失效判定时间</translation></message>
+<message><source>dead nodes</source><comment>metric</comment>
+  <translation>节点失效判定次数</translation></message>
+<message><source>deadline</source><comment>parameter</comment>
+  <translation>截止时间</translation></message>
+<message><source>deadline factor</source><comment>parameter</comment>
+  <translation>截止时间系数</translation></message>
 <message><source>decisions, links beyond the eight busiest, lanes beyond 256</source>
   <translation>决策、最忙的八条之外的链路、第 256 条之后的槽位</translation></message>
 <message><source>decisions, links, lanes beyond 256</source>
   <translation>决策、链路、第 256 条之后的槽位</translation></message>
+<message><source>decode</source><comment>parameter</comment>
+  <translation>解码速率</translation></message>
+<message><source>decode token time</source><comment>parameter</comment>
+  <translation>解码词元耗时</translation></message>
+<message><source>decompress rate</source><comment>parameter</comment>
+  <translation>解压速率</translation></message>
+<message><source>dedicated</source><comment>parameter</comment>
+  <translation>独占节点</translation></message>
 <message><source>deepest reorganisation</source>
   <translation>最大重组深度</translation></message>
 <message><source>default-task-durations: initial estimates, as load:2s;sum:10ms, or one time for all kinds</source>
   <translation>default-task-durations：最初估计的时长，如 load:2s;sum:10ms，或对所有类别给一个时长</translation></message>
+<message><source>degraded reads</source><comment>metric</comment>
+  <translation>降级读取</translation></message>
+<message><source>degree</source><comment>parameter</comment>
+  <translation>度数或超配倍数</translation></message>
+<message><source>delay</source><comment>parameter</comment>
+  <translation>延迟</translation></message>
 <message><source>delay before a failed transfer is retried, s</source>
   <translation>传输失败后重试前的等待时间，s</translation></message>
 <message><source>delay between two shots</source>
   <translation>两次采样之间的间隔</translation></message>
+<message><source>dense feed forward</source><comment>parameter</comment>
+  <translation>稠密层前馈块宽度</translation></message>
+<message><source>dense layers</source><comment>parameter</comment>
+  <translation>稠密层数</translation></message>
+<message><source>deps</source><comment>parameter</comment>
+  <translation>前驱数</translation></message>
+<message><source>depth</source><comment>parameter</comment>
+  <translation>深度</translation></message>
+<message><source>descendants</source><comment>parameter</comment>
+  <translation>计入后继任务</translation></message>
+<message><source>detection</source><comment>parameter</comment>
+  <translation>故障检测时间</translation></message>
 <message><source>deviation</source>
   <translation>标准差</translation></message>
+<message><source>deviation</source><comment>parameter</comment>
+  <translation>最小标准差</translation></message>
 <message><source>deviation from that target which is tolerated; unset: 0, with flink 0.3</source>
   <translation>允许偏离该目标的幅度；未设置时为 0，flink 为 0.3</translation></message>
 <message><source>deviation of the hardness's logarithm from item to item</source>
@@ -13974,12 +14478,38 @@
   <translation>难度对数的标准差；假定与其他数字相像的数字更难</translation></message>
 <message><source>deviation of the length's logarithm from item to item</source>
   <translation>各题目长度对数的标准差</translation></message>
+<message><source>device attempts</source><comment>metric</comment>
+  <translation>加速器上的尝试次数</translation></message>
 <message><source>device busy seconds</source>
   <translation>加速器忙碌时间</translation></message>
+<message><source>device busy seconds</source><comment>metric</comment>
+  <translation>加速器忙碌时间</translation></message>
+<message><source>device copy seconds</source><comment>metric</comment>
+  <translation>加速器复制时间</translation></message>
+<message><source>device cores</source><comment>parameter</comment>
+  <translation>设备核心数</translation></message>
+<message><source>device idle seconds</source><comment>metric</comment>
+  <translation>加速器空闲时间</translation></message>
+<message><source>device latency</source><comment>parameter</comment>
+  <translation>设备延迟</translation></message>
+<message><source>device memory</source><comment>parameter</comment>
+  <translation>设备内存</translation></message>
 <message><source>device memory that a kernel needs</source>
   <translation>一个核函数需要的设备内存</translation></message>
+<message><source>device setup seconds</source><comment>metric</comment>
+  <translation>加速器配置时间</translation></message>
+<message><source>device setups</source><comment>metric</comment>
+  <translation>加速器配置次数</translation></message>
+<message><source>device speed</source><comment>parameter</comment>
+  <translation>设备速度</translation></message>
 <message><source>device utilisation</source>
   <translation>加速器利用率</translation></message>
+<message><source>device utilisation</source><comment>metric</comment>
+  <translation>加速器利用率</translation></message>
+<message><source>device wait seconds</source><comment>metric</comment>
+  <translation>等待加速器的时间</translation></message>
+<message><source>devices</source><comment>parameter</comment>
+  <translation>设备</translation></message>
 <message><source>devices of a site</source>
   <translation>每个站点的设备数</translation></message>
 <message><source>devices that send requests</source>
@@ -13996,8 +14526,22 @@
   <translation>每个头中查询或键的维数；留空为 width / heads</translation></message>
 <message><source>dimension of a value in one head; empty = headWidth</source>
   <translation>每个头中值的维数；留空为 headWidth</translation></message>
+<message><source>dimensions</source><comment>parameter</comment>
+  <translation>维数</translation></message>
 <message><source>dimensions of the grid of ranks</source>
   <translation>进程网格的维数</translation></message>
+<message><source>dims</source><comment>parameter</comment>
+  <translation>各维大小</translation></message>
+<message><source>directed</source><comment>parameter</comment>
+  <translation>有向图</translation></message>
+<message><source>discard</source><comment>parameter</comment>
+  <translation>封禁后回答作废</translation></message>
+<message><source>disk</source><comment>parameter</comment>
+  <translation>磁盘带宽</translation></message>
+<message><source>disk failures</source><comment>metric</comment>
+  <translation>磁盘故障次数</translation></message>
+<message><source>disk penalty</source><comment>parameter</comment>
+  <translation>磁盘并发损耗</translation></message>
 <message><source>distribution of run times</source>
   <translation>运行时间的分布</translation></message>
 <message><source>distribution of the cores of a job; auto is fixed with a width, else powers of two</source>
@@ -14014,12 +14558,38 @@
   <translation>双花成功率</translation></message>
 <message><source>down</source>
   <translation>宕机</translation></message>
+<message><source>down percent</source><comment>parameter</comment>
+  <translation>缩容百分比</translation></message>
+<message><source>down period</source><comment>parameter</comment>
+  <translation>缩容周期</translation></message>
+<message><source>down pods</source><comment>parameter</comment>
+  <translation>缩容节点数</translation></message>
+<message><source>down seconds</source><comment>metric</comment>
+  <translation>节点宕机时间</translation></message>
+<message><source>down select</source><comment>parameter</comment>
+  <translation>缩容策略选择</translation></message>
+<message><source>down window</source><comment>parameter</comment>
+  <translation>缩容稳定窗口</translation></message>
+<message><source>downlink</source><comment>parameter</comment>
+  <translation>下行带宽</translation></message>
 <message><source>draw among busy nodes too, and wait in the shortest queue</source>
   <translation>也从忙碌的节点中随机选取，并在最短的队列中等待</translation></message>
+<message><source>drift</source><comment>parameter</comment>
+  <translation>错误率漂移</translation></message>
+<message><source>driver</source><comment>parameter</comment>
+  <translation>驱动程序节点</translation></message>
+<message><source>dropped</source><comment>metric</comment>
+  <translation>丢弃的任务数</translation></message>
 <message><source>ds2 sets the parallelism by true processing rates; flink adds headroom, catching up and delays</source>
   <translation>ds2 按真实处理速率设定并行度；flink 另加余量、追平积压和延时</translation></message>
+<message><source>duplicate work</source><comment>metric</comment>
+  <translation>重复计算比例</translation></message>
 <message><source>duplicates per call</source>
   <translation>每次调用的重复请求数</translation></message>
+<message><source>duration</source><comment>parameter</comment>
+  <translation>时长</translation></message>
+<message><source>duration threshold</source><comment>parameter</comment>
+  <translation>时长阈值</translation></message>
 <message><source>duration; unset: until the alert is resolved</source>
   <translation>持续时间；不设置则直到告警解除</translation></message>
 <message><source>dynamic level with what the main child needs and what is lost without the preferred node</source>
@@ -14030,22 +14600,74 @@
   <translation>每块 GPU 保存完整的专家，而不是每个专家的一个分片</translation></message>
 <message><source>each shard has a machine of its own; else they are on those of the workers</source>
   <translation>每个分片独占一个节点；否则放在工作进程所在的节点上</translation></message>
+<message><source>eager limit</source><comment>parameter</comment>
+  <translation>立即发送上限</translation></message>
 <message><source>earliest finish plus a predicted cost of what follows; parents of many children first</source>
   <translation>最早完成时间加上预测的后续代价；后继多的任务优先</translation></message>
 <message><source>earliest finish plus an optimistic estimate of what follows</source>
   <translation>最早完成时间加上对后续任务的乐观估计</translation></message>
 <message><source>echo</source>
   <translation>回显</translation></message>
+<message><source>edge bytes</source><comment>parameter</comment>
+  <translation>边的大小</translation></message>
+<message><source>edge device energy</source><comment>metric</comment>
+  <translation>边缘设备能耗</translation></message>
+<message><source>edge work</source><comment>parameter</comment>
+  <translation>每边计算量</translation></message>
+<message><source>edges</source><comment>parameter</comment>
+  <translation>边数</translation></message>
+<message><source>effective share</source><comment>metric</comment>
+  <translation>有效时间占比</translation></message>
+<message><source>efficiency</source><comment>metric</comment>
+  <translation>效率</translation></message>
+<message><source>efficiency</source><comment>parameter</comment>
+  <translation>效率</translation></message>
 <message><source>elastic training: the fewest workers that continue after an interruption; unset: all</source>
   <translation>弹性训练：中断后只要有这么多工作进程就继续；未设置时：必须全部到齐</translation></message>
+<message><source>election timeout</source><comment>parameter</comment>
+  <translation>选举超时时间</translation></message>
+<message><source>election timeout max</source><comment>parameter</comment>
+  <translation>选举超时上限</translation></message>
 <message><source>elections</source>
   <translation>选举次数</translation></message>
+<message><source>electricity cost</source><comment>metric</comment>
+  <translation>电费</translation></message>
+<message><source>element</source><comment>parameter</comment>
+  <translation>元素大小</translation></message>
+<message><source>empty at once</source><comment>parameter</comment>
+  <translation>单次移除空节点数</translation></message>
+<message><source>empty batteries</source><comment>metric</comment>
+  <translation>电量耗尽的设备数</translation></message>
+<message><source>enable chunked prefill</source><comment>parameter</comment>
+  <translation>分块预填充</translation></message>
+<message><source>enable expert parallel</source><comment>parameter</comment>
+  <translation>专家并行</translation></message>
+<message><source>enable prefix caching</source><comment>parameter</comment>
+  <translation>前缀缓存</translation></message>
 <message><source>encrypt every transfer between nodes, cores of its own at each end</source>
   <translation>加密每次节点间传输，两端各用专用核心</translation></message>
+<message><source>encryption</source><comment>parameter</comment>
+  <translation>加密</translation></message>
+<message><source>encryption cores</source><comment>parameter</comment>
+  <translation>加密核心数</translation></message>
+<message><source>encryption rate</source><comment>parameter</comment>
+  <translation>加密速率</translation></message>
 <message><source>ends the run</source>
   <translation>结束运行</translation></message>
+<message><source>energy</source><comment>metric</comment>
+  <translation>能耗</translation></message>
+<message><source>energy</source><comment>parameter</comment>
+  <translation>能耗权重</translation></message>
+<message><source>energy per million output tokens</source><comment>metric</comment>
+  <translation>每百万输出词元的能耗</translation></message>
+<message><source>energy per million tokens</source><comment>metric</comment>
+  <translation>每百万词元的能耗</translation></message>
 <message><source>energy per request</source>
   <translation>每个请求的能耗</translation></message>
+<message><source>energy per request</source><comment>metric</comment>
+  <translation>每个请求的能耗</translation></message>
+<message><source>energy per task</source><comment>metric</comment>
+  <translation>每个任务的能耗</translation></message>
 <message><source>equal machines, no transfers, single-core tasks, greedy dispatch</source>
   <translation>节点相同，没有传输，任务只占一个核心，贪心分派</translation></message>
 <message><source>equal parts into which the cuts divide a circuit; 2 unless given</source>
@@ -14054,12 +14676,18 @@
   <translation>权重等分成的份数；未设置时：每个节点一份，独占节点时每四个节点配一份</translation></message>
 <message><source>equal stages, free messages</source>
   <translation>各流水级相同，消息不花时间</translation></message>
+<message><source>equipment energy</source><comment>metric</comment>
+  <translation>IT 设备能耗</translation></message>
 <message><source>error rate of a two-qubit gate after calibration</source>
   <translation>校准后双量子比特门的错误率</translation></message>
 <message><source>error rate of measuring a qubit after calibration</source>
   <translation>校准后测量一个量子比特的错误率</translation></message>
 <message><source>estimate, millionths</source>
   <translation>估计值（百万分之一）</translation></message>
+<message><source>estimates</source><comment>parameter</comment>
+  <translation>耗时估计</translation></message>
+<message><source>every</source><comment>parameter</comment>
+  <translation>间隔</translation></message>
 <message><source>every interruption costs the same</source>
   <translation>每次中断的代价相同</translation></message>
 <message><source>every launch restarts the wait (spark.locality.wait.legacyResetOnTaskLaunch); auto: before 3.1</source>
@@ -14084,18 +14712,52 @@
   <translation>每次传输都像独占网络一样，按瓶颈链路的速率进行；没有争用</translation></message>
 <message><source>everything on the fastest node: a baseline for other schedulers</source>
   <translation>全部放在最快的节点：供其他调度器对照的基线</translation></message>
+<message><source>evict</source><comment>parameter</comment>
+  <translation>任务驱逐</translation></message>
 <message><source>evict tasks that fit on other nodes; false: remove only empty nodes</source>
   <translation>驱逐可放到其他节点上的任务；false 表示只释放空节点</translation></message>
+<message><source>eviction</source><comment>parameter</comment>
+  <translation>淘汰策略</translation></message>
 <message><source>exact</source>
   <translation>精确求解</translation></message>
 <message><source>example</source>
   <translation>示例</translation></message>
+<message><source>exchange</source><comment>parameter</comment>
+  <translation>交换方式</translation></message>
+<message><source>exclude on failure</source><comment>parameter</comment>
+  <translation>失败后排除</translation></message>
+<message><source>execute cost</source><comment>parameter</comment>
+  <translation>执行开销</translation></message>
 <message><source>executions per call</source>
   <translation>每次调用的执行次数</translation></message>
+<message><source>executor memory</source><comment>parameter</comment>
+  <translation>执行器内存</translation></message>
+<message><source>executor restart</source><comment>parameter</comment>
+  <translation>执行器重启时间</translation></message>
+<message><source>expander</source><comment>parameter</comment>
+  <translation>扩容节点选择</translation></message>
+<message><source>expansion</source><comment>parameter</comment>
+  <translation>膨胀倍数</translation></message>
+<message><source>expected makespan</source><comment>metric</comment>
+  <translation>期望完工时间</translation></message>
+<message><source>expert</source><comment>parameter</comment>
+  <translation>专家并行度</translation></message>
+<message><source>expert accuracy</source><comment>parameter</comment>
+  <translation>专家正确率</translation></message>
 <message><source>expert parallelism: replicas over which the experts of a layer are spread; empty = automatic</source>
   <translation>专家并行：一层的专家分布到多少个副本上；留空 = 自动选择</translation></message>
+<message><source>expert pay</source><comment>parameter</comment>
+  <translation>专家报酬</translation></message>
+<message><source>experts</source><comment>parameter</comment>
+  <translation>专家</translation></message>
+<message><source>experts per token</source><comment>parameter</comment>
+  <translation>每词元专家数</translation></message>
 <message><source>experts to which each token is routed (top-k)</source>
   <translation>每个词元路由到的专家数（top-k）</translation></message>
+<message><source>expiry</source><comment>parameter</comment>
+  <translation>失效判定时间</translation></message>
+<message><source>exponent</source><comment>parameter</comment>
+  <translation>幂律指数</translation></message>
 <message><source>exponent of the power law of degrees; the lower, the larger the hubs</source>
   <translation>度的幂律指数；越小，枢纽顶点越大</translation></message>
 <message><source>exponential failures</source>
@@ -14104,6 +14766,10 @@
   <translation>故障间隔服从指数分布，写检查点和重启期间也可能故障</translation></message>
 <message><source>exponential interruptions, enough spares</source>
   <translation>中断间隔服从指数分布，备用服务器充足</translation></message>
+<message><source>exposed seconds</source><comment>metric</comment>
+  <translation>副本不足的时间</translation></message>
+<message><source>factor</source><comment>parameter</comment>
+  <translation>倍数</translation></message>
 <message><source>factor by which runtimes are overestimated; 5 for random ones, else 1</source>
   <translation>申请时长放大的倍数；random 时默认为 5，否则为 1</translation></message>
 <message><source>factor of the odds that a person does not know an item; at 1 people have their stated accuracy</source>
@@ -14112,14 +14778,32 @@
   <translation>人作答所需时间的倍数</translation></message>
 <message><source>factor on the time of every step, to see what an error of the model would change</source>
   <translation>每步耗时的倍数，用于查看模型误差的影响</translation></message>
+<message><source>failed attempts</source><comment>metric</comment>
+  <translation>失败的尝试</translation></message>
 <message><source>failed attempts after which a job blacklists a node; 0 = never (mapreduce.job.maxtaskfailures.per.tracker); unset: by version</source>
   <translation>在一个节点上失败多少次后作业将其列入黑名单；0 = 从不（mapreduce.job.maxtaskfailures.per.tracker）；不填：由版本决定</translation></message>
 <message><source>failed attempts of one task that end its job (mapreduce.map.maxattempts)</source>
   <translation>一个任务失败多少次后作业终止（mapreduce.map.maxattempts）</translation></message>
 <message><source>failed fetches after which map outputs count as lost; 0 = never (mapreduce.reduce.shuffle.max-fetch-failures-notifications); unset: by version</source>
   <translation>拉取失败多少次后认定 map 输出丢失；0 = 从不（mapreduce.reduce.shuffle.max-fetch-failures-notifications）；不填：由版本决定</translation></message>
+<message><source>failed for good</source><comment>metric</comment>
+  <translation>最终失败的任务数</translation></message>
 <message><source>failed probes</source>
   <translation>失败探测的比例</translation></message>
+<message><source>failed reads</source><comment>metric</comment>
+  <translation>失败的读取</translation></message>
+<message><source>failover</source><comment>parameter</comment>
+  <translation>故障切换时间</translation></message>
+<message><source>failover detection</source><comment>metric</comment>
+  <translation>故障切换检测时间</translation></message>
+<message><source>failover election</source><comment>metric</comment>
+  <translation>故障切换选举时间</translation></message>
+<message><source>failover loading</source><comment>metric</comment>
+  <translation>故障切换加载时间</translation></message>
+<message><source>failover redirect</source><comment>metric</comment>
+  <translation>故障切换重定向时间</translation></message>
+<message><source>failover time</source><comment>metric</comment>
+  <translation>故障切换时间</translation></message>
 <message><source>failover time of the name server, s</source>
   <translation>NameNode 的故障切换时间，s</translation></message>
 <message><source>failovers</source>
@@ -14132,24 +14816,60 @@
   <translation>一个任务失败多少次就终止作业（spark.task.maxFailures）；不设：4</translation></message>
 <message><source>fair-share: the tenant who has used the QPU least goes first; fifo: the oldest job does</source>
   <translation>fair-share：使用 QPU 最少的租户优先；fifo：最早的作业优先</translation></message>
+<message><source>fairshare</source><comment>parameter</comment>
+  <translation>公平共享算法</translation></message>
+<message><source>false alarms</source><comment>metric</comment>
+  <translation>误报次数</translation></message>
+<message><source>false alerts</source><comment>metric</comment>
+  <translation>误报的告警数</translation></message>
 <message><source>false deaths</source>
   <translation>误判为故障的次数</translation></message>
 <message><source>false suspicions</source>
   <translation>误判为疑似故障的次数</translation></message>
+<message><source>fanout</source><comment>parameter</comment>
+  <translation>扇出</translation></message>
 <message><source>fatpipe</source>
   <translation>各自满速</translation></message>
+<message><source>fault free availability</source><comment>parameter</comment>
+  <translation>无故障时的可用性</translation></message>
+<message><source>favourite</source><comment>parameter</comment>
+  <translation>偏好类别</translation></message>
 <message><source>fedavg: the model travels; pooled: all records go to the server, which trains</source>
   <translation>fedavg：传输模型；pooled：把全部数据传给服务器，由它训练</translation></message>
+<message><source>fee</source><comment>parameter</comment>
+  <translation>平台费率</translation></message>
+<message><source>feed forward</source><comment>parameter</comment>
+  <translation>前馈块宽度</translation></message>
 <message><source>feed-forward blocks of a layer</source>
   <translation>每层的前馈块（专家）数</translation></message>
+<message><source>fetch failures</source><comment>parameter</comment>
+  <translation>拉取失败上限</translation></message>
+<message><source>fetch rate</source><comment>parameter</comment>
+  <translation>拉取速率</translation></message>
+<message><source>fetch retries</source><comment>parameter</comment>
+  <translation>拉取重试次数</translation></message>
 <message><source>fewest bytes on a dependency</source>
   <translation>每条依赖最少传输的字节数</translation></message>
 <message><source>fewest cores of a job</source>
   <translation>作业最少的核心数</translation></message>
+<message><source>file reads</source><comment>metric</comment>
+  <translation>文件读取次数</translation></message>
+<message><source>file system rate</source><comment>parameter</comment>
+  <translation>文件系统写入速率</translation></message>
+<message><source>file writes</source><comment>metric</comment>
+  <translation>文件写入次数</translation></message>
 <message><source>files that left a cache to free space</source>
   <translation>为腾出空间而移出缓存的文件数</translation></message>
+<message><source>filter work</source><comment>parameter</comment>
+  <translation>过滤计算量</translation></message>
+<message><source>first alert</source><comment>metric</comment>
+  <translation>首次告警时刻</translation></message>
+<message><source>first bucket</source><comment>parameter</comment>
+  <translation>首个梯度桶大小</translation></message>
 <message><source>first index</source>
   <translation>首个条目</translation></message>
+<message><source>first put rate</source><comment>parameter</comment>
+  <translation>首次写入速率</translation></message>
 <message><source>first task</source>
   <translation>首个任务</translation></message>
 <message><source>first-to, trust: answers that must agree</source>
@@ -14164,8 +14884,26 @@
   <translation>fixed：每道题的回答数；不设则为 3，对已记录的标注数据集为全部</translation></message>
 <message><source>flop for each byte of memory traffic; 0 = memory never limits</source>
   <translation>每字节访存对应的 flop；0 = 不受内存限制</translation></message>
+<message><source>fog GPU</source><comment>parameter</comment>
+  <translation>雾节点 GPU 速度</translation></message>
+<message><source>fog bandwidth</source><comment>parameter</comment>
+  <translation>雾节点带宽</translation></message>
+<message><source>fog cores</source><comment>parameter</comment>
+  <translation>雾节点核心数</translation></message>
+<message><source>fog latency</source><comment>parameter</comment>
+  <translation>雾节点延迟</translation></message>
+<message><source>fog nodes</source><comment>parameter</comment>
+  <translation>雾节点数</translation></message>
 <message><source>fog nodes of a site</source>
   <translation>每个站点的雾节点数</translation></message>
+<message><source>fog speed</source><comment>parameter</comment>
+  <translation>雾节点速度</translation></message>
+<message><source>fogs</source><comment>parameter</comment>
+  <translation>雾站点数</translation></message>
+<message><source>fold</source><comment>parameter</comment>
+  <translation>合并仿真</translation></message>
+<message><source>fold above</source><comment>parameter</comment>
+  <translation>合并仿真阈值</translation></message>
 <message><source>follower</source>
   <translation>跟随者</translation></message>
 <message><source>for a log: tasks that shuffle slow down with the number that run at once, to this power</source>
@@ -14176,22 +14914,52 @@
   <translation>对日志：取 auto 时，每个核或执行器各有一个任务的阶段随集群规模变化</translation></message>
 <message><source>for each task the size of its input, 0 for none; a slash between the nodes n0, n1, ...</source>
   <translation>每个任务的输入大小，0 表示没有；节点 n0、n1…之间用斜杠分隔</translation></message>
+<message><source>format</source><comment>parameter</comment>
+  <translation>格式</translation></message>
 <message><source>format of the file; auto: by its content and name</source>
   <translation>文件的格式；auto：按内容和文件名判断</translation></message>
+<message><source>forward</source><comment>parameter</comment>
+  <translation>前向传播用时</translation></message>
+<message><source>fresh</source><comment>parameter</comment>
+  <translation>疲劳前工作时长</translation></message>
+<message><source>from</source><comment>parameter</comment>
+  <translation>起始时刻</translation></message>
 <message><source>from node</source>
   <translation>来自节点</translation></message>
 <message><source>from the submission of a job until its first task may begin, s; unset: by version</source>
   <translation>从作业提交到第一个任务可以开始的时间，s；不填：由版本决定</translation></message>
 <message><source>further edges between random vertices</source>
   <translation>在顶点之间随机添加的边数</translation></message>
+<message><source>fused attention</source><comment>parameter</comment>
+  <translation>融合注意力</translation></message>
 <message><source>g of LogP: the least time between two sends of a rank</source>
   <translation>LogP 的 g：一个进程两次发送之间的最短间隔</translation></message>
+<message><source>gap</source><comment>parameter</comment>
+  <translation>间隔</translation></message>
+<message><source>gaps</source><comment>parameter</comment>
+  <translation>到达间隔分布</translation></message>
+<message><source>gate cuts</source><comment>parameter</comment>
+  <translation>门切割数</translation></message>
+<message><source>gate error</source><comment>parameter</comment>
+  <translation>门错误率</translation></message>
+<message><source>gated</source><comment>parameter</comment>
+  <translation>门控前馈块</translation></message>
+<message><source>gates</source><comment>parameter</comment>
+  <translation>门数</translation></message>
+<message><source>gather</source><comment>parameter</comment>
+  <translation>收集</translation></message>
 <message><source>genetic algorithm: generations of plans that cross and mutate, HEFT's in the first</source>
   <translation>遗传算法：方案逐代交叉、变异，第一代含 HEFT 的方案</translation></message>
+<message><source>get cost</source><comment>parameter</comment>
+  <translation>读取开销</translation></message>
+<message><source>gets</source><comment>parameter</comment>
+  <translation>读取次数</translation></message>
 <message><source>giraph.maxWorkers; unset: as many as the cores hold</source>
   <translation>giraph.maxWorkers；未设置：核心能容纳多少就用多少</translation></message>
 <message><source>giraph.userPartitionCount; unset: one per thread, with giraph workers squared</source>
   <translation>giraph.userPartitionCount；未设置：每个线程一个，giraph 为工作进程数的平方</translation></message>
+<message><source>given up</source><comment>metric</comment>
+  <translation>逾期放弃的任务数</translation></message>
 <message><source>gives everyone this accuracy, with no learning, fatigue or abandoned items</source>
   <translation>让所有人都成为具有此正确率的普通人，不学习、不疲劳、不放弃</translation></message>
 <message><source>gives wrong answers on purpose</source>
@@ -14200,14 +14968,28 @@
   <translation>全局批次大小；留空 = 随工作进程数增长，小模型为 64</translation></message>
 <message><source>gold</source>
   <translation>金标准</translation></message>
+<message><source>gold</source><comment>parameter</comment>
+  <translation>金标准题比例</translation></message>
 <message><source>gold items that a person answers before a ban is possible</source>
   <translation>一个人至少回答这么多金标准题后才可能被封禁</translation></message>
 <message><source>gold items that a person answers before any other</source>
   <translation>一个人在其他题目之前先回答的金标准题数</translation></message>
+<message><source>goodput</source><comment>metric</comment>
+  <translation>有效吞吐率</translation></message>
+<message><source>gossip</source><comment>parameter</comment>
+  <translation>Gossip 间隔</translation></message>
+<message><source>gossip to dead</source><comment>parameter</comment>
+  <translation>向失效成员传播时长</translation></message>
 <message><source>gradients travel in buckets of a size, all in a single one, or layer by layer</source>
   <translation>梯度按固定大小分桶传输、全部放入一个桶，或逐层传输</translation></message>
+<message><source>graph</source><comment>parameter</comment>
+  <translation>图</translation></message>
+<message><source>group cables</source><comment>parameter</comment>
+  <translation>组间链路数</translation></message>
 <message><source>group or label of the nodes that hold records; unset: all but the server</source>
   <translation>持有数据的节点的分组或标签；未设置：服务器以外的所有节点</translation></message>
+<message><source>groups</source><comment>parameter</comment>
+  <translation>组数</translation></message>
 <message><source>groups into which keys are hashed: pipeline.max-parallelism; unset: at least 128; 0: keys are dealt out in turn</source>
   <translation>键经哈希后分入的键组数：pipeline.max-parallelism；未设置：至少 128；0：轮流分配各键</translation></message>
 <message><source>groups of chassis of routers; every two groups share one long cable; minimal routes</source>
@@ -14218,20 +15000,54 @@
   <translation>按 rank_u 分成相互独立的任务组，再从最后结束的节点移走任务，使负载均衡</translation></message>
 <message><source>groups; at most as many as a chassis has routers</source>
   <translation>组数；不超过一个机箱的路由器数</translation></message>
+<message><source>half</source><comment>parameter</comment>
+  <translation>窃取一半</translation></message>
+<message><source>half life</source><comment>parameter</comment>
+  <translation>半衰期</translation></message>
 <message><source>half-life of past usage</source>
   <translation>历史用量的半衰期</translation></message>
 <message><source>halos go one after the other, or all while the rank computes</source>
   <translation>边界数据逐个交换，或在计算的同时一起交换</translation></message>
+<message><source>handovers</source><comment>metric</comment>
+  <translation>切换次数</translation></message>
+<message><source>handshake</source><comment>parameter</comment>
+  <translation>握手往返次数</translation></message>
+<message><source>hang timeout</source><comment>parameter</comment>
+  <translation>无响应时限</translation></message>
+<message><source>hard streams</source><comment>parameter</comment>
+  <translation>紧急修复流数</translation></message>
+<message><source>hardness</source><comment>parameter</comment>
+  <translation>难度</translation></message>
 <message><source>hash: id mod partitions; range: consecutive ids; balanced: equal sums of degrees; greedy: that, with few cut edges</source>
   <translation>hash：编号对分区数取模；range：连续的编号；balanced：度数之和相等；greedy：同上，且切割边少</translation></message>
+<message><source>head</source><comment>parameter</comment>
+  <translation>头节点</translation></message>
+<message><source>head width</source><comment>parameter</comment>
+  <translation>注意力头维数</translation></message>
+<message><source>head works</source><comment>parameter</comment>
+  <translation>头节点参与计算</translation></message>
+<message><source>heads</source><comment>parameter</comment>
+  <translation>注意力头数</translation></message>
 <message><source>heads of keys and values</source>
   <translation>键和值的头数</translation></message>
+<message><source>health</source><comment>parameter</comment>
+  <translation>健康感知倍数上限</translation></message>
+<message><source>heap</source><comment>parameter</comment>
+  <translation>堆内存</translation></message>
 <message><source>heap of an executor (spark.executor.memory); unset: the memory of its node</source>
   <translation>执行器的堆大小（spark.executor.memory）；不设：所在节点的内存</translation></message>
+<message><source>hear</source><comment>parameter</comment>
+  <translation>上报延迟</translation></message>
 <message><source>heartbeat</source>
   <translation>心跳</translation></message>
+<message><source>heartbeat</source><comment>parameter</comment>
+  <translation>心跳间隔</translation></message>
 <message><source>heartbeat seen</source>
   <translation>心跳应答</translation></message>
+<message><source>helpers</source><comment>parameter</comment>
+  <translation>间接探测成员数</translation></message>
+<message><source>heterogeneity</source><comment>parameter</comment>
+  <translation>异构性</translation></message>
 <message><source>hidden size of the model</source>
   <translation>模型的隐藏层维度</translation></message>
 <message><source>hidden units of the digit network, or dimensions of the quadratic</source>
@@ -14244,6 +15060,18 @@
   <translation>文件系统的写入速率上限，含所有副本，B/s；0 = 只受磁盘和链路限制</translation></message>
 <message><source>highest static level first, to the node of earliest start</source>
   <translation>静态级最高者优先，放到开始最早的节点</translation></message>
+<message><source>hold</source><comment>parameter</comment>
+  <translation>持锁时间</translation></message>
+<message><source>hold hosts</source><comment>parameter</comment>
+  <translation>持续占用主机</translation></message>
+<message><source>host wait</source><comment>parameter</comment>
+  <translation>等待主机的时间</translation></message>
+<message><source>hosts</source><comment>parameter</comment>
+  <translation>主机数</translation></message>
+<message><source>hot</source><comment>parameter</comment>
+  <translation>起始温度或热点占比</translation></message>
+<message><source>hours</source><comment>parameter</comment>
+  <translation>时段</translation></message>
 <message><source>hours of work, such as 9:00-17:00 or 8-12;13-17; empty = all day</source>
   <translation>工作时段，如 9:00-17:00 或 8-12;13-17；留空 = 全天</translation></message>
 <message><source>how a key's hash selects its node</source>
@@ -14316,14 +15144,28 @@
   <translation>如何选择下一个要试的候选</translation></message>
 <message><source>how the vertices are joined</source>
   <translation>顶点的连接方式</translation></message>
+<message><source>hung after</source><comment>parameter</comment>
+  <translation>卡住判定时间</translation></message>
 <message><source>id</source>
   <translation>编号</translation></message>
 <message><source>id of the vertex to start from; unset: as the data set says, else the lowest</source>
   <translation>起始顶点的编号；未设置：以数据集为准，否则取最小的</translation></message>
+<message><source>idle</source><comment>parameter</comment>
+  <translation>空闲时限</translation></message>
+<message><source>idle cost</source><comment>metric</comment>
+  <translation>空闲费用</translation></message>
 <message><source>idle workers steal waiting tasks from saturated ones</source>
   <translation>空闲的工作进程从饱和的工作进程那里窃取尚未开始的任务</translation></message>
+<message><source>image</source><comment>parameter</comment>
+  <translation>图像大小</translation></message>
+<message><source>images</source>
+  <translation>图像数</translation></message>
+<message><source>images</source><comment>parameter</comment>
+  <translation>图像数</translation></message>
 <message><source>images on a near-square grid, each overlapping up to 8 others</source>
   <translation>图像数；排成近似正方形的网格，每张最多与 8 张重叠</translation></message>
+<message><source>imbalance</source><comment>parameter</comment>
+  <translation>不均衡度</translation></message>
 <message><source>in a collective of more messages, equal rounds are simulated as one; unset: 20000</source>
   <translation>集合通信的消息多于此数时，相同的各轮合并为一轮仿真；未设置时：20000</translation></message>
 <message><source>in long loops, iterations that differ are reused once their mean time is so certain; 0: never</source>
@@ -14342,6 +15184,8 @@
   <translation>化身编号</translation></message>
 <message><source>incarnation meant</source>
   <translation>所指化身编号</translation></message>
+<message><source>incoming</source><comment>parameter</comment>
+  <translation>入站连接数</translation></message>
 <message><source>independent exponential failures</source>
   <translation>相互独立的指数分布故障</translation></message>
 <message><source>index order, each task to the node available first</source>
@@ -14350,16 +15194,44 @@
   <translation>按编号次序，各放到能最早完成它的节点</translation></message>
 <message><source>index order, each task to the node that computes it fastest</source>
   <translation>按编号次序，各任务放到计算它最快的节点</translation></message>
+<message><source>inflight</source><comment>parameter</comment>
+  <translation>在途追加请求数</translation></message>
 <message><source>informed</source>
   <translation>正在传播</translation></message>
+<message><source>init timeout</source><comment>parameter</comment>
+  <translation>初始化时限</translation></message>
+<message><source>initial</source><comment>parameter</comment>
+  <translation>初始节点数</translation></message>
+<message><source>inline bytes</source><comment>parameter</comment>
+  <translation>内联结果上限</translation></message>
 <message><source>inner width of a feed-forward block</source>
   <translation>前馈块的内部宽度</translation></message>
 <message><source>inner width of the block of such a layer</source>
   <translation>这类层中前馈块的内部宽度</translation></message>
+<message><source>input</source><comment>parameter</comment>
+  <translation>输入大小</translation></message>
 <message><source>input and output share one embedding</source>
   <translation>输入和输出共用一个嵌入矩阵</translation></message>
 <message><source>input bytes of a map</source>
   <translation>每个 map 任务读入的字节数</translation></message>
+<message><source>insertion</source><comment>parameter</comment>
+  <translation>插入空闲时段</translation></message>
+<message><source>inside</source><comment>parameter</comment>
+  <translation>服务器内带宽</translation></message>
+<message><source>inside latency</source><comment>parameter</comment>
+  <translation>服务器内延迟</translation></message>
+<message><source>intensity</source><comment>parameter</comment>
+  <translation>计算强度</translation></message>
+<message><source>interruptions</source><comment>parameter</comment>
+  <translation>中断率</translation></message>
+<message><source>interval</source><comment>parameter</comment>
+  <translation>间隔</translation></message>
+<message><source>io workers</source><comment>parameter</comment>
+  <translation>I/O 工作进程数</translation></message>
+<message><source>items</source>
+  <translation>题目数</translation></message>
+<message><source>items</source><comment>parameter</comment>
+  <translation>题目数</translation></message>
 <message><source>items for people to label, perhaps after a model has</source>
   <translation>交给人标注的题目，可先由模型标注</translation></message>
 <message><source>items per lease</source>
@@ -14372,24 +15244,54 @@
   <translation>条目均分；主节点在计算之后逐条接收消息</translation></message>
 <message><source>items to label; empty = 200</source>
   <translation>待标注的题目数；留空为 200</translation></message>
+<message><source>iterations</source><comment>parameter</comment>
+  <translation>迭代次数</translation></message>
 <message><source>iterations of the optimiser</source>
   <translation>优化器的迭代次数</translation></message>
 <message><source>iterations that repeat are simulated once and reused while nothing changes</source>
   <translation>重复的迭代只仿真一次，只要没有变化就复用</translation></message>
 <message><source>its algorithm; the first leaves the choice to the library</source>
   <translation>所用算法；第一项表示由通信库选择</translation></message>
+<message><source>jitter</source><comment>parameter</comment>
+  <translation>抖动</translation></message>
+<message><source>job startup</source><comment>parameter</comment>
+  <translation>作业启动时间</translation></message>
 <message><source>job: every job queues; session: the loop queues once and pays for idle time; batch: every iteration queues once</source>
   <translation>job：每个作业都排队；session：循环只排一次队，但空闲时间也计费；batch：每次迭代排一次队</translation></message>
 <message><source>jobs an hour, on average</source>
   <translation>平均每小时的作业数</translation></message>
+<message><source>join work</source><comment>parameter</comment>
+  <translation>汇合计算量</translation></message>
+<message><source>keep</source><comment>parameter</comment>
+  <translation>保留范围</translation></message>
 <message><source>keeps its nodes until the action of an alert scales them</source>
   <translation>节点数保持不变，只由告警的动作来伸缩</translation></message>
 <message><source>kernels in a step</source>
   <translation>每步的核函数个数</translation></message>
+<message><source>key</source><comment>parameter</comment>
+  <translation>排序依据</translation></message>
+<message><source>key groups</source><comment>parameter</comment>
+  <translation>键组数</translation></message>
+<message><source>key heads</source><comment>parameter</comment>
+  <translation>键值头数</translation></message>
+<message><source>key value rank</source><comment>parameter</comment>
+  <translation>键值压缩维数</translation></message>
+<message><source>keys</source><comment>parameter</comment>
+  <translation>键数</translation></message>
 <message><source>keys moved</source>
   <translation>迁移的键</translation></message>
+<message><source>kill at</source><comment>parameter</comment>
+  <translation>退出时刻</translation></message>
+<message><source>kill executor</source><comment>parameter</comment>
+  <translation>退出的执行器</translation></message>
 <message><source>killed at its limit</source>
   <translation>因超时被终止</translation></message>
+<message><source>killed jobs</source><comment>metric</comment>
+  <translation>超时终止的作业数</translation></message>
+<message><source>kind</source><comment>parameter</comment>
+  <translation>类别</translation></message>
+<message><source>kinds</source><comment>parameter</comment>
+  <translation>类别数</translation></message>
 <message><source>kinds of kernel, which alternate</source>
   <translation>核函数的类别数，各类别交替出现</translation></message>
 <message><source>kinds of processor that may run a kernel, separated by ';'</source>
@@ -14400,6 +15302,8 @@
   <translation>已知的有</translation></message>
 <message><source>known already</source>
   <translation>早已知道</translation></message>
+<message><source>labels</source><comment>parameter</comment>
+  <translation>标签文件</translation></message>
 <message><source>labels to choose from; empty = 2, or one for each share</source>
   <translation>可选的类别数；留空为 2，或与占比的个数相同</translation></message>
 <message><source>lane</source>
@@ -14418,6 +15322,10 @@
   <translation>最大时间戳</translation></message>
 <message><source>last read</source>
   <translation>上次读到的值</translation></message>
+<message><source>last write</source><comment>metric</comment>
+  <translation>最后写入时刻</translation></message>
+<message><source>latency</source><comment>parameter</comment>
+  <translation>延迟</translation></message>
 <message><source>latency between GPUs of two servers, s</source>
   <translation>两台服务器的 GPU 之间的延迟，s</translation></message>
 <message><source>latency between a device and its site, s</source>
@@ -14430,10 +15338,14 @@
   <translation>叶交换机与脊交换机之间的延迟，s</translation></message>
 <message><source>latency between two GPUs of a server, s</source>
   <translation>同一服务器内两个 GPU 之间的延迟，s</translation></message>
+<message><source>latency factor</source><comment>parameter</comment>
+  <translation>延迟因子</translation></message>
 <message><source>latency from a worker to the scheduler</source>
   <translation>从工作进程到调度器的延迟</translation></message>
 <message><source>latency from the scheduler to a worker</source>
   <translation>从调度器到工作进程的延迟</translation></message>
+<message><source>latency goal</source><comment>parameter</comment>
+  <translation>延迟目标</translation></message>
 <message><source>latency of a cloud node's link, s</source>
   <translation>云节点链路的延迟，s</translation></message>
 <message><source>latency of a copy on one node, in s</source>
@@ -14460,6 +15372,10 @@
   <translation>潜在注意力：压缩后查询的维数</translation></message>
 <message><source>latest start</source>
   <translation>最迟开始时间</translation></message>
+<message><source>launch</source><comment>parameter</comment>
+  <translation>启动开销</translation></message>
+<message><source>layers</source><comment>parameter</comment>
+  <translation>层数</translation></message>
 <message><source>layers of attention and feed-forward block</source>
   <translation>层数，每层含注意力和前馈块</translation></message>
 <message><source>layers that have one feed-forward block in place of experts</source>
@@ -14468,50 +15384,114 @@
   <translation>使用滑动窗口的层数；留空且有窗口时为全部</translation></message>
 <message><source>layers, of equal size and time</source>
   <translation>层数，各层大小和用时相同</translation></message>
+<message><source>lead</source><comment>parameter</comment>
+  <translation>领先量或提前量</translation></message>
 <message><source>lead: answers by which one class must be ahead of the next</source>
   <translation>lead：一个类别必须领先第二名的回答数</translation></message>
 <message><source>leader</source>
   <translation>领导者</translation></message>
+<message><source>leaf</source><comment>parameter</comment>
+  <translation>叶交换机下服务器数</translation></message>
 <message><source>leaf switches, one a rack</source>
   <translation>叶交换机数，每个机架一台</translation></message>
+<message><source>leak</source><comment>parameter</comment>
+  <translation>内存泄漏量</translation></message>
+<message><source>learn</source><comment>parameter</comment>
+  <translation>实际学习的模型</translation></message>
+<message><source>learned</source><comment>parameter</comment>
+  <translation>训练集大小</translation></message>
 <message><source>learner</source>
   <translation>学习者</translation></message>
 <message><source>learners</source>
   <translation>学习成员</translation></message>
+<message><source>learning</source><comment>parameter</comment>
+  <translation>学习曲线指数</translation></message>
 <message><source>learning rate of gradient descent</source>
   <translation>梯度下降的学习率</translation></message>
 <message><source>learns on this very instance, with noisy costs, which candidate is most robust</source>
   <translation>就在这个算例上给代价加噪声，试出哪个候选调度器最抗干扰</translation></message>
+<message><source>lease</source><comment>parameter</comment>
+  <translation>租约时长</translation></message>
+<message><source>lease timeout</source><comment>parameter</comment>
+  <translation>租约超时时间</translation></message>
 <message><source>least size of a merged partition (spark.sql.adaptive.coalescePartitions.minPartitionSize); unset: 1 MiB since 3.2</source>
   <translation>合并后分区的最小大小（spark.sql.adaptive.coalescePartitions.minPartitionSize）；不设：3.2 起为 1 MiB</translation></message>
 <message><source>least work of a task, flop</source>
   <translation>任务的最小计算量，flop</translation></message>
+<message><source>leave at once</source><comment>parameter</comment>
+  <translation>移除后立即卸任</translation></message>
+<message><source>leaves</source><comment>parameter</comment>
+  <translation>叶交换机数</translation></message>
+<message><source>left</source><comment>parameter</comment>
+  <translation>左侧规模</translation></message>
+<message><source>legacy reset</source><comment>parameter</comment>
+  <translation>旧版重置规则</translation></message>
+<message><source>length</source><comment>parameter</comment>
+  <translation>长度</translation></message>
 <message><source>length of a further calibration window every 24 h</source>
   <translation>每 24 h 一次的额外校准窗口的长度</translation></message>
 <message><source>length of the regular calibration window, in which no job starts</source>
   <translation>定期校准窗口的长度，其间不启动作业</translation></message>
+<message><source>length spread</source><comment>parameter</comment>
+  <translation>长度离散程度</translation></message>
+<message><source>lengths</source><comment>parameter</comment>
+  <translation>长度分布</translation></message>
 <message><source>level by level, the task of largest rounded rank first</source>
   <translation>逐层进行，取整后秩最大的任务优先</translation></message>
+<message><source>levels</source><comment>metric</comment>
+  <translation>层数</translation></message>
 <message><source>levels of switches with full bisection: k^3/4 nodes of order k, or any shape as SimGrid's FAT_TREE</source>
   <translation>全对分带宽的多级交换机：k 阶有 k^3/4 个节点，或同 SimGrid 的 FAT_TREE 的任意形状</translation></message>
+<message><source>library</source><comment>parameter</comment>
+  <translation>通信库</translation></message>
 <message><source>like ETF, but compares two candidates instead of all pairs</source>
   <translation>只看两个候选而非所有对的 ETF</translation></message>
+<message><source>limit</source><comment>parameter</comment>
+  <translation>总量上限</translation></message>
 <message><source>limit on outstanding requests; without a rate, users who ask again at once</source>
   <translation>未完成请求数的上限；未给出速率时，即收到回答后立即再次提问的用户数</translation></message>
+<message><source>limiter</source><comment>parameter</comment>
+  <translation>总带宽上限</translation></message>
 <message><source>lin-kv and txn-list-append: number of keys in use</source>
   <translation>lin-kv 和 txn-list-append：使用的键数</translation></message>
 <message><source>lin-kv: share of updates that are a compare-and-set, 0 to 1</source>
   <translation>lin-kv：更新中比较并设置操作的比例，0 到 1</translation></message>
+<message><source>lineage bytes</source><comment>parameter</comment>
+  <translation>血缘大小上限</translation></message>
 <message><source>linearizability</source>
   <translation>线性一致性</translation></message>
+<message><source>links</source><comment>parameter</comment>
+  <translation>按实际链路</translation></message>
+<message><source>list</source><comment>parameter</comment>
+  <translation>请求列表</translation></message>
 <message><source>list schedulers</source>
   <translation>列表调度</translation></message>
 <message><source>list scheduling by independent switches; HEFT, CPOP, HLFET, MCT and others are special cases</source>
   <translation>由相互独立的选项组成的列表调度；HEFT、CPOP、HLFET、MCT 等都是其特例</translation></message>
 <message><source>list-based load balancing, or the cluster of most work first to the least loaded node</source>
   <translation>基于列表的负载均衡，或计算量最大的簇优先放到负载最小的节点</translation></message>
+<message><source>load</source>
+  <translation>负载</translation></message>
+<message><source>load</source><comment>parameter</comment>
+  <translation>负载</translation></message>
+<message><source>load bandwidth</source><comment>parameter</comment>
+  <translation>加载带宽</translation></message>
+<message><source>load time</source><comment>parameter</comment>
+  <translation>加载时间</translation></message>
+<message><source>load work</source><comment>parameter</comment>
+  <translation>加载计算量</translation></message>
+<message><source>local steps</source><comment>parameter</comment>
+  <translation>本地训练步数</translation></message>
+<message><source>locality</source><comment>metric</comment>
+  <translation>节点本地读取比例</translation></message>
+<message><source>locality</source><comment>parameter</comment>
+  <translation>数据本地性</translation></message>
+<message><source>locality wait</source><comment>parameter</comment>
+  <translation>本地性等待时间</translation></message>
 <message><source>longer run times and estimates are cut to this, s</source>
   <translation>更长的运行时间和申请时长截断为此值，s</translation></message>
+<message><source>longest</source><comment>parameter</comment>
+  <translation>时长上限</translation></message>
 <message><source>longest path to an exit with mean transfers, with transfers at mean bandwidth, or without transfers; or the task's own priority</source>
   <translation>到出口的最长路径：含平均传输、按平均带宽传输、不含传输；或任务自身的优先级</translation></message>
 <message><source>longest time for which an idle replica lets a request wait for a full batch, s</source>
@@ -14520,24 +15500,102 @@
   <translation>处于不确定状态的最长时间</translation></message>
 <message><source>longest wait of an event in a network buffer: execution.buffer-timeout</source>
   <translation>事件在网络缓冲区中的最长等待时间：execution.buffer-timeout</translation></message>
+<message><source>loopback</source><comment>parameter</comment>
+  <translation>回环带宽</translation></message>
+<message><source>loopback latency</source><comment>parameter</comment>
+  <translation>回环延迟</translation></message>
+<message><source>lost blocks</source><comment>metric</comment>
+  <translation>丢失的块数</translation></message>
+<message><source>lost bytes</source><comment>metric</comment>
+  <translation>丢失的数据量</translation></message>
+<message><source>lost files</source><comment>metric</comment>
+  <translation>丢失的文件数</translation></message>
+<message><source>lost scheduler messages</source><comment>metric</comment>
+  <translation>丢失的调度器消息</translation></message>
+<message><source>lost share</source><comment>metric</comment>
+  <translation>数据块丢失比例</translation></message>
 <message><source>lower bound: restricted work spread over the cores that may do it</source>
   <translation>下界：受限的工作分摊到允许的核心上</translation></message>
 <message><source>makes the autoscaler add or remove nodes</source>
   <translation>让自动伸缩器增加或移除节点</translation></message>
+<message><source>makespan</source><comment>metric</comment>
+  <translation>完工时间</translation></message>
 <message><source>makespan - baselineMakespan</source>
   <translation>隐私规则增加的完工时间</translation></message>
 <message><source>makespan of the same scenario without its privacy rules</source>
   <translation>同一场景在没有隐私规则时的完工时间</translation></message>
+<message><source>map by</source><comment>parameter</comment>
+  <translation>进程映射方式</translation></message>
+<message><source>map cost</source><comment>parameter</comment>
+  <translation>map 每字节计算量</translation></message>
+<message><source>map slots</source><comment>parameter</comment>
+  <translation>map 槽位数</translation></message>
 <message><source>map tasks, in place of the split; unset: one a split</source>
   <translation>map 任务数，代替分片大小；不设则每个分片一个</translation></message>
 <message><source>map tasks, one a block</source>
   <translation>map 任务数，每个数据块一个</translation></message>
 <message><source>map tasks; map k would rather run on node nk</source>
   <translation>map 任务数；第 k 个优先在节点 nk 上运行</translation></message>
+<message><source>map work</source><comment>parameter</comment>
+  <translation>map 计算量</translation></message>
+<message><source>mapping</source><comment>parameter</comment>
+  <translation>映射方式</translation></message>
+<message><source>maps</source><comment>parameter</comment>
+  <translation>map 任务数</translation></message>
 <message><source>maps that a node runs at once; 0 = one per core (mapred.tasktracker.map.tasks.maximum); unset: by version</source>
   <translation>一个节点同时运行的 map 数；0 = 每个核心一个（mapred.tasktracker.map.tasks.maximum）；不填：由版本决定</translation></message>
 <message><source>markers</source>
   <translation>标记消息数</translation></message>
+<message><source>master</source><comment>parameter</comment>
+  <translation>主控节点</translation></message>
+<message><source>master attempts</source><comment>parameter</comment>
+  <translation>主控进程尝试次数</translation></message>
+<message><source>max</source><comment>parameter</comment>
+  <translation>最多节点数</translation></message>
+<message><source>max age</source><comment>parameter</comment>
+  <translation>等待时间封顶值</translation></message>
+<message><source>max attempts</source><comment>parameter</comment>
+  <translation>最大尝试次数</translation></message>
+<message><source>max bytes</source><comment>parameter</comment>
+  <translation>最大数据量</translation></message>
+<message><source>max circuits</source><comment>parameter</comment>
+  <translation>最大线路数</translation></message>
+<message><source>max failures</source><comment>parameter</comment>
+  <translation>最大失败次数</translation></message>
+<message><source>max imbalance</source><comment>parameter</comment>
+  <translation>最大不均衡度</translation></message>
+<message><source>max num batched tokens</source><comment>parameter</comment>
+  <translation>每批最大词元数</translation></message>
+<message><source>max num seqs</source><comment>parameter</comment>
+  <translation>每批最大请求数</translation></message>
+<message><source>max ongoing requests</source><comment>parameter</comment>
+  <translation>最大并发请求数</translation></message>
+<message><source>max output</source><comment>parameter</comment>
+  <translation>输出上限</translation></message>
+<message><source>max parallelism</source><comment>parameter</comment>
+  <translation>最大并行度</translation></message>
+<message><source>max rate</source><comment>parameter</comment>
+  <translation>最大消息速率</translation></message>
+<message><source>max recoveries</source><comment>parameter</comment>
+  <translation>最大恢复次数</translation></message>
+<message><source>max restarts</source><comment>parameter</comment>
+  <translation>最大重启次数</translation></message>
+<message><source>max retries</source><comment>parameter</comment>
+  <translation>最大重试次数</translation></message>
+<message><source>max spill</source><comment>parameter</comment>
+  <translation>最大溢写量</translation></message>
+<message><source>max stage attempts</source><comment>parameter</comment>
+  <translation>阶段最大尝试次数</translation></message>
+<message><source>max stops</source><comment>parameter</comment>
+  <translation>最大中断次数</translation></message>
+<message><source>max wait</source><comment>parameter</comment>
+  <translation>最长等待时间</translation></message>
+<message><source>max weight</source><comment>parameter</comment>
+  <translation>最大权重</translation></message>
+<message><source>max width</source><comment>parameter</comment>
+  <translation>最多核心数</translation></message>
+<message><source>max work</source><comment>parameter</comment>
+  <translation>最大计算量</translation></message>
 <message><source>max-min fair rates by progressive filling: no transfer can gain without a slower one losing</source>
   <translation>用逐步填充求最大最小公平速率：任何传输要加快，都会使更慢的传输变慢</translation></message>
 <message><source>max-plus recursion of one queue</source>
@@ -14566,22 +15624,38 @@
   <translation>平均 OCT</translation></message>
 <message><source>mean PCM x children</source>
   <translation>平均 PCM × 后继任务数</translation></message>
+<message><source>mean bounded slowdown</source><comment>metric</comment>
+  <translation>平均有界减速比</translation></message>
 <message><source>mean cores of a job, where widths do not go from the least to the most</source>
   <translation>作业的平均核心数，用于不按最少到最多取值的分布</translation></message>
 <message><source>mean events per second</source>
   <translation>平均每秒事件数</translation></message>
+<message><source>mean nodes</source><comment>metric</comment>
+  <translation>平均节点数</translation></message>
 <message><source>mean number of jobs that a user submits in one go</source>
   <translation>用户一次连续提交的平均作业数</translation></message>
 <message><source>mean number of neighbours in a power-law or random graph; of out-edges if directed</source>
   <translation>幂律图或随机图中的平均邻居数；有向时为平均出边数</translation></message>
 <message><source>mean number of neighbours in a random graph</source>
   <translation>随机图中每个顶点的平均邻居数</translation></message>
+<message><source>mean power</source><comment>metric</comment>
+  <translation>平均功率</translation></message>
+<message><source>mean read time</source><comment>metric</comment>
+  <translation>平均读取时间</translation></message>
+<message><source>mean ready</source><comment>metric</comment>
+  <translation>平均就绪任务数</translation></message>
 <message><source>mean request time</source>
+  <translation>请求的平均用时</translation></message>
+<message><source>mean request time</source><comment>metric</comment>
   <translation>请求的平均用时</translation></message>
 <message><source>mean requests per second; 0 = all at once; empty = that of the file, or 5</source>
   <translation>平均每秒请求数；0 表示同时到达；留空则取文件中的速率，或 5</translation></message>
+<message><source>mean response</source><comment>metric</comment>
+  <translation>平均响应时间</translation></message>
 <message><source>mean run time of a job, s; 1 h unless rate and load decide it</source>
   <translation>作业的平均运行时间，s；不由到达率和负载决定时为 1 h</translation></message>
+<message><source>mean slowdown</source><comment>metric</comment>
+  <translation>平均减速比</translation></message>
 <message><source>mean time between failures of the whole job, for young and daly; unset: by the failure plan</source>
   <translation>整个作业的平均故障间隔，用于 young 和 daly；未设置：按故障方案</translation></message>
 <message><source>mean time between the jobs of a burst, s; a hundredth of the mean gap without it</source>
@@ -14604,12 +15678,16 @@
   <translation>回答的平均词元数</translation></message>
 <message><source>mean transfer time. pairs: mean over pairs of nodes of latency + bytes / bandwidth; bandwidth: mean latency + bytes / mean bandwidth, as the paper has it. They differ where links do</source>
   <translation>平均传输时间。pairs：各节点对的“延迟 + 字节数 / 带宽”的平均值；bandwidth：平均延迟 + 字节数 / 平均带宽，即论文中的公式。链路不同时两者不同</translation></message>
+<message><source>mean wait</source><comment>metric</comment>
+  <translation>平均等待时间</translation></message>
 <message><source>mean work of a job, flop</source>
   <translation>作业的平均计算量，flop</translation></message>
 <message><source>mean work of a request, flop</source>
   <translation>请求的平均计算量，flop</translation></message>
 <message><source>mean work of a task, flop</source>
   <translation>任务的平均计算量，flop</translation></message>
+<message><source>mean write time</source><comment>metric</comment>
+  <translation>平均写入时间</translation></message>
 <message><source>meanResponse</source>
   <translation>平均响应时间</translation></message>
 <message><source>median commit latency</source>
@@ -14624,8 +15702,18 @@
   <translation>成员表</translation></message>
 <message><source>member table back</source>
   <translation>返回成员表</translation></message>
+<message><source>memory</source><comment>parameter</comment>
+  <translation>内存</translation></message>
+<message><source>memory bandwidth</source><comment>parameter</comment>
+  <translation>显存带宽</translation></message>
+<message><source>memory efficiency</source><comment>parameter</comment>
+  <translation>显存带宽效率</translation></message>
+<message><source>memory fraction</source><comment>parameter</comment>
+  <translation>可用内存比例</translation></message>
 <message><source>memory in which a map sorts its output, B; 0 = all fits (mapreduce.task.io.sort.mb); unset: by version</source>
   <translation>map 对输出排序所用的内存，B；0 = 全部放得下（mapreduce.task.io.sort.mb）；不填：由版本决定</translation></message>
+<message><source>memory limit</source><comment>parameter</comment>
+  <translation>内存上限</translation></message>
 <message><source>memory of a GPU, B; 0 = unlimited</source>
   <translation>GPU 的显存，B；0 = 不限</translation></message>
 <message><source>memory of a node, B; 0 = unlimited</source>
@@ -14638,8 +15726,12 @@
   <translation>一个 gpu 的内存，B；0 = 不限</translation></message>
 <message><source>memory of the machine, B; 0 = unlimited</source>
   <translation>计算机的内存，B；0 = 不限</translation></message>
+<message><source>memory period</source><comment>parameter</comment>
+  <translation>内存检查间隔</translation></message>
 <message><source>memory that an anomaly takes while it runs, in chunks</source>
   <translation>求距平时占用的内存，以分块计</translation></message>
+<message><source>memory threshold</source><comment>parameter</comment>
+  <translation>内存阈值</translation></message>
 <message><source>memory, accelerators, rates, storage, groups, labels, edge devices, people, profiles</source>
   <translation>内存、加速器、各类运算的速度、存储、分组、标签、边缘设备、人、随时间变化的配置</translation></message>
 <message><source>memory, accelerators, storage, groups, labels, profiles</source>
@@ -14662,6 +15754,16 @@
   <translation>工作进程的 memory_limit；0：所在节点的内存</translation></message>
 <message><source>memoryless: as likely at any age</source>
   <translation>无记忆：与已运行多久无关</translation></message>
+<message><source>merge factor</source><comment>parameter</comment>
+  <translation>归并路数</translation></message>
+<message><source>message bytes</source><comment>parameter</comment>
+  <translation>消息长度</translation></message>
+<message><source>message time</source><comment>parameter</comment>
+  <translation>每消息耗时</translation></message>
+<message><source>message work</source><comment>parameter</comment>
+  <translation>每消息计算量</translation></message>
+<message><source>messages</source><comment>parameter</comment>
+  <translation>消息数</translation></message>
 <message><source>messages a command</source>
   <translation>每条命令的消息数</translation></message>
 <message><source>messages a member</source>
@@ -14692,20 +15794,70 @@
   <translation>每个进程一秒内最多可发送的消息数</translation></message>
 <message><source>messages travel while workers compute; by version: not with bsp</source>
   <translation>消息在计算的同时传输；按版本：bsp 不这样做</translation></message>
+<message><source>metro bandwidth</source><comment>parameter</comment>
+  <translation>城域网带宽</translation></message>
+<message><source>metro latency</source><comment>parameter</comment>
+  <translation>城域网延迟</translation></message>
+<message><source>micro batch</source><comment>parameter</comment>
+  <translation>微批次大小</translation></message>
+<message><source>min</source><comment>parameter</comment>
+  <translation>最少节点数</translation></message>
+<message><source>min bytes</source><comment>parameter</comment>
+  <translation>最小数据量</translation></message>
+<message><source>min partition size</source><comment>parameter</comment>
+  <translation>最小分区大小</translation></message>
+<message><source>min sites</source><comment>parameter</comment>
+  <translation>最少站点数</translation></message>
+<message><source>min task runtime</source><comment>parameter</comment>
+  <translation>最短任务运行时间</translation></message>
+<message><source>min width</source><comment>parameter</comment>
+  <translation>最少核心数</translation></message>
+<message><source>min work</source><comment>parameter</comment>
+  <translation>最小计算量</translation></message>
+<message><source>min workers</source><comment>parameter</comment>
+  <translation>最少工作进程数</translation></message>
 <message><source>minimum number of nodes</source>
   <translation>至少保留的节点数</translation></message>
 <message><source>minimum of T(p)</source>
   <translation>T(p) 的最小值</translation></message>
 <message><source>minimum standard deviation of the heartbeat interval, s</source>
   <translation>心跳间隔标准差的下限，s</translation></message>
+<message><source>missed deadlines</source><comment>metric</comment>
+  <translation>错过截止时间的比例</translation></message>
+<message><source>missed incidents</source><comment>metric</comment>
+  <translation>漏报的事故数</translation></message>
 <message><source>missed its deadline</source>
   <translation>错过截止时间</translation></message>
 <message><source>misses some</source>
   <translation>认为有成员已故障</translation></message>
+<message><source>missing blocks</source><comment>metric</comment>
+  <translation>缺失的块数</translation></message>
+<message><source>mode</source><comment>parameter</comment>
+  <translation>模式</translation></message>
+<message><source>model</source><comment>parameter</comment>
+  <translation>模型</translation></message>
+<message><source>model accuracy</source><comment>parameter</comment>
+  <translation>模型正确率</translation></message>
+<message><source>model points</source><comment>parameter</comment>
+  <translation>模型分值</translation></message>
+<message><source>model votes</source><comment>parameter</comment>
+  <translation>模型参与投票</translation></message>
+<message><source>model work</source><comment>parameter</comment>
+  <translation>模型计算量</translation></message>
+<message><source>models</source><comment>parameter</comment>
+  <translation>模型数</translation></message>
+<message><source>models right</source><comment>parameter</comment>
+  <translation>答对的模型数</translation></message>
 <message><source>money in transit</source>
   <translation>在途金额</translation></message>
 <message><source>money recorded</source>
   <translation>快照中的总金额</translation></message>
+<message><source>monitor interval</source><comment>parameter</comment>
+  <translation>监控间隔</translation></message>
+<message><source>monthly cost</source><comment>metric</comment>
+  <translation>每月费用</translation></message>
+<message><source>most</source><comment>parameter</comment>
+  <translation>回答数上限</translation></message>
 <message><source>most bytes on a dependency</source>
   <translation>每条依赖最多传输的字节数</translation></message>
 <message><source>most cores of a job; without it a quarter of the capacity, or all of it with a width</source>
@@ -14720,12 +15872,20 @@
   <translation>mpirun --map-by；core：依次填满各节点的核心；node：进程轮流放到各节点</translation></message>
 <message><source>mpirun -n; unset: as the program says, else one per core</source>
   <translation>mpirun -n；未设置时：由程序决定，否则每个核心一个进程</translation></message>
+<message><source>mtbf</source><comment>metric</comment>
+  <translation>平均故障间隔时间</translation></message>
+<message><source>mtbf</source><comment>parameter</comment>
+  <translation>平均故障间隔时间</translation></message>
 <message><source>multiple of the median above which a partition is large (spark.sql.adaptive.skewJoin.skewedPartitionFactor)</source>
   <translation>超过中位数多少倍算大（spark.sql.adaptive.skewJoin.skewedPartitionFactor）</translation></message>
 <message><source>multiple of the median above which a task is slow (spark.speculation.multiplier); unset: 1.5, since 4.0 3</source>
   <translation>超过中位数多少倍算慢（spark.speculation.multiplier）；不设：1.5，4.0 起为 3</translation></message>
+<message><source>multiplier</source><comment>parameter</comment>
+  <translation>慢任务判定倍数</translation></message>
 <message><source>must be at least 1 s</source>
   <translation>至少应为 1 s</translation></message>
+<message><source>mutation</source><comment>parameter</comment>
+  <translation>变异概率</translation></message>
 <message><source>mutation probability</source>
   <translation>变异概率</translation></message>
 <message><source>mutex: time that a client holds the lock, s</source>
@@ -14736,6 +15896,10 @@
   <translation>n 个并发访问总共得到 disk / (1 + diskPenalty (n - 1))</translation></message>
 <message><source>name of the program that is asked; not given: the first with JSON messages</source>
   <translation>接收请求的程序的名称；未指定时为第一个使用 JSON 消息的程序</translation></message>
+<message><source>name server down seconds</source><comment>metric</comment>
+  <translation>NameNode 宕机时间</translation></message>
+<message><source>name server memory</source><comment>metric</comment>
+  <translation>NameNode 内存</translation></message>
 <message><source>name, group or label of the server's node; unset: the first node</source>
   <translation>服务器节点的名称、分组或标签；未设置：第一个节点</translation></message>
 <message><source>named systems</source>
@@ -14744,6 +15908,8 @@
   <translation>名称、数据、每个任务除一个以外的依赖、位置、优先级、截止时间</translation></message>
 <message><source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues</source>
   <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
+<message><source>neighbours</source><comment>parameter</comment>
+  <translation>邻近方案数</translation></message>
 <message><source>never told</source>
   <translation>未收到消息的比例</translation></message>
 <message><source>newest</source>
@@ -14754,6 +15920,8 @@
   <translation>新就绪的任务立即加入，或等之前就绪的任务全部分配后再加入</translation></message>
 <message><source>news</source>
   <translation>消息</translation></message>
+<message><source>news</source><comment>parameter</comment>
+  <translation>更新消息长度</translation></message>
 <message><source>news a member</source>
   <translation>每个成员收到的新消息数</translation></message>
 <message><source>no answer</source>
@@ -14770,8 +15938,24 @@
   <translation>没有传输；核心相同；任务只占一个核心；有任务就绪时核心从不空闲</translation></message>
 <message><source>no-op</source>
   <translation>空操作</translation></message>
+<message><source>node</source><comment>parameter</comment>
+  <translation>节点选择</translation></message>
+<message><source>node cost</source><comment>metric</comment>
+  <translation>节点费用</translation></message>
+<message><source>node failures</source><comment>metric</comment>
+  <translation>节点故障次数</translation></message>
+<message><source>node failures</source><comment>parameter</comment>
+  <translation>单节点失败上限</translation></message>
+<message><source>node seconds</source><comment>metric</comment>
+  <translation>节点计费时间</translation></message>
 <message><source>node that gets results and sends broadcasts; empty: the storage node, else the first</source>
   <translation>接收结果并发出广播的节点；留空：存储节点，否则为第一个节点</translation></message>
+<message><source>node wait</source><comment>parameter</comment>
+  <translation>节点本地等待时间</translation></message>
+<message><source>nodes</source><comment>metric</comment>
+  <translation>节点数</translation></message>
+<message><source>nodes</source><comment>parameter</comment>
+  <translation>节点数</translation></message>
 <message><source>nodes around one switch as SimGrid's &lt;cluster&gt;: backbone, loopback, limiter, kinds of sharing</source>
   <translation>节点围绕一台交换机，同 SimGrid 的 &lt;cluster&gt;：主干、回环、限速、共享方式</translation></message>
 <message><source>nodes in all, in place of 'by'</source>
@@ -14806,8 +15990,16 @@
   <translation>增加的节点数；负数表示减少</translation></message>
 <message><source>nodes, separated by blanks, whose executor exits while the node lives on</source>
   <translation>执行器退出而节点仍在的节点，以空格分隔</translation></message>
+<message><source>noise</source><comment>parameter</comment>
+  <translation>噪声</translation></message>
+<message><source>noise model</source><comment>parameter</comment>
+  <translation>噪声模型</translation></message>
 <message><source>not compared</source>
   <translation>未比较</translation></message>
+<message><source>notifications</source><comment>metric</comment>
+  <translation>通知数</translation></message>
+<message><source>num GPU blocks</source><comment>parameter</comment>
+  <translation>GPU 缓存块数</translation></message>
 <message><source>number format of the KV cache; auto = the model's</source>
   <translation>KV 缓存的数值格式；auto = 与模型相同</translation></message>
 <message><source>number format of the weights; auto = as the model states it</source>
@@ -14868,8 +16060,22 @@
   <translation>每个数值占两个字节</translation></message>
 <message><source>o of LogP: what a message takes of its sender's time, and again of its receiver's</source>
   <translation>LogP 的 o：一条消息占用发送方的时间，接收方同样如此</translation></message>
+<message><source>object bytes</source><comment>metric</comment>
+  <translation>对象存储数据量</translation></message>
+<message><source>object gets</source><comment>metric</comment>
+  <translation>对象读请求数</translation></message>
+<message><source>object puts</source><comment>metric</comment>
+  <translation>对象写请求数</translation></message>
+<message><source>object store</source><comment>parameter</comment>
+  <translation>对象存储大小</translation></message>
+<message><source>objects throttled</source><comment>metric</comment>
+  <translation>对象存储限流次数</translation></message>
+<message><source>of</source><comment>parameter</comment>
+  <translation>候选调度器</translation></message>
 <message><source>of the files that nodes read, those from their own cache</source>
   <translation>节点读取的文件中命中本地缓存的比例</translation></message>
+<message><source>offloaded share</source><comment>metric</comment>
+  <translation>卸载比例</translation></message>
 <message><source>offloading policies</source>
   <translation>卸载策略</translation></message>
 <message><source>oldest</source>
@@ -14928,52 +16134,120 @@
   <translation>在线：编号最小的就绪任务放到编号最小的空闲节点</translation></message>
 <message><source>open: </source>
   <translation>未结束：</translation></message>
+<message><source>operation</source><comment>parameter</comment>
+  <translation>运算类别</translation></message>
 <message><source>operations a second of all clients together</source>
   <translation>所有客户端每秒的操作总数</translation></message>
 <message><source>optimistic costs with the real link instead of the mean transfer</source>
   <translation>乐观代价用真实链路而非平均传输时间</translation></message>
+<message><source>order</source><comment>parameter</comment>
+  <translation>顺序</translation></message>
 <message><source>order among jobs (spark.scheduler.mode); auto: fair if the job has pools</source>
   <translation>作业之间的顺序（spark.scheduler.mode）；auto：作业有调度池时为 fair</translation></message>
 <message><source>order of the queue: by arrival, estimate, cores, earliest deadline, the job's own priority, or the greatest (wait + estimate) / estimate</source>
   <translation>队列顺序：按提交时间、申请时长、核心数、最早截止时间、作业自身的优先级，或（等待 + 申请时长）/ 申请时长的最大者</translation></message>
 <message><source>ordinary</source>
   <translation>普通</translation></message>
+<message><source>out of band</source><comment>parameter</comment>
+  <translation>带外心跳</translation></message>
 <message><source>outcome</source>
   <translation>结果</translation></message>
+<message><source>outgoing</source><comment>parameter</comment>
+  <translation>出站连接数</translation></message>
 <message><source>outgoing voters</source>
   <translation>将退出的投票成员</translation></message>
+<message><source>output</source><comment>parameter</comment>
+  <translation>输出大小</translation></message>
 <message><source>output of all processes together, in bytes</source>
   <translation>所有进程的输出总量上限，单位为字节</translation></message>
+<message><source>overhead</source><comment>parameter</comment>
+  <translation>开销</translation></message>
+<message><source>overlap</source><comment>parameter</comment>
+  <translation>计算与通信重叠</translation></message>
+<message><source>overrun</source><comment>parameter</comment>
+  <translation>超时处理</translation></message>
+<message><source>oversubscription</source><comment>parameter</comment>
+  <translation>收敛比</translation></message>
+<message><source>p99 request time</source><comment>metric</comment>
+  <translation>请求的 p99 用时</translation></message>
+<message><source>p99 response</source><comment>metric</comment>
+  <translation>p99 响应时间</translation></message>
+<message><source>packet</source><comment>parameter</comment>
+  <translation>数据包大小</translation></message>
 <message><source>packet size of the write pipeline, B</source>
   <translation>写入流水线的数据包大小，B</translation></message>
+<message><source>pages per week</source><comment>metric</comment>
+  <translation>每周紧急通知数</translation></message>
+<message><source>paid traffic</source><comment>metric</comment>
+  <translation>计费流量</translation></message>
 <message><source>pairs of ranks send a message back and forth</source>
   <translation>进程两两配对，来回发送一条消息</translation></message>
 <message><source>pairs of ready task and node drawn among those that lengthen the plan least; the best of several plans</source>
   <translation>在使方案增长最少的（就绪任务，节点）对中随机选取；取多个方案中最好的</translation></message>
+<message><source>parallel availability</source><comment>metric</comment>
+  <translation>并联可用性</translation></message>
+<message><source>parallel copies</source><comment>parameter</comment>
+  <translation>并行拉取数</translation></message>
+<message><source>parallelism</source><comment>parameter</comment>
+  <translation>并行度</translation></message>
 <message><source>parents of a task below the first layer</source>
   <translation>从第二层起每个任务的前驱数</translation></message>
+<message><source>parity</source><comment>parameter</comment>
+  <translation>校验单元数</translation></message>
 <message><source>parity units of the erasure code</source>
   <translation>纠删码的校验单元数</translation></message>
+<message><source>parse cost</source><comment>parameter</comment>
+  <translation>解析每字节计算量</translation></message>
 <message><source>part</source>
   <translation>类别</translation></message>
+<message><source>part</source><comment>parameter</comment>
+  <translation>分段大小</translation></message>
 <message><source>part of a link's bandwidth that carries payload (cm02 and custom 1, lv08 0.97)</source>
   <translation>链路带宽中用于有效数据的部分（cm02 与 custom 为 1，lv08 为 0.97）</translation></message>
 <message><source>part of its rate that a transfer takes in the reverse direction (cm02 and custom 0, lv08 0.05)</source>
   <translation>传输在反方向占用的速率比例（cm02 与 custom 为 0，lv08 为 0.05）</translation></message>
+<message><source>participation</source><comment>parameter</comment>
+  <translation>参与比例</translation></message>
+<message><source>partitioner</source><comment>parameter</comment>
+  <translation>分区方式</translation></message>
+<message><source>partitions</source><comment>parameter</comment>
+  <translation>分区数</translation></message>
 <message><source>partitions follow the sizes of the shuffle (spark.sql.adaptive.enabled); auto: since 3.2</source>
   <translation>按混洗的数据量调整分区（spark.sql.adaptive.enabled）；auto：3.2 起开启</translation></message>
 <message><source>partitions of the graph; unset: as pregel has it, and at least 8 under other systems</source>
   <translation>图的分区数；未设置：pregel 按其自身设置，其他系统至少 8 个</translation></message>
 <message><source>partitions the images are split into</source>
   <translation>图像分成多少个分区</translation></message>
+<message><source>parts</source><comment>parameter</comment>
+  <translation>份数</translation></message>
 <message><source>parts of each task, which take one core each and run at the same time, on one node or several</source>
   <translation>每个任务同时占用几份核心，可以分布在多个节点上</translation></message>
 <message><source>parts of one file that are transferred concurrently</source>
   <translation>一个文件同时传输的分段数</translation></message>
+<message><source>pass</source><comment>parameter</comment>
+  <translation>及格题数</translation></message>
 <message><source>passes of a worker in a step; unset: 1, of a transformer one for each sequence</source>
   <translation>工作进程在一个训练步中做前向和反向传播的次数；未设置时：1，Transformer 则每个序列一次</translation></message>
 <message><source>passes over the points, each a job</source>
   <translation>遍历数据点的次数，每次是一个作业</translation></message>
+<message><source>path computing</source><comment>metric</comment>
+  <translation>关键路径计算时间</translation></message>
+<message><source>path moving</source><comment>metric</comment>
+  <translation>关键路径传输时间</translation></message>
+<message><source>path recovering</source><comment>metric</comment>
+  <translation>关键路径恢复时间</translation></message>
+<message><source>path waiting</source><comment>metric</comment>
+  <translation>关键路径等待时间</translation></message>
+<message><source>path wasted</source><comment>metric</comment>
+  <translation>关键路径浪费的时间</translation></message>
+<message><source>patience</source><comment>parameter</comment>
+  <translation>无改进步数上限</translation></message>
+<message><source>pause</source><comment>parameter</comment>
+  <translation>暂停阈值</translation></message>
+<message><source>pauses</source><comment>metric</comment>
+  <translation>停顿次数</translation></message>
+<message><source>pay</source><comment>parameter</comment>
+  <translation>报酬</translation></message>
 <message><source>pay for an answer, without the platform's fee</source>
   <translation>每次回答的报酬，不含平台费用</translation></message>
 <message><source>pay for an expert's answer; five times the pay unless given</source>
@@ -14982,10 +16256,28 @@
   <translation>付费方</translation></message>
 <message><source>peak</source>
   <translation>峰值</translation></message>
+<message><source>peak</source><comment>parameter</comment>
+  <translation>高峰时刻</translation></message>
+<message><source>peak missing blocks</source><comment>metric</comment>
+  <translation>缺失的块数峰值</translation></message>
+<message><source>peak nodes</source><comment>metric</comment>
+  <translation>节点数峰值</translation></message>
+<message><source>peak power</source><comment>metric</comment>
+  <translation>峰值功率</translation></message>
+<message><source>peak ready</source><comment>metric</comment>
+  <translation>就绪任务数峰值</translation></message>
 <message><source>peak speed of a GPU at 16-bit precision, flop/s</source>
   <translation>GPU 的 16 位峰值算力，flop/s</translation></message>
 <message><source>peak speed of a GPU at 8-bit precision, flop/s</source>
   <translation>GPU 的 8 位峰值算力，flop/s</translation></message>
+<message><source>peak under replicated</source><comment>metric</comment>
+  <translation>副本不足的块数峰值</translation></message>
+<message><source>pending requests</source><comment>parameter</comment>
+  <translation>未决请求数</translation></message>
+<message><source>people</source>
+  <translation>人数</translation></message>
+<message><source>people</source><comment>parameter</comment>
+  <translation>人数</translation></message>
 <message><source>people who label items, and one machine for models; without an accuracy, a mix of all kinds</source>
   <translation>做标注的人，以及一台运行模型的计算机；未给出正确率时为各类人的混合</translation></message>
 <message><source>per cent it may add in one upPeriod; 0: no such policy</source>
@@ -14994,20 +16286,36 @@
   <translation>每个 downPeriod 内可移除的百分比；0 表示没有此策略</translation></message>
 <message><source>per cent of cores and memory in use below which a node may be removed</source>
   <translation>核心和内存的占用低于此百分比时，节点可以释放</translation></message>
+<message><source>per hour</source><comment>parameter</comment>
+  <translation>每小时作业数</translation></message>
+<message><source>per task</source><comment>parameter</comment>
+  <translation>每任务调度开销</translation></message>
+<message><source>period</source><comment>parameter</comment>
+  <translation>周期</translation></message>
 <message><source>period of the regular calibration</source>
   <translation>定期校准的周期</translation></message>
 <message><source>period of the swing; empty = the whole run</source>
   <translation>速率起伏的周期；留空则为整次运行</translation></message>
+<message><source>periodic</source><comment>parameter</comment>
+  <translation>周期性边界</translation></message>
+<message><source>persist</source><comment>parameter</comment>
+  <translation>保留结果</translation></message>
 <message><source>phi accrual failure detector: learns the timeout from past heartbeats</source>
   <translation>Phi 累积故障检测器：根据历史心跳估计超时时间</translation></message>
 <message><source>phi threshold: a member is suspected when its silence has a probability of 10^-phi</source>
   <translation>沉默这么久的概率低于 10 的负这么多次方时，就怀疑该成员</translation></message>
+<message><source>pieces</source>
+  <translation>分块数</translation></message>
+<message><source>pieces</source><comment>parameter</comment>
+  <translation>分块数</translation></message>
 <message><source>pieces that are sent one after another</source>
   <translation>切成多少块依次发送</translation></message>
 <message><source>ping</source>
   <translation>探测</translation></message>
 <message><source>ping for another</source>
   <translation>代为探测</translation></message>
+<message><source>pipeline</source><comment>parameter</comment>
+  <translation>流水线并行度</translation></message>
 <message><source>pipeline parallelism: stages over which the layers are spread; empty = automatic</source>
   <translation>流水线并行：各层分布到多少个流水级；留空 = 自动选择</translation></message>
 <message><source>pipeline schedule: one forward and one backward pass in turn, or all forward first</source>
@@ -15024,12 +16332,16 @@
   <translation>方案中的次序</translation></message>
 <message><source>place: </source>
   <translation>位置：</translation></message>
+<message><source>placement</source><comment>parameter</comment>
+  <translation>放置方式</translation></message>
 <message><source>plain bytes / bytes on the wire</source>
   <translation>原始字节 / 线上字节</translation></message>
 <message><source>plain bytes a second, in B/s (custom: no bound)</source>
   <translation>每秒原始字节，B/s（custom：无限制）</translation></message>
 <message><source>plain task list</source>
   <translation>简单任务列表</translation></message>
+<message><source>planned</source><comment>metric</comment>
+  <translation>方案用时</translation></message>
 <message><source>plans constructed half greedily, each improved until nothing helps</source>
   <translation>半贪心地构造方案，逐个改进到无法再改进</translation></message>
 <message><source>plans drawn in a round, of which the shortest is taken</source>
@@ -15042,10 +16354,22 @@
   <translation>要解码的方案数，含 HEFT 的方案（2000；超过 10000 个任务时更少）</translation></message>
 <message><source>plans with every candidate and takes the shortest plan</source>
   <translation>让每个候选调度器各做一个方案，取最短的</translation></message>
+<message><source>pods</source><comment>parameter</comment>
+  <translation>每节点任务上限</translation></message>
+<message><source>points</source><comment>parameter</comment>
+  <translation>所需分数</translation></message>
 <message><source>points: what one class must collect; a person's answer is 1</source>
   <translation>points：一个类别必须得到的分数；一个人的回答计 1 分</translation></message>
 <message><source>points: what the guess of a model counts</source>
   <translation>points：模型的猜测计多少分</translation></message>
+<message><source>policy</source><comment>parameter</comment>
+  <translation>策略</translation></message>
+<message><source>population</source><comment>parameter</comment>
+  <translation>种群规模</translation></message>
+<message><source>port</source><comment>parameter</comment>
+  <translation>端口带宽</translation></message>
+<message><source>ports</source><comment>parameter</comment>
+  <translation>端口数</translation></message>
 <message><source>ports of a server, which its GPUs share; empty = one for each GPU</source>
   <translation>每台服务器的端口数，由其 GPU 共用；留空 = 每个 GPU 一个</translation></message>
 <message><source>ports of a switch, even; k pods, k^3/4 nodes</source>
@@ -15056,12 +16380,30 @@
   <translation>GPU 的满载功率，W</translation></message>
 <message><source>power-law, road, ring, random, tree, grid, or a file of edges</source>
   <translation>power-law、road、ring、random、tree、grid，或一个边表文件</translation></message>
+<message><source>pre vote</source><comment>parameter</comment>
+  <translation>预投票</translation></message>
 <message><source>pre-candidate</source>
   <translation>预候选人</translation></message>
 <message><source>pre-vote</source>
   <translation>预投票请求</translation></message>
 <message><source>pre-voted</source>
   <translation>预投票</translation></message>
+<message><source>precision</source><comment>parameter</comment>
+  <translation>精度</translation></message>
+<message><source>preempt</source><comment>parameter</comment>
+  <translation>抢占</translation></message>
+<message><source>preemptions</source><comment>metric</comment>
+  <translation>抢占次数</translation></message>
+<message><source>prefill replicas</source><comment>parameter</comment>
+  <translation>预填充副本数</translation></message>
+<message><source>prefill token time</source><comment>parameter</comment>
+  <translation>预填充词元耗时</translation></message>
+<message><source>prefix</source><comment>parameter</comment>
+  <translation>前缀</translation></message>
+<message><source>prefixes</source><comment>parameter</comment>
+  <translation>前缀数</translation></message>
+<message><source>preset</source><comment>parameter</comment>
+  <translation>预设</translation></message>
 <message><source>preset: bsp is the textbook's model, 2010 has the times of the paper's cluster, giraph the defaults of Giraph 1</source>
   <translation>预设：bsp 是教科书模型，2010 采用论文集群的耗时，giraph 采用 Giraph 1 的默认值</translation></message>
 <message><source>price of a second of billed QPU time</source>
@@ -15070,38 +16412,96 @@
   <translation>每次采样的价格</translation></message>
 <message><source>price of starting a job</source>
   <translation>启动一个作业的价格</translation></message>
+<message><source>price per job</source><comment>parameter</comment>
+  <translation>每个作业价格</translation></message>
+<message><source>price per second</source><comment>parameter</comment>
+  <translation>每秒价格</translation></message>
+<message><source>price per shot</source><comment>parameter</comment>
+  <translation>每次采样价格</translation></message>
+<message><source>prior</source><comment>parameter</comment>
+  <translation>先验正确率</translation></message>
+<message><source>priority</source><comment>parameter</comment>
+  <translation>优先级</translation></message>
 <message><source>privacy cost</source>
   <translation>隐私规则增加的费用</translation></message>
+<message><source>privacy cost</source><comment>metric</comment>
+  <translation>隐私规则增加的费用</translation></message>
 <message><source>privacy delay</source>
+  <translation>隐私规则增加的时间</translation></message>
+<message><source>privacy delay</source><comment>metric</comment>
   <translation>隐私规则增加的时间</translation></message>
 <message><source>probability that a GPU straggles in a step</source>
   <translation>一个 GPU 在某一步掉队的概率</translation></message>
 <message><source>probability that a worker straggles in a step</source>
   <translation>工作进程在某个训练步中掉队的概率</translation></message>
+<message><source>probe</source><comment>parameter</comment>
+  <translation>探测间隔</translation></message>
 <message><source>probe periods to the first ping</source>
   <translation>首次探测前的探测周期数</translation></message>
 <message><source>probes</source>
   <translation>探测次数</translation></message>
+<message><source>process wait</source><comment>parameter</comment>
+  <translation>进程本地等待时间</translation></message>
 <message><source>processor sharing: the tasks on a node share its cores evenly, none gets more than its own</source>
   <translation>处理器共享：节点上的任务平均分享核心，任何任务得到的都不超过自己的核心数</translation></message>
 <message><source>processor time to search for; the plan then depends on the machine, with a budget alone it does not</source>
   <translation>搜索所用的处理器时间；此时方案取决于计算机；只给 budget 时与计算机无关</translation></message>
 <message><source>progress</source>
   <translation>进展性</translation></message>
+<message><source>prompt</source><comment>parameter</comment>
+  <translation>提示词长度</translation></message>
 <message><source>prompts that begin alike share their blocks of the KV cache</source>
   <translation>开头相同的提示词共享 KV 缓存块</translation></message>
+<message><source>pull timeout</source><comment>parameter</comment>
+  <translation>拉取超时时间</translation></message>
+<message><source>put cost</source><comment>parameter</comment>
+  <translation>写入开销</translation></message>
+<message><source>put latency</source><comment>parameter</comment>
+  <translation>写入延迟</translation></message>
+<message><source>put rate</source><comment>parameter</comment>
+  <translation>写入速率</translation></message>
+<message><source>puts</source><comment>parameter</comment>
+  <translation>每秒写请求数</translation></message>
+<message><source>qpus</source><comment>parameter</comment>
+  <translation>QPU 数</translation></message>
+<message><source>quantile</source><comment>parameter</comment>
+  <translation>推测执行分位数</translation></message>
+<message><source>quantization</source><comment>parameter</comment>
+  <translation>量化格式</translation></message>
 <message><source>quantum processors</source>
   <translation>量子处理器数</translation></message>
+<message><source>qubits</source><comment>parameter</comment>
+  <translation>量子比特数</translation></message>
 <message><source>qubits of a QPU</source>
   <translation>每个 QPU 的量子比特数</translation></message>
 <message><source>qubits of a circuit, before cutting</source>
   <translation>切割前线路的量子比特数</translation></message>
+<message><source>query rank</source><comment>parameter</comment>
+  <translation>查询压缩维数</translation></message>
 <message><source>question</source>
   <translation>询问</translation></message>
+<message><source>queue</source><comment>parameter</comment>
+  <translation>排队策略</translation></message>
+<message><source>queues</source><comment>parameter</comment>
+  <translation>队列</translation></message>
 <message><source>queues by the time asked for, as short:1h;long, or by chance, as batch:90%;debug:10%</source>
   <translation>队列：按申请时长分，如 short:1h;long，或按概率分，如 batch:90%;debug:10%</translation></message>
 <message><source>quick, and right two times in three</source>
   <translation>答得快，三次中答对两次</translation></message>
+<message><source>quiet</source><comment>parameter</comment>
+  <translation>静默期</translation></message>
+<message><source>quorum</source>
+  <translation>法定人数</translation></message>
+<message><source>quorum</source><comment>parameter</comment>
+  <translation>法定人数</translation></message>
+<message><source>rack locality</source><comment>metric</comment>
+  <translation>机架本地读取比例</translation></message>
+<message><source>rack wait</source><comment>parameter</comment>
+  <translation>机架本地等待时间</translation></message>
+<message><source>racks</source>
+  <translation>机架数</translation></message>
+<message><source>racks</source><comment>parameter</comment>
+  <translation>机架数</translation></message>
 <message><source>racks of nodes under one core switch, with oversubscribed uplinks</source>
   <translation>多个机架接一台核心交换机，上行带宽按收敛比缩小</translation></message>
 <message><source>racks whose leaf switch is cabled to every spine switch; flows spread over the spines</source>
@@ -15114,10 +16514,16 @@
   <translation>秩</translation></message>
 <message><source>rank_u by deviation</source>
   <translation>按偏差计算的 rank_u</translation></message>
+<message><source>ranks</source><comment>parameter</comment>
+  <translation>进程数</translation></message>
 <message><source>ranks of one replica that have their own requests and share the experts</source>
   <translation>一个副本的数据并行度，各部分处理各自的请求并共用专家</translation></message>
 <message><source>ranks on a grid exchange halos with their neighbours and compute, step by step</source>
   <translation>网格上的进程逐步与邻居交换边界数据并计算</translation></message>
+<message><source>ranks per node</source><comment>parameter</comment>
+  <translation>每节点进程数</translation></message>
+<message><source>rate</source><comment>parameter</comment>
+  <translation>速率</translation></message>
 <message><source>rate at which a rank reduces, 1/γ; unset: that takes no time</source>
   <translation>进程做归约的速率，即 1/γ；未设置时：归约不花时间</translation></message>
 <message><source>rate at which checkpoints are written and read, by all ranks together</source>
@@ -15130,44 +16536,110 @@
   <translation>压缩并解压梯度的速率；未设置时：不耗时</translation></message>
 <message><source>rate on Saturday and Sunday over that on other days</source>
   <translation>周六、周日的到达率与其他日子之比</translation></message>
+<message><source>ratio</source><comment>parameter</comment>
+  <translation>申请比例</translation></message>
 <message><source>read requests per second; 0 = unlimited</source>
   <translation>每秒接受的读请求数；0 = 不限</translation></message>
+<message><source>readout error</source><comment>parameter</comment>
+  <translation>读出错误率</translation></message>
+<message><source>reads</source><comment>parameter</comment>
+  <translation>读操作</translation></message>
 <message><source>reads and writes that waited for the object store's limit of requests</source>
   <translation>因对象存储限流而等待的读写次数</translation></message>
 <message><source>ready</source>
   <translation>就绪</translation></message>
+<message><source>ready</source><comment>parameter</comment>
+  <translation>就绪任务加入时机</translation></message>
 <message><source>ready tasks kept in order, the rest waits in a queue; 0 = as many as nodes</source>
   <translation>保持有序的就绪任务数，其余的排队等待；0 = 与节点数相同</translation></message>
 <message><source>real handwritten digits, which a network reads before people do</source>
   <translation>真实的手写数字，先由网络识别，再交给人</translation></message>
 <message><source>received before sent</source>
   <translation>接收时间戳不晚于发送的消息</translation></message>
+<message><source>receivers</source><comment>parameter</comment>
+  <translation>接收方个数</translation></message>
+<message><source>recheck</source><comment>parameter</comment>
+  <translation>复查间隔</translation></message>
+<message><source>recombination</source><comment>parameter</comment>
+  <translation>重组时间</translation></message>
+<message><source>recompute</source><comment>parameter</comment>
+  <translation>重计算</translation></message>
+<message><source>reconnect</source><comment>parameter</comment>
+  <translation>重连间隔</translation></message>
 <message><source>records of the first site divided by those of the last</source>
   <translation>第一个站点与最后一个站点的数据量之比</translation></message>
+<message><source>recovery</source><comment>parameter</comment>
+  <translation>故障恢复</translation></message>
+<message><source>reduce</source><comment>parameter</comment>
+  <translation>归约</translation></message>
+<message><source>reduce buffer</source><comment>parameter</comment>
+  <translation>reduce 缓冲区比例</translation></message>
+<message><source>reduce cost</source><comment>parameter</comment>
+  <translation>reduce 每字节计算量</translation></message>
+<message><source>reduce every</source><comment>parameter</comment>
+  <translation>归约间隔步数</translation></message>
+<message><source>reduce ramp up</source><comment>parameter</comment>
+  <translation>reduce 占比上限</translation></message>
+<message><source>reduce rate</source><comment>parameter</comment>
+  <translation>归约速率</translation></message>
+<message><source>reduce scatter</source><comment>parameter</comment>
+  <translation>归约散发</translation></message>
+<message><source>reduce slots</source><comment>parameter</comment>
+  <translation>reduce 槽位数</translation></message>
 <message><source>reduce tasks</source>
   <translation>reduce 任务数</translation></message>
 <message><source>reduce tasks, placed alike; unset: as many as maps or weights</source>
   <translation>reduce 任务数，放置方式相同；不设则与 map 任务或权重的个数相同</translation></message>
 <message><source>reduce tasks; unset: one for every 250 MB of the shuffle</source>
   <translation>reduce 任务数；不设则每 250 MB 混洗数据一个</translation></message>
+<message><source>reduce work</source><comment>parameter</comment>
+  <translation>reduce 计算量</translation></message>
+<message><source>reducer locality</source><comment>parameter</comment>
+  <translation>reduce 数据本地性</translation></message>
 <message><source>reducers prefer nodes with a fifth of their input (spark.shuffle.reduceLocality.enabled)</source>
   <translation>reduce 任务偏好存有其五分之一输入的节点（spark.shuffle.reduceLocality.enabled）</translation></message>
+<message><source>reduces</source><comment>parameter</comment>
+  <translation>reduce 任务数</translation></message>
 <message><source>reduces that a node runs at once; 0 = one per core (mapred.tasktracker.reduce.tasks.maximum); unset: by version</source>
   <translation>一个节点同时运行的 reduce 数；0 = 每个核心一个（mapred.tasktracker.reduce.tasks.maximum）；不填：由版本决定</translation></message>
+<message><source>redundancy</source><comment>parameter</comment>
+  <translation>冗余策略</translation></message>
+<message><source>refusals</source><comment>parameter</comment>
+  <translation>否决比例</translation></message>
 <message><source>regions</source>
+  <translation>区域数</translation></message>
+<message><source>regions</source><comment>parameter</comment>
   <translation>区域数</translation></message>
 <message><source>regions of nodes joined by long cables; routes take the path of least latency; storage is in region 0</source>
   <translation>多个区域由长距离链路相连；路由选延迟最小的路径；存储在区域 0</translation></message>
+<message><source>registers</source><comment>parameter</comment>
+  <translation>寄存器数</translation></message>
 <message><source>release</source>
   <translation>释放时间</translation></message>
+<message><source>repair</source><comment>parameter</comment>
+  <translation>修复时间</translation></message>
+<message><source>repair bytes</source><comment>metric</comment>
+  <translation>修复流量</translation></message>
+<message><source>repair seconds</source><comment>metric</comment>
+  <translation>修复时间</translation></message>
 <message><source>repair time of a server after such an interruption</source>
   <translation>此类中断后服务器的修复时间</translation></message>
+<message><source>repaired copies</source><comment>metric</comment>
+  <translation>补齐的副本数</translation></message>
 <message><source>repairs begun in a round, for each live node; 0 = nothing is repaired</source>
   <translation>每轮按每个存活节点发起的修复数；0 表示不修复</translation></message>
 <message><source>repairs that a node sends at once</source>
   <translation>一个节点同时发送的修复数</translation></message>
 <message><source>repairs that a node sends at once for blocks that one more failure would lose</source>
   <translation>对再出一次故障就会丢失的数据块，一个节点同时发送的修复数</translation></message>
+<message><source>repeat</source><comment>parameter</comment>
+  <translation>重复次数</translation></message>
+<message><source>repetition delay</source><comment>parameter</comment>
+  <translation>采样间隔</translation></message>
+<message><source>replica interval</source><comment>parameter</comment>
+  <translation>副本清理间隔</translation></message>
+<message><source>replicas</source><comment>parameter</comment>
+  <translation>副本数</translation></message>
 <message><source>replicas of a block</source>
   <translation>数据块的副本数</translation></message>
 <message><source>replicas of a file for which the job names no number (dfs.replication)</source>
@@ -15186,10 +16658,14 @@
   <translation>复制次数</translation></message>
 <message><source>reply format</source>
   <translation>回复格式</translation></message>
+<message><source>request overhead</source><comment>parameter</comment>
+  <translation>请求开销</translation></message>
 <message><source>request to ping</source>
   <translation>请求代为探测</translation></message>
 <message><source>request vote</source>
   <translation>请求投票</translation></message>
+<message><source>requests</source><comment>parameter</comment>
+  <translation>请求</translation></message>
 <message><source>requests a command</source>
   <translation>每条命令的请求数</translation></message>
 <message><source>requests join the batch at every step, or only when all of it has finished</source>
@@ -15202,32 +16678,98 @@
   <translation>对象存储的读请求数</translation></message>
 <message><source>requests that write to the object store</source>
   <translation>对象存储的写请求数</translation></message>
+<message><source>reserve</source><comment>parameter</comment>
+  <translation>预留</translation></message>
+<message><source>residency bound</source><comment>metric</comment>
+  <translation>隐私规则决定的下界</translation></message>
+<message><source>residency violations</source><comment>metric</comment>
+  <translation>违反隐私规则的次数</translation></message>
+<message><source>resource timeout</source><comment>parameter</comment>
+  <translation>资源等待时限</translation></message>
+<message><source>restart</source><comment>parameter</comment>
+  <translation>重启</translation></message>
+<message><source>restart time</source><comment>parameter</comment>
+  <translation>重启时间</translation></message>
+<message><source>restarts</source><comment>parameter</comment>
+  <translation>重启次数</translation></message>
 <message><source>resting</source>
   <translation>休息</translation></message>
+<message><source>restored seconds</source><comment>metric</comment>
+  <translation>检查点保住的核心时间</translation></message>
+<message><source>restores</source><comment>metric</comment>
+  <translation>检查点恢复次数</translation></message>
+<message><source>restricted bytes</source><comment>metric</comment>
+  <translation>受限数据传输量</translation></message>
+<message><source>result</source><comment>parameter</comment>
+  <translation>结果</translation></message>
+<message><source>retrain</source><comment>parameter</comment>
+  <translation>再训练</translation></message>
+<message><source>retransmit</source><comment>parameter</comment>
+  <translation>重传倍数</translation></message>
+<message><source>retries</source><comment>metric</comment>
+  <translation>重试次数</translation></message>
+<message><source>retries</source><comment>parameter</comment>
+  <translation>重试次数</translation></message>
 <message><source>retries of a fetch (spark.shuffle.io.maxRetries)</source>
   <translation>拉取的重试次数（spark.shuffle.io.maxRetries）</translation></message>
 <message><source>retries: how often a task that raises an error runs again</source>
   <translation>retries：出错的任务重新运行的次数</translation></message>
 <message><source>retry</source>
   <translation>重试</translation></message>
+<message><source>retry</source><comment>parameter</comment>
+  <translation>重试间隔</translation></message>
+<message><source>retry wait</source><comment>parameter</comment>
+  <translation>重试间隔</translation></message>
+<message><source>reuse</source><comment>parameter</comment>
+  <translation>迭代复用</translation></message>
+<message><source>reuse tolerance</source><comment>parameter</comment>
+  <translation>复用容差</translation></message>
+<message><source>revive interval</source><comment>parameter</comment>
+  <translation>资源分配间隔</translation></message>
+<message><source>right</source><comment>metric</comment>
+  <translation>正确答案数</translation></message>
+<message><source>right</source><comment>parameter</comment>
+  <translation>右侧规模</translation></message>
 <message><source>right four times in five</source>
   <translation>五次中答对四次</translation></message>
 <message><source>ring: 1 / n; modulo: 1 - 1 / n</source>
   <translation>哈希环：1 / n；取模：1 - 1 / n</translation></message>
+<message><source>rollbacks</source><comment>metric</comment>
+  <translation>回滚次数</translation></message>
+<message><source>root</source><comment>parameter</comment>
+  <translation>根进程</translation></message>
 <message><source>round</source>
   <translation>轮</translation></message>
+<message><source>round</source><comment>parameter</comment>
+  <translation>每轮时长</translation></message>
 <message><source>round submissions, run times and estimates up to whole seconds, as logs have them</source>
   <translation>像作业日志那样，把提交时间、运行时间和申请时长向上取整到秒</translation></message>
 <message><source>round trips before the first encrypted byte: TLS 1.3 takes 1, TLS 1.2 takes 2, a resumed one 0</source>
   <translation>首个加密字节之前的往返次数：TLS 1.3 为 1，TLS 1.2 为 2，恢复会话为 0</translation></message>
 <message><source>rounds</source>
   <translation>轮数</translation></message>
+<message><source>rounds</source><comment>parameter</comment>
+  <translation>轮数</translation></message>
 <message><source>rounds during which a move may not be taken back</source>
   <translation>一次改动在多少轮内不得撤回</translation></message>
+<message><source>router</source><comment>parameter</comment>
+  <translation>路由策略</translation></message>
+<message><source>router cables</source><comment>parameter</comment>
+  <translation>路由器间链路数</translation></message>
+<message><source>router delay</source><comment>parameter</comment>
+  <translation>路由信息延迟</translation></message>
+<message><source>routers</source><comment>parameter</comment>
+  <translation>路由器数</translation></message>
 <message><source>routers of a chassis</source>
   <translation>每个机箱的路由器数</translation></message>
+<message><source>routing</source><comment>parameter</comment>
+  <translation>路由方式</translation></message>
+<message><source>rows</source><comment>parameter</comment>
+  <translation>行数</translation></message>
 <message><source>rows and columns of a tile</source>
   <translation>每块的行数和列数</translation></message>
+<message><source>rpc time</source><comment>parameter</comment>
+  <translation>RPC 往返时间</translation></message>
 <message><source>rs: a Reed-Solomon erasure code instead of replicas</source>
   <translation>rs：用 Reed-Solomon 纠删码代替副本</translation></message>
 <message><source>run time</source>
@@ -15238,10 +16780,28 @@
   <translation>运行中</translation></message>
 <message><source>runtime estimates: as jobs state them, else exact; the run time; that rounded up as users do; or that times a number drawn between 1 and the factor</source>
   <translation>运行时间估计：作业申请的时长（未申请则用实际值）；实际运行时间；像用户那样向上取整；或乘以 1 到 factor 之间的随机数</translation></message>
+<message><source>samples</source><comment>parameter</comment>
+  <translation>样本数</translation></message>
 <message><source>samples a second on one worker, in place of forward and backward</source>
   <translation>一个工作进程每秒处理的样本数，代替 forward 和 backward</translation></message>
+<message><source>saturation</source><comment>parameter</comment>
+  <translation>饱和度</translation></message>
+<message><source>save every</source><comment>parameter</comment>
+  <translation>检查点间隔</translation></message>
+<message><source>save interval</source><comment>metric</comment>
+  <translation>检查点间隔</translation></message>
+<message><source>save points</source><comment>metric</comment>
+  <translation>检查点数</translation></message>
+<message><source>saved bytes</source><comment>metric</comment>
+  <translation>检查点总大小</translation></message>
 <message><source>saved run of Clusterloom, to be opened again</source>
   <translation>Clusterloom 的运行记录，可以再次打开</translation></message>
+<message><source>scale down delay</source><comment>parameter</comment>
+  <translation>缩容延迟</translation></message>
+<message><source>scale on</source><comment>parameter</comment>
+  <translation>伸缩指标</translation></message>
+<message><source>scale steps</source><comment>metric</comment>
+  <translation>伸缩次数</translation></message>
 <message><source>scale-down delay after a node was ordered</source>
   <translation>申请节点后的缩容延迟</translation></message>
 <message><source>scale-down stabilisation window: its highest recommendation applies</source>
@@ -15252,22 +16812,46 @@
   <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
 <message><source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues</source>
   <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
+<message><source>scan</source><comment>parameter</comment>
+  <translation>扫描</translation></message>
+<message><source>scarcity</source><comment>parameter</comment>
+  <translation>资源稀缺度</translation></message>
+<message><source>scatter</source><comment>parameter</comment>
+  <translation>散发</translation></message>
+<message><source>schedule</source><comment>parameter</comment>
+  <translation>流水线调度</translation></message>
+<message><source>scheduler failures</source><comment>metric</comment>
+  <translation>调度器故障次数</translation></message>
 <message><source>scheduling opportunities to skip before a task runs anywhere</source>
   <translation>连续放弃多少次机会后，任务可以在任意节点运行</translation></message>
+<message><source>scoring</source><comment>parameter</comment>
+  <translation>评分策略</translation></message>
+<message><source>scratch</source><comment>parameter</comment>
+  <translation>临时内存</translation></message>
+<message><source>screening</source><comment>parameter</comment>
+  <translation>入门测试题数</translation></message>
 <message><source>searches</source>
   <translation>搜索</translation></message>
+<message><source>second</source><comment>parameter</comment>
+  <translation>每秒折合计算量</translation></message>
 <message><source>second_attempt() must return one of the nodes it was given, or nil</source>
   <translation>second_attempt() 必须返回给定的节点之一或 nil</translation></message>
 <message><source>seconds that one joule of a device is worth</source>
   <translation>设备的一焦耳折合的秒数</translation></message>
+<message><source>secure</source><comment>parameter</comment>
+  <translation>安全聚合</translation></message>
 <message><source>secure aggregation: the server learns only the sum of the updates</source>
   <translation>安全聚合：服务器只能得知各份更新之和</translation></message>
 <message><source>sees all alive</source>
   <translation>认为全部存活</translation></message>
+<message><source>segments</source><comment>parameter</comment>
+  <translation>分段数</translation></message>
 <message><source>segments of a pipelined algorithm; 0: its own choice</source>
   <translation>流水线算法的分段数；0：由算法决定</translation></message>
 <message><source>seldom wrong, and paid five times as much</source>
   <translation>很少出错，报酬是普通人的五倍</translation></message>
+<message><source>selectivity</source><comment>parameter</comment>
+  <translation>选择率</translation></message>
 <message><source>selects the defaults: 2022.12 steals every 100 ms; 2022.8 also has no queuing and keeps replicas</source>
   <translation>选择默认值：2022.12 每 100 ms 窃取一次；2022.8 此外还不排队，也不丢弃副本</translation></message>
 <message><source>selects the defaults: Hadoop 3, 2 or 1.0, Google's of 2004, or the textbook's without any overhead</source>
@@ -15276,11 +16860,29 @@
   <translation>独立的 HTML 报告</translation></message>
 <message><source>sends a notification, together with the other alerts of its group</source>
   <translation>与同组的其他告警一起发出通知</translation></message>
+<message><source>sensitivity</source><comment>parameter</comment>
+  <translation>灵敏度</translation></message>
+<message><source>sequence</source><comment>parameter</comment>
+  <translation>序列长度</translation></message>
+<message><source>sequence parallel</source><comment>parameter</comment>
+  <translation>序列并行</translation></message>
 <message><source>sequence parallelism: tensor-parallel GPUs also share norms and their activations</source>
   <translation>序列并行：张量并行的 GPU 也分担归一化及其激活值</translation></message>
 <message><source>sequences per micro-batch; empty = automatic</source>
   <translation>一个微批次的序列数；留空 = 自动选择</translation></message>
+<message><source>serial</source><comment>parameter</comment>
+  <translation>串行作业比例</translation></message>
+<message><source>serial seconds</source><comment>metric</comment>
+  <translation>串行时间</translation></message>
+<message><source>serial total</source><comment>metric</comment>
+  <translation>串行总时间</translation></message>
+<message><source>series availability</source><comment>metric</comment>
+  <translation>串联可用性</translation></message>
+<message><source>server</source><comment>parameter</comment>
+  <translation>服务器</translation></message>
 <message><source>servers</source>
+  <translation>服务器数</translation></message>
+<message><source>servers</source><comment>parameter</comment>
   <translation>服务器数</translation></message>
 <message><source>servers fail only while the job runs</source>
   <translation>服务器只在作业运行时发生故障</translation></message>
@@ -15294,14 +16896,24 @@
   <translation>负载按多少个服务台计算</translation></message>
 <message><source>servers under one leaf switch</source>
   <translation>一台叶交换机下的服务器数</translation></message>
+<message><source>service availability</source><comment>metric</comment>
+  <translation>服务可用性</translation></message>
 <message><source>service time of an event at the keyed operator, on a core of 1 Gflop/s</source>
   <translation>按键分区的算子在 1 Gflop/s 的核心上处理一个事件的服务时间</translation></message>
+<message><source>session limit</source><comment>parameter</comment>
+  <translation>会话时限</translation></message>
 <message><source>sets what is not given: 2022.8 has saturation inf and steals every 100 ms</source>
   <translation>选择默认值：2022.8 的饱和度为 inf，每 100 ms 窃取一次</translation></message>
+<message><source>shape</source><comment>parameter</comment>
+  <translation>形状</translation></message>
 <message><source>shape of Weibull or Pareto run times; replaces the spread</source>
   <translation>韦布尔或帕累托分布的运行时间的形状参数；设置后不再使用 spread</translation></message>
 <message><source>shape of the gamma distribution of the gaps; empty = 1, a Poisson process; less is burstier</source>
   <translation>到达间隔的伽马分布形状参数；留空为 1，即泊松过程；越小突发性越强</translation></message>
+<message><source>shards</source><comment>parameter</comment>
+  <translation>分片数</translation></message>
+<message><source>share</source><comment>parameter</comment>
+  <translation>份额</translation></message>
 <message><source>share by which the error rates grow per hour since calibration</source>
   <translation>校准后错误率每小时增长的比例</translation></message>
 <message><source>share by which the middle rank computes longer; the others draw less</source>
@@ -15390,20 +17002,40 @@
   <translation>负载：服务台忙碌时间的比例；大于 1 时队列越排越长</translation></message>
 <message><source>shared</source>
   <translation>共享</translation></message>
+<message><source>shared experts</source><comment>parameter</comment>
+  <translation>共享专家数</translation></message>
 <message><source>shared experts, to which every token is routed</source>
   <translation>每个词元都经过的共享专家数</translation></message>
+<message><source>shares</source><comment>parameter</comment>
+  <translation>各类别占比</translation></message>
 <message><source>sharing</source>
   <translation>共享方式</translation></message>
+<message><source>sharing</source><comment>parameter</comment>
+  <translation>共享方式</translation></message>
+<message><source>shed</source><comment>metric</comment>
+  <translation>过载拒绝次数</translation></message>
+<message><source>shifts</source><comment>parameter</comment>
+  <translation>班次数</translation></message>
+<message><source>shortcuts</source><comment>parameter</comment>
+  <translation>捷径边数</translation></message>
 <message><source>shortest way through the task</source>
   <translation>经过任务的最短路径</translation></message>
+<message><source>shots</source><comment>parameter</comment>
+  <translation>采样次数</translation></message>
 <message><source>shots per circuit, before cutting</source>
   <translation>切割前每条线路的采样次数</translation></message>
 <message><source>shuffle both tables, or send the small one to every node</source>
   <translation>混洗两张表，或把小表发给每个节点</translation></message>
+<message><source>shuffle buffer</source><comment>parameter</comment>
+  <translation>混洗缓冲区比例</translation></message>
 <message><source>shuffle files outlive their executor (spark.shuffle.service.enabled); auto: as the log says, else no</source>
   <translation>混洗文件不随执行器消失（spark.shuffle.service.enabled）；auto：按日志，否则关闭</translation></message>
+<message><source>shuffle service</source><comment>parameter</comment>
+  <translation>混洗服务</translation></message>
 <message><source>shuffles, one after the other</source>
   <translation>依次进行的混洗次数</translation></message>
+<message><source>sigma</source><comment>parameter</comment>
+  <translation>对数标准差</translation></message>
 <message><source>sigma of a lognormal factor that each worker's computing always has</source>
   <translation>每个工作进程固有的计算耗时因子（对数正态分布）的 sigma</translation></message>
 <message><source>sigma of the log-normal factor on every task's estimated time in a trial</source>
@@ -15428,12 +17060,20 @@
   <translation>节点无响应多久后客户端避开它，s</translation></message>
 <message><source>silent</source>
   <translation>知道，不再传播</translation></message>
+<message><source>simulate</source><comment>parameter</comment>
+  <translation>完整仿真步数</translation></message>
 <message><source>simulated models that see each item first; empty = one if its accuracy is given</source>
   <translation>先看每道题的仿真模型个数；留空时，若给出正确率则为一个</translation></message>
 <message><source>single events, long tables beyond their first rows</source>
   <translation>单个事件、长表格靠后的行</translation></message>
 <message><source>single requests as arrival:prompt:output, with blanks between them</source>
   <translation>逐个列出的请求，写成 arrival:prompt:output，以空格分隔</translation></message>
+<message><source>sites</source><comment>parameter</comment>
+  <translation>站点</translation></message>
+<message><source>size</source><comment>parameter</comment>
+  <translation>大小</translation></message>
+<message><source>size factors</source><comment>parameter</comment>
+  <translation>消息长度因子</translation></message>
 <message><source>size of a block, or of one unit of a code, B</source>
   <translation>数据块或纠删码一个单元的大小，B</translation></message>
 <message><source>size of a checkpoint; unset: the state of the job</source>
@@ -15470,18 +17110,56 @@
   <translation>副本加载的权重大小</translation></message>
 <message><source>size of the whole buffer, as nccl-tests count it</source>
   <translation>整个缓冲区的大小，按 nccl-tests 的算法计</translation></message>
+<message><source>sizes</source><comment>parameter</comment>
+  <translation>计算量分布</translation></message>
 <message><source>sizes of the dimensions; the first varies fastest</source>
   <translation>各维度的大小；第一维变化最快</translation></message>
+<message><source>skew</source><comment>parameter</comment>
+  <translation>偏斜程度</translation></message>
+<message><source>skew factor</source><comment>parameter</comment>
+  <translation>倾斜倍数</translation></message>
+<message><source>skew join</source><comment>parameter</comment>
+  <translation>倾斜连接优化</translation></message>
+<message><source>skew threshold</source><comment>parameter</comment>
+  <translation>倾斜阈值</translation></message>
+<message><source>skip bad records</source><comment>parameter</comment>
+  <translation>跳过坏记录</translation></message>
+<message><source>skips</source><comment>parameter</comment>
+  <translation>跳过次数</translation></message>
+<message><source>slack</source><comment>parameter</comment>
+  <translation>最大领先步数</translation></message>
+<message><source>slice</source><comment>parameter</comment>
+  <translation>切片大小</translation></message>
+<message><source>sliding layers</source><comment>parameter</comment>
+  <translation>滑动窗口层数</translation></message>
+<message><source>sliding window</source><comment>parameter</comment>
+  <translation>滑动窗口</translation></message>
+<message><source>sloppy</source><comment>parameter</comment>
+  <translation>粗心者比例</translation></message>
+<message><source>slot sharing</source><comment>parameter</comment>
+  <translation>槽位共享</translation></message>
 <message><source>slow devices behind thin uplinks, a fog node at every site, and a fast cloud behind a metro network</source>
   <translation>慢速设备经低带宽上行链路接入，每个站点一个雾节点，城域网另一端是快速的云</translation></message>
+<message><source>slow factor</source><comment>parameter</comment>
+  <translation>慢进程耗时倍数</translation></message>
+<message><source>slow start</source><comment>parameter</comment>
+  <translation>慢启动阈值</translation></message>
 <message><source>slow tasks get a speculative attempt (spark.speculation); auto: as the log says, else no</source>
   <translation>为慢任务启动推测尝试（spark.speculation）；auto：按日志，否则关闭</translation></message>
+<message><source>slow workers</source><comment>parameter</comment>
+  <translation>慢工作进程数</translation></message>
+<message><source>slowdown</source><comment>parameter</comment>
+  <translation>耗时倍数</translation></message>
 <message><source>slowdown factor of a straggling GPU</source>
   <translation>掉队 GPU 的耗时倍数</translation></message>
 <message><source>slowdown factor of a straggling worker</source>
   <translation>掉队工作进程的耗时倍数</translation></message>
 <message><source>slowdown factor of the slow workers</source>
   <translation>慢工作进程的耗时倍数</translation></message>
+<message><source>slr</source><comment>metric</comment>
+  <translation>调度长度比</translation></message>
+<message><source>small</source><comment>parameter</comment>
+  <translation>小作业优先</translation></message>
 <message><source>small partitions are merged (spark.sql.adaptive.coalescePartitions.enabled)</source>
   <translation>合并小分区（spark.sql.adaptive.coalescePartitions.enabled）</translation></message>
 <message><source>smaller partitions stay whole (spark.sql.adaptive.skewJoin.skewedPartitionThresholdInBytes)</source>
@@ -15492,14 +17170,48 @@
   <translation>smpi：延迟和带宽随消息长度变化，与 SimGrid 相同</translation></message>
 <message><source>snapshot</source>
   <translation>快照</translation></message>
+<message><source>snapshot every</source><comment>parameter</comment>
+  <translation>快照间隔条目数</translation></message>
+<message><source>snapshot size</source><comment>parameter</comment>
+  <translation>快照大小</translation></message>
+<message><source>sort buffer</source><comment>parameter</comment>
+  <translation>排序缓冲区</translation></message>
+<message><source>sort work</source><comment>parameter</comment>
+  <translation>排序计算量</translation></message>
+<message><source>sorted</source><comment>parameter</comment>
+  <translation>有序任务数</translation></message>
 <message><source>sorted runs that are merged at once (mapreduce.task.io.sort.factor)</source>
   <translation>一次归并的有序段数（mapreduce.task.io.sort.factor）</translation></message>
+<message><source>source</source><comment>parameter</comment>
+  <translation>起始顶点</translation></message>
 <message><source>spammer</source>
   <translation>乱答者</translation></message>
+<message><source>spammer bias</source><comment>parameter</comment>
+  <translation>乱答者偏好概率</translation></message>
+<message><source>spammer time</source><comment>parameter</comment>
+  <translation>乱答者用时</translation></message>
+<message><source>spammers</source><comment>parameter</comment>
+  <translation>乱答者比例</translation></message>
+<message><source>span</source><comment>parameter</comment>
+  <translation>时间跨度</translation></message>
+<message><source>spare</source><comment>parameter</comment>
+  <translation>备用节点数</translation></message>
+<message><source>spares</source><comment>parameter</comment>
+  <translation>备用服务器数</translation></message>
+<message><source>specificity</source><comment>parameter</comment>
+  <translation>特异度</translation></message>
+<message><source>speculated</source><comment>parameter</comment>
+  <translation>推测执行范围</translation></message>
+<message><source>speculation</source><comment>parameter</comment>
+  <translation>推测执行</translation></message>
+<message><source>speculation interval</source><comment>parameter</comment>
+  <translation>推测执行检查间隔</translation></message>
 <message><source>speculation=remaining: share of the maps or reduces that may remain when speculative execution begins</source>
   <translation>speculation=remaining：map 或 reduce 只剩多大比例时开始推测执行</translation></message>
 <message><source>speculative execution: for all that remain near the end (Google), for those 20 % behind (Hadoop 1), or by estimated gain (Hadoop 2 and 3); true: the version's rule</source>
   <translation>推测执行：针对临近结束时的所有剩余任务（Google），针对落后 20% 的任务（Hadoop 1），或按预计收益（Hadoop 2 和 3）；true：该版本的规则</translation></message>
+<message><source>speed</source><comment>parameter</comment>
+  <translation>速度</translation></message>
 <message><source>speed of a cloud node's GPU, flop/s; unset: it has none</source>
   <translation>云节点 GPU 的速度，flop/s；不设置则没有 GPU</translation></message>
 <message><source>speed of a cloud node's core, flop/s</source>
@@ -15524,24 +17236,60 @@
   <translation>每个 gpu 的速度，flop/s</translation></message>
 <message><source>speed of the node to which the times refer; empty = 1 Gflop/s, or the peak of the cluster's type of GPU</source>
   <translation>各项用时所对应的节点速度；留空 = 1 Gflop/s，或集群所用 GPU 型号的峰值</translation></message>
+<message><source>speed spread</source><comment>parameter</comment>
+  <translation>速度离散程度</translation></message>
+<message><source>speed8</source><comment>parameter</comment>
+  <translation>8 位峰值算力</translation></message>
+<message><source>speeds</source><comment>parameter</comment>
+  <translation>各节点速度</translation></message>
 <message><source>speeds of the nodes in order, separated by ';' and repeated as needed; replaces speed</source>
   <translation>各节点依次的速度，以 ';' 分隔，不够时循环使用；取代 speed</translation></message>
+<message><source>speedup</source><comment>metric</comment>
+  <translation>加速比</translation></message>
+<message><source>spill</source><comment>parameter</comment>
+  <translation>溢写阈值</translation></message>
+<message><source>spill at</source><comment>parameter</comment>
+  <translation>溢写阈值</translation></message>
+<message><source>spill batch</source><comment>parameter</comment>
+  <translation>溢写批次大小</translation></message>
+<message><source>spill threshold</source><comment>parameter</comment>
+  <translation>溢写阈值</translation></message>
+<message><source>spillback</source><comment>parameter</comment>
+  <translation>满载退回</translation></message>
 <message><source>spine switches</source>
   <translation>脊交换机数</translation></message>
+<message><source>spines</source><comment>parameter</comment>
+  <translation>脊交换机数</translation></message>
+<message><source>split</source><comment>parameter</comment>
+  <translation>输入分片大小</translation></message>
 <message><source>split of the files between two jobs, B (dfs.blocksize); unset: by version</source>
   <translation>两个作业之间的文件的分片大小，B（dfs.blocksize）；不填：由版本决定</translation></message>
 <message><source>split votes</source>
   <translation>选票瓜分的比例</translation></message>
 <message><source>split-duplex: directions apart; shared: both directions share; fatpipe: every flow gets all</source>
   <translation>split-duplex：两方向分开；shared：两方向共享；fatpipe：每个流得到全部</translation></message>
+<message><source>spot reclaims</source><comment>metric</comment>
+  <translation>竞价节点回收次数</translation></message>
+<message><source>spread</source><comment>parameter</comment>
+  <translation>离散程度</translation></message>
 <message><source>spread of the latency, which is log-normal; 0 = always the same</source>
   <translation>延迟（对数正态分布）的离散程度；0 = 固定不变</translation></message>
 <message><source>spread the pods over the nodes, or pack them</source>
   <translation>把 Pod 分散到各节点，或集中放置</translation></message>
+<message><source>spread threshold</source><comment>parameter</comment>
+  <translation>分散阈值</translation></message>
+<message><source>stabilisation</source><comment>parameter</comment>
+  <translation>稳定期</translation></message>
 <message><source>stage %1</source>
   <translation>阶段 %1</translation></message>
 <message><source>stage 2</source>
   <translation>阶段 2</translation></message>
+<message><source>stages</source>
+  <translation>阶段数</translation></message>
+<message><source>stages</source><comment>parameter</comment>
+  <translation>阶段数</translation></message>
+<message><source>stale</source><comment>parameter</comment>
+  <translation>陈旧判定时间</translation></message>
 <message><source>stale blocks</source>
   <translation>陈旧区块</translation></message>
 <message><source>stale reads</source>
@@ -15564,22 +17312,48 @@
   <translation>对数正态、韦布尔和帕累托分布的核心数的标准差与均值之比</translation></message>
 <message><source>standard deviation over mean of lognormal, Weibull, Pareto and log-uniform run times</source>
   <translation>对数正态、韦布尔、帕累托和对数均匀分布的运行时间的标准差与均值之比</translation></message>
+<message><source>start</source><comment>parameter</comment>
+  <translation>启动</translation></message>
+<message><source>start cost</source><comment>metric</comment>
+  <translation>启动费用</translation></message>
 <message><source>start-up = factor x path latency (cm02 and custom 1, lv08 13.01)</source>
   <translation>启动时间 = 因子 × 路径延迟（cm02 与 custom 为 1，lv08 为 13.01）</translation></message>
 <message><source>start-up time of a node; billing begins when it is ordered</source>
   <translation>节点的启动时间；从申请时开始计费</translation></message>
 <message><source>start-up time of every collective, such as the launch of NCCL's kernel</source>
   <translation>每次集合通信的启动时间，例如启动 NCCL 的计算程序</translation></message>
+<message><source>startup</source><comment>parameter</comment>
+  <translation>启动时间</translation></message>
+<message><source>state</source><comment>parameter</comment>
+  <translation>状态大小</translation></message>
+<message><source>state bandwidth</source><comment>parameter</comment>
+  <translation>状态读写带宽</translation></message>
 <message><source>static level</source>
   <translation>静态级</translation></message>
 <message><source>stationary point of Daly's model</source>
   <translation>Daly 模型的驻点</translation></message>
+<message><source>stay</source><comment>parameter</comment>
+  <translation>停留时长</translation></message>
+<message><source>stay sigma</source><comment>parameter</comment>
+  <translation>停留时长离散程度</translation></message>
 <message><source>steal half of the victim's tasks instead of one</source>
   <translation>窃取对方一半的任务，而不是一个</translation></message>
+<message><source>steal interval</source><comment>parameter</comment>
+  <translation>窃取间隔</translation></message>
+<message><source>steal rounds</source><comment>parameter</comment>
+  <translation>窃取轮数</translation></message>
 <message><source>steal where the task has most bytes on the thief instead of from a drawn node</source>
   <translation>窃取在窃取者上数据最多的任务，而不是随机选一个节点去窃取</translation></message>
+<message><source>stealing</source><comment>parameter</comment>
+  <translation>工作窃取</translation></message>
 <message><source>stealing stops after so many rounds, from the first that asks for a task; 0: never</source>
   <translation>从第一次发出请求算起，窃取这么多轮后停止；0：不停止</translation></message>
+<message><source>step overhead</source><comment>parameter</comment>
+  <translation>每步开销</translation></message>
+<message><source>step time</source><comment>parameter</comment>
+  <translation>每步固定耗时</translation></message>
+<message><source>steps</source><comment>parameter</comment>
+  <translation>步数</translation></message>
 <message><source>steps between all-reduces of one number; 0: none</source>
   <translation>每隔多少步对一个数做一次全归约；0：不做</translation></message>
 <message><source>steps between checkpoints, 0 for none</source>
@@ -15596,40 +17370,114 @@
   <translation>站点每轮训练的步数</translation></message>
 <message><source>steps that are simulated before any is repeated; unset: about 10,000 flows' worth</source>
   <translation>开始复用之前完整仿真的训练步数；未设置时：约合 10,000 条流</translation></message>
+<message><source>stop</source><comment>parameter</comment>
+  <translation>停止条件</translation></message>
 <message><source>stop when the total change of all ranks is below this</source>
   <translation>所有排名值的变化之和小于此值时结束</translation></message>
+<message><source>stopped attempts</source><comment>metric</comment>
+  <translation>停止的尝试</translation></message>
+<message><source>stopped seconds</source><comment>metric</comment>
+  <translation>已停止尝试的核心时间</translation></message>
+<message><source>storage</source><comment>parameter</comment>
+  <translation>存储节点</translation></message>
+<message><source>storage bandwidth</source><comment>parameter</comment>
+  <translation>存储带宽</translation></message>
 <message><source>storage capacity of a node, B; 0 = unlimited</source>
   <translation>每个节点存放数据块的容量，B；0 表示不限</translation></message>
+<message><source>storage cost</source><comment>metric</comment>
+  <translation>存储费用</translation></message>
+<message><source>storage fraction</source><comment>parameter</comment>
+  <translation>存储内存比例</translation></message>
+<message><source>storage skew</source><comment>metric</comment>
+  <translation>存储倾斜度</translation></message>
+<message><source>store fraction</source><comment>parameter</comment>
+  <translation>对象存储比例</translation></message>
+<message><source>store rate</source><comment>parameter</comment>
+  <translation>存储读写速率</translation></message>
+<message><source>stored bytes</source><comment>metric</comment>
+  <translation>占用的存储空间</translation></message>
+<message><source>straggler chance</source><comment>parameter</comment>
+  <translation>掉队概率</translation></message>
+<message><source>straggler factor</source><comment>parameter</comment>
+  <translation>掉队耗时倍数</translation></message>
+<message><source>strategy</source><comment>parameter</comment>
+  <translation>策略</translation></message>
+<message><source>streams</source><comment>parameter</comment>
+  <translation>并发流数</translation></message>
 <message><source>strict serializability</source>
   <translation>严格可串行化</translation></message>
+<message><source>subcircuits</source><comment>parameter</comment>
+  <translation>子线路数</translation></message>
 <message><source>subcircuits exchange classical messages, so a wire cut multiplies the shots by 4</source>
   <translation>子线路交换经典消息，因此每次线切割使采样次数乘以 4</translation></message>
+<message><source>submit cost</source><comment>parameter</comment>
+  <translation>提交开销</translation></message>
 <message><source>subtasks of the keyed operator; unset: as many as the cores allow</source>
   <translation>按键分区的算子的实例数；未设置时取核心数所允许的最大值</translation></message>
+<message><source>success rate</source><comment>metric</comment>
+  <translation>成功率</translation></message>
 <message><source>sufferage</source>
+  <translation>次优节点的损失</translation></message>
+<message><source>sufferage</source><comment>parameter</comment>
   <translation>次优节点的损失</translation></message>
 <message><source>superstep 3</source>
   <translation>超步 3</translation></message>
 <message><source>supersteps between checkpoints, 0 for none: giraph.checkpointFrequency</source>
   <translation>检查点之间的超步数，0 表示不写：giraph.checkpointFrequency</translation></message>
+<message><source>surplus copies</source><comment>metric</comment>
+  <translation>多余的副本数</translation></message>
 <message><source>suspected</source>
   <translation>疑似故障</translation></message>
 <message><source>suspects some</source>
   <translation>怀疑有成员故障</translation></message>
+<message><source>suspicion</source><comment>parameter</comment>
+  <translation>疑似故障时长倍数</translation></message>
+<message><source>sustained</source><comment>parameter</comment>
+  <translation>后续申请间隔</translation></message>
+<message><source>sweeps</source><comment>parameter</comment>
+  <translation>扫描次数</translation></message>
 <message><source>sweeps from corner to corner of a grid of ranks, pipelined in blocks</source>
   <translation>在进程网格上从一角扫到对角的波前，分块流水</translation></message>
+<message><source>swing</source><comment>parameter</comment>
+  <translation>波动幅度</translation></message>
+<message><source>switch efficiency</source><comment>parameter</comment>
+  <translation>交换机效率</translation></message>
+<message><source>sync</source><comment>parameter</comment>
+  <translation>同步时间</translation></message>
 <message><source>sync: one update of all gradients; async: each is applied as it comes; stale: that, within `slack`</source>
   <translation>sync：所有梯度合为一次更新；async：每个梯度到达即应用；stale：同 async，但领先不超过 `slack`</translation></message>
+<message><source>synthetic</source><comment>parameter</comment>
+  <translation>按公式计数</translation></message>
 <message><source>tabu search: from HEFT's plan to the best of some neighbours, never straight back</source>
   <translation>禁忌搜索：从 HEFT 的方案出发，每步取若干邻近方案中最好的，不立即退回</translation></message>
+<message><source>target</source><comment>parameter</comment>
+  <translation>目标</translation></message>
+<message><source>target duration</source><comment>parameter</comment>
+  <translation>目标时长</translation></message>
+<message><source>target loss</source><comment>parameter</comment>
+  <translation>目标损失</translation></message>
+<message><source>target requests</source><comment>parameter</comment>
+  <translation>目标请求数</translation></message>
 <message><source>target size of a merged partition (spark.sql.adaptive.advisoryPartitionSizeInBytes)</source>
   <translation>合并后分区的目标大小（spark.sql.adaptive.advisoryPartitionSizeInBytes）</translation></message>
 <message><source>target utilisation of the cores, in per cent</source>
   <translation>目标核心利用率，百分比</translation></message>
 <message><source>target utilisation of the subtasks; unset: 1, with flink 0.7</source>
   <translation>实例的目标利用率；未设置时为 1，flink 为 0.7</translation></message>
+<message><source>task durations</source><comment>parameter</comment>
+  <translation>任务时长估计</translation></message>
+<message><source>task errors</source><comment>parameter</comment>
+  <translation>任务出错方式</translation></message>
 <message><source>task i on node i mod n, in index order on each node</source>
   <translation>任务 i 放在节点 i mod n，各节点按编号次序执行</translation></message>
+<message><source>task overhead</source><comment>parameter</comment>
+  <translation>任务开销</translation></message>
+<message><source>task startup</source><comment>parameter</comment>
+  <translation>任务启动时间</translation></message>
+<message><source>tasks</source><comment>metric</comment>
+  <translation>任务数</translation></message>
+<message><source>tasks</source><comment>parameter</comment>
+  <translation>任务数</translation></message>
 <message><source>tasks by decreasing upward rank, each to the node of earliest finish</source>
   <translation>按向上秩从大到小，各放到能最早完成它的节点</translation></message>
 <message><source>tasks of a layer</source>
@@ -15654,14 +17502,34 @@
   <translation>读得够快的任务晚些才启动推测尝试（spark.speculation.efficiency.enabled）；auto：3.4 起开启</translation></message>
 <message><source>tasks' cores a node takes at once for each core it has; 1 shares nothing</source>
   <translation>节点的每个核心同时接受多少个任务核心；1 表示不共享</translation></message>
+<message><source>tcp</source><comment>parameter</comment>
+  <translation>TCP 模型</translation></message>
+<message><source>tell</source><comment>parameter</comment>
+  <translation>下发延迟</translation></message>
+<message><source>tell commit</source><comment>parameter</comment>
+  <translation>提交后立即通知</translation></message>
 <message><source>temperature at the end, as a fraction of HEFT's makespan</source>
   <translation>结束温度，以 HEFT 完工时间为单位</translation></message>
 <message><source>temperature at the start, as a fraction of HEFT's makespan</source>
   <translation>起始温度，以 HEFT 完工时间为单位</translation></message>
+<message><source>tenant job</source><comment>parameter</comment>
+  <translation>租户作业时长</translation></message>
+<message><source>tenant load</source><comment>parameter</comment>
+  <translation>租户负载</translation></message>
+<message><source>tenants</source><comment>parameter</comment>
+  <translation>租户数</translation></message>
+<message><source>tensor</source><comment>parameter</comment>
+  <translation>张量</translation></message>
+<message><source>tensor parallel size</source><comment>parameter</comment>
+  <translation>张量并行度</translation></message>
 <message><source>tensor parallelism: GPUs that share every matrix product; empty = automatic</source>
   <translation>分担每次矩阵乘法的 GPU 数（张量并行）；留空 = 自动选择</translation></message>
+<message><source>tenure</source><comment>parameter</comment>
+  <translation>禁忌期</translation></message>
 <message><source>term</source>
   <translation>任期</translation></message>
+<message><source>terminate</source><comment>parameter</comment>
+  <translation>终止阈值</translation></message>
 <message><source>termination</source>
   <translation>终止性</translation></message>
 <message><source>terms</source>
@@ -15852,8 +17720,26 @@
   <translation>决定未给出的参数：2022.8 的饱和度为 inf，每 100 ms 窃取一次</translation></message>
 <message><source>the version whose defaults apply; auto: that of the log, else 4.0</source>
   <translation>采用哪个版本的默认值；auto：日志的版本，否则为 4.0</translation></message>
+<message><source>threads</source><comment>parameter</comment>
+  <translation>线程数</translation></message>
+<message><source>threshold</source><comment>parameter</comment>
+  <translation>阈值</translation></message>
+<message><source>throughput</source><comment>metric</comment>
+  <translation>吞吐量</translation></message>
+<message><source>throughput</source><comment>parameter</comment>
+  <translation>吞吐量</translation></message>
+<message><source>tied</source><comment>parameter</comment>
+  <translation>共用嵌入矩阵</translation></message>
+<message><source>ties</source><comment>parameter</comment>
+  <translation>平票处理</translation></message>
+<message><source>tile</source><comment>parameter</comment>
+  <translation>分块边长</translation></message>
+<message><source>tiles</source><comment>parameter</comment>
+  <translation>每边块数</translation></message>
 <message><source>tiles along a side of the matrix</source>
   <translation>矩阵每边的块数</translation></message>
+<message><source>time</source><comment>parameter</comment>
+  <translation>用时</translation></message>
 <message><source>time a gpu needs before it runs another kind of task, s</source>
   <translation>gpu 改换任务类别前需要的时间，s</translation></message>
 <message><source>time after a start before it measures; unset: 0, with flink 5 min</source>
@@ -15940,6 +17826,8 @@
   <translation>已知的工作应在多长时间内完成</translation></message>
 <message><source>time in which the lag should be cleared; unset: the lag is ignored, with flink 30 min</source>
   <translation>应在多长时间内消除积压；未设置时不考虑积压，flink 为 30 min</translation></message>
+<message><source>time limit</source><comment>parameter</comment>
+  <translation>时限</translation></message>
 <message><source>time of a barrier with its aggregators; unset: 5 ms, with 2010 221 ms</source>
   <translation>一次屏障同步（含聚合器）的时间；未设置：5 ms，2010 为 221 ms</translation></message>
 <message><source>time of a request outside the scheduler, such as for HTTP and tokenising, s</source>
@@ -15992,8 +17880,12 @@
   <translation>守护进程（nanny）重启工作进程所需的时间</translation></message>
 <message><source>time that users ask for; too-long is 1 to factor times the run time, scaled always factor times</source>
   <translation>用户的申请时长；too-long 为运行时间的 1 到 factor 倍，scaled 总是 factor 倍</translation></message>
+<message><source>time to dead</source><comment>metric</comment>
+  <translation>失效判定时间</translation></message>
 <message><source>time to decide</source>
   <translation>达成决定的用时</translation></message>
+<message><source>time to detect</source><comment>metric</comment>
+  <translation>故障检测时间</translation></message>
 <message><source>time to detect the outage and redirect the work</source>
   <translation>发现故障并转移任务所需的时间</translation></message>
 <message><source>time to elect</source>
@@ -16040,16 +17932,32 @@
   <translation>多久没有本地启动后启动机架本地任务；其他任务再等一倍</translation></message>
 <message><source>time without enough cores after which the job fails (assumed)</source>
   <translation>核心持续不足多久之后作业失败（假设值）</translation></message>
+<message><source>timeout</source><comment>parameter</comment>
+  <translation>超时时间</translation></message>
+<message><source>timeouts</source><comment>metric</comment>
+  <translation>超时次数</translation></message>
+<message><source>times</source><comment>parameter</comment>
+  <translation>用时分布或次数</translation></message>
 <message><source>times a device was set up</source>
   <translation>配置设备的次数</translation></message>
 <message><source>times passed on</source>
   <translation>转交次数</translation></message>
+<message><source>timing</source><comment>parameter</comment>
+  <translation>确认计时方式</translation></message>
+<message><source>tired by</source><comment>parameter</comment>
+  <translation>疲劳损失上限</translation></message>
+<message><source>tiring</source><comment>parameter</comment>
+  <translation>疲劳速率</translation></message>
+<message><source>to</source><comment>parameter</comment>
+  <translation>接收方</translation></message>
 <message><source>to all at once, each to the next, or along a binomial tree</source>
   <translation>同时发给所有节点、逐个接力，或沿二项树传递</translation></message>
 <message><source>to node</source>
   <translation>去往节点</translation></message>
 <message><source>token budget of a step; empty = vLLM's 2048 or 8192</source>
   <translation>每步的词元预算；留空 = vLLM 的 2048 或 8192</translation></message>
+<message><source>tokens</source><comment>parameter</comment>
+  <translation>词元数</translation></message>
 <message><source>tokens at the beginning of a prompt that it shares with others</source>
   <translation>提示词开头与其他请求共享的词元数</translation></message>
 <message><source>tokens in a block of the KV cache</source>
@@ -16060,22 +17968,48 @@
   <translation>最忙的专家的词元数与平均值之比</translation></message>
 <message><source>tokens that a layer with a sliding window attends to</source>
   <translation>滑动窗口层所关注的词元数</translation></message>
+<message><source>tolerable failed checkpoints</source><comment>parameter</comment>
+  <translation>容许失败的检查点数</translation></message>
+<message><source>tolerance</source><comment>parameter</comment>
+  <translation>容差</translation></message>
+<message><source>top fraction</source><comment>parameter</comment>
+  <translation>候选节点比例</translation></message>
+<message><source>topology</source><comment>parameter</comment>
+  <translation>拓扑</translation></message>
+<message><source>tpot goal</source><comment>parameter</comment>
+  <translation>每输出词元耗时目标</translation></message>
+<message><source>traffic cost</source><comment>metric</comment>
+  <translation>流量费用</translation></message>
+<message><source>trailing</source><comment>parameter</comment>
+  <translation>快照后保留条目数</translation></message>
 <message><source>transactions</source>
   <translation>事务数</translation></message>
 <message><source>transfer</source>
   <translation>接收输入</translation></message>
+<message><source>transfer</source><comment>parameter</comment>
+  <translation>传输延迟</translation></message>
+<message><source>transfer share</source><comment>parameter</comment>
+  <translation>传输内存比例</translation></message>
 <message><source>transfer.message-bytes-limit: results fetched from one worker together</source>
   <translation>transfer.message-bytes-limit：从一个工作进程一并拉取的结果大小</translation></message>
 <message><source>transfers</source>
   <translation>传输次数</translation></message>
+<message><source>transfers</source><comment>metric</comment>
+  <translation>传输次数</translation></message>
 <message><source>trial plans before the one that counts</source>
   <translation>正式方案之前试做多少个方案</translation></message>
+<message><source>trust after</source><comment>parameter</comment>
+  <translation>信任阈值</translation></message>
 <message><source>trust: confirmed answers in a row from which one answer may be enough</source>
   <translation>trust：连续多少个回答得到印证后，一个回答就可能足够</translation></message>
+<message><source>ttft goal</source><comment>parameter</comment>
+  <translation>首词元延迟目标</translation></message>
 <message><source>two groups of nodes on either side of one narrow cable; the storage node is on the right</source>
   <translation>两组节点之间只有一条低带宽链路；存储节点在右侧</translation></message>
 <message><source>two-qubit gates of a circuit, before cutting</source>
   <translation>切割前线路的双量子比特门数</translation></message>
+<message><source>under replicated</source><comment>metric</comment>
+  <translation>副本不足的块数</translation></message>
 <message><source>unfinished</source>
   <translation>未完成</translation></message>
 <message><source>uniform: speed times 1 - spread to 1 + spread; log-normal: sigma</source>
@@ -16086,28 +18020,92 @@
   <translation>唯一性</translation></message>
 <message><source>unit</source>
   <translation>单位</translation></message>
+<message><source>unknown duration</source><comment>parameter</comment>
+  <translation>未知任务时长</translation></message>
 <message><source>unknown-task-duration: the estimate for a kind of task that has not run</source>
   <translation>unknown-task-duration：对尚未运行过的一类任务估计的时长</translation></message>
+<message><source>unmanaged</source><comment>parameter</comment>
+  <translation>非托管内存</translation></message>
 <message><source>unmanaged memory that each task leaves behind until its worker restarts</source>
   <translation>每个任务遗留的非托管内存，直到工作进程重启</translation></message>
+<message><source>unneeded</source><comment>parameter</comment>
+  <translation>闲置时限</translation></message>
+<message><source>unreadable seconds</source><comment>metric</comment>
+  <translation>数据不可读的时间</translation></message>
 <message><source>up</source>
   <translation>在线</translation></message>
+<message><source>up percent</source><comment>parameter</comment>
+  <translation>扩容百分比</translation></message>
+<message><source>up period</source><comment>parameter</comment>
+  <translation>扩容周期</translation></message>
+<message><source>up pods</source><comment>parameter</comment>
+  <translation>扩容节点数</translation></message>
+<message><source>up select</source><comment>parameter</comment>
+  <translation>扩容策略选择</translation></message>
+<message><source>up window</source><comment>parameter</comment>
+  <translation>扩容稳定窗口</translation></message>
+<message><source>update</source><comment>parameter</comment>
+  <translation>更新用时</translation></message>
+<message><source>uplink</source><comment>parameter</comment>
+  <translation>上行带宽</translation></message>
+<message><source>uplink latency</source><comment>parameter</comment>
+  <translation>上行链路延迟</translation></message>
 <message><source>use idle gaps between tasks already placed</source>
   <translation>可插入已分配任务之间的空闲时段</translation></message>
+<message><source>used</source><comment>parameter</comment>
+  <translation>计算节点数</translation></message>
 <message><source>user k submits in proportion to 1 / k^skew</source>
   <translation>第 k 个用户的提交量与 1 / k^skew 成正比</translation></message>
+<message><source>user skew</source><comment>parameter</comment>
+  <translation>用户倾斜度</translation></message>
+<message><source>users</source><comment>parameter</comment>
+  <translation>用户数</translation></message>
+<message><source>uses</source><comment>parameter</comment>
+  <translation>实际内存用量</translation></message>
+<message><source>utilisation</source><comment>metric</comment>
+  <translation>利用率</translation></message>
+<message><source>utilisation</source><comment>parameter</comment>
+  <translation>目标利用率</translation></message>
+<message><source>utilisation of up</source><comment>metric</comment>
+  <translation>在线期间利用率</translation></message>
 <message><source>utilisation up to which nodes are packed; above they are spread</source>
   <translation>利用率低于此值时集中分配，高于此值时分散分配</translation></message>
 <message><source>valid</source>
   <translation>通过检查</translation></message>
 <message><source>validity</source>
   <translation>有效性</translation></message>
+<message><source>value head width</source><comment>parameter</comment>
+  <translation>值头维数</translation></message>
+<message><source>variation</source><comment>parameter</comment>
+  <translation>变异系数</translation></message>
+<message><source>variety</source><comment>parameter</comment>
+  <translation>个体差异</translation></message>
+<message><source>version</source><comment>parameter</comment>
+  <translation>版本</translation></message>
+<message><source>versions</source><comment>parameter</comment>
+  <translation>可见版本数</translation></message>
+<message><source>vertex bytes</source><comment>parameter</comment>
+  <translation>顶点大小</translation></message>
+<message><source>vertex time</source><comment>parameter</comment>
+  <translation>每顶点耗时</translation></message>
+<message><source>vertex work</source><comment>parameter</comment>
+  <translation>每顶点计算量</translation></message>
+<message><source>vertices</source><comment>parameter</comment>
+  <translation>顶点数</translation></message>
 <message><source>vertices of the graph</source>
   <translation>图的顶点数</translation></message>
+<message><source>view delay</source><comment>parameter</comment>
+  <translation>状态更新间隔</translation></message>
+<message><source>visits</source><comment>parameter</comment>
+  <translation>每日到访次数</translation></message>
 <message><source>visits per day, at random times; 0 = there throughout the hours</source>
   <translation>每天随机到访的次数；0 = 工作时段内一直在线</translation></message>
 <message><source>visits per hour of all people together, in place of visits</source>
   <translation>所有人每小时到访的总次数，用来代替 visits</translation></message>
+<message><source>vnodes</source><comment>parameter</comment>
+  <translation>虚拟节点数</translation></message>
+<message><source>vocabulary</source><comment>parameter</comment>
+  <translation>词表大小</translation></message>
 <message><source>vocabulary size</source>
   <translation>词表大小</translation></message>
 <message><source>vote</source>
@@ -16116,10 +18114,16 @@
   <translation>投票</translation></message>
 <message><source>voters</source>
   <translation>投票成员</translation></message>
+<message><source>voters</source><comment>parameter</comment>
+  <translation>投票成员</translation></message>
 <message><source>wait</source>
   <translation>等待</translation></message>
+<message><source>wait</source><comment>parameter</comment>
+  <translation>等待时间</translation></message>
 <message><source>wait at each level of locality (spark.locality.wait); unset: 3 s</source>
   <translation>每个本地性级别的等待时间（spark.locality.wait）；不设：3 s</translation></message>
+<message><source>wait count</source><comment>parameter</comment>
+  <translation>空闲确认次数</translation></message>
 <message><source>wait for a node with the data (spark.locality.wait.node)</source>
   <translation>等待存有数据的节点的时间（spark.locality.wait.node）</translation></message>
 <message><source>wait for a rack with the data (spark.locality.wait.rack)</source>
@@ -16130,12 +18134,24 @@
   <translation>每个新节点对应的等待任务数；不填则为一个节点能容纳的数量</translation></message>
 <message><source>waiting time after which the age counts in full</source>
   <translation>等待多久后，等待时间因子达到最大</translation></message>
+<message><source>warm up</source><comment>parameter</comment>
+  <translation>预热请求数</translation></message>
+<message><source>wasted seconds</source><comment>metric</comment>
+  <translation>浪费的核心时间</translation></message>
+<message><source>watts</source><comment>parameter</comment>
+  <translation>满载功率</translation></message>
+<message><source>weekend</source><comment>parameter</comment>
+  <translation>周末到达率倍数</translation></message>
+<message><source>weight</source><comment>parameter</comment>
+  <translation>权重参数</translation></message>
 <message><source>weight of how little its user has run, against their share</source>
   <translation>公平共享的权重：用户相对其份额用得越少，得分越高</translation></message>
 <message><source>weight of the part of the cluster that a job needs</source>
   <translation>作业所需集群比例的权重</translation></message>
 <message><source>weight of the time that a job has waited</source>
   <translation>作业已等待时间的权重</translation></message>
+<message><source>weights</source><comment>parameter</comment>
+  <translation>权重</translation></message>
 <message><source>weights of a generated graph are from 1 to this; a road has lengths</source>
   <translation>生成的图的权重取 1 到此值；road 使用长度</translation></message>
 <message><source>weights of the model</source>
@@ -16188,6 +18204,20 @@
   <translation>核心不足时，作业以较少的实例运行，而不是等待</translation></message>
 <message><source>whoever sits at the keyboard; the answers are recorded in the scenario</source>
   <translation>坐在键盘前的人；其回答记录在场景中</translation></message>
+<message><source>whole seconds</source><comment>parameter</comment>
+  <translation>取整到秒</translation></message>
+<message><source>width</source>
+  <translation>宽度</translation></message>
+<message><source>width</source><comment>parameter</comment>
+  <translation>宽度</translation></message>
+<message><source>width spread</source><comment>parameter</comment>
+  <translation>核心数离散程度</translation></message>
+<message><source>widths</source><comment>parameter</comment>
+  <translation>核心数分布</translation></message>
+<message><source>window</source><comment>parameter</comment>
+  <translation>窗口</translation></message>
+<message><source>wire cuts</source><comment>parameter</comment>
+  <translation>线切割数</translation></message>
 <message><source>with concurrency, so many requests for each user at the start count for no latency but ITL</source>
   <translation>设定 concurrency 时，开始阶段按每个用户这么多个请求作为预热，不计入 ITL 以外的延迟</translation></message>
 <message><source>with secure: the size of an update divided by that of the model</source>
@@ -16204,6 +18234,8 @@
   <translation>没有检查点时作业从头再来，否则失败；按版本：giraph 不从头再来</translation></message>
 <message><source>without checkpointEvery or checkpointInterval: the formula that derives the interval from the failure rate</source>
   <translation>未给出 checkpointEvery 或 checkpointInterval 时，根据故障率计算间隔的公式</translation></message>
+<message><source>work</source><comment>parameter</comment>
+  <translation>计算量</translation></message>
 <message><source>work for each request of a batch, flop</source>
   <translation>批次中每个请求的计算量，flop</translation></message>
 <message><source>work of a branch, flop</source>
@@ -16258,19 +18290,45 @@
   <translation>work-stealing-interval：两轮窃取的间隔（1 s）</translation></message>
 <message><source>work-stealing: idle workers take tasks that others have not begun</source>
   <translation>work-stealing：空闲的工作进程拿走别人尚未开始的任务</translation></message>
+<message><source>worker cap</source><comment>parameter</comment>
+  <translation>工作进程限额</translation></message>
+<message><source>worker memory</source><comment>parameter</comment>
+  <translation>工作进程内存</translation></message>
+<message><source>worker ramp</source><comment>parameter</comment>
+  <translation>节点加入用时</translation></message>
+<message><source>worker start</source><comment>parameter</comment>
+  <translation>工作进程启动时间</translation></message>
+<message><source>worker ttl</source><comment>parameter</comment>
+  <translation>工作进程存活时限</translation></message>
 <message><source>worker-saturation: tasks per thread before roots are queued (1.1), or inf: no queuing</source>
   <translation>worker-saturation：每线程任务数达到多少后根任务开始排队（1.1）；inf：不排队</translation></message>
 <message><source>worker-ttl: a worker that stands still for so long is removed</source>
   <translation>worker-ttl：工作进程停顿这么久后被移除</translation></message>
+<message><source>workers</source><comment>parameter</comment>
+  <translation>工作进程数</translation></message>
 <message><source>working time between checkpoints</source>
   <translation>两个检查点之间的计算时间</translation></message>
+<message><source>workload</source><comment>parameter</comment>
+  <translation>工作负载</translation></message>
 <message><source>write requests per second; 0 = unlimited</source>
   <translation>每秒接受的写请求数；0 = 不限</translation></message>
+<message><source>wrong</source><comment>metric</comment>
+  <translation>错误答案数</translation></message>
+<message><source>wrong reads</source><comment>metric</comment>
+  <translation>读到损坏数据的次数</translation></message>
+<message><source>wrong results</source><comment>metric</comment>
+  <translation>未发现的错误结果数</translation></message>
 <message><source>you</source>
   <translation>你</translation></message>
+<message><source>you</source><comment>parameter</comment>
+  <translation>你也参加</translation></message>
 <message><source>young, daly: checkpoints follow that interval in place of checkpointEvery</source>
   <translation>young、daly：按该间隔写检查点，代替 checkpointEvery</translation></message>
 <message><source>younger tasks get no speculative attempt (spark.speculation.minTaskRuntime)</source>
   <translation>运行时间更短的任务不启动推测尝试（spark.speculation.minTaskRuntime）</translation></message>
+<message><source>zero</source><comment>parameter</comment>
+  <translation>ZeRO 级别</translation></message>
+<message><source>zero latency</source><comment>parameter</comment>
+  <translation>零延迟路径权重</translation></message>
 </context>
 </TS>

@@ -28,7 +28,8 @@ Message contradictionSentence(const PlanResult& result) {
     if (!goal) return {};
     const PlanMeasure& measure = result.question.goals[*goal].measure;
     return Message("Nothing can be promised: the log records %1 for '%2', and the simulation explains only %3 of that.",
-                   {roughValue(measure.error.recorded, measure), measure.name, roughValue(measure.error.replayed, measure)});
+                   {roughValue(measure.error.recorded, measure), result.question.titleOf(measure),
+                    roughValue(measure.error.replayed, measure)});
 }
 
 Messages rangeSentences(const PlanResult& result) {
@@ -42,7 +43,7 @@ Messages rangeSentences(const PlanResult& result) {
         const Prediction value = result.predicted(result.chosen, i);
         if (!measure.error.isKnown() || !std::isfinite(value.high) || value.low == value.high) continue;
         all.push_back(Message("With the model's error, %1 lies between %2 and %3.",
-                              {measure.isEnd() ? Message("the time") : Message("'%1'", {measure.name}),
+                              {measure.isEnd() ? Message("the time") : Message("'%1'", {question.titleOf(measure)}),
                                roughValue(value.low, measure), roughValue(value.high, measure)}));
     }
     const auto [least, most] = result.sizeRange();

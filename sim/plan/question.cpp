@@ -9,6 +9,7 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/files/tournament/tournament.h"
+#include "core/results/measures/metric_title.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
@@ -248,6 +249,10 @@ private:
 };
 
 }  // namespace
+
+Message PlanQuestion::titleOf(const PlanMeasure& measure) const {
+    return spellsOutMetrics ? metricTitle(*subject->scenario, measure.name) : Message::verbatim(measure.name);
+}
 
 bool PlanQuestion::limitsEnd() const {
     return ranges::any_of(goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); });

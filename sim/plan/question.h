@@ -43,7 +43,9 @@ struct PlanQuestion {
     std::vector<PlanPoint> listed{};      // the configurations, in the place of a grid; they need an objective
     std::vector<PlanMeasure> observed{};  // metrics that outcomes report besides those of the goals
     bool assumesGoals = false;            // neither the user nor the scenario has stated them
+    bool spellsOutMetrics = false;        // sentences have the titles of metrics, and not the names that a command takes
 
+    [[nodiscard]] Message titleOf(const PlanMeasure& measure) const;
     [[nodiscard]] bool limitsEnd() const;
     // Whether costs are compared by the month: the load is steady, and no goal makes it one job with an end.
     [[nodiscard]] bool countsMonths() const { return subject->isSteadyLoad && !limitsEnd(); }

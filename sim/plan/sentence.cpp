@@ -88,7 +88,7 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
                              : cellPhrase(result, result.chosen, names);
     Message text = goalsMetClause(question, name, cell);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
-        text += Message(", with the least %1 (%2)", {least->name, planValueText(cell.objective, *least, question)});
+        text += Message(", with the least %1 (%2)", {question.titleOf(*least), planValueText(cell.objective, *least, question)});
     return Message("%1%2.", {withReservations(text, result, names), rivalPhrase(result, names)});
 }
 
@@ -188,7 +188,7 @@ Message goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool sing
     if (goal.isDeadline())
         return Message("%select{finish|finishes}2 %select{by|within}3 %1", {limit, singular, goal.clock.empty()});
     return Message("%select{keep|keeps}4 %1 %select{below|at most|at|at least|above}3 %2",
-                   {goal.measure.name, limit, static_cast<int>(goal.relation), singular});
+                   {question.titleOf(goal.measure), limit, static_cast<int>(goal.relation), singular});
 }
 
 Message goalsPhrase(const PlanQuestion& question) {
@@ -218,13 +218,14 @@ Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell
     const PlanGoal& goal = question.goals[weakest];
     if (cell.fixed) {
         const Message value = planValueText(cell.goals[weakest].median(), goal.measure, question);
-        if (!goal.measure.isEnd()) return Message("%select{give|gives}3 %1 %2", {goal.measure.name, value, singular});
+        if (!goal.measure.isEnd())
+            return Message("%select{give|gives}3 %1 %2", {question.titleOf(goal.measure), value, singular});
         return Message("%select{are|is}2 done %select{at|after}3 %1", {value, singular, goal.clock.empty()});
     }
     const Message often = missPhrase(question, cell);
     if (goal.measure.isEnd()) return Message("%select{are|is}2 late %1", {often, singular});
     return Message("%select{miss|misses}4 %select{the goal for %1|that}3 %2",
-                   {goal.measure.name, often, question.goals.size() == 1, singular});
+                   {question.titleOf(goal.measure), often, question.goals.size() == 1, singular});
 }
 
 Message withReservations(Message claim, const PlanResult& result, const SettingNames& names) {

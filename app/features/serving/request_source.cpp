@@ -5,6 +5,7 @@
 
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
+#include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/timeline/fault_marks.h"
@@ -22,14 +23,6 @@ constexpr std::uint32_t kRequestLanesInRow = 256;
 Time middleOfColumn(const TimeScale& range, std::size_t column, std::size_t columns) {
     const double share = (static_cast<double>(column) + 0.5) / static_cast<double>(columns);
     return range.begin + Time::fromSeconds((range.end - range.begin).seconds() * share);
-}
-
-// Names all nodes of the replica, because the failure of any of them stops it.
-QString replicaRowName(const Platform& platform, std::span<const NodeId> nodes) {
-    QStringList names;
-    for (const NodeId node : nodes) names << toQString(platform.node(node).name);
-    names.removeDuplicates();
-    return names.size() <= 2 ? listed(names) : names.front() + QStringLiteral(" – ") + names.back();
 }
 
 std::size_t timesUpTo(const std::vector<Time>& times, Time last) {
@@ -53,7 +46,7 @@ void RequestSource::setLanes(std::shared_ptr<const RequestLanes> lanes) {
     std::size_t used = 0;
     for (std::uint32_t server = 0; server < lanes_->servers.size(); ++server) {
         const NodeId node = server < lanes_->plan.replicas.size() ? lanes_->plan.replicas[server].front() : NodeId();
-        const QString name = node.valid() ? replicaRowName(*scenario.platform, lanes_->plan.replicas[server]) : tr("router");
+        const QString name = node.valid() ? nodeOrReplicaText(scenario, node) : tr("router");
         const auto count = static_cast<std::uint32_t>(lanes_->servers[server].lanes.size());
         outline_.groups.push_back({name, tr("up to %1").arg(countText(count))});
         firstRow_.push_back(static_cast<std::uint32_t>(outline_.rows.size()));

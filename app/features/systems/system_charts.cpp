@@ -119,7 +119,7 @@ std::vector<SystemCurve> curvesByNode(const Run& run, std::uint16_t gauge, Syste
     for (std::size_t node = 0; node < byNode.size(); ++node) {
         if (byNode[node].empty()) continue;
         if (areFew)
-            curves.push_back({toQString(run.scenario->platform->node(NodeId(node)).name),
+            curves.push_back({nodeOrReplicaText(*run.scenario, NodeId(node)),
                               static_cast<std::uint8_t>(kFirstNodeInk + curves.size()), std::vector<double>(series.steps), true});
         raiseToGauge(byNode[node], series.step, curves.back().values);
     }

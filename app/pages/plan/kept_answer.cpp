@@ -73,7 +73,12 @@ std::optional<std::size_t> columnOfKeptAnswer(const PlanAnswer& answer, const QS
                               best.fixed ? Message() : percentPhrase(best.share()), planCostText(best.cost, answer.question)};
     const bool holds = best.enough && sentence.startsWith(QString::number(best.nodes) + u' ') &&
                        std::ranges::includes(kept, numbersStatedIn(messageTexts(essentials)));
-    return holds ? std::optional(answer.chosen) : std::nullopt;
+    if (holds) return answer.chosen;
+    if (!answer.question.spellsOutMetrics) return std::nullopt;
+    // Up to version 1.8 a sentence had the names of metrics, whose digits may differ from those of their titles.
+    PlanAnswer withNames = answer;
+    withNames.question.spellsOutMetrics = false;
+    return columnOfKeptAnswer(withNames, sentence);
 }
 
 }  // namespace loom

@@ -64,6 +64,12 @@ FigureHeading costHeadingOf(const PlanAnswer& answer) {
     return {title, PlanCharts::tr("at %1 per node-hour").arg(messageText(planCostText(answer.inputs.price, question)))};
 }
 
+// Neighbouring bars leave room for about five characters.
+QString costAboveBar(double cost) {
+    if (cost < 1e5) return toQString(moneyDigits(cost));
+    return quantityText(std::isfinite(cost) ? toQString(formatNumber(cost, 3)).toDouble() : cost, Dimension::number);
+}
+
 }  // namespace
 
 // The first column has the words of the form in the place of the path and its bare values.
@@ -95,7 +101,7 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
     const PlanMeasure time = question.timeMeasure();
     const QString runs = messageText(runNoun(question, true));
     BandFigure figure{
-        {time.isEnd() ? tr("When the job is done") : toQString(time.name),
+        {time.isEnd() ? tr("When the job is done") : messageText(question.titleOf(time)),
          answer->steady()         ? tr("nothing is random")
          : showsDarkBand(*answer) ? tr("band: 9 of 10 %1; dark band: the middle half; dots: the median").arg(runs)
                                   : tr("band: 9 of 10 %1; dots: the median").arg(runs)},
@@ -108,10 +114,9 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
     for (std::size_t i = 0; i < answer->outcomes.size(); ++i) {
         const PlanOutcome& outcome = answer->outcomes[i];
         const Message name = cellPhrase(*answer, i, PlanLabels::settingNames(*answer));
-        figure.columns.push_back(
-            {PlanLabels::tick(inputs.axis, answer->values[i]), messageText(name), outcomeTip(*answer, name, outcome),
-             outcome.time, outcome.comparedCost,
-             std::isfinite(outcome.comparedCost) ? toQString(moneyDigits(outcome.comparedCost)) : QStringLiteral("–")});
+        figure.columns.push_back({PlanLabels::tick(inputs.axis, answer->values[i]), messageText(name),
+                                  outcomeTip(*answer, name, outcome), outcome.time, outcome.comparedCost,
+                                  costAboveBar(outcome.comparedCost)});
     }
     if (ranges::any_of(answer->outcomes, [](const PlanOutcome& each) { return !std::isfinite(each.median()); }))
         figure.heading.note = tr("%1; ×: does not finish").arg(figure.heading.note);
@@ -139,7 +144,9 @@ HeatFigure PlanCharts::heatMap(const PlanAnswerPtr& answer) {
     const PlanInputs& inputs = answer->inputs;
     const TwinColumn time = cellTableOf(ReportTable({planTimeColumn(answer->question, !answer->steady())})).columns.front();
     HeatFigure figure{
-        {answer->question.timeMeasure().isEnd() ? tr("Median completion time") : time.title, tr("bold on blue: meets the goals")},
+        {answer->question.timeMeasure().isEnd() ? tr("Median completion time")
+                                                : messageText(answer->question.titleOf(answer->question.timeMeasure())),
+         tr("bold on blue: meets the goals")},
         PlanLabels::axisName(inputs.second.path, *answer->basis->file),
         PlanLabels::axisName(inputs.axis.path, *answer->basis->file),
         time};

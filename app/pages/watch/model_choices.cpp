@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include <QFileDialog>
+#include <QFocusEvent>
 #include <QLineEdit>
+#include <QRegularExpression>
 
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
@@ -33,6 +35,20 @@ QString SchedulerCombo::inDocument() const {
     return studio_->document().empty() ? QString() : toQString(schedulersText(*studio_->document().model().file));
 }
 
+QString SchedulerCombo::withoutKeys() const {
+    return inDocument().replace(QRegularExpression(R"(\[[^\]]*=[^\]]*\])"), QStringLiteral(" …"));
+}
+
+void SchedulerCombo::focusInEvent(QFocusEvent* event) {
+    if (currentText() == withoutKeys()) setEditText(inDocument());
+    QComboBox::focusInEvent(event);
+}
+
+void SchedulerCombo::focusOutEvent(QFocusEvent* event) {
+    QComboBox::focusOutEvent(event);
+    if (currentText() == inDocument() && event->reason() != Qt::PopupFocusReason) showDocument();
+}
+
 void SchedulerCombo::takeText() {
     const QString text = currentText().trimmed();
     QString error;
@@ -55,7 +71,7 @@ void SchedulerCombo::showDocument() {
         std::clamp(fontMetrics().horizontalAdvance(text) + 40, sizeHint().width(), std::max(sizeHint().width(), 280)));
     setEnabled(!studio_->document().empty());
     setCurrentIndex(findText(text));
-    setEditText(text);
+    setEditText(hasFocus() ? text : withoutKeys());
     lineEdit()->setCursorPosition(0);
     setToolTip(plainTip(text));
 }

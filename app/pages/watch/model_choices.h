@@ -7,7 +7,7 @@ namespace loom {
 
 class Studio;
 
-// The box also accepts a typed `name[key=value]`, or a script file.
+// The box also accepts a typed `name[key=value]`, or a script file. It shows the keys only while it has the focus.
 class SchedulerCombo : public QComboBox {
     Q_OBJECT
 
@@ -17,7 +17,12 @@ public:
 signals:
     void message(const QString& sentence);
 
+protected:
+    void focusInEvent(QFocusEvent* event) override;
+    void focusOutEvent(QFocusEvent* event) override;
+
 private:
+    [[nodiscard]] QString withoutKeys() const;
     [[nodiscard]] QString inDocument() const;
     void takeText();
     void chooseScript();

@@ -3,24 +3,16 @@
 #include <algorithm>
 #include <cmath>
 
-#include <QRegularExpression>
-
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/marks.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
-#include "core/systems/system_figures.h"
+#include "core/results/measures/metric_title.h"
 #include "sim/session/session.h"
 
 namespace loom {
 
 namespace {
-
-QString questionMetricTitle(const Scenario& scenario, const std::string& name) {
-    if (scenario.system && name.starts_with("system."))
-        return messageText(systemFigureTitle(*scenario.system->system, name.substr(name.find('.') + 1)));
-    return registryText(toQString(name).replace(QRegularExpression("([A-Z])"), " \\1").toLower().toStdString());
-}
 
 ScenarioQuestion statedQuestion(const ScenarioFile& file) { return file.question.value_or(ScenarioQuestion()); }
 
@@ -35,7 +27,8 @@ ScenarioFile withQuestionAt(const ScenarioFile& file, double value) {
 
 QString QuestionCurve::Metric::text(double value) const {
     if (unit == MeasureUnit::seconds) return secondsText(value);
-    if (unit == MeasureUnit::count || unit == MeasureUnit::number) return systemAmountText(value, Dimension::number);
+    if (unit == MeasureUnit::count || unit == MeasureUnit::number)
+        return value < 1e6 ? systemAmountText(value, Dimension::number) : quantityText(value, Dimension::number);
     return toQString(formatMeasure({value, unit}, currency));
 }
 
@@ -69,7 +62,7 @@ QuestionCurve measureQuestion(const ScenarioFile& file, const Run& run) {
     if (names.empty()) names.emplace_back("makespan");
     for (const std::string& name : names) {
         const Result<MeasureValue> value = measures.value(name);
-        QuestionCurve::Metric metric{questionMetricTitle(*run.scenario, name), value ? value->unit : MeasureUnit::number,
+        QuestionCurve::Metric metric{messageText(metricTitle(*run.scenario, name)), value ? value->unit : MeasureUnit::number,
                                      currencyOfMeasure(*run.scenario, name)};
         if (value && curve.current && std::isfinite(value->value)) metric.points[*curve.current] = value->value;
         curve.readings << (value ? labelled(metric.title, metric.text(value->value)) : messageText(value.error().cause));

@@ -125,7 +125,9 @@ Result<PlanQuestion> questionOfInputs(const PlanInputs& inputs, const PlanBasisP
     PlanKeys keys;
     for (const auto& [key, value] : everyPlanOption(inputs).toStdMap()) keys[key.toStdString()] = value.toStdString();
     keys["vary"] = joinTexts(axes, "; ", [](const Axis& axis) { return axisText(axis.path, axis.values); });
-    return planQuestionOf(keys, basis);
+    Result<PlanQuestion> question = planQuestionOf(keys, basis);
+    if (question) question->spellsOutMetrics = true;
+    return question;
 }
 
 }  // namespace loom

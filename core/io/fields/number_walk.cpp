@@ -208,32 +208,26 @@ bool NumberWalk::parameters(Spec& spec, const std::vector<RegistryEntry>& regist
     return false;
 }
 
+Message titleOfKey(const std::string& key, const char* context) {
+    if (key.find('%') != std::string::npos) return Message::verbatim(key);  // a script may declare any key
+    return Text(wordsOfParameter(key).c_str(), context);
+}
+
 Message parameterTitle(const std::string& name) {
-    constexpr Text kSameWords[]{Text("nodes"),  Text("racks"),      Text("cores", "slider"), Text("speed"),
-                                Text("memory"), Text("bandwidth"),  Text("latency"),         Text("tasks", "slider"),
-                                Text("images"), Text("partitions"), Text("bytes", "slider"), Text("width"),
-                                Text("stages"), Text("load"),       Text("pieces"),          Text("people"),
-                                Text("items"),  Text("answers"),    Text("accuracy"),        Text("threshold"),
-                                Text("quorum"), Text("work")};
-    for (const Text& word : kSameWords)
-        if (name == word.english) return word;
     constexpr std::pair<std::string_view, Text> kOwnTitles[]{{"startup", Text("start-up time")},
-                                                             {"replicas", Text("replicas", "slider")},
+
                                                              {"gold", Text("share of gold items")},
                                                              {"fogCores", Text("cores of a fog node")},
-                                                             {"gpuSpeed", Text("GPU speed")},
-                                                             {"gpuStreams", Text("GPU streams")},
+
                                                              {"localSteps", Text("local steps per round")},
                                                              {"sessionLimit", Text("time limit of a session")},
-                                                             {"checkpointInterval", Text("checkpoint interval")},
+
                                                              {"maxNumSeqs", Text("requests per batch")},
                                                              {"maxNumBatchedTokens", Text("token budget")},
                                                              {"maxWait", Text("longest wait", "slider")}};
     for (const auto& [key, title] : kOwnTitles)
         if (name == key) return title;
-    // A single word may have another meaning among the texts of the registries.
-    const std::string words = wordsOfParameter(documentedName(name));
-    return words.find(' ') != std::string::npos ? Message::ofRegistry(words) : Message::verbatim(words);
+    return titleOfKey(documentedName(name), "parameter");
 }
 
 NumberRange sliderRangeOf(const FieldOptions& field, Dimension dimension, bool isWhole) {

@@ -56,7 +56,8 @@ private:
     Messages owners_;
 };
 
-// The name of a parameter, which is translated where it is a common one.
+// The words of a key, which the catalogue translates under the literal `context`: "gpuMemory" becomes "GPU memory".
+Message titleOfKey(const std::string& key, const char* context);
 Message parameterTitle(const std::string& name);
 
 // The declared slider range of a number, or else the reader's limits, cut to what a slider can span.

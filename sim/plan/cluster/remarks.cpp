@@ -28,7 +28,7 @@ Message standingClause(const PlanQuestion& question, const PlanOutcome& cell) {
         const PlanGoal& goal = question.goals[i];
         const Message value = planValueText(cell.goals[i].median(), goal.measure, question);
         addOnce(parts, goal.measure.isEnd() ? Message("the job %select{is done at|takes}2 %1", {value, goal.clock.empty()})
-                                            : Message(Text("%1 is %2", "plan"), {goal.measure.name, value}));
+                                            : Message(Text("%1 is %2", "plan"), {question.titleOf(goal.measure), value}));
     }
     return joinAsList(parts);
 }

@@ -228,9 +228,9 @@ private slots:
         file.scheduler = {"fcfs", {}};
         file.platform = *parseSpec("star[nodes=4,speed=0.5Gf]");
         open(std::make_shared<const ScenarioFile>(file));
-        QVERIFY2(said().contains("nodes keep p95(wait) below") && !said().contains("night"), qPrintable(said()));
+        QVERIFY2(said().contains("nodes keep p95 wait below") && !said().contains("night"), qPrintable(said()));
         QVERIFY2(page_->sentence().detail.startsWith("No goal was given, so this assumes 'p95(wait) < 12 min'. With today's 4 "
-                                                     "nodes p95(wait) is 24 min; with 10 more"),
+                                                     "nodes p95 wait is 24 min; with 10 more"),
                  qPrintable(page_->sentence().detail));
         const auto* past = page_->findChild<QLabel*>("planPast");
         QVERIFY2(past->isVisible() && past->text().contains("later"), qPrintable(past->text()));
@@ -239,7 +239,7 @@ private slots:
         said();
         QVERIFY2(past->text().contains("cluster.speed") && !past->text().contains("later"), qPrintable(past->text()));
         QVERIFY2(page_->sentence().detail.startsWith(
-                     "No goal was given, so this assumes 'p95(wait) < 5 min'. With today's 4 nodes p95(wait) is 9 min"),
+                     "No goal was given, so this assumes 'p95(wait) < 5 min'. With today's 4 nodes p95 wait is 9 min"),
                  qPrintable(page_->sentence().detail));
         QVERIFY2(!page_->sentence().detail.contains(". 4 nodes"), qPrintable(page_->sentence().detail));
     }

@@ -12,6 +12,13 @@
 #include "app/views/form/spec_editor.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/window/window_parts.h"
+#include "core/domains/programs/program.h"
+#include "core/io/fields/number_walk.h"
+#include "core/results/measures/measures.h"
+#include "core/results/measures/metric_title.h"
+#include "core/schedule/scheduler.h"
+#include "core/systems/system.h"
+#include "core/workloads/registry.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 
@@ -34,6 +41,33 @@ private slots:
         for (const QString& path : galleryFiles())
             for (const ScenarioNumber& number : scenarioNumbers(*readCompiledIn(path)))
                 QVERIFY2(!number.name.section(':', -1).contains(QRegularExpression("[a-z][A-Z]")), qPrintable(number.name));
+    }
+
+    void everyParameterAndMetricHasAChineseTitle() {
+        QStringList missing;
+        const auto need = [&](const Message& title) {
+            const QString chinese = toQString(title.render({Language::chinese}));
+            if (chinese == toQString(title.english()) && chinese.contains(QRegularExpression("[a-z]{2}"))) missing << chinese;
+        };
+        for (const auto registry : {schedulerRegistry, systemEntries, workloadRegistry, platformRegistry, programEntries})
+            for (const RegistryEntry& entry : registry())
+                for (const ParamDef& param : entry.params) need(parameterTitle(param.name));
+        const ScenarioPtr scenario = *resolveScenario(*test::plainScenario());
+        for (const MeasureDef& measure : measureTable()) need(metricTitle(*scenario, measure.name));
+        QCOMPARE(missing.join(", "), "");
+        QCOMPARE(metricTitle(*scenario, "p99.9(wait)").english(), "p99.9 wait");
+    }
+
+    void theToolbarShowsKeysOnlyWhileTheyAreEdited() {
+        QVERIFY(openExample("52-"));
+        const FilePtr file = document().model().file;
+        auto* choice = child<QComboBox>("schedulerCombo");
+        QCOMPARE(choice->currentText(), "system serving …");
+        choice->setFocus();
+        QTRY_VERIFY(choice->currentText().startsWith("system serving[replicas=3"));
+        choice->clearFocus();
+        QCOMPARE(choice->currentText(), "system serving …");
+        QVERIFY(document().model().file == file);
     }
 
     void aFormSpellsOutKeysAndUnitsButKeepsTheText() {

@@ -1,0 +1,23 @@
+#include "core/results/measures/metric_title.h"
+
+#include "core/base/units.h"
+#include "core/io/fields/number_walk.h"
+#include "core/results/measures/measures.h"
+#include "core/results/measures/task_statistic.h"
+#include "core/systems/system_figures.h"
+
+namespace loom {
+
+Message metricTitle(const Scenario& scenario, const std::string& name) {
+    if (scenario.system && name.starts_with("system."))
+        return systemFigureTitle(*scenario.system->system, name.substr(name.find('.') + 1));
+    for (const MeasureDef& measure : measureTable())
+        if (measure.isCalled(name)) return titleOfKey(measure.name, "metric");
+    const std::optional<TaskStatistic> statistic = parseTaskStatistic(name);
+    if (!statistic) return Message::verbatim(name);
+    return Message("%select{mean|p%2}1 %select{wait|response time|slowdown|bounded slowdown}3",
+                   {statistic->share.has_value(), formatNumber(100 * statistic->share.value_or(0), 6),
+                    static_cast<int>(statistic->quantity)});
+}
+
+}  // namespace loom
