@@ -18,14 +18,15 @@ namespace loom {
 RealRunPanel::RealRunPanel(Studio* studio)
     : studio_(studio),
       details_(linkButton(tr("Open Answers"))),
+      watch_(linkButton({})),
       status_(mutedLabel()),
-      note_(mutedLabel(tr("The dashed line is a simulation of this computer, not of the scenario's cluster, so its times differ "
-                          "from those on the left."))),
+      note_(mutedLabel(tr("The dashed line is a simulation of this computer. The scenario's cluster has other speeds."))),
       chart_(new ThroughputChart(tr("Measured and simulated throughput"))),
       images_(new ImageWall) {
     QPushButton* close = linkButton(tr("Close"));
     close->setObjectName("closeRealRun");
     details_->setObjectName("openAnswers");
+    watch_->setObjectName("watchRealRun");
     status_->setObjectName("realRunStatus");
     note_->setObjectName("realRunNote");
     for (QLabel* label : {status_, note_}) label->setContentsMargins(12, 5, 12, 0);
@@ -40,13 +41,22 @@ RealRunPanel::RealRunPanel(Studio* studio)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(buttons);
+    auto* below = new QHBoxLayout;
+    below->setContentsMargins(12, 2, 12, 0);
+    below->addWidget(watch_, 0, Qt::AlignLeft);
+    column->addLayout(below);
     column->addWidget(status_);
     column->addWidget(note_);
     column->addWidget(chart_, 1);
     column->addWidget(images_, 1);
     column->addStretch();
 
-    connect(close, &QPushButton::clicked, this, &RealRunPanel::closeRequested);
+    connect(close, &QPushButton::clicked, this, [this] {
+        if (isWatched()) switchRuns();
+        emit closeRequested();
+    });
+    connect(watch_, &QPushButton::clicked, this, &RealRunPanel::switchRuns);
+    connect(&studio->view(), &ViewState::runChanged, this, &RealRunPanel::refresh);
     connect(details_, &QPushButton::clicked, this, [studio] { emit studio->viewWanted("answers"); });
     connect(studio, &Studio::answersChanged, this, &RealRunPanel::refresh);
     ViewHooks::attach(this, {.finish = [this] { images_->catchUp(); }});
@@ -77,10 +87,25 @@ QString RealRunPanel::statusOf(const RealAnswer* answer) {
     return tr("The threads waited for a core %1 of the time.").arg(percentText(100 * *three->offCore / three->real->work, 0));
 }
 
+bool RealRunPanel::isWatched() const { return studio_->view().run() && studio_->view().run()->world == WorldKind::real; }
+
+void RealRunPanel::switchRuns() {
+    if (isWatched()) {
+        if (const RunEntry* entry = studio_->simulated()) studio_->showRun(entry->serial);
+        return;
+    }
+    studio_->real().watch();
+    if (studio_->real().running()) return;
+    studio_->playback().toStart();
+    studio_->playback().setPlaying(true);
+}
+
 void RealRunPanel::refresh() {
     const RealAnswerPtr answer = studio_->real().answer();
     const RunPtr run = answer ? answer->job.real.run : nullptr;
     details_->setVisible(answer != nullptr);
+    watch_->setVisible(run != nullptr);
+    watch_->setText(isWatched() ? tr("Back to the scenario's cluster") : tr("Watch the threads work"));
     status_->setText(statusOf(answer.get()));
     status_->setVisible(!status_->text().isEmpty());
     images_->setAnswer(answer);

@@ -28,10 +28,12 @@ signals:
     void closeRequested();
 
 private:
+    [[nodiscard]] bool isWatched() const;
+    void switchRuns();
     void refresh();
 
     Studio* studio_;
-    QPushButton* details_;
+    QPushButton *details_, *watch_;
     QLabel *status_, *note_;
     ThroughputChart* chart_;
     ImageWall* images_;

@@ -76,6 +76,10 @@ private slots:
         QVERIFY(RealRunPanel::statusOf(&answer).startsWith("The threads waited for a core 50"));
         QVERIFY(child<QLabel>("realRunNote")->isVisible());
         QCOMPARE(measured()->twinColumns().last().title, "This computer, simulated");
+        click("watchRealRun");
+        QVERIFY(studio().view().run()->world == WorldKind::real && inSight().contains("cluster"));
+        click("watchRealRun");
+        QVERIFY(studio().view().run() == studio().simulated()->run && !studio().view().ghost());
         QVERIFY(triggerAndWait("addNode"));
         QCOMPARE(inSight(), "timeline graph cluster throughput");
     }
