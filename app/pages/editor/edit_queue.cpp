@@ -6,6 +6,7 @@
 #include <QtConcurrent/QtConcurrentRun>
 
 #include "app/session/edits/read_back.h"
+#include "app/session/edits/workflow_edits.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -87,6 +88,10 @@ EditOutcome EditQueue::apply(const Waiting& waiting, const DraftPtr& before, Mak
     outcome.allowance = *saved;
     outcome.made = outcome.draft->itemsNamed(*result);
     if (converted && !before->caveat.isEmpty()) outcome.remarks << before->caveat;
+    if (const Spec* generator = std::get_if<Spec>(&workloadSourceOf(*before->source, before->workload));
+        converted && generator != nullptr && !std::holds_alternative<Spec>(workloadSourceOf(*file, before->workload)))
+        outcome.remarks << tr("This drawing now replaces the generator %1 and its parameters. Ctrl+Z brings it back.")
+                               .arg(toQString(generator->name));
     if (const int lost = timedFailureCount(before->source->failures) - timedFailureCount(file->failures); lost > 0)
         outcome.remarks << tr("Also deleted: %n planned failure(s) of nodes or links that are gone.", nullptr, lost);
     return outcome;

@@ -9,6 +9,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/dag/layered_layout.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
@@ -71,7 +72,8 @@ void WorkflowDraft::placeTasks() {
             for (const std::uint32_t task : itemsNamed({{position.id}})) {
                 DiagramBox& box = diagram.boxes[task];
                 const QPointF corner(position.x, position.y);
-                if (box.rect.topLeft() != corner) diagram.backdrops.clear();
+                if (box.rect.topLeft() != corner)
+                    ranges::erase_if(diagram.backdrops, [&](const DiagramBox& frame) { return frame.rect.intersects(box.rect); });
                 box.rect = {corner, taskBoxSize(box)};
                 isStated[task] = true;
                 taken.boxes.push_back(box);
