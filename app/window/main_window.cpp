@@ -13,6 +13,7 @@
 #include "app/session/study/input_watch.h"
 #include "app/style/icons.h"
 #include "app/style/input_guard.h"
+#include "app/text/text.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/window/window_menus.h"
@@ -93,6 +94,9 @@ void MainWindow::connectStudio() {
         if (!studio_.programScript().mistake()) return messages->hide();
         // The editor marks the error. The bar may get the same sentence before or after this signal.
         if (page().viewsInSight().contains("program-code")) QMetaObject::invokeMethod(messages, &QWidget::hide, Qt::QueuedConnection);
+    });
+    connect(&studio_.view(), &ViewState::ghostChanged, messages, [this, messages] {
+        if (const RunPtr& replaced = studio_.view().ghost()) messages->withdraw(messageText(replaced->failure));
     });
     connect(&studio_, &Studio::viewWanted, this, &MainWindow::showView);
     connect(&studio_, &Studio::notice, &parts_->navigator.messages(), &MessageBar::say);

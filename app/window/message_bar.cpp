@@ -32,6 +32,10 @@ void MessageBar::say(const QString& sentence) {
     show();
 }
 
+void MessageBar::withdraw(const QString& sentence) {
+    if (text_->text() == sentence) hide();
+}
+
 void MessageBar::addButton(QWidget* button) { static_cast<QBoxLayout*>(layout())->insertWidget(1, button); }
 
 void MessageBar::changeEvent(QEvent* event) {

@@ -17,6 +17,8 @@ public:
 
     // An empty sentence changes nothing.
     void say(const QString& sentence);
+    // Hides the bar if it still shows this sentence.
+    void withdraw(const QString& sentence);
     // The button stays beside the message until it is deleted.
     void addButton(QWidget* button);
 

@@ -147,7 +147,7 @@ std::vector<LoadLabel> drawCables(const ClusterFrame& frame) {
     for (const CableState& state : shown) {
         const Path path = frame.layout.path(state.cable->a, state.cable->b);
         const double width = (all.size() > 24 ? 1 : 1.5) + widest * std::min(1.0, state.load.utilisation);
-        if (state.isMarked) frame.out.line(path, {Ink::accent, width + 3});
+        if (state.isMarked) frame.out.line(path, {state.isCut ? Ink::failed : Ink::accent, width + 3, state.isCut});
         // With only one direction cut, the other may still carry data.
         const bool isDead = state.isCut && state.load.utilisation == 0;
         frame.out.line(path, isDead ? Stroke{Ink::failed, 1.5, true} : Stroke{inkOfLoad(state.load), width}, {state.link});

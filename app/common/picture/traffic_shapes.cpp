@@ -117,8 +117,9 @@ void drawPackets(const ClusterFrame& frame, const std::vector<Packet>& packets, 
             labels += out.label(load.place, out.say(load.text), {Ink::warning, 0.2}, {load.link}) ? 1 : 0;
     for (const Packet& packet : packets) {
         if (packet.label.empty() || labels >= most) continue;
-        const Point place = pathUntil(packet.path, packet.share).back() + Point{0, packet.isLost ? -frame.line() : 0};
-        const Fill fill = packet.isLost ? Fill{Ink::failed, 0.15} : Fill{packet.ink, packet.ink == Ink::edge ? 0.25 : 1};
+        const bool isAtCross = packet.isLost || (packet.isBlocked && packet.share == 1);
+        const Point place = pathUntil(packet.path, packet.share).back() + Point{0, isAtCross ? -frame.line() : 0};
+        const Fill fill = isAtCross ? Fill{Ink::failed, 0.15} : Fill{packet.ink, packet.ink == Ink::edge ? 0.25 : 1};
         labels += out.label(place, out.say(packet.label), fill, packet.target) ? 1 : 0;
     }
 }

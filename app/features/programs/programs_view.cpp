@@ -1,6 +1,7 @@
 #include "app/features/programs/programs_view.h"
 
 #include <QCheckBox>
+#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
@@ -133,9 +134,9 @@ QWidget* ProgramsView::makeStepRow() {
         emit shownMessagesChanged();
         canvas_->refresh();
     });
-    auto* head = new QWidget;
-    auto* line = new QHBoxLayout(head);
-    line->setContentsMargins(10, 2, 8, 2);
+    auto* steps = new QWidget;
+    auto* line = new QHBoxLayout(steps);
+    line->setContentsMargins(0, 0, 0, 0);
     line->setSpacing(2);
     Playback* play = &studio_->playback();
     happensBefore_ = new QCheckBox(tr("Happens-before"));
@@ -146,8 +147,6 @@ QWidget* ProgramsView::makeStepRow() {
         if (on && !studio_->view().selection().message().valid() && !play->stepMessage(-1)) play->stepMessage(1);
         showCausality();
     });
-    line->addWidget(happensBefore_);
-    line->addStretch(1);
     line->addWidget(addStep(QStringLiteral("messageBack"), QStringLiteral("◀"), tr("Previous message (Shift+M)"),
                             [play] { play->stepMessage(-1); }));
     line->addWidget(new QLabel(tr("Message")));
@@ -159,8 +158,17 @@ QWidget* ProgramsView::makeStepRow() {
     line->addWidget(new QLabel(tr("State")));
     line->addWidget(
         addStep(QStringLiteral("turnForward"), QStringLiteral("▶"), tr("Next state change (E)"), [play] { play->stepTurn(1); }));
-    line->addSpacing(8);
-    line->addWidget(all_);
+    auto* boxes = new QHBoxLayout;
+    boxes->addWidget(happensBefore_);
+    boxes->addWidget(all_);
+    // A form wraps its row where the editor leaves too little room for one line.
+    auto* head = new QWidget;
+    auto* form = new QFormLayout(head);
+    form->setContentsMargins(10, 2, 8, 2);
+    form->setVerticalSpacing(0);
+    form->setRowWrapPolicy(QFormLayout::WrapLongRows);
+    boxes->addStretch(1);
+    form->addRow(steps, boxes);
     return head;
 }
 

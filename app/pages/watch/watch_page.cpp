@@ -256,7 +256,8 @@ void WatchPage::arrange() {
     cluster_->setChecked(sideRequest_.wantsCluster);
     why_->setVisible(side_.hasInspectorButton);
     cluster_->setVisible(side_.hasClusterButton);
-    schedulerField_->setVisible(scene_->choosesScheduler);
+    const RunPtr& shown = studio().view().run();
+    schedulerField_->setVisible(scene_->choosesScheduler && (!shown || shown->scenario->graph->taskCount() > 0));
     networkField_->setVisible(scene_->choosesNetwork && !compact());
     offerScenes();
     offerPanels();
