@@ -1,6 +1,7 @@
 #include "app/features/list.h"
 
 #include <vector>
+#include "app/session/engine/change_factors.h"
 #include "app/session/engine/digest.h"
 #include "app/text/job_traits.h"
 
@@ -18,6 +19,8 @@ std::span<const Feature> features() {
 }
 
 std::shared_ptr<const FeatureDigest> featureDigestOf(const Run& run) { return askFeatures(&Feature::makeDigest, run); }
+
+Message featureReasonOf(const Run& run, const Run& baseline) { return askFeatures(&Feature::explainChange, run, baseline); }
 
 const JobTraits& jobTraitsOf(const System* system) {
     static const JobTraits ofTasks;

@@ -176,6 +176,8 @@ struct Feature {
     const char* (*plannerOf)(const ScenarioFile&) = nullptr;
     // What a lesson says beside the title of a run that has been watched.
     QString (*remarkInLesson)(const Run&, bool isOneOfSeveral) = nullptr;
+    // Why a complete simulated run differs from its baseline, in place of a comparison of their critical paths. Any thread.
+    Message (*explainChange)(const Run& run, const Run& baseline) = nullptr;
     // These two return static objects.
     const JobTraits* (*jobTraits)(const System&) = nullptr;
     const AnswersWording* (*answersWording)(const Scenario&) = nullptr;

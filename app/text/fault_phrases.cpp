@@ -1,6 +1,8 @@
 // The entries of a failure plan as the headline of a run names them.
 #include <algorithm>
 
+#include <map>
+
 #include <QCoreApplication>
 
 #include "app/text/marks.h"
@@ -111,6 +113,30 @@ QString faultPhrase(const Corruption& rule) {
 }
 
 }  // namespace
+
+QStringList takeRepairPhrases(const FailurePlan& plan, FailurePlan& other) {
+    std::map<Time, QStringList> namesByEnd;
+    const auto take = [&](const auto& faults, auto& others, auto name, auto length) {
+        for (std::size_t i = 0; i < std::min(faults.size(), others.size()); ++i) {
+            auto same = others[i];
+            if constexpr (requires { same.every; })
+                if (same.every > 0) continue;
+            same.*length = faults[i].*length;
+            if (same == others[i] || same != faults[i] || same.moment != FaultMoment()) continue;
+            others[i] = same;
+            namesByEnd[(same.*length).isNever() ? Time::never() : same.at + same.*length] << toQString(same.*name);
+        }
+    };
+    take(plan.crashes, other.crashes, &NodeCrash::node, &NodeCrash::repair);
+    take(plan.cuts, other.cuts, &LinkCut::link, &LinkCut::repair);
+    take(plan.slowdowns, other.slowdowns, &Slowdown::node, &Slowdown::duration);
+    QStringList phrases;
+    for (const auto& [end, names] : namesByEnd)
+        phrases << (end.isNever()
+                        ? FaultPhrases::tr("There is no repair of %1").arg(listed(names))
+                        : FaultPhrases::tr("The repair of %1 came at %2").arg(listed(names), briefSeconds(end.seconds())));
+    return phrases;
+}
 
 QStringList faultPhrases(const FailurePlan& plan, const FailurePlan& other, Time end) {
     constexpr qsizetype kMaxNamed = 3;

@@ -25,6 +25,13 @@ bool sourcesDiffer(const Source& a, const Source& b) {
     return a.index() == b.index() && a != b;
 }
 
+// Where the editor draws the tasks makes no difference.
+bool workloadsDiffer(const WorkloadSource& a, const WorkloadSource& b) {
+    const auto *one = std::get_if<InlineWorkload>(&a), *other = std::get_if<InlineWorkload>(&b);
+    if (one == nullptr || other == nullptr) return sourcesDiffer(a, b);
+    return one->tasks != other->tasks || one->edges != other->edges || one->files != other->files;
+}
+
 }  // namespace
 
 QString briefSeconds(double seconds, double other) {
@@ -65,7 +72,7 @@ QStringList differencePhrases(const Scenario& scenario, const Scenario& other) {
     const bool haveOwnTasks = a.system || b.system;
     if (const std::size_t tasks = scenario.graph->taskCount(); tasks != other.graph->taskCount() && !haveOwnTasks)
         phrases << RunPhrases::tr("%n task(s) instead of %1", nullptr, static_cast<int>(tasks)).arg(other.graph->taskCount());
-    else if (scenario.graph != other.graph && sourcesDiffer(a.workload, b.workload))
+    else if (scenario.graph != other.graph && workloadsDiffer(a.workload, b.workload))
         phrases << RunPhrases::tr("a changed workload");
     add(RunPhrases::tr("network %1 instead of %2"), a.network.text(), b.network.text());
     add(RunPhrases::tr("compute model %1 instead of %2"), a.compute.text(), b.compute.text());

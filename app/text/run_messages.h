@@ -15,6 +15,8 @@ QString joinedSentences(const QStringList& sentences);
 // The faults of `plan` that `other` lacks: "n2 crashed at 20 s". Of many, the first few. Those planned for after
 // `end` are left out.
 QStringList faultPhrases(const FailurePlan& plan, const FailurePlan& other, Time end);
+// The faults that only end at another time than in `other`: "The repair of n2 came at 30 s". Gives them the same end there.
+QStringList takeRepairPhrases(const FailurePlan& plan, FailurePlan& other);
 // What differs in the inputs, faults aside: "heft instead of fifo".
 QStringList differencePhrases(const Scenario& scenario, const Scenario& other);
 

@@ -20,6 +20,7 @@
 #include "app/features/list.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
+#include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
 #include "app/state/run_figure.h"
 #include "app/style/theme.h"
@@ -138,6 +139,17 @@ void addCrowdViews(Feature& feature) {
                                   .make = makeWithStudio<CrowdAnswers>}});
 }
 
+Message explainChangedCrowd(const Run& run, const Run& baseline) {
+    using enum MeasureUnit;
+    if (!isOfCrowd(*run.scenario) || !isOfCrowd(*baseline.scenario)) return {};
+    const FigurePair figure{run, baseline};
+    const ChangeFactor accuracy = figure("accuracy", share);
+    const ChangeFactor answers = figure("answersPerItem", number, Text("an item gets %1 answers instead of %2"));
+    if (!accuracy.hasMoved()) return reasonAmongFactors(figure("cost", number), {answers});
+    return reasonAmongFactors(accuracy,
+                              {answers, figure("answerAccuracy", share, Text("%1 of the answers are right instead of %2"))});
+}
+
 }  // namespace
 
 Feature crowdFeature() {
@@ -147,6 +159,7 @@ Feature crowdFeature() {
         .makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new CrowdSection(&studio.view()); },
         .addNodeProperties = addPersonProperty,
         .remarkInLesson = crowdRemark,
+        .explainChange = explainChangedCrowd,
         .jobTraits = crowdJobTraits,
     };
     addCrowdViews(feature);

@@ -1,4 +1,5 @@
 // A run of requests from devices is described by its response times and energy, because its makespan only follows the arrivals.
+#include "app/features/edge/request_reason.h"
 #include "app/features/list.h"
 #include "app/session/engine/digest.h"
 #include "app/text/run_messages.h"
@@ -31,6 +32,7 @@ public:
         return {messageText(time_), joinedSentences(details)};
     }
     [[nodiscard]] QString whyStuck(const Run&) const override { return {}; }
+    [[nodiscard]] bool isJudgedByMakespan() const override { return false; }
 
 private:
     Message outcome_, time_;
@@ -54,6 +56,8 @@ QString requestTimeInLesson(const Run& run, bool) {
 
 }  // namespace
 
-Feature edgeFeature() { return {.makeDigest = requestDigestOf, .remarkInLesson = requestTimeInLesson}; }
+Feature edgeFeature() {
+    return {.makeDigest = requestDigestOf, .remarkInLesson = requestTimeInLesson, .explainChange = explainChangedRequests};
+}
 
 }  // namespace loom

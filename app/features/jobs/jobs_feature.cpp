@@ -6,6 +6,7 @@
 #include <QLineEdit>
 
 #include "app/features/jobs/queue_panel.h"
+#include "app/features/jobs/wait_reason.h"
 #include "app/features/list.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/job_ledger.h"
@@ -56,7 +57,7 @@ void extendWatchForJobs(WatchPage& page, QObject* owner) {
 }  // namespace
 
 Feature jobsFeature() {
-    Feature feature{.extendWatch = extendWatchForJobs};
+    Feature feature{.extendWatch = extendWatchForJobs, .explainChange = explainChangedWaits};
     feature.addParts("watch", {{.key = "queue",
                                 .english = QT_TRANSLATE_NOOP("Views", "Queue of jobs"),
                                 .make = makeWithStudio<QueuePanel>,

@@ -9,6 +9,7 @@
 #include "app/features/programs/run_verdict.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
+#include "app/session/studio/change_explainer.h"
 #include "app/session/study/variant.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
@@ -27,7 +28,7 @@ DebugTools::DebugTools(WatchPage& page, ProgramsView& view, QObject* owner)
         verdict->showViolation();
     });
     back_ = page.addSentenceAction("leaveShrunkRun", tr("Back to my scenario"), [this] { leaveVariant(studio_); });
-    code_ = page.addSentenceAction("programColumn", tr("Code"), [this] { showActions(); });
+    code_ = page.addSentenceAction("programColumn", tr("Code"), [this] { page_.showSentence(); });
     code_->setCheckable(true);
     code_->setChecked(true);
     ViewHooks::attach(editor_, {.isBusy = [verdict, finder] { return verdict->busy() || finder->busy(); }});
@@ -39,6 +40,7 @@ DebugTools::DebugTools(WatchPage& page, ProgramsView& view, QObject* owner)
     });
     connect(&studio_.programScript(), &ScriptFile::mistakeChanged, this, [this] {
         if (studio_.programScript().mistake() && !code_->isChecked()) code_->trigger();
+        page_.showSentence();
     });
     showVerdict();
 }
@@ -79,7 +81,9 @@ Headline DebugTools::headline() const {
     const RunVerdict& verdict = studio_.part<RunVerdict>();
     const BugFinder& finder = studio_.part<BugFinder>();
     if (finder.busy()) return {finder.status(), tr("The trials differ in their seeds and faults.")};
-    if (studio_.document().problem()) return {tr("This scenario cannot run."), errorText(*studio_.document().problem())};
+    const bool editorShowsError = studio_.programScript().mistake() && code_->isChecked();
+    if (const std::optional<Error>& problem = studio_.document().problem())
+        return {tr("This scenario cannot run."), editorShowsError ? QString() : errorText(*problem)};
     const std::optional<ProgramCheck>& worst = verdict.worst();
     if (worst && verdict.causes()) {
         const QString when = momentText(worst->at);
@@ -92,7 +96,9 @@ Headline DebugTools::headline() const {
         sentence = worst->validity == Validity::valid ? tr("All checks pass in this run.") : messageText(checkSentence(*worst));
     const QString& state = view_.headline().text;
     if (!finder.status().isEmpty()) return {finder.status(), state.isEmpty() ? sentence : state};
-    return state.isEmpty() ? Headline{sentence, tr("Click a message to open it.")} : Headline{state, sentence};
+    const QString reason = messageText(studio_.part<ChangeExplainer>().reason().sentence);
+    if (!state.isEmpty()) return {state, joinedSentences({sentence, reason})};
+    return {sentence, reason.isEmpty() ? tr("Click a message to open it.") : reason};
 }
 
 }  // namespace loom

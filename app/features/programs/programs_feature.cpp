@@ -10,6 +10,7 @@
 #include "app/features/programs/program_code.h"
 #include "app/features/programs/program_editor.h"
 #include "app/features/programs/programs_view.h"
+#include "app/features/programs/protocol_reason.h"
 #include "app/features/programs/run_verdict.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/run_menus.h"
@@ -78,7 +79,8 @@ Feature programsFeature() {
     Feature feature{.extendWatch = extendWatchForPrograms,
                     .makeMiniature = makeProcessMiniature,
                     .makeCanvasWithoutTasks = makeProcessCanvas,
-                    .fillLessonPane = fillPaneWithProcesses};
+                    .fillLessonPane = fillPaneWithProcesses,
+                    .explainChange = explainChangedProtocol};
     feature.addParts("watch", {{.key = "programs",
                                 .english = QT_TRANSLATE_NOOP("Views", "Programs"),
                                 .kind = ViewKind::figure,

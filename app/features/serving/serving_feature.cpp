@@ -10,6 +10,7 @@
 #include "app/pages/lesson/run_pane.h"
 #include "app/pages/start/miniature.h"
 #include "app/pages/watch/watch_page.h"
+#include "app/session/engine/change_factors.h"
 #include "app/session/lesson/lesson_player.h"
 #include "app/session/lesson/lesson_stage.h"
 #include "app/session/studio/studio.h"
@@ -122,6 +123,25 @@ bool fillPaneWithRequests(RunPane& pane, LessonPlayer& player) {
     return true;
 }
 
+Message explainChangedService(const Run& run, const Run& baseline) {
+    using enum MeasureUnit;
+    for (const Run* each : {&run, &baseline})
+        if (!each->scenario->system || each->scenario->system->replicas.empty()) return {};
+    const FigurePair figure{run, baseline};
+    const ChangeFactor firstToken = figure("p99Ttft", seconds);
+    const ChangeFactor queue = figure("meanQueueTime", seconds, Text("a request waits for %1 instead of %2"));
+    ChangeFactor service = figure("meanLatency", seconds, Text("a request computes for %1 instead of %2"));
+    service.now -= queue.now;
+    service.before -= queue.before;
+    // Under the same failures, retries only follow the length of the queue.
+    const bool hasOtherFailures = run.scenario->file.failures != baseline.scenario->file.failures;
+    return reasonAmongFactors(
+        firstToken.hasMoved() ? firstToken : figure("p99Latency", seconds),
+        {hasOtherFailures ? figure("retries", count, Text("the number of retried requests is %1 instead of %2")) : ChangeFactor(),
+         figure("preemptions", count, Text("the number of preemptions by a full KV cache is %1 instead of %2")), queue,
+         figure("meanBatch", number, Text("a batch has %1 requests on average instead of %2")), service});
+}
+
 }  // namespace
 
 Feature servingFeature() {
@@ -129,6 +149,7 @@ Feature servingFeature() {
                     .makeMiniature = makeRequestMiniature,
                     .fillLessonPane = fillPaneWithRequests,
                     .plannerOf = [](const ScenarioFile& file) { return asksAboutServing(file) ? "sizing" : nullptr; },
+                    .explainChange = explainChangedService,
                     .jobTraits = servingJobTraits,
                     .answersWording = servingAnswersWording};
     feature.addParts("watch", {{.key = "requests",

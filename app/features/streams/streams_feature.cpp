@@ -6,11 +6,13 @@
 #include "app/features/list.h"
 #include "app/features/streams/stream_view.h"
 #include "app/pages/start/miniature.h"
+#include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
 #include "app/views/study/figure_text.h"
 #include "core/domains/dataflow/system_job.h"
+#include "core/systems/streaming/streaming_laws.h"
 #include "core/systems/streaming/streaming_plan.h"
 
 namespace loom {
@@ -40,6 +42,28 @@ public:
 const JobTraits* streamJobTraits(const System& system) {
     static const StreamTraits traits;
     return system.accepts.front() == JobFormKind::stream ? &traits : nullptr;
+}
+
+// Events per second at the initial parallelism.
+double streamCapacityOf(const StreamingPlan& plan) {
+    return streamBottleneck(*plan.job, plan.capacities).rate * shareBetweenCheckpoints(plan.settings);
+}
+
+Message explainChangedStream(const Run& run, const Run& baseline) {
+    using enum MeasureUnit;
+    const auto *now = dynamic_cast<const StreamingPlan*>(run.scenario->system.get()),
+               *before = dynamic_cast<const StreamingPlan*>(baseline.scenario->system.get());
+    if (now == nullptr || before == nullptr) return {};
+    const FigurePair figure{run, baseline};
+    return reasonAmongFactors(
+        figure("p99Latency", seconds),
+        {{Text("%1 events arrive a second instead of %2"), now->job->meanRate, before->job->meanRate, count},
+         {Text("the job can process %1 events a second instead of %2"), streamCapacityOf(*now), streamCapacityOf(*before), count,
+          true},
+         figure("downtime", seconds, Text("the job is down for %1 instead of %2")),
+         figure("replayedEvents", count, Text("%1 events are read again instead of %2")),
+         figure("meanSubtasks", number, Text("%1 subtasks run on average instead of %2"), true),
+         figure("backpressure", share, Text("the job is under backpressure %1 of the time instead of %2"))});
 }
 
 // The rates at which events arrive and are read, above the lag.
@@ -85,7 +109,7 @@ std::shared_ptr<const MiniatureDrawing> makeStreamMiniature(const Run& run) {
 }  // namespace
 
 Feature streamsFeature() {
-    Feature feature{.makeMiniature = makeStreamMiniature, .jobTraits = streamJobTraits};
+    Feature feature{.makeMiniature = makeStreamMiniature, .explainChange = explainChangedStream, .jobTraits = streamJobTraits};
     feature.addParts("watch", {{.key = "stream",
                                 .english = QT_TRANSLATE_NOOP("Views", "Operators and lag"),
                                 .kind = ViewKind::figure,

@@ -38,6 +38,8 @@ public:
     [[nodiscard]] virtual Headline costs(const Scenario& scenario, const Digest& digest) const = 0;
     // Why an incomplete run did not end; empty if the feature does not know.
     [[nodiscard]] virtual QString whyStuck(const Run& run) const = 0;
+    // If not, outcome() and costs() also describe the run beside a baseline.
+    [[nodiscard]] virtual bool isJudgedByMakespan() const { return true; }
 };
 // Null for most runs. Defined in app/features/list.cpp.
 std::shared_ptr<const FeatureDigest> featureDigestOf(const Run& run);

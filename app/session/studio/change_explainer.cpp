@@ -1,45 +1,65 @@
 #include "app/session/studio/change_explainer.h"
 
-#include <QTimer>
-
+#include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
 #include "app/text/job_traits.h"
 #include "app/text/run_messages.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
+namespace {
+
+bool isExplainedByPath(const Run& run, const Digest& digest) {
+    const auto& system = run.scenario->system;
+    return !digest.jobs && (!digest.feature || digest.feature->isJudgedByMakespan()) &&
+           jobTraitsOf(*run.scenario).isJudgedByTasks && !(system && system->system->runsContinuously);
+}
+
+ChangeReason reasonBetweenRuns(const Run& run, const Run& baseline, bool comparesPaths) {
+    for (const Run* each : {&run, &baseline})
+        if (each->world != WorldKind::simulated || !each->complete() || each->detail != RecordDetail::full) return {};
+    if (Message own = featureReasonOf(run, baseline); !own.empty() || !comparesPaths) return {std::move(own)};
+    return changeReasonOf(run, baseline, [](double seconds, double other) { return briefSeconds(seconds, other).toStdString(); });
+}
+
+}  // namespace
+
+ChangeExplainer::ChangeExplainer(Studio* studio) : studio_(studio) {
+    constexpr int kRest = 150;  // ms
+    rest_.setSingleShot(true);
+    rest_.setInterval(kRest);
+    connect(&rest_, &QTimer::timeout, this, &ChangeExplainer::compareInBackground);
+}
+
 ChangeReason ChangeExplainer::reason() {
     constexpr std::size_t kRecordsAtOnce = 10'000;  // so few take less than a frame, and the headline need not change twice
-    constexpr int kRest = 150;                      // ms
     const RunPtr run = studio_->view().run(), baseline = studio_->view().ghost();
-    const auto isExplained = [](const RunPtr& each, const DigestPtr& digest) {
-        return each && digest && !digest->jobs && !digest->feature && jobTraitsOf(*each->scenario).isJudgedByTasks;
-    };
     const RunEntry* entry = studio_->runs().byRun(run);
-    if (entry == nullptr || run == baseline || !isExplained(run, entry->digest) ||
-        !isExplained(baseline, studio_->display().baselineDigest()))
-        return {};
+    const DigestPtr baselineDigest = studio_->display().baselineDigest();
+    if (entry == nullptr || !entry->digest || !run || !baseline || !baselineDigest || run == baseline) return {};
     if (run == run_.lock() && baseline == baseline_.lock()) return reason_;
-    const bool isSmall = run->trace->size() + baseline->trace->size() <= kRecordsAtOnce;
     run_ = run;
     baseline_ = baseline;
-    const auto compare = [run, baseline] {
-        return changeReasonOf(*run, *baseline,
-                              [](double seconds, double other) { return briefSeconds(seconds, other).toStdString(); });
-    };
+    comparesPaths_ = isExplainedByPath(*run, *entry->digest) && isExplainedByPath(*baseline, *baselineDigest);
     job_.cancel();
-    if (isSmall) return reason_ = compare();
-    reason_ = {};
-    QTimer::singleShot(kRest, this, [this, run, baseline, compare] {
-        if (run != run_.lock() || baseline != baseline_.lock()) return;
-        job_.compute([this, compare](RunControl&, const BackgroundJob::Post&) {
-            return [this, made = compare()] {
-                reason_ = made;
-                emit found();
-            };
-        });
+    rest_.stop();
+    if (run->trace->size() + baseline->trace->size() <= kRecordsAtOnce)
+        return reason_ = reasonBetweenRuns(*run, *baseline, comparesPaths_);
+    rest_.start();
+    return reason_ = {};
+}
+
+void ChangeExplainer::compareInBackground() {
+    const RunPtr run = run_.lock(), baseline = baseline_.lock();
+    if (!run || !baseline) return;
+    if (studio_->engine().busy()) return rest_.start();
+    job_.compute([this, run, baseline, comparesPaths = comparesPaths_](RunControl&, const BackgroundJob::Post&) {
+        return [this, made = reasonBetweenRuns(*run, *baseline, comparesPaths)] {
+            reason_ = made;
+            emit found();
+        };
     });
-    return reason_;
 }
 
 }  // namespace loom

@@ -4,6 +4,7 @@
 #include <memory>
 
 #include <QObject>
+#include <QTimer>
 
 #include "app/session/engine/background_job.h"
 #include "core/results/trace/explain/change_reason.h"
@@ -17,10 +18,9 @@ class ChangeExplainer : public QObject {
     Q_OBJECT
 
 public:
-    explicit ChangeExplainer(Studio* studio) : studio_(studio) {}
+    explicit ChangeExplainer(Studio* studio);
 
-    // Empty unless both runs are judged by when their tasks end. Large runs are compared in the background, once a slider has
-    // come to rest; until `found` the reason is empty.
+    // Large runs are compared in the background, once a slider has come to rest; until `found` the reason is empty.
     [[nodiscard]] ChangeReason reason();
     [[nodiscard]] bool busy() const { return job_.busy(); }
 
@@ -28,9 +28,13 @@ signals:
     void found();
 
 private:
+    void compareInBackground();
+
     Studio* studio_;
     std::weak_ptr<const Run> run_, baseline_;  // what `reason_` and the job are about
     ChangeReason reason_;
+    bool comparesPaths_ = false;  // both runs are judged by when their tasks end
+    QTimer rest_;
     BackgroundJob job_;
 };
 

@@ -9,6 +9,7 @@
 
 #include "app/session/engine/failure_ledger.h"
 #include "app/session/studio/change_explainer.h"
+#include "app/session/studio/change_phrases.h"
 #include "app/session/studio/studio.h"
 #include "app/state/run_figure.h"
 #include "app/text/headline.h"
@@ -23,6 +24,7 @@
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/systems/system_figures.h"
 
@@ -164,12 +166,18 @@ public:
                              : ofJobs                  ? jobsAgainst(*baseline.digest_.jobs)
                              : now == before           ? say(Text("%1 still ends at %2."))
                                                        : say(Text("%1 ends at %2 instead of %3."));
-        const QStringList added = faults(baseline.scenario_.file.failures), removed = baseline.faults(scenario_.file.failures);
+        FailurePlan earlier = baseline.run_.world == WorldKind::real ? FailurePlan() : baseline.scenario_.file.failures;
+        QStringList added = takeRepairPhrases(scenario_.file.failures, earlier);
+        added << faults(earlier);
+        const QStringList removed = faultPhrases(earlier, scenario_.file.failures, baseline.run_.trace->end());
         const QString causes =
             joinedSentences({changes.isEmpty() ? QString() : tr("With %1.").arg(listed(changes)), sentences(added)});
         const QString gone = removed.isEmpty() ? QString() : tr("Only in the baseline: %1").arg(sentences(removed));
         if (const QString said = summary(); !said.isEmpty() && baseline.run_.complete() && !baseline.summary().isEmpty())
-            return {said, joinedSentences({causes, gone, tr("Before: %1").arg(baseline.summary())})};
+            return {said, joinedSentences({causes, gone, reason, tr("Before: %1").arg(baseline.summary())})};
+        if (digest_.feature && !digest_.feature->isJudgedByMakespan() && baseline.digest_.feature && baseline.run_.complete())
+            return {joinedSentences({digest_.feature->outcome(scenario_, digest_), costs()}),
+                    joinedSentences({causes, gone, reason, tr("Before: %1").arg(baseline.costs())})};
         // A single difference opens the sentence. With several, none of them is known to be the cause.
         if (added.size() + changes.size() == 1 && removed.isEmpty())
             return {joinedSentences({causes, ends}), joinedSentences({reason, workloads(), costs()})};
@@ -297,20 +305,6 @@ private:
     double end_;  // s
 };
 
-// A factor of the panel "What if" is named as such; in the scenarios it shows only as a changed cluster or workload.
-QStringList changePhrases(const RunEntry& entry, const Run& baseline, const RunEntry* listedBaseline) {
-    QStringList phrases;
-    if (listedBaseline != nullptr && listedBaseline->model.file == entry.model.file) {
-        const WhatIf &now = entry.model.whatIf, &before = listedBaseline->model.whatIf;
-        const auto add = [&](const QString& form, double factor) {
-            if (factor != 1 && now.nodes == before.nodes) phrases << form.arg(toQString(formatNumber(factor, 3)));
-        };
-        add(RunHeadline::tr("%1 times the bandwidth"), now.bandwidthFactor / before.bandwidthFactor);
-        add(RunHeadline::tr("%1 times the task cost"), now.costFactor / before.costFactor);
-    }
-    return phrases.isEmpty() ? differencePhrases(*entry.run->scenario, *baseline.scenario) : phrases;
-}
-
 // Empty unless all of the runs state an accuracy and a cost.
 QString bestByAccuracyAndCost(const Comparison& comparison, const std::vector<const CompareSide*>& sides) {
     const auto accuracyOf = [](const CompareSide* side) { return systemFigureOf(*side->run, "accuracy"); };
@@ -332,6 +326,9 @@ Headline runHeadline(Studio& studio) {
     const bool busy = studio.engine().busy();
     if (studio.document().empty())
         return {busy ? RunHeadline::tr("Opening…") : RunHeadline::tr("Open a scenario or an example to watch it run.")};
+    if (const ScenarioFile& file = *studio.document().effective();
+        studio.document().problem() && !studio.view().run() && hasNoTasks(file) && file.programs.empty() && !file.storage.use)
+        return {RunHeadline::tr("The scenario has no tasks yet."), RunHeadline::tr("Draw them under Build › Workflow.")};
     if (const std::optional<Error>& problem = studio.document().problem())
         return {studio.view().run() ? RunHeadline::tr("This is the last valid run; it does not show the current scenario.")
                                     : RunHeadline::tr("This scenario cannot run yet. It can still be saved."),

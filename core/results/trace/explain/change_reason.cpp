@@ -12,7 +12,9 @@
 #include "core/base/units.h"
 #include "core/model/record/record_scan.h"
 #include "core/results/trace/committed_spans.h"
+#include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/path_split.h"
+#include "core/scenario/cluster/check_devices.h"
 
 namespace loom {
 
@@ -34,7 +36,8 @@ struct PathFacts {
           chain(criticalChain(run)),
           split(pathSplitOf(run)),
           spans(committedSpans(run)),
-          attempts(graph.taskCount()) {
+          attempts(graph.taskCount()),
+          usesDevices(recordsDevicePhases(*run.scenario)) {
         std::set<TaskId> retried;
         for (const Record& record :
              RecordScan(*run.trace, {RecordKind::computeBegin, RecordKind::taskRetry}, 0, run.trace->size())) {
@@ -46,6 +49,7 @@ struct PathFacts {
                 retried.insert(record.task());
             }
         }
+        if (!repeated.empty()) wastedSeconds = computeMetrics(run).wastedSeconds;
     }
 
     // None for a task with several attempts, of which the last may have done only a part.
@@ -97,7 +101,10 @@ struct PathFacts {
         const std::size_t steps = ranges::count_if(chain, [&](const ChainStep& step) {
             return graph.kind(step.task) == kind && (step.end - step.begin).seconds() >= shortest;
         });
-        return steps == found.rounds && found.seconds <= 1.25 * shortest ? found : TaskRounds();
+        const bool waitsForRepair = ranges::any_of(chain, [&](const ChainStep& step) {
+            return step.cause != ChainCause::retry && step.recovering.seconds() >= shortest;
+        });
+        return (steps == found.rounds || waitsForRepair) && found.seconds <= 1.25 * shortest ? found : TaskRounds();
     }
 
     const TaskGraph& graph;
@@ -107,6 +114,8 @@ struct PathFacts {
     std::vector<CommittedSpan> spans;
     std::vector<std::uint32_t> attempts;  // by task
     std::set<TaskId> repeated;            // tasks that began again after a loss
+    double wastedSeconds = 0;
+    bool usesDevices;  // a task that seems to wait for a core may wait for a device
 };
 
 class PathComparison {
@@ -129,7 +138,6 @@ private:
     struct Part {
         double seconds = 0;  // positive if it moves the end in the direction in which the end has moved
         Message clause{};
-        bool isWork = false;  // tasks that run again add to it
     };
 
     static Message because(const Message& clause) { return Message("The main reason is that %1.", {clause}); }
@@ -142,7 +150,10 @@ private:
     [[nodiscard]] bool hasOtherCores() const { return now_.platform.totalCores() != before_.platform.totalCores(); }
     [[nodiscard]] Message withRepeats(const Message& clause) const {
         if (delay_ < 0 || now_.repeated.size() <= before_.repeated.size()) return clause;
-        return both(Message("%1 %plural{task runs|tasks run}1 again", {now_.repeated.size()}), clause);
+        if (now_.wastedSeconds - before_.wastedSeconds < kMainShare * delay_) return clause;
+        return both(Message("%1 %select{more |}2%plural{task runs|tasks run}1 again",
+                            {now_.repeated.size() - before_.repeated.size(), before_.repeated.empty()}),
+                    clause);
     }
 
     [[nodiscard]] Message rounds() const {
@@ -223,7 +234,7 @@ private:
         if (const Part lengths = taskLengths(now > before); lengths.seconds > kMainShare * std::abs(now - before))
             return lengths.clause;
         const std::size_t waits = now_.waitsForCores(), waited = before_.waitsForCores();
-        if (waits == waited || (waits > waited) != (now > before)) return plain;
+        if (now_.usesDevices || waits == waited || (waits > waited) != (now > before)) return plain;
         return Message("the critical path has %1 %plural{wait|waits}1 for a free core instead of %2, with %3 of computing",
                        {waits, waited, times(now, before)});
     }
@@ -236,11 +247,10 @@ private:
         };
         const PathSplit &now = now_.split, &before = before_.split;
         std::vector<Part> all{
-            {shift(now[PathPart::computing], before[PathPart::computing]), computing(), true},
+            {shift(now[PathPart::computing], before[PathPart::computing]), computing()},
             part(Text("moving data on the critical path takes %1"), now[PathPart::moving], before[PathPart::moving]),
             part(Text("waiting on the critical path takes %1"), now[PathPart::waiting], before[PathPart::waiting]),
             part(Text("wasted work and recovery on the critical path take %1"), now.lost(), before.lost())};
-        all.back().isWork = true;
         stableSort(all, [](const Part& a, const Part& b) { return a.seconds > b.seconds; });
         return all;
     }
@@ -249,7 +259,7 @@ private:
         const std::vector<Part> all = parts();
         if (all[0].seconds < kMainShare * std::abs(delay_)) return both(all[0].clause, all[1].clause);
         if (-all.back().seconds > all[0].seconds / 2) return Message("%1, although %2", {all[0].clause, all.back().clause});
-        return all[0].isWork ? withRepeats(all[0].clause) : all[0].clause;
+        return withRepeats(all[0].clause);
     }
 
     PathFacts now_, before_;

@@ -43,6 +43,15 @@ TEST(ChangeReason, CountsRounds) {
     EXPECT_EQ(reasonOfCases({"nodes=12"}), "the 12 “branch” tasks take 1 round instead of 3.");
 }
 
+TEST(ChangeReason, AnOutageCountsByItsRoundsAndNotByALittleLostWork) {
+    const std::string crash = "'scheduler': 'fifo', 'failures': {'crashes': [{'node': 'n1', 'at': 0.01";
+    const std::string job = "'fork-join[width=20,join-work=0,bytes=0]'";
+    const ReasonCase whole{"nodes=4", "'scheduler': 'fifo',", job}, down{"nodes=4", crash + "}]},", job};
+    EXPECT_EQ(reasonOfCases(down, whole), "the 20 “branch” tasks take 7 rounds instead of 5.");
+    EXPECT_EQ(reasonOfCases({"nodes=4", crash + ", 'repair': 4.1}]},", job}, down),
+              "the 20 “branch” tasks take 6 rounds instead of 7.");
+}
+
 TEST(ChangeReason, AChainHasNoRounds) {
     const std::string chain = "'chain[tasks=4]'";
     EXPECT_EQ(reasonOfCases({"nodes=5", "", chain}, {"nodes=4", "", chain}),
