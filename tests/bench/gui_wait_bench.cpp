@@ -1,5 +1,5 @@
 // How long a person waits for the window, offscreen:
-//   gui_wait_bench FILE [--view KEY]... [--slider KEY]... [--steps N]
+//   gui_wait_bench FILE [--view KEY]... [--slider KEY]... [--steps N] [--play]
 // Prints the time from the start of the program until the whole run of FILE is drawn, and the time from each step of a dragged
 // slider until the new run is drawn. Processor time is that of all threads. gui_wait.py makes large files and runs this.
 #include <sys/resource.h>
@@ -57,6 +57,21 @@ void drag(MainWindow& window, QSlider& slider, int steps) {
     printTimes("  elapsed time", elapsed);
 }
 
+// Moves the cursor through the run in the 600 frames of ten seconds, and paints the whole window for each.
+void play(MainWindow& window) {
+    constexpr int kFrames = 600;
+    ViewState& view = window.studio().view();
+    window.studio().playback().setPlaying(false);
+    std::vector<double> processor;
+    for (int frame = 0; frame < kFrames; ++frame) {
+        const double begun = processMilliseconds();
+        view.setCursor(Time::fromSeconds(view.end().seconds() * frame / kFrames));
+        QApplication::processEvents();
+        processor.push_back(processMilliseconds() - begun);
+    }
+    printTimes("a frame: processor time", processor);
+}
+
 [[noreturn]] void giveUp(const QString& sentence) {
     std::fprintf(stderr, "error: %s\n", qPrintable(sentence));
     std::_Exit(2);
@@ -69,8 +84,10 @@ int main(int argc, char** argv) {
     WatchedApplication app(argc, argv);
     watched().forget();
     QCommandLineParser options;
-    options.addOptions(
-        {{"view", "a view to show", "KEY"}, {"slider", "a slider to drag", "KEY"}, {"steps", "steps of a drag", "N", "20"}});
+    options.addOptions({{"view", "a view to show", "KEY"},
+                        {"slider", "a slider to drag", "KEY"},
+                        {"steps", "steps of a drag", "N", "20"},
+                        {"play", "time the frames of playback"}});
     options.process(app);
     if (options.positionalArguments().isEmpty()) options.showHelp(2);
 
@@ -88,10 +105,12 @@ int main(int argc, char** argv) {
                 studio.scenario()->graph->taskCount(), processMilliseconds() / 1e3, studio.view().run()->cpuSeconds,
                 peakMegabytes());
     watched().report("  meanwhile");
+    for (const QString& key : options.values("view")) window.showView(key);
+    if (options.isSet("play")) play(window);
     if (!options.isSet("slider")) return 0;
 
     studio.playback().toEnd();
-    for (const QString& key : options.values("view") + QStringList{"what-if"}) window.showView(key);
+    window.showView("what-if");
     for (const QString& key : options.values("slider")) {
         studio.document().addSlider(key.toStdString());
         awaitPicture(window, nullptr);
