@@ -93,7 +93,10 @@ void MainWindow::connectStudio() {
     connect(&studio_.programScript(), &ScriptFile::mistakeChanged, messages, [this, messages] {
         if (!studio_.programScript().mistake()) return messages->hide();
         // The editor marks the error. The bar may get the same sentence before or after this signal.
-        if (page().viewsInSight().contains("program-code")) QMetaObject::invokeMethod(messages, &QWidget::hide, Qt::QueuedConnection);
+        const auto hideBesideEditor = [this, messages] {
+            if (page().viewsInSight().contains("program-code")) messages->hide();
+        };
+        QMetaObject::invokeMethod(messages, hideBesideEditor, Qt::QueuedConnection);
     });
     connect(&studio_.view(), &ViewState::ghostChanged, messages, [this, messages] {
         if (const RunPtr& replaced = studio_.view().ghost()) messages->withdraw(messageText(replaced->failure));

@@ -181,6 +181,18 @@ std::optional<Record> ClusterHistory::lastCrashOf(NodeId node) const {
     return nearest(nodes_[node.index()].crashes, -1, isNodeFailure);
 }
 
+std::optional<double> ClusterHistory::secondsOfSimilar(const CoreUse& use) const {
+    const TaskGraph& graph = *run_.scenario->graph;
+    const std::optional<Record> end = nearest(nodes_[use.node.index()].ends, -1, [&](const Record& record) {
+        return record.kind == RecordKind::computeEnd && graph.kind(record.task()) == graph.kind(use.task);
+    });
+    if (!end) return std::nullopt;
+    const TaskId similar = end->task();
+    const std::optional<Record> begin = nearest(placements_, -1, [&](const Record& record) { return record.task() == similar; });
+    if (!begin || begin->time >= end->time) return std::nullopt;
+    return (end->time - begin->time).seconds() * (graph.work(similar) > 0 ? graph.work(use.task) / graph.work(similar) : 1);
+}
+
 double ClusterHistory::secondsWorked(NodeId node, Time begin, Time end) const {
     const Records& speeds = nodes_[node.index()].speeds;
     double seconds = 0;

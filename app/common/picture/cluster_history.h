@@ -44,6 +44,8 @@ public:
     [[nodiscard]] std::optional<Record> endOf(const ActiveTransfer& transfer) const;
     [[nodiscard]] std::optional<AttemptPhase> phaseOf(const CoreUse& use) const;
     [[nodiscard]] std::optional<Record> lastCrashOf(NodeId node) const;
+    // The time for which the last finished task of the same kind held a core of this node, scaled to the work of this one.
+    [[nodiscard]] std::optional<double> secondsOfSimilar(const CoreUse& use) const;
     // The seconds at full speed that the node has had in this time.
     [[nodiscard]] double secondsWorked(NodeId node, Time begin, Time end) const;
     // Whether it has lost an attempt or a result. Further attempts for votes and speculation do not count.

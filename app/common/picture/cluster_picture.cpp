@@ -113,6 +113,12 @@ void drawMark(const ClusterFrame& frame, const Selection& thing, double width) {
     const NodeId node = nodeOfThing(frame, thing);
     if (own == shapes.end() && !node.valid()) return;
     const Rect box = own != shapes.end() ? own->rect : frame.layout.box(node.value);
+    // Where nodes are too small for bars, a dot marks each node of a wide job.
+    if (const HeldAttempt* parts = own == shapes.end() ? frame.replay.held().running(thing.task()) : nullptr)
+        for (const HeldLanes& part : parts->lanes) {
+            const Rect& cell = frame.layout.box(part.node.value);
+            frame.out.box(cell.inset(cell.w / 4, cell.h / 4), {Ink::ready});
+        }
     if (node.valid() || thing.task().valid())
         frame.out.box(box.inset(-2, -2), {}, {Ink::accent, width}, frame.layout.request().isRing ? box.w : 4);
 }

@@ -22,6 +22,10 @@ std::optional<double> progressOf(const ClusterFrame& frame, CoreUse use) {
         return frame.shareOf(use.since, end->time);
     const TaskGraph& graph = frame.graph();
     if (system != nullptr || !graph.accelerator(use.task).empty()) return std::nullopt;
+    if (frame.run.world == WorldKind::real) {  // the time of a kernel does not follow from the stated speeds
+        const double passed = (frame.now() - use.since).seconds(), expected = frame.history.secondsOfSimilar(use).value_or(0);
+        return expected > 0 ? std::optional(std::min(0.99, passed / expected)) : std::nullopt;
+    }
     const std::span<const double> runtimes = graph.runtimes(use.task);
     const double seconds = use.node.index() < runtimes.size() ? runtimes[use.node.index()]
                                                               : graph.work(use.task) / frame.platform().node(use.node).speed;

@@ -168,6 +168,7 @@ QWidget* ProgramsView::makeStepRow() {
     form->setVerticalSpacing(0);
     form->setRowWrapPolicy(QFormLayout::WrapLongRows);
     boxes->addStretch(1);
+    boxes->addStrut(steps->sizeHint().height());
     form->addRow(steps, boxes);
     return head;
 }

@@ -109,7 +109,12 @@ private slots:
     }
 
     void timeGoesOnBetweenTheRecordsOfARealRun() {
+        goTo(3);  // each node has finished a batch, which tells how long the next will take
         auto live = std::make_shared<Run>(*state().run());
+        auto slow = std::make_shared<Scenario>(*live->scenario);
+        slow->platform =
+            std::make_shared<const Platform>(*resolvePlatform(*parseSpec("star[nodes=4,speed=1f,storage=true]"), "", 1));
+        live->scenario = slow;
         live->world = WorldKind::real;
         live->trace = std::make_shared<Trace>();
         for (std::size_t i = 0; i < state().replay()->position(); ++i) live->trace->append((*state().run()->trace)[i]);
