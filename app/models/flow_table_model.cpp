@@ -92,6 +92,7 @@ QVariant FlowTableModel::data(const QModelIndex& index, int role) const {
 
 QVariant FlowTableModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation == Qt::Horizontal && role == kBareRole && section == rateColumn) return tr("Rate") + QStringLiteral(" [B/s]");
+    if (orientation == Qt::Horizontal && role == kExportHeadingRole) return releasedHeading(QStringList{"Way", "", "Held by"}.value(section));
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
     return QStringList{tr("Route"), tr("Rate"), tr("Limited by"), tr("Data")}.value(section);
 }

@@ -1,5 +1,6 @@
 #include "app/models/laws_model.h"
 
+#include "app/models/table_text.h"
 
 namespace loom {
 
@@ -9,7 +10,11 @@ void LawsModel::setRows(std::vector<LawRow> rows) {
     endReset(rows_.size());
 }
 
-QList<RowModel::Heading> LawsModel::headings() const { return {{tr("Formula or law")}, {tr("Value")}, {tr("Not modelled")}}; }
+QList<RowModel::Heading> LawsModel::headings() const {
+    return {{.title = tr("Formula or law"), .exportTitle = releasedHeading("Law")},
+            {tr("Value")},
+            {.title = tr("Not modelled"), .exportTitle = releasedHeading("What it leaves out")}};
+}
 
 RowModel::Row LawsModel::rowAt(std::size_t index) const {
     const LawRow& row = rows_[index];

@@ -30,8 +30,7 @@ QVariant RowModel::headerData(int section, Qt::Orientation orientation, int role
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole && role != kBareRole) return {};
     const Heading heading = headings().value(section);
     if (role == Qt::ToolTipRole) return heading.tip;
-    return role == kBareRole && !heading.unit.isEmpty() ? QStringLiteral("%1 [%2]").arg(heading.title, heading.unit)
-                                                        : heading.title;
+    return role == kBareRole ? exportHeading(heading.title, heading.exportTitle, heading.unit) : heading.title;
 }
 
 }  // namespace loom

@@ -18,6 +18,7 @@ protected:
         QString title{};
         QString unit{};  // of the exported numbers
         QString tip{};
+        QString exportTitle{};  // replaces the title in exports, unless it is empty
     };
     struct Cell {
         QString text{};

@@ -1,10 +1,13 @@
 #include "app/models/table_text.h"
 
+#include <cassert>
 #include <cmath>
+#include <numeric>
 #include <utility>
 
 #include "app/models/event_log_model.h"
-#include "app/models/released_tables.h"
+#include "app/text/text.h"
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/io/text/text_escape.h"
 
@@ -45,6 +48,13 @@ std::string jsonCell(const QVariant& value) {
 
 }  // namespace
 
+QString releasedHeading(const QString& english) { return windowLanguage() == Language::english ? english : QString(); }
+
+QString exportHeading(const QString& title, const QString& exportTitle, const QString& unit) {
+    const QString& name = exportTitle.isEmpty() ? title : exportTitle;
+    return unit.isEmpty() ? name : QStringLiteral("%1 [%2]").arg(name, unit);
+}
+
 ModelReader::ModelReader(QAbstractItemModel* model) : model_(model) {
     const auto forget = [this] { rows_.clear(); };
     connect(model, &QAbstractItemModel::modelReset, this, forget);
@@ -76,11 +86,15 @@ bool ModelReader::read(QDeadlineTimer deadline) {
 
 TableSnapshot ModelReader::snapshot() {
     TableSnapshot table;
-    QStringList headings;
-    for (int c = 0; c < model_->columnCount(); ++c) headings << model_->headerData(c, Qt::Horizontal, roleOf(c)).toString();
-    const QObject* widget = model_->parent();
-    const QList<int> order = applyReleasedLayout(widget != nullptr ? widget->objectName() : QString(), headings);
-    for (const int c : order) table.columns << headings[c];
+    const auto header = [this](int column, int role) { return model_->headerData(column, Qt::Horizontal, role); };
+    std::vector<int> order(model_->columnCount());
+    std::iota(order.begin(), order.end(), 0);
+    stableSort(order, {}, [&](int column) {
+        const int place = header(column, kExportPlaceRole).toInt();
+        assert(place >= 0);
+        return std::pair(place == 0, place);
+    });
+    for (const int c : order) table.columns << exportHeading(header(c, roleOf(c)).toString(), header(c, kExportHeadingRole).toString(), {});
     table.rows = static_cast<std::size_t>(model_->rowCount());
     if (auto* log = qobject_cast<EventLogModel*>(model_)) {
         table.cell = log->frozen();

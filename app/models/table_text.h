@@ -19,6 +19,13 @@ namespace loom {
 // Models answer it with the bare number in SI base units, and their headers with the column's name and unit: "Makespan [s]".
 // A column whose header has no answer is written as it is shown.
 inline constexpr int kBareRole = Qt::UserRole + 100;
+// Headers may answer these: the heading in exports of a column that is written as it is shown, and ReleasedColumn::place.
+inline constexpr int kExportHeadingRole = kBareRole + 1, kExportPlaceRole = kBareRole + 2;
+
+// The export title of a column that was released under another English title. Empty in other languages, which export the title.
+QString releasedHeading(const QString& english);
+// "Makespan [s]". The export title replaces the title unless it is empty.
+QString exportHeading(const QString& title, const QString& exportTitle, const QString& unit);
 
 enum class TableFormat : std::uint8_t { csv, json };
 

@@ -51,7 +51,7 @@ constexpr std::array<MetricText, kFlowPurposes> kFlowPurposeTexts{{
     {"result", Text("results")},
     {"object", Text("objects")},
     {"messages", Text("messages")},
-    {"savePoint", Text("checkpoints", "systems")},
+    {.name = "savePoint", .title = Text("checkpoints", "systems"), .released = "save points"},
     {"restore", Text("restored")},
     {"messageLog", Text("message log")},
     {"collective", Text("collectives", "systems")},

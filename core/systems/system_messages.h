@@ -16,6 +16,7 @@ namespace loom {
 struct MetricText {
     const char* name = "";
     Text title = {};
+    const char* released = "";  // as ReleasedColumn::heading
 };
 
 inline constexpr Dimension kAsNumber = Dimension::number, kAsTime = Dimension::time, kAsBytes = Dimension::bytes;

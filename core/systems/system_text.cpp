@@ -168,7 +168,11 @@ ReportTable reportTableOf(SystemTable table, std::size_t maxRows) {
     assert(table.cells.size() == table.rows.size() * table.columns.size());
     std::vector<ReportColumn> columns{{table.key.name, table.key.title}};
     for (const SystemTable::Column& column : table.columns)
-        columns.push_back({column.words.name, column.words.title, systemColumnFormat(column), systemColumnUnit(column)});
+        columns.push_back({column.words.name,
+                           column.words.title,
+                           systemColumnFormat(column),
+                           systemColumnUnit(column),
+                           {column.words.released}});
     const std::size_t rows = std::min(table.rows.size(), maxRows);
     return ReportTable(std::move(columns), rows, [own = std::move(table)](std::size_t row) {
         ReportRow cells{ReportCell(own.rows[row], systemRowTitle(own, row))};

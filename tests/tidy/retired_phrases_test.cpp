@@ -39,10 +39,9 @@ constexpr Retired kRetired[] = {
 };
 
 // The first two list the phrases as synonyms. The others have names that saved runs and programs rely on.
-const std::set<std::string> kExempt{"resources/manual/glossary.md",         "core/base/nearest.cpp",
-                                    "app/models/released_tables.cpp",       "app/text/system_text.cpp",
-                                    "core/systems/crowd/crowd_plan.cpp",    "core/systems/gang/gang_rules.cpp",
-                                    "core/results/trace/recovery_rules.cpp"};
+const std::set<std::string> kExempt{"resources/manual/glossary.md",     "core/base/nearest.cpp",
+                                    "app/text/system_text.cpp",         "core/systems/crowd/crowd_plan.cpp",
+                                    "core/systems/gang/gang_rules.cpp", "core/results/trace/recovery_rules.cpp"};
 
 Findings retiredPhrasesIn(const std::string& path, const std::string& text) {
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
@@ -51,6 +50,8 @@ Findings retiredPhrasesIn(const std::string& path, const std::string& text) {
     int number = 1;
     for (std::string line; std::getline(lines, line); ++number) {
         if (path.ends_with(".cpp") || path.ends_with(".h")) line = line.substr(0, line.find("// "));
+        // Exports keep the heading under which a column was released.
+        if (const std::size_t at = line.find(".released = "); at != std::string::npos) line.erase(at, line.find('}', at) - at);
         for (char& c : line) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
         for (const auto& [phrase, standard] : kRetired)
             if (const std::size_t at = line.find(phrase); at != std::string::npos && (at == 0 || !isLetter(line[at - 1])))
@@ -62,6 +63,8 @@ Findings retiredPhrasesIn(const std::string& path, const std::string& text) {
 TEST(RetiredPhrases, AreFoundInTextsButNotInCommentsOrOtherWords) {
     EXPECT_EQ(retiredPhrasesIn("a.cpp", "// a save point\ntr(\"Save points\");\nfailure(\"unknown item\");"),
               Findings{"a.cpp:2: say checkpoint"});
+    EXPECT_EQ(retiredPhrasesIn("a.cpp", R"({.released = "save points"}, {Text("closed form")})"),
+              Findings{"a.cpp:1: say formula"});
 }
 
 TEST(RetiredPhrases, StandInNothingThatUsersRead) {

@@ -75,7 +75,7 @@ void AccuracyView::paintVector(QPainter& painter, const QRect& target) {
 }
 
 QList<TwinColumn> AccuracyView::twinColumns() const {
-    return {{figure_.parameter.isEmpty() ? tr("Value") : figure_.parameter},
+    return {figure_.parameter.isEmpty() ? TwinColumn{tr("Value")} : source_->column(),
             {tr("Accuracy")},
             {tr("Cost")},
             {tr("Finish time"), QStringLiteral("s")},

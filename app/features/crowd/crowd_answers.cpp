@@ -11,6 +11,7 @@
 #include "app/features/crowd/run_ledger.h"
 #include "app/features/systems/system_cells.h"
 #include "app/frame/controls.h"
+#include "app/models/table_text.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
@@ -99,14 +100,15 @@ QString CrowdAnswers::showRecognition() {
                                numberCell(countText(found.simulated.*count), found.simulated.*count),
                                numberCell(countText(found.real.*count), found.real.*count)};
     };
-    model_->setTable(
-        tableOfRows({{tr("Of %1 images").arg(countText(found.guesses.size()))}, {tr("Simulation")}, {tr("Real run")}},
-                    {counts(tr("classified correctly"), &RecognitionCounts::right),
-                     counts(tr("model-labelled"), &RecognitionCounts::modelLabelled),
-                     counts(tr("correct among those"), &RecognitionCounts::rightOfThose),
-                     {{tr("time")},
-                      numberCell(briefSeconds(found.simulated.seconds), found.simulated.seconds),
-                      numberCell(briefSeconds(found.real.seconds), found.real.seconds)}}));
+    const QString total = countText(found.guesses.size());
+    const TwinColumn images{.title = tr("Of %1 images").arg(total), .exportTitle = releasedHeading("Of " + total + " pictures")};
+    model_->setTable(tableOfRows({images, {tr("Simulation")}, {tr("Real run")}},
+                                 {counts(tr("classified correctly"), &RecognitionCounts::right),
+                                  counts(tr("model-labelled"), &RecognitionCounts::modelLabelled),
+                                  counts(tr("correct among those"), &RecognitionCounts::rightOfThose),
+                                  {{tr("time")},
+                                   numberCell(briefSeconds(found.simulated.seconds), found.simulated.seconds),
+                                   numberCell(briefSeconds(found.real.seconds), found.real.seconds)}}));
     QStringList notes{tr("Threads on this computer: %1.").arg(found.threads)};
     for (const Message& note : found.notes) notes << messageText(note);
     modelNotes_->setText(joinedSentences(notes));

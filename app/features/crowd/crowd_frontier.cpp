@@ -4,6 +4,7 @@
 #include <thread>
 #include <utility>
 
+#include "app/models/table_text.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -19,17 +20,19 @@ std::uint32_t frontierSeedsFor(std::uint32_t items) {
     return std::clamp(kItemsOfAPoint / std::max(1U, items), 1U, kMaxSeeds);
 }
 
-QString frontierNumberName(const std::string& parameter) {
-    if (parameter == "threshold") return CrowdFrontier::tr("Threshold");
-    if (parameter == "answers") return CrowdFrontier::tr("Answers per item");
-    if (parameter == "quorum") return CrowdFrontier::tr("Answers that must agree");
-    if (parameter == "lead") return CrowdFrontier::tr("Required vote margin");
-    if (parameter == "confidence") return CrowdFrontier::tr("Required confidence");
-    if (parameter == "trustAfter") return CrowdFrontier::tr("Answers until trusted");
-    return parameter == "points" ? CrowdFrontier::tr("Required score") : toQString(parameter);
-}
-
 }  // namespace
+
+TwinColumn CrowdFrontier::column() const {
+    const std::string name = parameter();
+    if (name == "threshold") return {tr("Threshold")};
+    if (name == "answers") return {tr("Answers per item"), {}, releasedHeading("Answers to an item")};
+    if (name == "quorum") return {tr("Answers that must agree")};
+    if (name == "lead") return {tr("Required vote margin"), {}, releasedHeading("Lead that decides")};
+    if (name == "confidence") return {tr("Required confidence"), {}, releasedHeading("Confidence that decides")};
+    if (name == "trustAfter") return {tr("Answers until trusted"), {}, releasedHeading("Answers until trust")};
+    if (name == "points") return {tr("Required score"), {}, releasedHeading("Points that decide")};
+    return {toQString(name)};
+}
 
 CrowdFrontier::CrowdFrontier(Studio* studio) : studio_(studio) {
     connect(studio, &Studio::digestChanged, this, [this] {
@@ -51,7 +54,7 @@ std::optional<ScenarioNumber> CrowdFrontier::numberIn(const ScenarioFile& file) 
     const std::string name = parameter();
     std::optional<ScenarioNumber> found = name.empty() ? std::nullopt : findNumber(file, "system." + name);
     if (!found) return found;
-    found->name = frontierNumberName(name);
+    found->name = column().title;
     // These two may be unset: their defaults depend on the job.
     const CrowdSettings& settings = crowdPlanOf(studio_->view().run()->scenario->system.get())->settings;
     if (!found->value) found->value = name == "threshold" ? settings.threshold : settings.answers;

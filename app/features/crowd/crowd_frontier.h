@@ -8,6 +8,7 @@
 
 #include "app/session/document/scenario_numbers.h"
 #include "app/session/engine/background_job.h"
+#include "app/views/canvas/canvas.h"
 #include "sim/plan/labelling/frontier.h"
 
 namespace loom {
@@ -24,6 +25,8 @@ public:
     // The parameter as the document has it, always with a value. Absent unless both document and run have a crowd.
     [[nodiscard]] std::optional<ScenarioNumber> number() const;
     [[nodiscard]] std::optional<ScenarioNumber> numberIn(const ScenarioFile& file) const;
+    // The parameter as the column of a table.
+    [[nodiscard]] TwinColumn column() const;
     // An undoable edit; those with one `mergeKey` are one step. A cursor at the end of the run stays at the end.
     void choose(double value, int mergeKey);
 

@@ -7,6 +7,7 @@
 
 #include "app/features/crowd/crowd_text.h"
 #include "app/features/crowd/item_picture.h"
+#include "app/models/table_text.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
@@ -132,8 +133,11 @@ void PeopleList::paintCell(QPainter& painter, const QRectF& box, std::uint32_t i
 }
 
 QList<TwinColumn> PeopleList::twinColumns() const {
-    return {{tr("Person")},        {tr("Kind")}, {tr("State")},      {tr("Current item")},   {tr("Answers")},
-            {tr("Wrong answers")}, {tr("Paid")}, {tr("True skill")}, {tr("Estimated skill")}};
+    return {{tr("Person")},         {tr("Kind")},
+            {tr("State")},          {.title = tr("Current item"), .exportTitle = releasedHeading("On the desk")},
+            {tr("Answers")},        {tr("Wrong answers")},
+            {tr("Paid")},           {tr("True skill")},
+            {tr("Estimated skill")}};
 }
 
 TwinCell PeopleList::twinCell(int row, int column) const {

@@ -16,12 +16,20 @@ QString bareUnitOf(Dimension dimension) {
     return dimension == Dimension::bandwidth ? QStringLiteral("B/s") : QString();
 }
 
+CellTable systemCellTable(ReportTable table) {
+    CellTable cells = cellTableOf(std::move(table));
+    for (TwinColumn& column : cells.columns)
+        if (column.exportTitle.isEmpty() && column.title.size() > 1 && !column.title[1].isUpper())
+            column.exportTitle = column.title[0].toLower() + column.title.mid(1);
+    return cells;
+}
+
 SystemFigureCells systemFigureCells(const Run& run, const Digest& digest) {
     if (!run.scenario->system || !digest.system) return {};
     const SystemPlan& plan = *run.scenario->system;
     SystemFigureTable figures = systemFigureTable(plan, digest.metrics.makespan, systemFigures(plan, *digest.system));
-    figures.table.columns[figureLawColumn].title = Text("expression");
-    SystemFigureCells made{cellTableOf(figures.table)};
+    figures.table.columns[figureLawColumn] = {.title = Text("expression"), .released = {"closed form"}};
+    SystemFigureCells made{systemCellTable(figures.table)};
     QList<QList<TwinCell>> rows;
     for (int row = 0; row < made.table.rows; ++row) rows << made.table.row(row);
     static const QRegularExpression kLongNumber(QStringLiteral("^\\d{5,15}(?= |$)"));

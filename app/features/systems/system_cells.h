@@ -16,6 +16,8 @@ struct SystemFigureCells {
 
 // The unit of bare numbers in CSV; empty for counts.
 QString bareUnitOf(Dimension dimension);
+// As cellTableOf(). The exports of systems were released without capitals in their headings, except in abbreviations.
+CellTable systemCellTable(ReportTable table);
 // Empty unless the digest is of a run under a system.
 SystemFigureCells systemFigureCells(const Run& run, const Digest& digest);
 

@@ -81,7 +81,8 @@ void addRateCharts(const Run& run, SystemSeries& series, std::vector<SystemChart
         const double sum = sumOfSteps(values);
         if (!(sum > 0)) continue;
         sums[chart] += sum;
-        rates[chart].curves.push_back({purposeText(purpose), strongInkOf(ink), std::move(values)});
+        rates[chart].curves.push_back(
+            {purposeText(purpose), strongInkOf(ink), std::move(values), false, flowPurposeText(purpose).released});
         if (published != tables.end()) addPublishedPoints(*published, purpose, rates[chart]);
     }
     const double all = std::accumulate(sums.begin(), sums.end(), 0.0);
@@ -142,7 +143,8 @@ void addGaugeCharts(const Run& run, SystemSeries& series, std::vector<SystemChar
         if (gauges[gauge].byNode)
             chart.curves = curvesByNode(run, static_cast<std::uint16_t>(gauge), series);
         else
-            chart.curves = {{{}, strongInkOf(AttemptPhase::loading), std::move(series.gauges[gauge])}};
+            chart.curves = {
+                {{}, strongInkOf(AttemptPhase::loading), std::move(series.gauges[gauge]), false, gauges[gauge].words.released}};
         charts.push_back(std::move(chart));
     }
 }

@@ -9,6 +9,7 @@
 
 #include "app/features/systems/chart_source.h"
 #include "app/features/systems/system_cells.h"
+#include "app/models/table_text.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/action_text.h"
@@ -150,9 +151,14 @@ QList<TwinColumn> SystemCurves::twinColumns() const {
     QList<TwinColumn> columns{{tr("From"), QStringLiteral("s")}};
     if (!charts_->charts()) return columns;
     for (const SystemChart& chart : charts_->charts()->charts)
-        for (const SystemCurve& curve : chart.curves)
-            columns << TwinColumn{curve.name.isEmpty() ? chart.title : labelled(chart.title, curve.name),
-                                  bareUnitOf(chart.dimension)};
+        for (const SystemCurve& curve : chart.curves) {
+            TwinColumn column{chart.title, bareUnitOf(chart.dimension), releasedHeading(curve.released)};
+            if (!curve.name.isEmpty()) {
+                column.title = labelled(chart.title, curve.name);
+                if (!column.exportTitle.isEmpty()) column.exportTitle = labelled(chart.title, column.exportTitle);
+            }
+            columns << column;
+        }
     return columns;
 }
 

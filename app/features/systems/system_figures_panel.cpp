@@ -7,6 +7,7 @@
 
 #include "app/features/systems/system_cells.h"
 #include "app/frame/controls.h"
+#include "app/models/table_text.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 
@@ -74,9 +75,11 @@ void SystemFiguresPanel::refresh() {
     table_->clearContents();
     table_->setRowCount(figures.table.rows + static_cast<int>(figures.notes.size()));
     if (figures.table.rows == 0) return;
-    QStringList titles;
-    for (const TwinColumn& column : figures.table.columns.first(figureOffByColumn)) titles << column.title;
-    table_->setHorizontalHeaderLabels(titles);
+    for (int column = 0; column < figureOffByColumn; ++column) {
+        auto* heading = new QTableWidgetItem(figures.table.columns[column].title);
+        heading->setData(kExportHeadingRole, figures.table.columns[column].exportTitle);
+        table_->setHorizontalHeaderItem(column, heading);
+    }
     int row = 0;
     bool hasLaws = false;
     for (; row < figures.table.rows; ++row) {

@@ -64,7 +64,7 @@ void SystemTablesPanel::read() {
             auto made = std::make_shared<SystemTablesOnShow>(SystemTablesOnShow{digest});
             for (SystemTable& table : systemTables(*run->scenario->system, *digest->system)) {
                 made->titles << messageText(table.words.title);
-                made->tables.push_back(cellTableOf(reportTableOf(std::move(table))));
+                made->tables.push_back(systemCellTable(reportTableOf(std::move(table))));
             }
             made->titles << tr("Metrics and formulas");
             made->tables.push_back(systemFigureCells(*run, *digest).table);

@@ -2,6 +2,7 @@
 
 #include <QHeaderView>
 
+#include "app/models/table_text.h"
 #include "app/text/text.h"
 
 namespace loom {
@@ -24,6 +25,7 @@ FailureCounts::FailureCounts(QWidget* parent)
     setObjectName("failureCounts");
     setAccessibleName(tr("Effects of failures"));
     setHorizontalHeaderLabels({tr("Effects of failures"), tr("In this run")});
+    horizontalHeaderItem(0)->setData(kExportHeadingRole, releasedHeading("What the failures did"));
     horizontalHeaderItem(0)->setTextAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setSectionResizeMode(0, QHeaderView::Stretch);
     horizontalHeader()->setSectionResizeMode(1, QHeaderView::ResizeToContents);

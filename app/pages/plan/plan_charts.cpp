@@ -48,8 +48,10 @@ ReportColumn shareColumnOfPage(const PlanAnswer& answer) {
 // The bill of a run, also where costs are compared by the month.
 ReportColumn costColumnOfPage(const PlanAnswer& answer) {
     ReportColumn column{.title = Text("cost"), .unit = answer.question.currency};
-    if (!answer.steady())
-        column.title = formLabel(PlanCharts::tr("Cost per %1").arg(messageText(runNoun(answer.question, false))));
+    if (answer.steady()) return column;
+    const Text run = runNoun(answer.question, false);
+    column.title = formLabel(PlanCharts::tr("Cost per %1").arg(messageText(run)));
+    column.released = {std::string("A ") + run.english};
     return column;
 }
 
@@ -147,8 +149,8 @@ HeatFigure PlanCharts::heatMap(const PlanAnswerPtr& answer) {
         {answer->question.timeMeasure().isEnd() ? tr("Median completion time")
                                                 : messageText(answer->question.titleOf(answer->question.timeMeasure())),
          tr("bold on blue: meets the goals")},
-        PlanLabels::axisName(inputs.second.path, *answer->basis->file),
-        PlanLabels::axisName(inputs.axis.path, *answer->basis->file),
+        {PlanLabels::axisName(inputs.second.path, *answer->basis->file)},
+        {PlanLabels::axisName(inputs.axis.path, *answer->basis->file)},
         time};
     for (const std::string& value : answer->secondValues) figure.rows << PlanLabels::tick(inputs.second, value);
     for (const std::string& value : answer->values) figure.columns << PlanLabels::tick(inputs.axis, value);
@@ -168,7 +170,7 @@ HeatFigure PlanCharts::heatMap(const PlanAnswerPtr& answer) {
 
 CellTable PlanCharts::rates(const PlanAnswer& answer) {
     ReportTable table({{.title = formLabel(tr("A node fails"))},
-                       {.title = Text("smallest sufficient size")},
+                       {.title = Text("smallest sufficient size"), .released = {"Enough"}},
                        shareColumnOfPage(answer),
                        costColumnOfPage(answer)});
     if (answer.question.countsMonths()) table.columns.push_back(planCostColumn(answer.question));

@@ -191,12 +191,12 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
 
 HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
     const TournamentQuestion& question = report->tournament.question;
-    HeatFigure figure{{tr("Who wins where"), tr("makespan, geometric mean; framed: the fastest; *: not shown to be slower")},
-                      question.workflows.size() == 1 && question.cases() > 1
-                          ? nameOf(question.workflows.front()).left(kLongestName)
-                          : tr("Case"),
-                      tr("Scheduler"),
-                      {tr("Makespan"), "s"}};
+    HeatFigure figure{
+        {tr("Who wins where"), tr("makespan, geometric mean; framed: the fastest; *: not shown to be slower")},
+        {question.workflows.size() == 1 && question.cases() > 1 ? nameOf(question.workflows.front()).left(kLongestName)
+                                                                : tr("Case")},
+        {tr("Scheduler")},
+        {tr("Makespan"), "s"}};
     for (std::size_t c = 0; c < question.cases(); ++c) figure.rows << caseName(question, c);
     for (const std::size_t s : report->ranking.overall.order) figure.columns << contestantName(question, s);
     figure.briefNote = tr("percent longer than the fastest (framed), geometric mean; *: not shown to be slower");

@@ -5,6 +5,7 @@
 #include <QImage>
 #include <QPainter>
 
+#include "app/models/table_text.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
@@ -187,7 +188,10 @@ QString ImageWall::tipAt(QPointF position) const {
 }
 
 QList<TwinColumn> ImageWall::twinColumns() const {
-    return {{tr("Image")}, {tr("Predicted class")}, {tr("True class")}, {tr("Confidence")}};
+    return {{tr("Image")},
+            {.title = tr("Predicted class"), .exportTitle = releasedHeading("Taken for")},
+            {tr("True class")},
+            {tr("Confidence")}};
 }
 
 TwinCell ImageWall::twinCell(int row, int column) const {

@@ -26,7 +26,10 @@ struct CanvasPointer {
 
 struct TwinColumn {
     QString title{};
-    QString unit{};  // the unit of the numbers in CSV, such as "s"; empty for texts and counts
+    QString unit{};         // the unit of the numbers in CSV, such as "s"; empty for texts and counts
+    QString exportTitle{};  // replaces the title in exports, unless it is empty
+    int exportPlace = 0;    // as ReleasedColumn::place
+    friend bool operator==(const TwinColumn&, const TwinColumn&) = default;
 };
 
 struct TwinCell {

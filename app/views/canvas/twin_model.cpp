@@ -1,7 +1,5 @@
 #include "app/views/canvas/twin_model.h"
 
-#include <algorithm>
-
 #include "app/models/table_text.h"
 
 namespace loom {
@@ -10,7 +8,7 @@ void TwinModel::refresh() {
     refreshed_ = revision_;
     const QList<TwinColumn> columns = canvas_->twinColumns();
     const int rows = canvas_->twinRowCount();
-    if (rows < rows_ || !std::ranges::equal(columns, columns_, {}, &TwinColumn::title, &TwinColumn::title)) {
+    if (rows < rows_ || columns != columns_) {
         beginResetModel();
         columns_ = columns;
         rows_ = rows;
@@ -38,9 +36,11 @@ QVariant TwinModel::data(const QModelIndex& index, int role) const {
 }
 
 QVariant TwinModel::headerData(int section, Qt::Orientation orientation, int role) const {
-    if (orientation != Qt::Horizontal || (role != Qt::DisplayRole && role != kBareRole)) return {};
+    if (orientation != Qt::Horizontal) return {};
     const TwinColumn column = columns_.value(section);
-    return role == kBareRole && !column.unit.isEmpty() ? QStringLiteral("%1 [%2]").arg(column.title, column.unit) : column.title;
+    if (role == kBareRole) return exportHeading(column.title, column.exportTitle, column.unit);
+    if (role == kExportPlaceRole) return column.exportPlace;
+    return role == Qt::DisplayRole ? column.title : QVariant();
 }
 
 }  // namespace loom

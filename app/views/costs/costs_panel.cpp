@@ -12,6 +12,7 @@
 #include <QWidget>
 
 #include "app/frame/controls.h"
+#include "app/models/table_text.h"
 #include "app/session/studio/remedy_finder.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
@@ -147,6 +148,7 @@ RemedyList::RemedyList(Studio* studio, QWidget* parent)
     verdict_->setObjectName(QStringLiteral("remedyVerdict"));
     table_->setAccessibleName(tr("Remedies that were tried"));
     model_->setHorizontalHeaderLabels({tr("Remedy"), tr("Result"), tr("Ends at"), tr("Extra cost")});
+    model_->setHeaderData(0, Qt::Horizontal, releasedHeading("Measure tried"), kExportHeadingRole);
     model_->setHeaderData(3, Qt::Horizontal,
                           tr("Compared with this run: in money if the scenario has prices, otherwise in core time"),
                           Qt::ToolTipRole);

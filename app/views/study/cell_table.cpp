@@ -48,6 +48,20 @@ std::vector<int> columnWidths(const QFont& font, const CellTable& table, int wid
     return widths;
 }
 
+QString capitalisedColumnTitle(const Message& title) {
+    QString text = messageText(title);
+    if (!text.isEmpty() && title.isPattern()) text[0] = text[0].toUpper();  // a name stays as it is
+    return text;
+}
+
+TwinColumn twinOfReportColumn(const ReportColumn& column) {
+    assert(column.title);
+    TwinColumn twin{capitalisedColumnTitle(*column.title), toQString(column.unit),
+                    releasedHeading(toQString(column.released.heading))};
+    if (windowLanguage() == Language::english) twin.exportPlace = column.released.place;
+    return twin;
+}
+
 TwinCell twinOfReportCell(const ReportCell& cell, const ReportColumn& column) {
     const Locale locale{windowLanguage(), false};
     const std::string text = cell.text(column, locale);
@@ -154,9 +168,10 @@ public:
         if (orientation != Qt::Horizontal) return {};
         const TwinColumn column = table_.columns.value(section);
         if (role == Qt::TextAlignmentRole) return static_cast<int>(columnAlignment(section));
-        if (role == kBareRole && !column.unit.isEmpty()) return QString(column.title + " [" + column.unit + ']');
+        if (role == kBareRole) return exportHeading(column.title, column.exportTitle, column.unit);
+        if (role == kExportPlaceRole) return column.exportPlace;
         if (role == Qt::DisplayRole && section == sortedColumn_) return QString(column.title + (descending_ ? " ▾" : " ▴"));
-        return role == Qt::DisplayRole || role == kBareRole ? column.title : QVariant();
+        return role == Qt::DisplayRole ? column.title : QVariant();
     }
 
 private:
@@ -175,9 +190,7 @@ CellTable cellTableOf(ReportTable table) {
         const ReportColumn& column = table.columns[place];
         if (!column.title) continue;
         places.push_back(place);
-        QString title = messageText(*column.title);
-        if (!title.isEmpty() && column.title->isPattern()) title[0] = title[0].toUpper();  // a name stays as it is
-        cells.columns << TwinColumn{title, toQString(column.unit)};
+        cells.columns << twinOfReportColumn(column);
     }
     const auto shared = std::make_shared<const ReportTable>(std::move(table));
     cells.row = [shared, places](int index) {

@@ -50,7 +50,7 @@ HeatBands arrangeBands(HeatFigure figure, const QFont& font, int width, double c
             bands.key += (c > 0 ? "\n" : "") + number + ' ' + figure.columns[c];
             figure.columns[c] = number;
         }
-    bands.labelWidth = std::min(widestOf(figure.rows + QStringList(figure.rowTitle), font), 0.4 * bands.room);
+    bands.labelWidth = std::min(widestOf(figure.rows + QStringList(figure.rowAxis.title), font), 0.4 * bands.room);
     const double across = bands.room - bands.labelWidth;
     const int most = std::max(1, static_cast<int>(across / std::max(cellWidth, widestOf(figure.columns, font))));
     const int count = (columns + most - 1) / most;
@@ -81,7 +81,7 @@ double paintHeatBand(QPainter& painter, const HeatBands& bands, int first, doubl
     const HeatFigure& figure = bands.figure;
     const int end = std::min(first + bands.perBand, static_cast<int>(figure.columns.size()));
     const auto left = [&](int column) { return bands.labelWidth + (column - first) * bands.cell.width(); };
-    paintIfFits(painter, {0, top, bands.labelWidth, bands.line}, figure.rowTitle, colors.mutedText, Qt::AlignLeft);
+    paintIfFits(painter, {0, top, bands.labelWidth, bands.line}, figure.rowAxis.title, colors.mutedText, Qt::AlignLeft);
     for (int c = first; c < end; ++c)
         paintIfFits(painter, {left(c), top, bands.cell.width(), bands.line}, figure.columns[c], colors.text);
     top += bands.line;
@@ -104,7 +104,7 @@ void paintHeatBands(QPainter& painter, const QRect& target, const HeatFigure& fi
         painter.translate(kBandsMargin, kBandsMargin);
         bands.figure.heading.paint(painter, {0, 0, bands.room, bands.height});
         double top = bands.figure.heading.height(font, bands.room);
-        paintIfFits(painter, {bands.labelWidth, top, bands.room - bands.labelWidth, bands.line}, bands.figure.columnTitle,
+        paintIfFits(painter, {bands.labelWidth, top, bands.room - bands.labelWidth, bands.line}, bands.figure.columnAxis.title,
                     colors.mutedText);
         top += bands.line;
         for (int first = 0; first < bands.figure.columns.size(); first += bands.perBand)
@@ -136,14 +136,9 @@ void paintHeatCell(QPainter& painter, const QRectF& box, const HeatCell& cell, b
 }
 
 HeatFigure HeatFigure::transposed() const {
-    return {heading,
-            columnTitle,
-            rowTitle,
-            valueColumn,
-            columns,
-            rows,
-            [own = cell](int row, int column) { return own(column, row); },
-            briefNote};
+    return {
+        heading,  columnAxis, rowAxis, valueColumn, columns, rows, [own = cell](int row, int column) { return own(column, row); },
+        briefNote};
 }
 
 void HeatMap::setFigure(HeatFigure figure) {
@@ -168,7 +163,7 @@ void HeatMap::measure() {
         for (const QString& text : texts) found = std::max(found, wrappedHeight(font(), text, room));
         return found;
     };
-    const double rowWidth = widest(figure_.rows + QStringList(figure_.rowTitle), kWidestRowLabel);
+    const double rowWidth = widest(figure_.rows + QStringList(figure_.rowAxis.title), kWidestRowLabel);
     const double columnWidth = std::max(widest(figure_.columns, kWidestColumnLabel), metrics.horizontalAdvance("000.0 min"));
     leastCell_ = {columnWidth + 8, tallest(figure_.rows, rowWidth) + 8};
     labels_ = {rowWidth + 10, tallest(figure_.columns, columnWidth) + metrics.height() + 6};
@@ -211,8 +206,8 @@ void HeatMap::paintGrid(QPainter& painter, QSizeF size, const QRectF& visible) c
     const QRectF first = firstCell(size);
     const double line = fontMetrics().height(), top = first.top() - labels_.height();
     const bool legible = painter.transform().m11() > 0.2;
-    paintIfFits(painter, {first.left(), top, first.width() * columnCount(), line}, figure_.columnTitle, colors.mutedText);
-    paintIfFits(painter, {kHeatMargin, first.top() - line - 3, labels_.width(), line}, figure_.rowTitle, colors.mutedText,
+    paintIfFits(painter, {first.left(), top, first.width() * columnCount(), line}, figure_.columnAxis.title, colors.mutedText);
+    paintIfFits(painter, {kHeatMargin, first.top() - line - 3, labels_.width(), line}, figure_.rowAxis.title, colors.mutedText,
                 Qt::AlignLeft);
     for (int c = 0; c < columnCount(); ++c)
         paintWrapped(painter, {first.left() + c * first.width() + 3, top, first.width() - 6, labels_.height() - 3},
@@ -266,7 +261,7 @@ void HeatMap::paintVector(QPainter& painter, const QRect& target) {
 }
 
 QList<TwinColumn> HeatMap::twinColumns() const {
-    return {{figure_.rowTitle}, {figure_.columnTitle}, figure_.valueColumn, {tr("Details")}};
+    return {figure_.rowAxis, figure_.columnAxis, figure_.valueColumn, {tr("Details")}};
 }
 
 TwinCell HeatMap::twinCell(int row, int column) const {

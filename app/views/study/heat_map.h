@@ -21,8 +21,7 @@ struct HeatCell {
 
 struct HeatFigure {
     FigureHeading heading{};
-    QString rowTitle{}, columnTitle{};
-    TwinColumn valueColumn{};
+    TwinColumn rowAxis{}, columnAxis{}, valueColumn{};
     QStringList rows{}, columns{};
     Function<HeatCell(int row, int column)> cell{};  // must own the data that it reads
     QString briefNote{};                             // replaces the heading's note in narrow figures, if set

@@ -169,15 +169,18 @@ constexpr NamedLabelTable kNamedLabelTables[] = {{"items", wholeItemTable},     
 ReportTable labelMethodTable(const LabelResults& results) {
     const LabelStudy& study = results.study();
     const bool isJudged = study.judged > 0, isWide = !results.inWindow(), hasSpam = study.spam.workers > 0;
-    ReportTable table({{"method", Text("method", "label set")},
-                       {"right", titleIf(isJudged && isWide, Text("right", "label set"))},
-                       {"errors", titleIf(isJudged, Text("errors", "label set"))},
-                       {"accuracy", titleIf(isJudged, Text("accuracy")), labelShareFormat<2>},
-                       {"", titleIf(isJudged && !isWide, Text("no spammers")), labelShareFormat<2>},
-                       {"", titleIf(!isJudged, Text("estimated accuracy")), labelShareFormat<1>},
-                       {"unlikeMajority", titleIf(!isJudged || isWide, Text("unlike majority"))},
-                       {"errorsWithoutSpammers", titleIf(isJudged && hasSpam && isWide, Text("errors without spammers"))},
-                       {"changedWithoutSpammers", titleIf(hasSpam && isWide, Text("labels changed without spammers"))}});
+    ReportTable table(
+        {{"method", Text("method", "label set")},
+         {"right", titleIf(isJudged && isWide, Text("right", "label set"))},
+         {"errors", titleIf(isJudged, Text("errors", "label set"))},
+         {.key = "accuracy", .title = titleIf(isJudged, Text("accuracy")), .format = labelShareFormat<2>, .released = {"Right"}},
+         {"", titleIf(isJudged && !isWide, Text("no spammers")), labelShareFormat<2>},
+         {.title = titleIf(!isJudged, Text("estimated accuracy")),
+          .format = labelShareFormat<1>,
+          .released = {"Right, estimated"}},
+         {"unlikeMajority", titleIf(!isJudged || isWide, Text("unlike majority"))},
+         {"errorsWithoutSpammers", titleIf(isJudged && hasSpam && isWide, Text("errors without spammers"))},
+         {"changedWithoutSpammers", titleIf(hasSpam && isWide, Text("labels changed without spammers"))}});
     const auto ifJudged = [&](std::uint32_t count) { return isJudged ? ReportCell(count) : ReportCell(); };
     for (std::size_t index = 0; index < study.methods.size(); ++index) {
         const Aggregation method = kAggregations[index];
@@ -215,24 +218,31 @@ ReportTable labelClassTable(const LabelResults& results) {
 ReportTable labelWorkerTable(const LabelResults& results, const std::vector<std::uint32_t>& workers) {
     const std::vector<std::string>& classes = results.set().classes;
     const bool hasManyClasses = classes.size() > kMaxTerminalClassColumns;
-    std::vector<ReportColumn> columns{{"worker", kLabelWorkerTitle},
-                                      {"source"},
-                                      {"answers", Text("answers")},
-                                      {"judged"},
-                                      {"right"},
-                                      {"accuracy", Text("accuracy"), labelShareFormat<1>},
-                                      {"low", Text("95 % interval")},
-                                      {"high"},
-                                      {"estimatedAccuracy"},
-                                      {"bestOn", titleIf(hasManyClasses, Text("best on"))},
-                                      {"worstOn", titleIf(hasManyClasses, Text("worst on"))},
-                                      {"kappa", Text("Cohen's kappa"), decimalFormat<2>},
-                                      {"spammerScore", Text("Raykar-Yu"), decimalFormat<2>},
-                                      {"flag", Text("flag", "label set")},
-                                      {"seconds", titleIf(results.inWindow(), Text("time per answer")), seconds, "s"}};
+    std::vector<ReportColumn> columns{
+        {.key = "worker", .title = kLabelWorkerTitle, .released = {.place = 1}},
+        {"source"},
+        {.key = "answers", .title = Text("answers"), .released = {.place = 3}},
+        {"judged"},
+        {"right"},
+        {.key = "accuracy", .title = Text("accuracy"), .format = labelShareFormat<1>, .released = {"Right", 4}},
+        {.key = "low", .title = Text("95 % interval"), .released = {"At least, 95 %", 5}},
+        {"high"},
+        {"estimatedAccuracy"},
+        {"bestOn", titleIf(hasManyClasses, Text("best on"))},
+        {"worstOn", titleIf(hasManyClasses, Text("worst on"))},
+        {.key = "kappa", .title = Text("Cohen's kappa"), .format = decimalFormat<2>, .released = {"Cohen's κ", 6}},
+        {"spammerScore", Text("Raykar-Yu"), decimalFormat<2>},
+        {.key = "flag", .title = Text("flag", "label set"), .released = {.place = 2}},
+        {.key = "seconds",
+         .title = titleIf(results.inWindow(), Text("time per answer")),
+         .format = seconds,
+         .unit = "s",
+         .released = {"An answer takes", 7}}};
     const std::size_t classColumns = hasManyClasses && !results.inWindow() ? 0 : std::min(classes.size(), kMaxClassColumns);
     for (std::size_t label = 0; label < classColumns; ++label)
-        columns.push_back({"", Message(Text("on %1", "a class"), {results.shortened(classes[label])}), labelShareFormat<0>});
+        columns.push_back({.title = Message(Text("on %1", "a class"), {results.shortened(classes[label])}),
+                           .format = labelShareFormat<0>,
+                           .released = {"Right on " + results.shortened(classes[label]), 8}});
     return {std::move(columns), workers.size(),
             [results, workers, classColumns](std::size_t row) { return labelWorkerRow(results, workers[row], classColumns); }};
 }
@@ -240,17 +250,20 @@ ReportTable labelWorkerTable(const LabelResults& results, const std::vector<std:
 ReportTable labelItemTable(const LabelResults& results, const std::vector<std::uint32_t>& items) {
     const bool isWide = !results.inWindow();
     const Message truthTitle("%select{truth|model-labelled truth}1", {results.set().truthIsModelLabelled});
-    std::vector<ReportColumn> columns{{"item", isWide ? Text("item") : Text("hard items")},
-                                      {kAggregationKeys[0], results.methodName(Aggregation::majority)},
-                                      {kAggregationKeys[1], titleIf(isWide, results.methodName(Aggregation::weighted))},
-                                      {kAggregationKeys[2], results.methodName(Aggregation::dawidSkene)},
-                                      {"posterior", titleIf(isWide, Text("posterior")), decimalFormat<3>},
-                                      {truthKeyOf(results.set()), titleIf(!isWide || results.study().judged > 0, truthTitle)},
-                                      {"answers", titleIf(isWide, Text("answers"))},
-                                      {"agreement", Text("agreement", "label set"), labelShareFormat<0>},
-                                      {"source"},
-                                      {"", titleIf(!isWide, Text("answers given"))},
-                                      {"", titleIf(results.study().modelAnswers > 0, Text("model-labelled answers"))}};
+    std::vector<ReportColumn> columns{
+        {.key = "item", .title = isWide ? Text("item") : Text("hard items"), .released = {.place = 1}},
+        {kAggregationKeys[0], results.methodName(Aggregation::majority)},
+        {kAggregationKeys[1], titleIf(isWide, results.methodName(Aggregation::weighted))},
+        {kAggregationKeys[2], results.methodName(Aggregation::dawidSkene)},
+        {"posterior", titleIf(isWide, Text("posterior")), decimalFormat<3>},
+        {.key = truthKeyOf(results.set()),
+         .title = titleIf(!isWide || results.study().judged > 0, truthTitle),
+         .released = {results.set().truthIsModelLabelled ? "Truth, model-labelled" : "Truth", 3}},
+        {"answers", titleIf(isWide, Text("answers"))},
+        {.key = "agreement", .title = Text("agreement", "label set"), .format = labelShareFormat<0>, .released = {.place = 2}},
+        {"source"},
+        {.title = titleIf(!isWide, Text("answers given")), .released = {"What was said"}},
+        {.title = titleIf(results.study().modelAnswers > 0, Text("model-labelled answers")), .released = {"Model-labelled"}}};
     return {std::move(columns), items.size(), [results, items](std::size_t row) {
                 const std::uint32_t item = items[row];
                 const LabelStudy& study = results.study();
@@ -276,14 +289,19 @@ ReportTable labelItemTable(const LabelResults& results, const std::vector<std::u
 ReportTable labelForecastTable(const LabelResults& results) {
     assert(results.forecast);
     const LabelForecast& forecast = *results.forecast;
-    ReportTable table({{"answersPerItem", Text("answers per item"), decimalFormat<1>},
+    ReportTable table({{.key = "answersPerItem",
+                        .title = Text("answers per item"),
+                        .format = decimalFormat<1>,
+                        .released = {"Answers an item", 1}},
                        {"more"},
-                       {"price", Text("further cost")},
+                       {.key = "price", .title = Text("further cost"), .released = {.place = 2}},
                        {"measured", Text("from", "label forecast")}});
     for (std::size_t method = 0; method < std::size(kAggregations); ++method) {
         const std::string key = kAggregationKeys[method];
         table.columns.insert(table.columns.end(),
-                             {{key, results.methodName(kAggregations[method])}, {key + "Low"}, {key + "High"}});
+                             {{.key = key, .title = results.methodName(kAggregations[method]), .released = {.place = 3}},
+                              {key + "Low"},
+                              {key + "High"}});
     }
     for (const ForecastPoint& point : forecast.points) {
         const bool isNow = &point == &forecast.points[forecast.now];

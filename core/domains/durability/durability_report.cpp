@@ -95,7 +95,7 @@ ReportTable wholeClusterTable(const LayoutComparison& comparison, LayoutColumns 
     ReportTable table({{"", kLayoutTitle},
                        {"", titleIf(allChances, Text("space", "durability"))},
                        {"", titleIf(hasChances, kAnyLossTitle)},
-                       {"", titleIf(hasChances, kSimulatedLossTitle)},
+                       {.title = titleIf(hasChances, kSimulatedLossTitle), .released = {"Simulated, 95 %"}},
                        {"", titleIf(allChances, Text("nines")), ninesText},
                        {"", titleIf(hasTimes, Text("mean time to loss")), nullptr, "s"},
                        {"", titleIf(allTimes, kSimulatedLossTitle), nullptr, "s"},
@@ -135,13 +135,14 @@ ReportTable singleBlockTable(const LayoutComparison& comparison) {
 
 // Lists the question's events in [first, end). On a terminal the caption names the event.
 ReportTable tableOfLossEvents(const LayoutComparison& comparison, std::size_t first, std::size_t end) {
-    ReportTable table({{"", titleIf(comparison.medium == ReportMedium::window, Text("simultaneous failure"))},
-                       {"", kLayoutTitle},
-                       {"", kAnyLossTitle},
-                       {"", kSimulatedLossTitle},
-                       {"", Text("share lost")},
+    ReportTable table({{.title = titleIf(comparison.medium == ReportMedium::window, Text("simultaneous failure")),
+                        .released = {"What dies at once", 1}},
+                       {.title = kLayoutTitle, .released = {.place = 2}},
+                       {.title = kAnyLossTitle, .released = {.place = 3}},
+                       {.title = kSimulatedLossTitle, .released = {"Simulated, 95 %", 4}},
+                       {.title = Text("share lost"), .released = {.place = 5}},
                        {"", Text("simulated share (95 %)")},
-                       {"", kLostThenTitle, nullptr, "B"},
+                       {.title = kLostThenTitle, .unit = "B", .released = {.place = 6}},
                        {"", Text("trials", "durability")}});
     const DurabilityQuestion& question = comparison.question;
     const ReportCell none = notSimulatedCell(question);

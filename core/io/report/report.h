@@ -19,11 +19,18 @@ namespace loom {
 // Who a report is made for. What that reader would not get need not be computed, and a page has room for more than a terminal.
 enum class ReportAudience : std::uint8_t { terminal, page, program };
 
+// Scripts read the window's English exports, so a column that is renamed or moved on screen keeps its heading and place there.
+struct ReleasedColumn {
+    std::string heading = {};  // without the unit; empty: the title
+    int place = 0;             // from 1; equal places keep their order, and columns without one follow
+};
+
 struct ReportColumn {
     std::string key = {};               // for programs; empty: they do not get the column
     std::optional<Message> title = {};  // for people; none: they do not see it
     NumberFormat format = nullptr;      // null shows whole numbers in full, and others with four digits
     std::string unit = {};              // the SI base unit of its numbers, such as "s", for tables that are copied or exported
+    ReleasedColumn released = {};
 };
 
 class ReportCell {

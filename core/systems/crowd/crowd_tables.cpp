@@ -37,15 +37,16 @@ const std::string& memberName(const CrowdPlan& plan, std::size_t person) {
 
 SystemTable crowdPeopleTable(const CrowdPlan& plan, const CrowdLedger& ledger, const Verdicts& verdicts) {
     SystemTable table{{"people", Text("People")}, {"person", Text("person")}};
-    table.columns = {personKindColumn(),
-                     {{"answers", Text("answers")}},
-                     shareColumn({"accuracy", Text("right")}),
-                     shareColumn({"estimated", Text("estimated")}),
-                     {{"answerTime", Text("time per answer")}, Dimension::time},
-                     {.words = {"earned", Text("earned")}, .unit = plan.currency},
-                     {.words = {"earningsPerHour", Text("per hour")}, .unit = plan.currency}};
+    table.columns = {
+        personKindColumn(),
+        {{"answers", Text("answers")}},
+        shareColumn({"accuracy", Text("right")}),
+        shareColumn({"estimated", Text("estimated")}),
+        {{.name = "answerTime", .title = Text("time per answer"), .released = "time an answer"}, Dimension::time},
+        {.words = {"earned", Text("earned")}, .unit = plan.currency},
+        {.words = {.name = "earningsPerHour", .title = Text("per hour"), .released = "an hour"}, .unit = plan.currency}};
     if (!plan.known.empty())
-        table.columns.insert(table.columns.end(), {{{"known", Text("gold items")}},
+        table.columns.insert(table.columns.end(), {{{.name = "known", .title = Text("gold items"), .released = "known items"}},
                                                    shareColumn({"knownAccuracy", Text("of them right")}),
                                                    {{"banned", Text("banned at")}, Dimension::time}});
     const std::vector<PersonTally> people = personTallies(plan, ledger);
@@ -110,7 +111,7 @@ SystemTable crowdAnswerTable(const CrowdPlan& plan, const CrowdLedger& ledger) {
                      yesColumn({"model", Text("model-labelled")}),
                      {.words = {"paid", Text("paid")}, .unit = plan.currency},
                      {{"at", Text("at", "crowd")}, Dimension::time},
-                     yesColumn({"struckOut", Text("discarded")})};
+                     yesColumn({.name = "struckOut", .title = Text("discarded"), .released = "struck out"})};
     const auto add = [&](std::uint32_t item, std::size_t worker, Label label, double seconds, double paid, Time at, bool struck) {
         table.rows.push_back(plan.job->items[item].name);
         table.cells.insert(table.cells.end(),

@@ -72,7 +72,9 @@ constexpr RuleText kPregelRuleTexts[] = {
     {Text("%task begins on %node, where worker %other is: the master has ordered this superstep of all workers.")},
 };
 
-GaugeText pregelSum(const char* name, Text soFar, Text title) { return {{name, soFar}, kAsTime, false, {name, title}}; }
+GaugeText pregelSum(const char* name, Text soFar, Text title, const char* released = "") {
+    return {{name, soFar, released}, kAsTime, false, {name, title}};
+}
 
 }  // namespace
 
@@ -84,7 +86,7 @@ SystemTexts pregelTexts() {
                     pregelSum("barrierWait", Text("barrier wait so far"), Text("barrier wait (longest less mean)")),
                     pregelSum("superstepTime", Text("time in supersteps so far"), Text("time in supersteps")),
                     pregelSum("loadTime", Text("time loading so far"), Text("time loading")),
-                    pregelSum("checkpointTime", Text("checkpoint time so far"), Text("checkpoint time")),
+                    pregelSum("checkpointTime", Text("checkpoint time so far"), Text("checkpoint time"), "time saving so far"),
                     pregelSum("recoveryTime", Text("recovery time so far"), Text("recovery time"))};
     texts.figures = {{"supersteps", Text("supersteps")},
                      {"vertices", Text("vertices", "pregel")},

@@ -256,12 +256,12 @@ std::vector<Figure> RayPlan::figures(const SystemTotals& totals) const {
 std::vector<SystemTable> RayPlan::tables(const SystemTotals& totals) const {
     SystemTable table{{"nodes", Text("Nodes")}, {"node", Text("node")}};
     table.columns = {{{"tasks", Text("tasks")}},
-                     {{"peakCpus", Text("peak CPUs")}},
-                     {{"peakWorkers", Text("peak workers")}},
+                     {{.name = "peakCpus", .title = Text("peak CPUs"), .released = "most CPUs"}},
+                     {{.name = "peakWorkers", .title = Text("peak workers"), .released = "most workers"}},
                      {{"objectStore", Text("object store")}, Dimension::bytes},
-                     {{"peakObjectStore", Text("peak stored")}, Dimension::bytes},
-                     {{"peakSpilled", Text("peak spilled")}, Dimension::bytes},
-                     {{"peakMemory", Text("peak memory")}, Dimension::bytes}};
+                     {{.name = "peakObjectStore", .title = Text("peak stored"), .released = "most in it"}, Dimension::bytes},
+                     {{.name = "peakSpilled", .title = Text("peak spilled"), .released = "most only on disk"}, Dimension::bytes},
+                     {{.name = "peakMemory", .title = Text("peak memory"), .released = "most memory"}, Dimension::bytes}};
     for (const NodeId node : workers) {
         const NodeTotals& of = totals.nodes[node.index()];
         const auto peak = [&](RayGauge gauge) { return of.peaks[static_cast<std::size_t>(gauge)]; };

@@ -33,7 +33,7 @@ std::vector<OutcomeColumn> timeColumnsOf(const PlanResult& result, double longes
     std::vector<OutcomeColumn> all{{planTimeColumn(question, !result.steady()),
                                     [=](const PlanOutcome& cell, std::size_t) { return timeCell(cell.median()); }}};
     if (!result.steady())
-        all.push_back({{.title = Text("95th percentile"), .unit = "s"},
+        all.push_back({{.title = Text("95th percentile"), .unit = "s", .released = {"19 of 20 by"}},
                        [=](const PlanOutcome& cell, std::size_t) { return timeCell(cell.time.back()); }});
     if (time.error.isKnown())
         all.push_back({{.title = Text("range", "of a prediction")}, [&result, goal](const PlanOutcome&, std::size_t index) {
@@ -169,8 +169,10 @@ Text assumptionName(AssumptionKind kind) {
 
 ReportColumn planTimeColumn(const PlanQuestion& question, bool isMedian) {
     const PlanMeasure time = question.timeMeasure();
+    if (time.isEnd() && isMedian) return {.title = Text("median end"), .unit = "s", .released = {"Usually done"}};
+    if (time.isEnd()) return {.title = Text("end", "of a job"), .unit = "s", .released = {"Job done"}};
     if (!isMedian) return columnOfMeasure(time);
-    return {.title = time.isEnd() ? Text("median end") : Message(Text("median %1", "plan"), {time.name}), .unit = "s"};
+    return {.title = Message(Text("median %1", "plan"), {time.name}), .unit = "s", .released = {time.name}};
 }
 
 ReportCell planTimeCell(const PlanQuestion& question, double seconds, double longest) {

@@ -271,11 +271,11 @@ ReportSection LabellingMessages::answer() const {
 ReportCell LabellingMessages::costCell(const PlanOutcome& runs) const { return {runs.cost, money(runs.cost)}; }
 
 ReportTable LabellingMessages::ways(std::size_t count) const {
-    ReportTable table({{.title = Text("configuration")},
+    ReportTable table({{.title = Text("configuration"), .released = {"Way"}},
                        {.title = Text("cost")},
                        {.title = Text("accuracy")},
                        {.title = Text("done"), .unit = "s"},
-                       {.title = Text("answers per item")},
+                       {.title = Text("answers per item"), .released = {"Answers an item"}},
                        {.title = Text("goals met")}});
     for (std::size_t i = 0; i < std::min(count, plan_->ways.size()); ++i) {
         const TriedConfig& way = plan_->ways[i];

@@ -106,9 +106,9 @@ ReportTable trainingSharesTable(const TrainingOption& option) {
 ReportTable trainingLeversTable(const TrainingPlan& plan) {
     const NumberFormat change = [](double ratio) { return percentDifference(ratio, 1); };
     ReportTable table({{"name", Text("assumption")},
-                       {"", Text("if")},
+                       {.title = Text("if"), .released = {"Better"}},
                        {"better", Text("time"), change},
-                       {"", Text("if")},
+                       {.title = Text("if"), .released = {"Worse"}},
                        {"worse", Text("time"), change}});
     table.caption = Text("What would change the time on these GPUs, with the parallelism chosen again:");
     for (const auto& [lever, better, worse] : plan.sensitivities)
@@ -118,8 +118,8 @@ ReportTable trainingLeversTable(const TrainingPlan& plan) {
 }
 
 ReportTable trainingSparesTable(const TrainingPlan& plan) {
-    ReportTable table({{"spares", Text("spares", "training")},
-                       {"waiting", Text("waiting")},
+    ReportTable table({{.key = "spares", .title = Text("spares", "training"), .released = {"Spare servers"}},
+                       {.key = "waiting", .title = Text("waiting"), .released = {"Waiting for one"}},
                        {"goodput", Text("goodput")},
                        {.key = "time", .title = Text("time"), .unit = "s"},
                        {"cost", Text("cost")}});
@@ -142,15 +142,15 @@ std::vector<TrainingOption> sizesNearAnswer(const TrainingPlan& plan, double few
 }
 
 ReportTable trainingSizesTable(const TrainingPlan& plan, const std::vector<TrainingOption>& sizes) {
-    ReportTable table({{.title = Text("GPUs")},
-                       {.title = Text("time"), .unit = "s"},
-                       {.title = Text("cost")},
+    ReportTable table({{.title = Text("GPUs"), .released = {.place = 1}},
+                       {.title = Text("time"), .unit = "s", .released = {.place = 2}},
+                       {.title = Text("cost"), .released = {.place = 3}},
                        {.title = Message::verbatim("MFU")},
                        {.title = Text("goodput")},
-                       {.title = Text("step", "training"), .format = seconds, .unit = "s"},
+                       {.title = Text("step", "training"), .format = seconds, .unit = "s", .released = {.place = 5}},
                        {.title = Text("memory", "training"), .format = gigabytesText, .unit = "B"},
-                       {.title = Text("spares", "training")},
-                       {.title = Text("split", "training")}});
+                       {.title = Text("spares", "training"), .released = {"Spare servers"}},
+                       {.title = Text("split", "training"), .released = {.place = 4}}});
     table.caption = Text("Other sizes%hint{ (--csv has all)}:");
     for (const TrainingOption& option : sizes) {
         Message split = splitText(option.setup.split);

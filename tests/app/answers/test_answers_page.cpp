@@ -21,6 +21,7 @@
 #include "app/views/answers/laws_panel.h"
 #include "app/views/scenario/example_hints.h"
 #include "core/files/runfile/run_file.h"
+#include "tests/app/support/exported_headings.h"
 #include "tests/app/support/network_studio.h"
 #include "tests/app/support/qt_test.h"
 
@@ -134,9 +135,10 @@ private slots:
 
     void theWrongDigitsStay() {
         QVERIFY(click("Open the image example") && settle() && click("Measure") && settle());
-        const auto* wall = page_->findChild<ImageWall*>();
+        auto* wall = page_->findChild<ImageWall*>();
         QVERIFY(wall->isVisible() && page_->view("real-schedule")->isVisible());
         QCOMPARE(wall->summary(), "238 right, 2 wrong");
+        QCOMPARE(test::exportedHeadings(wall->twin()), "Image;Taken for;True class;Confidence");
         for (const int row : {0, 1})
             QVERIFY(wall->twinCell(row, 1).text != wall->twinCell(row, 2).text && !wall->twinRect(row).isEmpty());
         QCOMPARE(studio_->view().run()->world, WorldKind::simulated);

@@ -2,8 +2,13 @@
 #include <QHeaderView>
 #include <QtTest>
 
+#include "app/features/systems/system_cells.h"
 #include "app/models/table_text.h"
 #include "app/views/study/cell_table.h"
+#include "core/domains/durability/durability_report.h"
+#include "core/systems/system_text.h"
+#include "sim/plan/training/training_tables.h"
+#include "tests/app/support/exported_headings.h"
 #include "tests/app/support/qt_test.h"
 
 using namespace loom;
@@ -50,27 +55,35 @@ private slots:
     }
 
     void exportsKeepTheirReleasedHeadingsAndOrder() {
-        const auto exported = [](const char* name, const QString& shown) {
-            CellTableView view(name, "Table");
-            CellTable table;
-            for (const QString& title : shown.split(';')) table.columns << TwinColumn{title};
-            view.setTable(table);
-            return ModelReader(view.model()).snapshot().columns.join(';');
+        const auto exported = [](ReportTable table) {
+            CellTableView view("table", "Table");
+            view.setTable(cellTableOf(std::move(table)));
+            return test::exportedHeadings(view.model());
         };
-        QCOMPARE(exported("", "Image;Predicted class"), "Image;Taken for");
-        QCOMPARE(exported("", "Nodes;End [s];In time;Cost [EUR]"), "Nodes;Job done [s];In time;Cost [EUR]");
-        QCOMPARE(exported("", "Nodes;Median end [s];95th percentile [s];In time;Cost per night [EUR]"),
-                 "Nodes;Usually done [s];19 of 20 by [s];In time;A night [EUR]");
-        QCOMPARE(exported("", "GPUs;Time [s];Cost;MFU;Goodput;Step [s];Memory [B];Spares;Split"),
+        const TrainingPlan plan{};
+        QCOMPARE(exported(trainingSizesTable(plan, {})),
                  "GPUs;Time [s];Cost;Split;Step [s];MFU;Goodput;Memory [B];Spare servers");
-        QCOMPARE(exported("trainingLevers", "Assumption;If;Time;If;Time"), "Assumption;Better;Time;Worse;Time");
-        QCOMPARE(exported("systemTable", "Person;GPUs;Per hour [EUR];Estimated accuracy"),
-                 "person;GPUs;an hour [EUR];estimated accuracy");
-        QCOMPARE(exported("systemFigures", "spark;Simulated;Formula"), "spark;simulated;formula");
-        QCOMPARE(exported("systemCurves", "From [s];checkpoint time so far [s]"), "From [s];time saving so far [s]");
-        QCOMPARE(exported("systemTable", "Node;Peak CPUs;Peak stored [B];Peak spilled [B];Peak memory [B]"),
-                 "node;most CPUs;most in it [B];most only on disk [B];most memory [B]");
-        QCOMPARE(exported("", "Route;Begin [s];End [s];Accuracy"), "Route;Begin [s];End [s];Accuracy");
+        QCOMPARE(exported(trainingLeversTable(plan)), "Assumption;Better;Time;Worse;Time");
+        QCOMPARE(exported(trainingSparesTable(plan)), "Spare servers;Waiting for one;Goodput;Time [s];Cost");
+        LayoutComparison layouts{};
+        layouts.medium = ReportMedium::window;
+        QCOMPARE(exported(lossEventTable(layouts)),
+                 "What dies at once;Layout;Any loss;Simulated, 95 %;Share lost;Lost then [B];Simulated share (95 %);Trials");
+
+        ReportTable moved = pets();
+        moved.columns.back().released = {"took", 1};
+        QCOMPARE(exported(moved), "took [s];name");
+        const QScopeGuard restore([before = QLocale()] { QLocale::setDefault(before); });
+        QLocale::setDefault(QLocale::Chinese);
+        QCOMPARE(exported(moved), "name;time [s]");
+    }
+
+    void theTablesOfSystemsAreExportedWithoutCapitals() {
+        SystemTable people{{}, {"person", Text("person")}};
+        people.columns = {{{"gpus", Text("GPUs")}}, {.words = {"pay", Text("per hour"), "an hour"}, .unit = "EUR"}};
+        CellTableView view("table", "Table");
+        view.setTable(systemCellTable(reportTableOf(people)));
+        QCOMPARE(test::exportedHeadings(view.model()), "person;GPUs;an hour [EUR]");
     }
 
     void groupsTheDigitsOfNumbersButNotOfNamesOrDates() {

@@ -19,6 +19,7 @@
 #include "app/views/canvas/canvas.h"
 #include "core/base/file.h"
 #include "core/scenario/scheduler_choice.h"
+#include "tests/app/support/exported_headings.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/twelve_hours.h"
 
@@ -54,6 +55,7 @@ class TestPlanGoals : public QObject {
         QTest::keyClicks(field(name), text + '\r');
     }
     Canvas* canvas(const char* key) { return qobject_cast<Canvas*>(page_->view(key)); }
+    QString exportedHeadings() { return test::exportedHeadings(canvas("plan-chart")->twin()); }
 
 private slots:
     void initTestCase() {
@@ -75,12 +77,14 @@ private slots:
         type("planStarts", "23:00");
         QCOMPARE(said(), "6 nodes finish by 1:00 (1:00), for 3.00 USD; 5 are done at 2:00.");
         QCOMPARE(canvas("plan-chart")->twinCell(0, 1).text, "5:00");
+        QCOMPARE(exportedHeadings(), "Nodes;Job done [s];In time;Cost [USD];Verdict");
         type("planDeadline", "3:30");
         type("planNights", "100");
         type("planMttf", "every 3 days");
         QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().contains(" USD a night, though 6 nodes ") &&
                      said().contains("; 3 are late one night in "),
                  qPrintable(said()));
+        QCOMPARE(exportedHeadings(), "Nodes;Usually done [s];19 of 20 by [s];In time;A night [USD]");
         QVERIFY(PlanLabels::assumptions(*studio_->part<Planner>().answer()).contains("Starts: 23:00"));
         page_->reveal("plan-assumptions");
         said();

@@ -2,6 +2,7 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/features/systems/system_cells.h"
 #include "app/features/systems/system_curves.h"
 #include "app/models/event_log_model.h"
 #include "app/pages/watch/watch_page.h"
@@ -15,7 +16,9 @@
 #include "app/views/timeline/timeline_view.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_reasons.h"
+#include "core/systems/system_text.h"
 #include "tests/app/support/drawn_text.h"
+#include "tests/app/support/exported_headings.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
@@ -119,6 +122,17 @@ private slots:
             QCOMPARE(curves()->scene().layout.scale.left, gantt()->scene().layout.scale.left);
             QVERIFY(child<QTableWidget>("systemFigures")->rowCount() > 3);
         }
+    }
+
+    void exportsKeepTheirReleasedHeadings() {
+        QVERIFY(open("pregel[checkpointEvery=2]", "'workload': 'pagerank[vertices=60,iterations=4]'"));
+        QCOMPARE(test::exportedHeadings(child<QTableWidget>("systemFigures")->model()), "pregel;simulated;formula");
+        QVERIFY(test::exportedHeadings(curves()->twin()).contains(";time saving so far [s]"));
+        QVERIFY(open("ray"));
+        CellTableView nodes("nodes", "Nodes");
+        nodes.setTable(systemCellTable(reportTableOf(run().scenario->system->tables(*studio().digest()->system).front())));
+        QCOMPARE(test::exportedHeadings(nodes.model()),
+                 "node;tasks;most CPUs;most workers;object store [B];most in it [B];most only on disk [B];most memory [B]");
     }
 
     void aQuantumJobShowsItsPhasesApart() {

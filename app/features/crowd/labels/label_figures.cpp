@@ -5,6 +5,7 @@
 
 #include <QFileInfo>
 
+#include "app/models/table_text.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
@@ -97,8 +98,8 @@ QString LabelFigures::judgedBy(const LabelResults& results) {
 
 HeatFigure LabelFigures::skills(const LabelResults& results, const std::vector<std::uint32_t>& workers) {
     HeatFigure figure{{tr("Who is good at what"), joinedSentences({tr("Share of right answers."), judgedBy(results)})},
-                      tr("Worker"),
-                      tr("Class"),
+                      {tr("Worker")},
+                      {tr("Class")},
                       {tr("Right")}};
     for (const std::uint32_t worker : workers) figure.rows << messageText(results.flaggedWorkerName(worker));
     figure.columns = QStringList(tr("all")) + classTitles(results.set());
@@ -120,8 +121,8 @@ HeatFigure LabelFigures::confusion(const LabelResults& results, std::optional<st
         worker ? tr("What %1 confuses").arg(messageText(results.workerName(*worker))) : tr("What all workers confuse");
     const QStringList classes = classTitles(results.set());
     return {{title, judgedBy(results)},
-            tr("Actual class"),
-            tr("Given answer"),
+            {.title = tr("Actual class"), .exportTitle = releasedHeading("It is")},
+            {.title = tr("Given answer"), .exportTitle = releasedHeading("Said")},
             {tr("Share")},
             classes,
             classes,
