@@ -83,8 +83,10 @@ CellTable PlanCharts::columns(const PlanAnswer& answer, std::size_t selected) {
     table.columns.front().title = formLabel(PlanLabels::axisName(answer.inputs.axis.path, *answer.basis->file));
     // Scripts expect the share and the cost directly after the times, whatever other columns the question has.
     const int afterTimes = answer.steady() ? 2 : 3;
-    for (ReportColumn& column : table.columns)
-        if (column.title == planShareColumn().title || column.title == Message(Text("cost"))) column.title.reset();
+    for (ReportColumn& column : table.columns) {
+        const std::optional<Message>& exported = column.exportTitle ? column.exportTitle : column.title;
+        if (exported == planShareColumn().title || exported == Message(Text("cost"))) column.title.reset();
+    }
     table.columns.insert(table.columns.begin() + afterTimes, {shareColumnOfPage(answer), costColumnOfPage(answer)});
     table.markedRow = selected;
     for (const std::size_t index : all) {

@@ -58,6 +58,7 @@ TwinColumn twinOfReportColumn(const ReportColumn& column) {
     assert(column.title);
     TwinColumn twin{capitalisedColumnTitle(*column.title), toQString(column.unit),
                     releasedHeading(toQString(column.released.heading))};
+    if (twin.exportTitle.isEmpty() && column.exportTitle) twin.exportTitle = capitalisedColumnTitle(*column.exportTitle);
     if (windowLanguage() == Language::english) twin.exportPlace = column.released.place;
     return twin;
 }

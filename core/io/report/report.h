@@ -31,6 +31,7 @@ struct ReportColumn {
     NumberFormat format = nullptr;      // null shows whole numbers in full, and others with four digits
     std::string unit = {};              // the SI base unit of its numbers, such as "s", for tables that are copied or exported
     ReleasedColumn released = {};
+    std::optional<Message> exportTitle = {};  // replaces the title in exports of any language, unless `released` does
 };
 
 class ReportCell {

@@ -19,9 +19,10 @@ struct OutcomeColumn {
     Function<ReportCell(const PlanOutcome& cell, std::size_t index)> cell;
 };
 
-ReportColumn columnOfMeasure(const PlanMeasure& measure) {
-    return {.title = measure.isEnd() ? Text("end", "of a job") : Message::verbatim(measure.name),
-            .unit = measure.isTime() ? "s" : ""};
+ReportColumn columnOfMeasure(const PlanQuestion& question, const PlanMeasure& measure) {
+    if (measure.isEnd()) return {.title = Text("end", "of a job"), .unit = "s"};
+    return {
+        .title = question.titleOf(measure), .unit = measure.isTime() ? "s" : "", .exportTitle = Message::verbatim(measure.name)};
 }
 
 // The median time, its spread over runs, and what the model's error makes of it.
@@ -55,7 +56,7 @@ std::vector<OutcomeColumn> outcomeColumnsOf(const PlanResult& result, double lon
         if (measure.name == question.costMeasure().name || measure == question.timeMeasure() ||
             (measure.name == "nodes" && question.sizeAxis() != nullptr))
             return;
-        all.push_back({columnOfMeasure(measure), [&question, &measure, goal](const PlanOutcome& cell, std::size_t) {
+        all.push_back({columnOfMeasure(question, measure), [&question, &measure, goal](const PlanOutcome& cell, std::size_t) {
                            const double value = goal ? cell.goals[*goal].median() : cell.objective;
                            return ReportCell(value, planValueText(value, measure, question));
                        }});
@@ -171,8 +172,12 @@ ReportColumn planTimeColumn(const PlanQuestion& question, bool isMedian) {
     const PlanMeasure time = question.timeMeasure();
     if (time.isEnd() && isMedian) return {.title = Text("median end"), .unit = "s", .released = {"Usually done"}};
     if (time.isEnd()) return {.title = Text("end", "of a job"), .unit = "s", .released = {"Job done"}};
-    if (!isMedian) return columnOfMeasure(time);
-    return {.title = Message(Text("median %1", "plan"), {time.name}), .unit = "s", .released = {time.name}};
+    if (!isMedian) return columnOfMeasure(question, time);
+    const Text median = Text("median %1", "plan");
+    return {.title = Message(median, {question.titleOf(time)}),
+            .unit = "s",
+            .released = {time.name},
+            .exportTitle = Message(median, {time.name})};
 }
 
 ReportCell planTimeCell(const PlanQuestion& question, double seconds, double longest) {

@@ -236,6 +236,8 @@ private slots:
         QVERIFY2(page_->sentence().detail.startsWith("No goal was given, so this assumes 'p95(wait) < 12 min'. With today's 4 "
                                                      "nodes p95 wait is 24 min; with 10 more"),
                  qPrintable(page_->sentence().detail));
+        QCOMPARE(canvas("plan-chart")->twinColumns().at(1).title, "P95 wait");
+        QCOMPARE(exportedHeadings().section(';', 1, 1), "p95(wait) [s]");
         const auto* past = page_->findChild<QLabel*>("planPast");
         QVERIFY2(past->isVisible() && past->text().contains("later"), qPrintable(past->text()));
         QVERIFY2(past->text().contains("by fcfs on 4 node"), qPrintable(past->text()));
