@@ -188,6 +188,11 @@ Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subj
     return measure;
 }
 
+const char* PlanGoal::sign() const {
+    constexpr const char* kSigns[]{"<", "<=", "=", ">=", ">"};
+    return kSigns[static_cast<std::size_t>(relation)];
+}
+
 bool PlanGoal::isMetBy(double value) const {
     switch (relation) {
         case GoalRelation::below:

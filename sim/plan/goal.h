@@ -38,8 +38,9 @@ enum class GoalRelation : std::uint8_t { below, atMost, equal, atLeast, above };
 struct PlanGoal {
     PlanMeasure measure{};
     GoalRelation relation = GoalRelation::atMost;
-    double limit = 0;     // SI base unit; a time on the clock is in s from the beginning
-    std::string clock{};  // the limit as the clock shows it, "6:00"; empty: it is no time on the clock
+    double limit = 0;                        // SI base unit; a time on the clock is in s from the beginning
+    std::string clock{};                     // the limit as the clock shows it, "6:00"; empty: it is no time on the clock
+    [[nodiscard]] const char* sign() const;  // of the relation, such as "<="
     // NaN meets no goal.
     [[nodiscard]] bool isMetBy(double value) const;
     [[nodiscard]] bool wantsLess() const { return relation <= GoalRelation::equal; }

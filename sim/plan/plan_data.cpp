@@ -5,13 +5,10 @@
 namespace loom {
 
 ReportValue planHeadData(const PlanResult& result, const Message& sentence) {
-    constexpr const char* kSigns[]{"<", "<=", "=", ">=", ">"};
     const PlanQuestion& question = result.question;
     ReportValue goals = ReportValue::list();
     for (const PlanGoal& goal : question.goals)
-        goals.add(ReportValue::object({{"measure", goal.measure.name},
-                                       {"relation", kSigns[static_cast<std::size_t>(goal.relation)]},
-                                       {"limit", goal.limit}}));
+        goals.add(ReportValue::object({{"measure", goal.measure.name}, {"relation", goal.sign()}, {"limit", goal.limit}}));
     return ReportValue::object({{"scenario", question.subject->file->name},
                                 {"sentence", sentence},
                                 {"met", result.promises()},

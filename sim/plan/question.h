@@ -19,7 +19,7 @@ namespace loom {
 inline constexpr const char* kPlanScheduler = "scheduler";
 inline constexpr std::size_t kMaxPlanCells = 100'000, kMaxRunsOfCell = 10'000;
 // The members of the key "plan" that hold an answer.
-inline constexpr const char* kKeptAnswerKeys[]{"answer", "seeds", "version"};
+inline constexpr const char* kKeptAnswerKeys[]{"answer", "result", "seeds", "version"};
 
 using PlanPoint = std::vector<Setting>;
 using PlanKeys = std::map<std::string, std::string>;

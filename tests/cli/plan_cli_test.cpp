@@ -59,6 +59,21 @@ TEST_F(PlanCli, TheBillOfAClusterWithStoredDataDoesNotDependOnTheDeadline) {
     EXPECT_EQ(costBy("1d"), costBy("30d"));
 }
 
+TEST_F(PlanCli, AKeptAnswerIsComparedByItsResult) {
+    EXPECT_THAT(call("plan s.json --goal 'end before 1:30' --vary nodes=2..6 --price 0.5 --keep").output,
+                HasSubstr("nodes finish"));
+    nlohmann::json file = nlohmann::json::parse(readFile(folder_.path() / "s.json"));
+    file["plan"]["answer"] = "Reworded.";
+    folder_.write("s.json", file.dump());
+    EXPECT_THAT(call("plan s.json").output, testing::AllOf(HasSubstr("nodes finish"), testing::Not(HasSubstr("Reworded."))));
+    file["plan"]["price"] = 1;
+    folder_.write("s.json", file.dump());
+    EXPECT_THAT(call("plan s.json").output, HasSubstr("The scenario keeps: Reworded."));
+    file["plan"].erase("result");
+    folder_.write("s.json", file.dump());
+    EXPECT_THAT(call("plan s.json").output, HasSubstr("An earlier version gave the kept answer: Reworded."));
+}
+
 TEST_F(PlanCli, AKeptQuestionIsAskedAgain) {
     const CommandResult first =
         call("plan s.json --goal 'end before 1:30' --goal 'cost < 9 EUR' --vary nodes=2..6 --price 0.5 --keep");

@@ -27,6 +27,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/plan/cluster/cluster_study.h"
+#include "sim/plan/kept_answer.h"
 #include "sim/plan/labelling/labelling_messages.h"
 #include "sim/plan/labelling/labelling_study.h"
 #include "sim/plan/plan_request.h"
@@ -264,6 +265,7 @@ Status keepClusterPlan(const PlanCommandOptions& options, const PlanKeys& keys, 
     file.plan = keys;
     file.plan["nights"] = std::to_string(result.question.maxRuns);
     file.plan["answer"] = planSentence(result).english();
+    file.plan["result"] = resultToKeep(result, result.chosen);
     file.plan["seeds"] = seedsOfAnswer(result);
     return keepPlan(options, std::move(file));
 }

@@ -13,7 +13,6 @@
 #include "app/frame/controls.h"
 #include "app/frame/feature.h"
 #include "app/frame/panel_bar.h"
-#include "app/pages/plan/kept_answer.h"
 #include "app/pages/plan/plan_charts.h"
 #include "app/pages/plan/plan_form.h"
 #include "app/pages/plan/plan_labels.h"
@@ -283,21 +282,18 @@ void PlanPage::showKeptAnswer() {
     keep_->setEnabled(present);
     // This planner always saves its seeds. An answer that was saved without them is that of a planner by formulas.
     const bool isForeign = planner_->stored("seeds").isEmpty() && !planner_->stored("version").isEmpty();
-    const QString sentence = isForeign ? QString() : planner_->stored("answer");
-    kept_->setVisible(answer && !sentence.isEmpty());
-    const bool isJudged = present && !sentence.isEmpty();
-    const std::optional<std::size_t> column = isJudged ? columnOfKeptAnswer(*answer, sentence) : std::nullopt;
+    const QString sentence = planner_->stored("answer").left(300);
+    const std::string result = planner_->stored("result").toStdString();
+    kept_->setVisible(answer && !sentence.isEmpty() && !isForeign && otherPlanner() == nullptr);
+    const bool isJudged = present && !result.empty();
+    const std::optional<std::size_t> column = isJudged ? cellOfKeptResult(*answer, result) : std::nullopt;
     const bool outdated = isJudged && !column;
     kept_->setForegroundRole(outdated ? QPalette::BrightText : QPalette::PlaceholderText);
-    // A Chinese sentence has the full stop U+3002.
-    const bool isInOwnLanguage = sentence.contains(QChar(0x3002)) == (QLocale().language() == QLocale::Chinese);
-    // The scenario holds a finished sentence, which cannot be translated. The present answer is shown in its place if both agree
-    // and have the same seeds; other seeds give another interval.
-    const bool isRestated = column && !planner_->keptOtherSeeds();
-    const QString quoted = isInOwnLanguage ? sentence.left(300)
-                           : isRestated    ? sentenceToKeep(*answer, *column)
-                                           : tr("an answer in another language; point here to read it");
-    kept_->setToolTip(isInOwnLanguage ? QString() : plainTip(sentence.left(300)));
+    // The kept sentence may be in another language. The present one is shown in its place if both have the same result and the
+    // same seeds; other seeds give another interval.
+    const QString quoted = column && !planner_->keptOtherSeeds() ? sentenceToKeep(*answer, *column) : sentence;
+    kept_->setToolTip(quoted == sentence ? QString() : plainTip(sentence));
+    if (result.empty()) return kept_->setText(messageText(earlierAnswerSentence(sentence.toStdString())));
     kept_->setText((outdated ? tr("⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)")
                              : tr("Kept in the scenario: %1 (seeds %2, Clusterloom %3)"))
                        .arg(quoted, planner_->stored("seeds").left(50), planner_->stored("version").left(50)));

@@ -7,6 +7,7 @@
 #include "core/base/function.h"
 #include "sim/plan/cluster/plan_tables.h"
 #include "sim/plan/cluster/remarks.h"
+#include "sim/plan/kept_answer.h"
 #include "sim/plan/plan_evidence.h"
 
 namespace loom {

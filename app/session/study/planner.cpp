@@ -71,6 +71,7 @@ void Planner::showHeatMap() {
 
 void Planner::keepAnswer(const QString& sentence) {
     store({{"answer", sentence.toStdString()},
+           {"result", resultToKeep(*answer_, selected())},
            {"seeds", seedsOfAnswer(*answer_)},
            {"version", QCoreApplication::applicationVersion().toStdString()}},
           tr("keep the answer"));

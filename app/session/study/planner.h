@@ -29,7 +29,7 @@ public:
     void vary(PlanAxis PlanInputs::*axis, const std::string& path);
     // Gives the second axis a path if it has none, without editing the document.
     void showHeatMap();
-    // Writes the question into the document with this sentence about its answer, the seeds and the version.
+    // Writes the question into the document with this sentence about the selected column, its result, the seeds and the version.
     void keepAnswer(const QString& sentence);
     // A member of the document's key "plan"; empty if absent.
     [[nodiscard]] QString stored(const char* key) const;

@@ -15,6 +15,7 @@
 #include "sim/plan/cluster/cluster_study.h"
 #include "sim/plan/cluster/plan_tables.h"
 #include "sim/plan/cluster/remarks.h"
+#include "sim/plan/kept_answer.h"
 #include "sim/plan/plan_data.h"
 #include "sim/plan/round_values.h"
 #include "sim/plan/sentence.h"
@@ -174,11 +175,14 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
 }
 
 Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
-    const PlanSubject& subject = *result.question.subject;
+    const PlanKeys& kept = result.question.subject->file->plan;
     Messages notes = notesOnAnswer(result);
-    const auto kept = subject.file->plan.find("answer");
-    if (study.keptGoals && result.settled && kept != subject.file->plan.end() && kept->second != planSentence(result))
-        notes.push_back(Message("The scenario keeps: %1", {kept->second.substr(0, 300)}));
+    if (!study.keptGoals || !result.settled || !kept.contains("answer")) return notes;
+    const std::string sentence = kept.at("answer").substr(0, 300);
+    if (!kept.contains("result"))
+        notes.push_back(earlierAnswerSentence(sentence));
+    else if (kept.at("result") != resultToKeep(result, result.chosen))
+        notes.push_back(Message("The scenario keeps: %1", {sentence}));
     return notes;
 }
 

@@ -9,7 +9,6 @@
 #include "app/features/crowd/labels/labelling_page.h"
 #include "app/features/crowd/labels/labelling_plan_study.h"
 #include "app/features/training/training_plan_study.h"
-#include "app/pages/plan/kept_answer.h"
 #include "app/pages/plan/plan_labels.h"
 #include "app/pages/plan/plan_page.h"
 #include "app/session/studio/studio.h"
@@ -55,6 +54,7 @@ class TestPlanGoals : public QObject {
         QTest::keyClicks(field(name), text + '\r');
     }
     Canvas* canvas(const char* key) { return qobject_cast<Canvas*>(page_->view(key)); }
+    QLabel* keptLabel() { return page_->findChild<QLabel*>("planKept"); }
     QString exportedHeadings() { return test::exportedHeadings(canvas("plan-chart")->twin()); }
 
 private slots:
@@ -149,36 +149,31 @@ private slots:
         open(file);
         QCOMPARE(said(), QString::fromStdString(file->plan["answer"]));
         QCOMPARE(field("planDeadline")->text(), "1:00");
-        QVERIFY(page_->findChild<QLabel*>("planKept")->text().startsWith("Kept in the scenario"));
-        // The window of 1.7 said less. The last has the figures of the answer, but of another size.
-        for (const auto& [kept, holds] : {std::pair("5 nodes finish by 1:00, for 15.00 EUR.", true),
-                                          {"5 nodes finish by 1:00, for 16.00 EUR.", false},
-                                          {"6 nodes finish by 1:00 (0:00), for 15.00 EUR; 5 are done at 1:30.", false}})
-            QCOMPARE(columnOfKeptAnswer(*studio_->part<Planner>().answer(), kept).has_value(), holds);
+        QCOMPARE(keptLabel()->text(), QString("An earlier version gave the kept answer: " + said()));
     }
 
     void aKeptAnswerInAnotherLanguageIsTranslatedWhileItHolds() {
         auto file = std::make_shared<ScenarioFile>(*twelveHours());
         file->begins = *parseWallTime("22:00");
-        file->plan = {{"goals", "end before 1:00"},
-                      {"vary", "nodes=2,5,8"},
-                      {"minimise", "cost"},
-                      {"price", "1"},
-                      {"answer", "5 个节点在 1:00 前完成，费用 15.00 EUR。"}};
+        file->plan = {
+            {"goals", "end before 1:00"},
+            {"vary", "nodes=2,5,8"},
+            {"minimise", "cost"},
+            {"price", "1"},
+            {"answer", "5 个节点在 1:00 前完成，费用 15.00 EUR。"},
+            {"result", "value=5; nodes=5; chosen=1; enough=1; share=1; cost=15 EUR; makespan<=10800; median(makespan)=10800"}};
         open(file);
-        const auto* kept = page_->findChild<QLabel*>("planKept");
-        QVERIFY2(kept->text().startsWith("Kept in the scenario: 5 nodes finish by 1:00"), qPrintable(kept->text()));
-        QVERIFY(kept->toolTip().contains("5 个节点"));
-        studio_->part<Planner>().keepAnswer("5 个节点在 1:00 前完成，费用 16.00 EUR。");
-        QTRY_VERIFY2(kept->text().contains("differs from the present one: an answer in another language"),
-                     qPrintable(kept->text()));
+        QVERIFY2(keptLabel()->text().startsWith("Kept in the scenario: 5 nodes finish by 1:00"), qPrintable(keptLabel()->text()));
+        QVERIFY(keptLabel()->toolTip().contains("5 个节点"));
+        type("planPrice", "2");
+        said();
+        QTRY_VERIFY(keptLabel()->text().contains("differs from the present one: 5 个节点"));
 
         // The present figures are not attributed to other seeds.
         file = std::make_shared<ScenarioFile>(*file);
         file->plan["seeds"] = "7..9";
         open(file);
-        kept = page_->findChild<QLabel*>("planKept");
-        QVERIFY2(kept->text().startsWith("Kept in the scenario: an answer in another language"), qPrintable(kept->text()));
+        QVERIFY2(keptLabel()->text().startsWith("Kept in the scenario: 5 个节点"), qPrintable(keptLabel()->text()));
     }
 
     void aKeptTrainingAnswerIsNotJudgedAsAClusterPlan() {
@@ -189,32 +184,27 @@ private slots:
         file->plan = {{"answer", "8 H100 train 8.03 billion weights for 2 steps in 3 s, with stops."}, {"version", "1.7.0"}};
         open(file);
         QVERIFY(studio_->part<Planner>().answer());
-        QVERIFY(page_->findChild<QLabel*>("planKept")->isHidden());
+        QVERIFY(keptLabel()->isHidden());
         QVERIFY(studio_->original()->plan.contains("answer"));
         studio_->part<TrainingPlanStudy>().type("deadline", "1 h");
         QTRY_VERIFY(!studio_->original()->plan.contains("answer"));
     }
 
-    void anyAnswerThatAnEarlierWindowKeptIsJudgedByItsNumbers() {
-        const auto ask = [this](const char* goal) {
+    void aKeptResultHoldsOnlyForItsConfigurationAndGoals() {
+        const auto ask = [this](const char* goal, const char* vary) {
             auto file = std::make_shared<ScenarioFile>(*twelveHours());
-            file->plan = {{"goals", goal}, {"vary", "nodes=2,5,8"}, {"minimise", "cost"}, {"price", "100"}};
+            file->plan = {{"goals", goal}, {"vary", vary}, {"minimise", "cost"}, {"price", "100"}};
             open(file);
+            return studio_->part<Planner>().answer();
         };
-        const auto holds = [this](const char* kept) {
-            return columnOfKeptAnswer(*studio_->part<Planner>().answer(), kept).has_value();
-        };
-        ask("end within 4 h");
-        QVERIFY(holds("5 nodes finish within 4 h, for 1,500 EUR."));
-        QVERIFY(holds("With 8 nodes the job takes 2 h, for 1,600 EUR."));
-        QVERIFY(!holds("With 8 nodes the job takes 3 h, for 1,600 EUR."));
-        QVERIFY(!holds("With 8 nodes the job does not finish."));
-        QVERIFY(!holds("No size up to 8 nodes is enough. With 8 nodes the job takes 2 h."));
-        ask("end within 100 min");
-        QVERIFY(holds("No size up to 8 nodes is enough. With 8 nodes the job takes 2 h."));
-        ask("end within 30 min");
-        QVERIFY(holds("No number of nodes finishes within 30 min."));
-        QVERIFY(!holds("No number of nodes finishes within 20 min."));
+        const PlanAnswerPtr first = ask("end within 4 h", "nodes=2,5,8");
+        const std::string five = resultToKeep(*first, 1), eight = resultToKeep(*first, 2);
+        QVERIFY(cellOfKeptResult(*ask("end within 4 h", "nodes=5,8"), five) == 0u);
+        const PlanAnswerPtr cheaper = ask("end within 4 h", "nodes=4,5,8");
+        QVERIFY(!cellOfKeptResult(*cheaper, five) && cellOfKeptResult(*cheaper, eight) == 2u);
+        QVERIFY(!cellOfKeptResult(*ask("end within 5 h", "nodes=2,5,8"), five));
+        const PlanAnswerPtr none = ask("end within 30 min", "nodes=2,5,8");
+        QVERIFY(!cellOfKeptResult(*ask("end within 20 min", "nodes=2,5,8"), resultToKeep(*none, none->chosen)));
     }
 
     // Forty jobs of 100 s, 10 s apart, that ran on four nodes. The scenario's are half as fast.
