@@ -60,13 +60,15 @@ public:
 
     std::vector<std::string> arguments;
     std::size_t literalBytes = 0;
+    bool allowsClauses = false;  // in every argument
 
 private:
     static constexpr int kMaxSteps = 20'000;  // a stored text may be anything, and must not take long
 
     bool matchesArgument(std::size_t argument, std::string_view rest, std::string_view text) {
-        // Only the last argument holds whole clauses. Else an inner pattern could claim the text around it.
-        const std::size_t longest = rest.empty() ? text.size() : std::min({text.size(), text.find("; "), text.find(": ")});
+        // Where patterns compete, only the last argument holds whole clauses. Else an inner one could claim the text around it.
+        const std::size_t longest =
+            rest.empty() || allowsClauses ? text.size() : std::min({text.size(), text.find("; "), text.find(": ")});
         for (std::size_t length = rest.empty() ? text.size() : 0; length <= longest && steps_ <= kMaxSteps; ++length) {
             if (!matches(rest, text.substr(length))) continue;
             set(argument, std::string(text.substr(0, length)));
@@ -108,6 +110,12 @@ std::vector<std::pair<std::string, std::string>> chineseOfContext(std::string_vi
         if (const std::size_t end = key.find('\0'); end != std::string::npos && key.compare(end + 1, key.size(), context) == 0)
             entries.emplace_back(key.substr(0, end), chinese);
     return entries;
+}
+
+bool canReadAs(std::string_view pattern, std::string_view english) {
+    PatternMatcher matcher;
+    matcher.allowsClauses = true;
+    return hasLiteralsOf(pattern, english) && matcher.matches(pattern, english);
 }
 
 std::optional<PatternMatch> findPattern(std::string_view english) {

@@ -23,5 +23,7 @@ struct PatternMatch {
 };
 // Finds the pattern with the most literal text among those that can produce `english`.
 std::optional<PatternMatch> findPattern(std::string_view english);
+// Whether some texts in place of the placeholders make `english` of the pattern. The catalogue is not read.
+bool canReadAs(std::string_view pattern, std::string_view english);
 
 }  // namespace loom

@@ -1,5 +1,6 @@
 #include "core/base/message.h"
 
+#include <cassert>
 #include <cstdlib>
 #include <ostream>
 #include <utility>
@@ -17,6 +18,7 @@ struct Message::Parts {
     const char* context = "";
     Messages arguments = {};              // of a sequence: its clauses
     std::vector<std::string> names = {};  // of the last arguments
+    MessageTag tag = MessageTag::none;
 };
 
 class Message::Renderer {
@@ -186,6 +188,13 @@ Message Message::with(std::string_view name, Argument value) const {
     return Message(std::move(parts));
 }
 
+Message Message::tagged(MessageTag tag) const {
+    if (empty()) return {};
+    Parts parts = *parts_;
+    parts.tag = tag;
+    return Message(std::move(parts));
+}
+
 Message& Message::operator+=(const Message& clause) {
     if (clause.empty()) return *this;
     if (empty()) return *this = clause;
@@ -195,6 +204,22 @@ Message& Message::operator+=(const Message& clause) {
 }
 
 bool Message::isPattern() const { return !empty() && parts_->kind == Parts::Kind::pattern; }
+
+bool Message::is(const Text& wanted) const {
+    assert(*wanted.english != '\0');
+    if (empty()) return false;
+    if (parts_->kind == Parts::Kind::sequence) return parts_->arguments.front().is(wanted);
+    if (parts_->kind == Parts::Kind::stored) return canReadAs(std::string(wanted.english) + "%1", parts_->text);
+    return isPattern() && parts_->text == wanted.english && std::string_view(parts_->context) == wanted.context;
+}
+
+bool Message::contains(const Text& wanted) const {
+    if (!empty() && parts_->kind == Parts::Kind::stored)
+        return canReadAs(std::string("%1") + wanted.english + "%1", parts_->text);
+    return is(wanted) || ranges::any_of(arguments(), [&](const Message& part) { return part.contains(wanted); });
+}
+
+MessageTag Message::tag() const { return empty() ? MessageTag::none : parts_->tag; }
 
 Text Message::pattern() const { return empty() ? Text() : Text(parts_->text.c_str(), parts_->context); }
 

@@ -35,6 +35,9 @@ struct Text {
     const char* context = "";
 };
 
+// What many different messages have in common, for code that treats them alike. It is not saved.
+enum class MessageTag : std::uint8_t { none, unusedSetting };
+
 // Immutable parts are shared, so a copy is cheap and may go to another thread. Thousands of places make a Message, so none of
 // its functions is inline.
 class Message {
@@ -90,11 +93,18 @@ public:
 
     // The same message, in which %NAME stands for `value`.
     [[nodiscard]] Message with(std::string_view name, Argument value) const;
+    [[nodiscard]] Message tagged(MessageTag tag) const;
     // Appends a clause, which brings its own punctuation.
     Message& operator+=(const Message& clause);
 
     [[nodiscard]] bool empty() const { return parts_ == nullptr; }
     [[nodiscard]] bool isPattern() const;  // and not a name or another text that stays as it is
+    // Code tells messages apart by these three, never by their words; `wanted` is the constant that the message's author uses.
+    // Appended clauses do not count for is(), and contains() also searches them and the arguments. A stored message has lost its
+    // parts, so it is matched against the pattern, which needs words of its own.
+    [[nodiscard]] bool is(const Text& wanted) const;
+    [[nodiscard]] bool contains(const Text& wanted) const;
+    [[nodiscard]] MessageTag tag() const;
     // What it was made of. The pattern is valid as long as the message.
     [[nodiscard]] Text pattern() const;
     [[nodiscard]] const std::vector<Message>& arguments() const;
@@ -105,7 +115,7 @@ public:
 
     // Messages are equal where they read the same in English.
     bool operator==(const Message& other) const;
-    bool operator==(std::string_view text) const;
+    bool operator==(std::string_view text) const;  // for tests
 
 private:
     struct Parts;

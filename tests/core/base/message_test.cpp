@@ -64,5 +64,30 @@ TEST(Message, StoredEnglishIsTranslatedAsItsMessageWas) {
     EXPECT_FALSE(inChinese(Message::stored(std::string(20'000, ':') + std::string(20'000, ' '))).empty());
 }
 
+TEST(Message, IsKnownByItsPatternAlsoWhenStored) {
+    constexpr Text kLate("job %1 is %2 %plural{day|days}2 late"), kEarly("job %1 is %2 %plural{day|days}2 early");
+    Message late(kLate, {"a: b; c", 2});
+    late += Text("; add nodes");
+    for (const Message& each : {late, Message::stored(late.english())}) {
+        EXPECT_TRUE(each.is(kLate) && each.contains(kLate));
+        EXPECT_FALSE(each.is(kEarly) || each.contains(kEarly) || each.is(Text("; add nodes")));
+    }
+    const Message placed("%1: %2", {"log.swf", late});
+    for (const Message& each : {placed, Message::stored(placed.english())}) {
+        EXPECT_FALSE(each.is(kLate));
+        EXPECT_TRUE(each.contains(kLate));
+    }
+    EXPECT_FALSE(late.is(Text(kLate.english, "another context")));
+    EXPECT_FALSE(Message::verbatim(kLate.english).is(kLate));
+    EXPECT_FALSE(Message().contains(kLate));
+}
+
+TEST(Message, ATagChangesOnlyTheCopyAndNotItsText) {
+    const Message plain("%1 is idle", {"n0"}), tagged = plain.tagged(MessageTag::unusedSetting);
+    EXPECT_EQ(plain.tag(), MessageTag::none);
+    EXPECT_EQ(tagged.tag(), MessageTag::unusedSetting);
+    EXPECT_EQ(tagged, plain);
+}
+
 }  // namespace
 }  // namespace loom
