@@ -18,7 +18,7 @@ constexpr double kLatest = 1e15;  // s: a clock that says more says nothing
 
 WorkloadDraft::WorkloadDraft(std::string format, const ImportLimits& limits, const Assumptions& assume)
     : ImportContext(limits, assume) {
-    result_.format = std::move(format);
+    report_.importer = result_.format = std::move(format);
 }
 
 namespace {
@@ -40,8 +40,10 @@ void WorkloadDraft::ignoreKey(std::string_view key) {
 
 void WorkloadDraft::setCluster(const LoggedCluster& cluster) {
     result_.cluster = cluster;
+    report_.cluster = cluster.spec();
+    report_.hasMixedNodes = !cluster.mixed.empty();
     tellRead(cluster.sentence());
-    if (!cluster.mixed.empty()) tellRead(kMixedClusterLine);
+    if (report_.hasMixedNodes) tellRead(kMixedClusterLine);
 }
 
 bool WorkloadDraft::countEdge() {

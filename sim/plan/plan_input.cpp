@@ -56,9 +56,8 @@ Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> v
     ImportCache imports;
     const Result<ImportedWorkload> log = imports.read(input.name, {});
     if (!log || !log->spansNodes) return {};
-    for (const std::string& line : inEnglish(log->report.read))
-        if (needsPlatform && !loggedClusterIn(line).empty()) overrides.platform = loggedClusterIn(line);
-    if (needsPlatform && hasMixedNodes(log->report)) overrides.platform = input.name;
+    if (needsPlatform && log->report.cluster) overrides.platform = log->report.cluster->text();
+    if (needsPlatform && log->report.hasMixedNodes) overrides.platform = input.name;
     if (needsScheduler) overrides.scheduler = likelyPolicyOn(overrides.platform, *file, imports, progress);
     Messages assumed;
     if (needsPlatform && !overrides.platform.empty())

@@ -61,7 +61,7 @@ bool hasAssumedCluster(const PlanSubject& subject) {
     if (const auto* nodes = std::get_if<FileReference>(&file.platform)) return log != nullptr && nodes->path == log->path;
     const auto* given = std::get_if<Spec>(&file.platform);
     if (given == nullptr) return false;
-    if (*given == clusterOfLog(subject.scenario->report) || *given == fittingPlatform(file)) return true;
+    if (*given == subject.scenario->report.cluster || *given == fittingPlatform(file)) return true;
     if (const auto* work = std::get_if<Spec>(&file.workload); work != nullptr && *given == usualPlatformOfGenerator(*work))
         return true;
     Spec builder = *given;

@@ -8,6 +8,7 @@
 #include "app/cli/common/watched.h"
 #include "core/domains/programs/json_body.h"
 #include "core/domains/programs/script/program_script.h"
+#include "core/import/formats.h"
 #include "core/results/sections/check_sections.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
@@ -133,11 +134,10 @@ ReportSection whatIfSection(const RunSectionInput& input) {
 
 ReportSection runFooter(const RunSectionInput& input) {
     const Run& run = input.run();
-    const Messages& read = input.scenario().report.read;
     const std::string hash = fingerprint(*run.trace);
     const double memory = peakMemoryBytes();
     ReportSection section;
-    if (input.scenario().system == nullptr && !read.empty() && read.front().english().starts_with("format: Spark"))
+    if (input.scenario().system == nullptr && input.scenario().report.importer == kSparkImporter.name)
         section.line(
             Text("This ran the log's tasks under a scheduler. --system spark runs them as Spark does, on the log's executors."));
     section.paragraph(Message("fingerprint %1, %select{simulated|run for real}2 in %3, peak memory %4",

@@ -76,9 +76,9 @@ bool setUpForLog(ScenarioFile& file, bool hasPlatform, ImportCache& imports) {
     const auto* reference = std::get_if<FileReference>(&file.workload);
     if (reference == nullptr) return false;
     const Result<ImportedWorkload> log = imports.read((std::filesystem::path(file.baseFolder) / reference->path).string(), {});
-    const std::optional<Spec> cluster = log ? clusterOfLog(log->report) : std::nullopt;
+    const std::optional<Spec> cluster = log ? log->report.cluster : std::nullopt;
     if (!cluster) return false;
-    if (!hasPlatform) file.platform = hasMixedNodes(log->report) ? PlatformSource(FileReference{reference->path}) : *cluster;
+    if (!hasPlatform) file.platform = log->report.hasMixedNodes ? PlatformSource(FileReference{reference->path}) : *cluster;
     file.scheduler = Spec{"easy-count", {}};
     return true;
 }

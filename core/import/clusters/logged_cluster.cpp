@@ -8,7 +8,6 @@
 namespace loom {
 namespace {
 
-constexpr std::string_view kStatedCluster = "the log names its cluster: '", kFittedCluster = "the jobs of the log fit on '";
 constexpr double kMaxLoggedCores = 1e9;
 
 }  // namespace
@@ -31,13 +30,6 @@ Spec LoggedCluster::spec() const {
 Message LoggedCluster::sentence() const {
     return stated ? Message("the log names its cluster: '%1'", {spec().text()})
                   : Message("the jobs of the log fit on '%1'", {spec().text()});
-}
-
-std::string_view loggedClusterIn(std::string_view line) {
-    for (const std::string_view beginning : {kStatedCluster, kFittedCluster})
-        if (line.starts_with(beginning))
-            return line.substr(beginning.size(), line.find('\'', beginning.size()) - beginning.size());
-    return {};
 }
 
 }  // namespace loom

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/spec.h"
@@ -35,8 +34,5 @@ struct LoggedCluster {
 // The line of an import report whose log has `mixed` nodes.
 inline constexpr Text kMixedClusterLine(
     "the nodes of the log are not all alike; as the platform, the log gives each its own cores, GPUs and partitions");
-
-// The platform that a line of an import report names, if the line is such a sentence; else empty.
-std::string_view loggedClusterIn(std::string_view line);
 
 }  // namespace loom

@@ -135,12 +135,12 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
 // A log that is opened alone gets the default platform, on which its waits mean nothing.
 void warnOfDefaultCluster(Scenario& scenario) {
     const PlatformSource usual = ScenarioFile{}.platform;
-    const std::optional<Spec> cluster = clusterOfLog(scenario.report);
+    const std::optional<Spec>& cluster = scenario.report.cluster;
     const auto* log = std::get_if<FileReference>(&scenario.file.workload);
     if (!cluster || scenario.file.platform != usual || *cluster == std::get<Spec>(usual)) return;
     scenario.warnings.push_back(
         Message("the platform is '%1'; --platform '%2' has the size of the log's cluster",
-                {std::get<Spec>(usual).text(), log != nullptr && hasMixedNodes(scenario.report) ? log->path : cluster->text()}));
+                {std::get<Spec>(usual).text(), log != nullptr && scenario.report.hasMixedNodes ? log->path : cluster->text()}));
 }
 
 void warnOfTinyTasks(Scenario& scenario) {
