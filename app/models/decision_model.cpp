@@ -44,7 +44,7 @@ QString DecisionModel::runnerUp() const {
     const Candidate* second = loom::runnerUp(*decision_);
     if (first == nullptr || second == nullptr) return {};
     const QString other = nodeName(second->node);
-    if (decision_->scoreName == "EFT" || decision_->scoreName == "finish") {
+    if (decision_->scoreName == kEftScore || decision_->scoreName == kFinishScore) {  // a script may use these names, too
         if (second->finish == first->finish) return tr("%1 would finish at the same time.").arg(other);
         if (second->finish < first->finish) return tr("%1 would finish %2 earlier.").arg(other, momentText(first->finish - second->finish));
         return tr("The runner-up %1 is %2 later.").arg(other, momentText(second->finish - first->finish));

@@ -59,7 +59,7 @@ loom::NodeId askForAttempt(Desk& desk, const loom::View& view, std::span<const l
 
 void OwnStatic::plan(const loom::View& view, std::vector<loom::Placement>& placements, loom::DecisionLog* log) {
     const loom::Fill fill = own_->usesGaps() ? loom::Fill::insertion : loom::Fill::append;
-    loom::PartialSchedule schedule(view, fill, {loom::Message("as plan() decides"), loom::Message("EFT")}, log);
+    loom::PartialSchedule schedule(view, fill, {loom::Message("as plan() decides"), loom::kEftScore}, log);
     desk_.openPlan(view, schedule);
     ask(desk_, [this] {
         Plan plan(desk_);

@@ -109,7 +109,7 @@ Message didYouMean(std::string_view word, const std::vector<std::string>& known)
 Message unknownWord(const Message& what, std::string_view word, const std::vector<std::string>& known) {
     Message hint = didYouMean(word, known);
     if (hint.empty() && !known.empty()) hint = Message("; known: %1", {joinTexts(known, ", ")});
-    return Message("unknown %1 '%2'%3", {what, word.substr(0, 80), hint});
+    return Message(kUnknownWord, {what, word.substr(0, 80), hint});
 }
 
 }  // namespace loom

@@ -20,6 +20,8 @@ std::string nearestWord(std::string_view word, const std::vector<std::string>& c
 // "; did you mean 'x'?", or empty with nothing near.
 Message didYouMean(std::string_view word, const std::vector<std::string>& known);
 
+inline constexpr Text kUnknownWord("unknown %1 '%2'%3");
+inline constexpr Text kKeyNoun("key");
 // "unknown WHAT 'word'; did you mean 'x'?" or, with nothing near, "...; known: a, b, c".
 Message unknownWord(const Message& what, std::string_view word, const std::vector<std::string>& known);
 

@@ -11,7 +11,9 @@ namespace loom {
 inline void warnOfUnusedParams(const Params& params, std::initializer_list<const char*> names, const char* needed,
                                Messages& warnings) {
     for (const char* name : names)
-        if (params.isGiven(name)) warnings.push_back(Message("'%1' has no effect without '%2'", {documentedName(name), needed}));
+        if (params.isGiven(name))
+            warnings.push_back(
+                Message("'%1' has no effect without '%2'", {documentedName(name), needed}).tagged(MessageTag::unusedSetting));
 }
 
 }  // namespace loom

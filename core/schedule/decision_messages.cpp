@@ -73,9 +73,9 @@ std::string priorityName(const Spec& scheduler) {
 }
 
 const Candidate* runnerUp(const Decision& decision) {
-    if (decision.scoreName.english().find("not compared") != std::string::npos) return nullptr;
+    if (decision.scoreName == kUncomparedEftScore || decision.scoreName == kUncomparedIndexScore) return nullptr;
     // Under these rules a node picks a task; the other nodes are listed for information.
-    if (decision.scoreName == "- local bytes") return nullptr;
+    if (decision.scoreName == kLocalBytesScore) return nullptr;
     const Candidate* second = nullptr;
     for (const Candidate& option : decision.candidates)
         if (option.node != decision.chosen && std::isfinite(option.score) && (second == nullptr || option.score < second->score))

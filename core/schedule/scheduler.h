@@ -123,6 +123,13 @@ struct Decision {
     std::vector<Candidate> candidates;
 };
 
+// The names of the scores that an explanation treats in a way of their own.
+inline constexpr Text kEftScore("EFT");
+inline constexpr Text kFinishScore("finish");
+inline constexpr Text kLocalBytesScore("- local bytes");
+inline constexpr Text kUncomparedIndexScore("node index, not compared");
+inline constexpr Text kUncomparedEftScore("EFT, not compared");
+
 // Collects decisions somebody asked about. Schedulers ask `wants` before they spend time on a Decision.
 class DecisionLog {
 public:

@@ -49,7 +49,7 @@ void beginTogether(const View& view, std::span<const Placement> plan, DecisionLo
 
     const Rationale reason{
         Message("the task starts on its planned node once enough resources are free, and a gang once all its tasks fit"),
-        Message("EFT")};
+        kEftScore};
     PartialSchedule schedule(view, Fill::insertion, reason, nullptr);
     schedule.tell(log);
     GangPlanner planner(schedule, planned);

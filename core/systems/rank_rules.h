@@ -3,7 +3,12 @@
 
 #include <cstdint>
 
+#include "core/base/message.h"
+
 namespace loom {
+
+// The failure of a run: the chain of waits, its end, and advice.
+inline constexpr Text kRanksInDeadlock("deadlock: %1%2%3");
 
 // gang/gang_messages.cpp lists the amounts of each rule.
 enum class GangRule : std::uint16_t {

@@ -43,7 +43,8 @@ Messages unusedArrivalSpread(const Params& params) {
     if (!params.isGiven("spread") || UnitDistribution::takesSpread(params.text("gaps")) ||
         UnitDistribution::takesSpread(params.text("sizes")))
         return {};
-    return {Message("`spread` has no effect unless `gaps` or `sizes` is lognormal, weibull, pareto or log-uniform")};
+    return {Message("`spread` has no effect unless `gaps` or `sizes` is lognormal, weibull, pareto or log-uniform")
+                .tagged(MessageTag::unusedSetting)};
 }
 
 Generator arrivalsGenerator() {

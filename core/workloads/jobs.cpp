@@ -146,7 +146,8 @@ Messages unusedParamsOfDrawnJobs(const Params& params) {
           {"spread", "times", UnitDistribution::takesSpread(params.text("times"))},
           {"width-spread", "widths", widths == "lognormal" || widths == "weibull" || widths == "pareto"}})
         if (!isUsed && params.isGiven(name))
-            warnings.push_back(Message("`%1` has no effect with %2=%3", {name, choice, params.text(choice)}));
+            warnings.push_back(
+                Message("`%1` has no effect with %2=%3", {name, choice, params.text(choice)}).tagged(MessageTag::unusedSetting));
     return warnings;
 }
 

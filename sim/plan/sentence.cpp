@@ -118,6 +118,14 @@ Message tooLittleMemorySentence(const PlanResult& result) {
                    {formatQuantity(subject.taskMemory, Dimension::memory)});
 }
 
+std::string planCostDigits(double cost, const PlanQuestion& question) {
+    return question.currency.empty() && cost < 1000 ? formatNumber(cost, 3) : moneyDigits(cost);
+}
+
+Message costInUnit(const std::string& digits, const PlanQuestion& question) {
+    return question.currency.empty() ? Message(kInNodeHours, {digits}) : Message::verbatim(digits + " " + question.currency);
+}
+
 }  // namespace
 
 Message percentPhrase(double share) {
@@ -146,8 +154,7 @@ Text runNoun(const PlanQuestion& question, bool plural) { return runNoun(runWord
 
 Message planCostText(double cost, const PlanQuestion& question) {
     if (!std::isfinite(cost)) return Message::verbatim(kNoFigure);
-    return question.currency.empty() ? Message(kInNodeHours, {cost < 1000 ? formatNumber(cost, 3) : moneyDigits(cost)})
-                                     : Message::verbatim(moneyDigits(cost) + " " + question.currency);
+    return costInUnit(planCostDigits(cost, question), question);
 }
 
 // The cost of a stream of jobs means nothing without its period.
@@ -180,10 +187,8 @@ Message planValueText(double value, const PlanMeasure& measure, const PlanQuesti
 Message goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool singular) {
     Message limit = goal.clock.empty() ? planValueText(goal.limit, goal.measure, question) : Message::verbatim(goal.clock);
     // A budget is said as it was given: rounded, it would be another goal.
-    if (goal.measure.isCost() && std::strtod(limit.english().c_str(), nullptr) != goal.limit) {
-        const std::string exact = formatNumber(goal.limit, 12);
-        limit = question.currency.empty() ? Message(kInNodeHours, {exact}) : Message::verbatim(exact + " " + question.currency);
-    }
+    if (goal.measure.isCost() && std::strtod(planCostDigits(goal.limit, question).c_str(), nullptr) != goal.limit)
+        limit = costInUnit(formatNumber(goal.limit, 12), question);
     if (goal.measure.name == kPlanCost && question.countsMonths()) limit = Message("%1 for the simulated period", {limit});
     if (goal.isDeadline())
         return Message("%select{finish|finishes}2 %select{by|within}3 %1", {limit, singular, goal.clock.empty()});

@@ -1,7 +1,6 @@
 #include "sim/study/unused_settings.h"
 
 #include <algorithm>
-#include <string_view>
 
 #include "core/base/ranges.h"
 #include "sim/sweep/grid.h"
@@ -11,8 +10,7 @@ namespace loom {
 // A scenario's warning is the last argument, after the name of its file.
 Caller holdingUnusedSettings(const Caller& caller, Messages& held) {
     return {caller.isCommandLine, [&caller, &held](const Message& warning) {
-                const std::string_view pattern = warning.arguments().empty() ? "" : warning.arguments().back().pattern().english;
-                if (pattern.find(" no effect") == std::string_view::npos)
+                if (warning.arguments().empty() || warning.arguments().back().tag() != MessageTag::unusedSetting)
                     caller.warn(warning);
                 else
                     held.push_back(warning);

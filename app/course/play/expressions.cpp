@@ -116,8 +116,7 @@ struct RunInScope {
         const Result<MeasureValue> value = RunMeasures(*made->run).value(key);
         if (value && made->setup.repeat > 1) return failure("%1 has no mean over the seeds of %2", {shown(key), shown(name)});
         if (value) return number(key, lessonMeasure(*value));
-        return value.error().cause.english().starts_with("unknown") ? failure(unknownWord(Message("metric"), key, known))
-                                                                    : value.error();
+        return value.error().cause.is(kUnknownWord) ? failure(unknownWord(Message("metric"), key, known)) : value.error();
     }
 
     [[nodiscard]] Evaluated member(const std::string& key) const {

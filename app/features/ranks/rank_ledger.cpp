@@ -17,6 +17,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/systems/rank_rules.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -184,7 +185,7 @@ QString RankLedger::outcome(const Scenario& scenario, const Digest& digest) cons
 }
 
 QString RankLedger::whyStuck(const Run& run) const {
-    if (!run.failure.english().starts_with("deadlock")) return {};
+    if (!run.failure.is(kRanksInDeadlock)) return {};
     const Scenario& scenario = *run.scenario;
     constexpr qsizetype kMaxNamed = 4;
     QStringList clauses;

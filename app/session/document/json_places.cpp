@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "app/text/text.h"
+#include "core/base/nearest.h"
 
 namespace loom {
 
@@ -103,7 +104,7 @@ TextSpan spanOfError(const QString& text, const Error& error) {
     const std::vector<JsonPlace> places = jsonPlaces(text);
     if (places.empty()) return {};
     const JsonPlace& place = placeOfError(places, text, error);
-    if (error.cause.english().starts_with("unknown key")) return place.key;
+    if (error.cause.is(kUnknownWord) && error.cause.contains(kKeyNoun)) return place.key;
     const QString word = quoted.match(toQString(error.cause.english())).captured(1);
     const auto offset = static_cast<int>(textInSpan(text, place.value).indexOf(place.container ? '"' + word + '"' : word));
     if (word.isEmpty() || offset < 0) return place.container ? place.key : place.value;

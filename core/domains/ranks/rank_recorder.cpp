@@ -69,8 +69,7 @@ std::uint32_t RankRecorder::message(RankOperation::Kind kind, const MessageCall&
     const std::uint32_t ranks = size(message.group);
     if (message.peer == MessageCall::kNobody) return RankOperation::kBlocking;
     if (sends && (anyPeer || anyTag)) fail(Message("only a receive takes any rank or any tag"));
-    if (!anyPeer && !isWholeUpTo(message.peer, ranks - 1))
-        fail(Message("there is no rank %1; the ranks are 0 to %2", {formatNumber(message.peer), ranks - 1}));
+    if (!anyPeer && !isWholeUpTo(message.peer, ranks - 1)) fail(Message(kNoSuchPeer, {formatNumber(message.peer), ranks - 1}));
     if (!anyTag && !isWholeUpTo(message.tag, kMaxMessageTag))
         fail(Message("a tag is a whole number from 0 to %1, not %2", {formatNumber(kMaxMessageTag), formatNumber(message.tag)}));
     if (!(message.bytes >= 0 && message.bytes <= kMaxCollectiveBytes))

@@ -30,6 +30,9 @@ struct MessageCall {
     SendMode mode = SendMode::standard;
 };
 
+inline constexpr Text kNoSuchPeer("there is no rank %1; the ranks are 0 to %2");
+inline constexpr Text kNoSuchRoot("there is no rank %1 to be the root");
+
 enum class CallStyle : std::uint8_t { blocking, immediate };
 
 // The first error is kept and makes every later call a no-op, so callers make their calls and then look at status().

@@ -97,7 +97,7 @@ double SimgridReplay::bytes(std::size_t countIndex, std::size_t typeIndex) {
 std::uint32_t SimgridReplay::root(std::size_t index) {
     const double rank = number(index);
     if (rank >= 0 && rank < mpi_.size() && rank == std::floor(rank)) return static_cast<std::uint32_t>(rank);
-    mpi_.fail(Message("there is no rank %1 to be the root", {shown(arguments_[index])}));
+    mpi_.fail(Message(kNoSuchRoot, {shown(arguments_[index])}));
     return 0;
 }
 

@@ -55,7 +55,7 @@ public:
         shared.groups.add(shared.groups.members(0));
         Result<std::shared_ptr<const RankPrograms>> programs =
             recordRanks(std::move(shared), [this](RankRecorder& mpi) { return replay(mpi); });
-        if (!programs && ranks_.size() == 1 && programs.error().cause.english().starts_with("there is no rank"))
+        if (!programs && ranks_.size() == 1 && (programs.error().cause.is(kNoSuchPeer) || programs.error().cause.is(kNoSuchRoot)))
             return Error{programs.error().file, programs.error().place, Message("%1%2", {programs.error().cause, kOpenTheList})};
         if (!programs) return programs.error();
         if (ranks_.size() == 1) addOnce(dialect_.warnings, Message("the trace has rank 0 only%1", {kOpenTheList}));

@@ -182,7 +182,8 @@ void warnOfUnusedGraphParams(const Params& params, std::optional<GraphFamily> fa
                                        {"children", family == GraphFamily::tree},
                                        {"max-weight", family && family != GraphFamily::road},
                                        {"format", isFile}})
-        if (!isUsed && params.isGiven(name)) warnings.push_back(Message("`%1` has no effect on this kind of graph", {name}));
+        if (!isUsed && params.isGiven(name))
+            warnings.push_back(Message("`%1` has no effect on this kind of graph", {name}).tagged(MessageTag::unusedSetting));
 }
 
 Status adoptAnyGraph(const Params& params, const InlineGraph* graph, const VertexSources& sources, VertexJob& job) {

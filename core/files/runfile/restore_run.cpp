@@ -114,7 +114,7 @@ Result<RestoredRun> restoreSystemRun(OpenedRun& opened, const FormerRun& run) {
 
 Message restoredWarning(const Run& run) {
     for (const Message& warning : run.scenario->warnings)
-        if (warning.english().starts_with(kRestored.english)) return warning;
+        if (warning.contains(kRestored)) return warning;
     return {};
 }
 

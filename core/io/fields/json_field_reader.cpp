@@ -60,7 +60,7 @@ private:
         const auto& members = object.get_ref<const Json::object_t&>();
         const auto unknown = ranges::find_if(members, [&](const auto& each) { return ranges::count(known, each.first) == 0; });
         assert(unknown != members.end());
-        return failureAt("." + unknown->first.substr(0, 80), unknownWord(Message("key"), unknown->first, known));
+        return failureAt("." + unknown->first.substr(0, 80), unknownWord(kKeyNoun, unknown->first, known));
     }
 
     [[nodiscard]] bool isShortMember(std::string_view name) const {

@@ -92,6 +92,7 @@ void LuaSandbox::count(lua_State* state, lua_Debug* where) {
     const bool over = stopped || sandbox.instructionsLeft_ < static_cast<std::uint64_t>(kStep);
     sandbox.instructionsLeft_ -= over ? sandbox.instructionsLeft_ : kStep;
     if (!over) return;
+    sandbox.wasCutOff_ = true;
     lua_sethook(state, &LuaSandbox::count, LUA_MASKCOUNT, 1);
     lua_getinfo(state, "Sl", where);
     if (stopped) lua_pushfstring(state, "%s:%d: cancelled", where->short_src, where->currentline);
@@ -105,6 +106,7 @@ void LuaSandbox::count(lua_State* state, lua_Debug* where) {
 }
 
 Status LuaSandbox::call(int arguments, std::uint64_t mostInstructions) {
+    wasCutOff_ = false;
     creditLeft_ += kAllowanceOfCall;
     isShortOfCredit_ = creditLeft_ < mostInstructions;
     instructionsLeft_ = instructionsGiven_ = std::min(mostInstructions, creditLeft_);

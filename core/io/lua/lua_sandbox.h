@@ -51,6 +51,8 @@ public:
     Status run(lua_CFunction body, std::uint64_t mostInstructions);
     // By the last body, or by the top level; rounded down to 100,000.
     [[nodiscard]] std::uint64_t instructionsUsed() const { return instructionsGiven_ - instructionsLeft_; }
+    // Whether it was ended for lack of instructions, or by a cancellation.
+    [[nodiscard]] bool wasCutOff() const { return wasCutOff_; }
 
 private:
     explicit LuaSandbox(void* context) : context_(context) {}
@@ -66,6 +68,7 @@ private:
     std::uint64_t instructionsGiven_ = 0;
     std::uint64_t creditLeft_ = kInstructionsInAll;
     bool isShortOfCredit_ = false;  // the running call got less than its own limit
+    bool wasCutOff_ = false;
     const Progress* progress_ = nullptr;
     RandomStream stream_{1, Purpose::scheduler, 0};
 };

@@ -66,7 +66,7 @@ bool RecordWalk::pick(JsonPicker& picker) {
         if (final) return false;
         (void)text_.more();
     }
-    if (!picker.cause().english().starts_with("nested")) return fail(picker.end(), picker.cause());
+    if (!picker.cause().is(kJsonTooDeep)) return fail(picker.end(), picker.cause());
     error_ = failure(picker.cause());
     return false;
 }

@@ -165,7 +165,7 @@ bool JsonPicker::readValue(std::string_view key, bool keep, std::uint32_t depth)
 }
 
 bool JsonPicker::readObject(bool keep, std::uint32_t depth) {
-    if (depth > depth_) return fail(Message("nested deeper than %1 levels", {depth_}));
+    if (depth > depth_) return fail(Message(kJsonTooDeep, {depth_}));
     ++at_;
     for (bool first = true; skipBlanks(); first = false) {
         if (*at_ == '}' && first) return ++at_, true;
@@ -184,7 +184,7 @@ bool JsonPicker::readObject(bool keep, std::uint32_t depth) {
 }
 
 bool JsonPicker::readArray(bool keep, std::uint32_t depth) {
-    if (depth > depth_) return fail(Message("nested deeper than %1 levels", {depth_}));
+    if (depth > depth_) return fail(Message(kJsonTooDeep, {depth_}));
     ++at_;
     for (bool first = true; skipBlanks(); first = false) {
         if (*at_ == ']' && first) return ++at_, true;

@@ -61,6 +61,8 @@ private:
     std::uint32_t at_ = 0;
 };
 
+inline constexpr Text kJsonTooDeep("nested deeper than %1 levels");
+
 class JsonPicker {
 public:
     // Only members named in `keys` are kept, at any level. `depth` limits the nesting.

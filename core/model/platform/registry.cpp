@@ -35,7 +35,8 @@ void warnOfLoneParams(const RegistryEntry& entry, const Params& params, Platform
         if (defaults.has(name) && defaults.has(needed) && !isDefault(name) && isDefault(needed))
             warnOfUnusedParams(params, {name}, needed, warnings);
     if (params.isGiven("speeds") && !params.text("speeds").empty() && !isDefault("speed"))
-        warnings.push_back(Message("`%1` has no effect with %2=%3", {"speed", "speeds", params.text("speeds")}));
+        warnings.push_back(Message("`%1` has no effect with %2=%3", {"speed", "speeds", params.text("speeds")})
+                               .tagged(MessageTag::unusedSetting));
     platform.setWarnings(std::move(warnings));
 }
 

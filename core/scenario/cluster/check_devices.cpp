@@ -90,7 +90,8 @@ private:
 
     void warnOfLoneKey(const NodeInfo& node, const char* key, const char* needed) {
         if (!std::exchange(warnedOfLoneKey_, true))
-            warn(Message("on node '%1', '%2' has no effect without '%3'", {node.name, key, needed}));
+            warn(Message("on node '%1', '%2' has no effect without '%3'", {node.name, key, needed})
+                     .tagged(MessageTag::unusedSetting));
     }
 
     void readRates(const NodeInfo& node, const ProcessorRates& rates) {
@@ -148,7 +149,8 @@ private:
             if (!listsDeviceWord(kinds_, kind))
                 warn(Message("no node has a device of kind '%1'%2", {kind, didYouMean(kind, kinds_)}));
         if (kernel.intensity > 0 && !hasRoofline_)
-            warn(Message("'intensity' has no effect, because no processor has a 'memoryBandwidth'"));
+            warn(Message("'intensity' has no effect, because no processor has a 'memoryBandwidth'")
+                     .tagged(MessageTag::unusedSetting));
     }
 
     void checkUnusedKeys(bool usesDevices) {
@@ -159,7 +161,7 @@ private:
             hasDeviceMemory = hasDeviceMemory || terms.kernel.deviceMemory > 0;
         }
         const auto warnOfUnused = [this](const char* key, const char* needed) {
-            warn(Message("'%1' has no effect, because no task states its '%2'", {key, needed}));
+            warn(Message("'%1' has no effect, because no task states its '%2'", {key, needed}).tagged(MessageTag::unusedSetting));
         };
         if (hasRates_ && !hasOperations) warnOfUnused("rates", "operations");
         if (hasRoofline_ && !hasIntensity) warnOfUnused("memoryBandwidth", "intensity");
@@ -179,7 +181,8 @@ private:
                 if (lacking.empty() || listsDeviceWord(used, rate.first)) continue;
                 const Message hint = didYouMean(rate.first, lacking);
                 if (!hint.empty() || (speed == 0 && lacking == used))
-                    warn(Message("a rate has no effect, because no task has operations of the class '%1'%2", {rate.first, hint}));
+                    warn(Message("a rate has no effect, because no task has operations of the class '%1'%2", {rate.first, hint})
+                             .tagged(MessageTag::unusedSetting));
             }
         };
         for (std::size_t n = 0; n < scenario_.platform->nodeCount(); ++n) {

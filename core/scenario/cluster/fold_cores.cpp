@@ -11,8 +11,10 @@ namespace loom {
 
 namespace {
 
-// The warnings of a saved run are only text, so they are recognised by their words.
-bool warningHasWords(const Message& warning, const char* words) { return warning.english().find(words) != std::string::npos; }
+constexpr Text kWiderThanNodes("%1 %plural{task asks|tasks ask}1 for more cores than any node has");
+constexpr Text kWiderThanCluster("%1 %plural{task asks|tasks ask}1 for more cores than there are");
+constexpr Text kTooManyGpus("%1 %plural{job asks|jobs ask}1 for more GPUs than fit");
+constexpr Text kGpusWithoutCores("%1 %plural{job asks|jobs ask}1 for more GPUs than the GPU nodes have cores for");
 
 // What recorded tasks can ask of a platform.
 class RoomForTasks {
@@ -101,15 +103,15 @@ private:
 Message foldedWarning(std::size_t folded, bool spansNodes) {
     return Message(
         "%1; %2",
-        {Message("%1 %plural{task asks|tasks ask}1 for more cores than %select{any node has|there are}2", {folded, spansNodes}),
+        {Message(spansNodes ? kWiderThanCluster : kWiderThanNodes, {folded}),
          Message("%plural{it|each}1 takes %select{a whole node|all of them}2 for the recorded time", {folded, spansNodes})});
 }
 
 }  // namespace
 
-bool tellsOfNarrowNodes(const Message& warning) { return warningHasWords(warning, "any node has; "); }
-bool tellsOfMissingCores(const Message& warning) { return warningHasWords(warning, " for more cores than "); }
-bool tellsOfMissingGpus(const Message& warning) { return warningHasWords(warning, " for more GPUs than "); }
+bool tellsOfNarrowNodes(const Message& warning) { return warning.contains(kWiderThanNodes); }
+bool tellsOfMissingCores(const Message& warning) { return tellsOfNarrowNodes(warning) || warning.contains(kWiderThanCluster); }
+bool tellsOfMissingGpus(const Message& warning) { return warning.contains(kTooManyGpus) || warning.contains(kGpusWithoutCores); }
 
 std::uint32_t widestNode(const Platform& platform) {
     std::uint32_t cores = 0;
@@ -152,9 +154,8 @@ std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platfor
         warnings.push_back(Message(
             "%1; %2", {Message(cause, {jobs}), Message("%plural{it runs|they run}1 without any for the recorded time", {jobs})}));
     };
-    warnOfLostGpus(room.withoutGpus, Text("%1 %plural{job asks|jobs ask}1 for more GPUs than fit"));
-    warnOfLostGpus(room.shortOfCores,
-                   Text("%1 %plural{job asks|jobs ask}1 for more GPUs than the GPU nodes have cores for"));
+    warnOfLostGpus(room.withoutGpus, kTooManyGpus);
+    warnOfLostGpus(room.shortOfCores, kGpusWithoutCores);
     return std::make_shared<const TaskGraph>(std::move(*built));
 }
 

@@ -244,9 +244,7 @@ Result<std::shared_ptr<const Population>> populate(const ScenarioFile& file, con
 
 void renewProgramWarnings(Scenario& scenario) {
     constexpr Text kOfPrograms("programs: %1");
-    // The warnings of a saved run have only their English text, and no pattern.
-    ranges::erase_if(scenario.warnings,
-                     [&](const Message& warning) { return warning.english().starts_with(Message(kOfPrograms, {""}).english()); });
+    ranges::erase_if(scenario.warnings, [&](const Message& warning) { return warning.is(kOfPrograms); });
     if (scenario.population == nullptr) return;
     if (hasAutoscaledProcess(scenario))
         scenario.warnings.push_back(Message(

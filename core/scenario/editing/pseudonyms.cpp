@@ -204,7 +204,7 @@ void replaceUserNames(Scenario& scenario) {
         member.graph = names.in(member.graph);
     }
     for (auto* lines : {&scenario.warnings, &scenario.report.read, &scenario.report.assumed, &scenario.report.dropped})
-        for (Message& line : *lines) line = Message::stored(names.in(line.english()));
+        for (Message& line : *lines) line = Message::stored(names.in(line.english())).tagged(line.tag());
     if (scenario.recorded != nullptr) {
         auto recorded = std::make_shared<RecordedRun>(*scenario.recorded);
         for (RecordedMachine& machine : recorded->machines) machine.name = names.in(machine.name);

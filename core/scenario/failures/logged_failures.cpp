@@ -171,8 +171,7 @@ Status readLoggedFailures(Scenario& scenario) {
     if (!plan) return plan.error().in(path);
     scenario.loggedFailures = std::make_shared<const FailurePlan>(std::move(*plan));
     constexpr Text kOfLog("the log of failures: %1");
-    ranges::erase_if(scenario.warnings,
-                     [&](const Message& warning) { return warning.english().starts_with(Message(kOfLog, {""}).english()); });
+    ranges::erase_if(scenario.warnings, [&](const Message& warning) { return warning.is(kOfLog); });
     for (const Message& note : log->notes) scenario.warnings.push_back(Message(kOfLog, {note}));
     return Done{};
 }

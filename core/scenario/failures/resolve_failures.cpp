@@ -112,7 +112,9 @@ private:
 
 // The scenario may have inherited the warning from the one that it was varied from.
 void warnOfFaultsWithoutTasks(Scenario& scenario) {
-    const Message warning("task errors, stragglers and corrupt results or transfers have no effect, because there are no tasks");
+    const Message warning =
+        Message("task errors, stragglers and corrupt results or transfers have no effect, because there are no tasks")
+            .tagged(MessageTag::unusedSetting);
     std::erase(scenario.warnings, warning);
     if (scenario.graph->taskCount() > 0) return;
     const FailurePlan& plan = scenario.file.failures;

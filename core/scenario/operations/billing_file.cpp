@@ -128,7 +128,15 @@ std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vect
     return rowOf;
 }
 
-void warnOfNodesWithoutRow(Scenario& scenario, const std::vector<std::uint32_t>& rowOf, const char* key, const Message& effect) {
+constexpr Text kOfPrices("prices: %1");
+constexpr Text kOfPower("power: %1");
+
+void warnOfSheet(Scenario& scenario, const Text& sheet, const Message& warning) {
+    scenario.warnings.push_back(Message(sheet, {warning}));
+}
+
+void warnOfNodesWithoutRow(Scenario& scenario, const std::vector<std::uint32_t>& rowOf, const Text& sheet,
+                           const Message& effect) {
     std::size_t count = 0;
     std::string first;
     const std::vector<bool> isClient = clientNodes(scenario);
@@ -138,11 +146,11 @@ void warnOfNodesWithoutRow(Scenario& scenario, const std::vector<std::uint32_t>&
     }
     if (count == 0) return;
     const Message others = count == 1 ? Message() : Message(" and %1 more", {count - 1});
-    scenario.warnings.push_back(Message("%1: no row is for node '%2'%3; such a node %4", {key, first, others, effect}));
+    warnOfSheet(scenario, sheet, Message("no row is for node '%1'%2; such a node %3", {first, others, effect}));
 }
 
 // Without this warning, a typo would silently move nodes to a later row.
-void warnOfUnknownWords(Scenario& scenario, const char* key, const std::vector<std::string>& words) {
+void warnOfUnknownWords(Scenario& scenario, const Text& sheet, const std::vector<std::string>& words) {
     std::vector<std::string> unknown;
     for (const std::string& word : words) {
         const std::vector<std::string> one{word};
@@ -152,8 +160,7 @@ void warnOfUnknownWords(Scenario& scenario, const char* key, const std::vector<s
         if (!known && unknown.size() < 5 && ranges::find(unknown, word) == unknown.end()) unknown.push_back(word);
     }
     if (!unknown.empty())
-        scenario.warnings.push_back(
-            Message("%1: no node, group, label or device is called '%2'", {key, joinTexts(unknown, "', '")}));
+        warnOfSheet(scenario, sheet, Message("no node, group, label or device is called '%1'", {joinTexts(unknown, "', '")}));
 }
 
 template <class Row>
@@ -173,16 +180,15 @@ void warnOfUnpricedParts(Scenario& scenario, const Tariff& tariff, const PriceLi
         const bool hasDevices = !node.accelerators.empty(), isGpu = isGpuNode(node);
         Message lack;
         if (price.perDeviceHour == 0 && (hasDevices || (isGpu && prices.origin.example)))
-            lack = Message(
-                "prices: node '%1' has no price for its GPUs or other devices, so they cost nothing; state 'perDeviceHour'",
-                {node.name});
+            lack = Message("node '%1' has no price for its GPUs or other devices, so they cost nothing; state 'perDeviceHour'",
+                           {node.name});
         else if (price.perDeviceHour > 0 && !hasDevices && !isGpu && price.perCoreHour + price.perGigabyteHour == 0)
-            lack = Message("prices: node '%1' has only a price for devices, and no device, so it costs nothing; state 'perHour'",
+            lack = Message("node '%1' has only a price for devices, and no device, so it costs nothing; state 'perHour'",
                            {node.name});
         else if (isGpu && prices.origin.example && !price.kind.on.empty() && nameAnswering(node, price.kind.on).empty())
-            lack = Message("prices: the example has no price for the GPU of node '%1', and assumes %2 %3 an hour",
+            lack = Message("the example has no price for the GPU of node '%1', and assumes %2 %3 an hour",
                            {node.name, formatNumber(price.perDeviceHour), prices.currency});
-        if (!lack.empty()) return scenario.warnings.push_back(lack);
+        if (!lack.empty()) return warnOfSheet(scenario, kOfPrices, lack);
     }
 }
 
@@ -206,50 +212,53 @@ void warnOfFreeEgress(Scenario& scenario, const PriceList& prices) {
         const NodeInfo &from = scenario.platform->node(route.first), &to = scenario.platform->node(route.second);
         const Boundary crossed = boundaryBetween(locationOf(from), locationOf(to));
         if (ranges::none_of(prices.traffic, [&](const TrafficPrice& row) { return isTrafficOf(row, from, to, crossed); }))
-            return scenario.warnings.push_back(Message(
-                "prices: no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing", {from.name, to.name}));
+            return warnOfSheet(
+                scenario, kOfPrices,
+                Message("no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing", {from.name, to.name}));
     }
 }
 
 void fitPrices(Scenario& scenario, Tariff& tariff, const PriceList& prices) {
     tariff.priceRow = rowsOfNodes(scenario, prices.nodes);
-    if (!prices.nodes.empty()) warnOfNodesWithoutRow(scenario, tariff.priceRow, "prices", Message("costs nothing"));
+    if (!prices.nodes.empty()) warnOfNodesWithoutRow(scenario, tariff.priceRow, kOfPrices, Message("costs nothing"));
     warnOfUnpricedParts(scenario, tariff, prices);
     warnOfFreeEgress(scenario, prices);
     if (const SystemPlan* system = scenario.system.get();
         system != nullptr && !system->currency.empty() && system->currency != prices.currency)
-        scenario.warnings.push_back(
-            Message("prices: they are in %1 and the system pays in %2, so the bill leaves out system.cost; set system.currency",
-                    {prices.currency, system->currency}));
+        warnOfSheet(scenario, kOfPrices,
+                    Message("they are in %1 and the system pays in %2, so the bill leaves out system.cost; set system.currency",
+                            {prices.currency, system->currency}));
     if (!prices.electricity.empty() && !tariff.power)
-        scenario.warnings.push_back(Message("prices: electricity is not on the bill without the key 'power'"));
+        warnOfSheet(scenario, kOfPrices, Message("electricity is not on the bill without the key 'power'"));
     if (prices.origin.example) return;  // examples are not written for this cluster
     std::vector<std::string> words = wordsOfRows(prices.nodes);
     // Instance types are offered even if no node has them.
     for (const NodePrice& row : prices.nodes) std::erase(words, row.type.name);
     for (const TrafficPrice& row : prices.traffic)
         for (const auto* end : {&row.from, &row.to}) words.insert(words.end(), end->begin(), end->end());
-    warnOfUnknownWords(scenario, "prices", words);
+    warnOfUnknownWords(scenario, kOfPrices, words);
 }
 
 void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
     tariff.powerRow = rowsOfNodes(scenario, power.nodes);
-    warnOfNodesWithoutRow(scenario, tariff.powerRow, "power", Message("draws nothing"));
+    warnOfNodesWithoutRow(scenario, tariff.powerRow, kOfPower, Message("draws nothing"));
     const std::vector<bool> isClient = clientNodes(scenario);
     for (std::size_t n = 0; n < isClient.size() && scenario.file.edgeDevices.empty(); ++n) {
         if (!isClient[n] || tariff.powerRow[n] != Tariff::kNoRow) continue;
-        scenario.warnings.push_back(Message("power: devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them",
-                                            {scenario.platform->node(NodeId(n)).name}));
+        warnOfSheet(scenario, kOfPower,
+                    Message("devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them",
+                            {scenario.platform->node(NodeId(n)).name}));
         break;
     }
-    warnOfUnknownWords(scenario, "power", wordsOfRows(power.nodes));
+    warnOfUnknownWords(scenario, kOfPower, wordsOfRows(power.nodes));
     // A user's watts for the one core of a GPU node are those of the GPU.
     for (std::size_t n = 0; n < tariff.powerRow.size(); ++n) {
         if (tariff.powerRow[n] == Tariff::kNoRow || power.nodes[tariff.powerRow[n]].devicePeak > 0) continue;
         const NodeInfo& node = scenario.platform->node(NodeId(n));
         if (!node.accelerators.empty() || (isGpuNode(node) && power.origin.example))
-            return scenario.warnings.push_back(
-                Message("power: node '%1' has no watts for its GPUs or other devices, so they draw nothing; state 'devicePeak'",
+            return warnOfSheet(
+                scenario, kOfPower,
+                Message("node '%1' has no watts for its GPUs or other devices, so they draw nothing; state 'devicePeak'",
                         {node.name}));
     }
 }
@@ -264,10 +273,7 @@ void describeBilling(Fields& f, Billing& billing) {
 Status resolveBilling(Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
     // A scenario that shares its graph with another has that one's warnings.
-    ranges::erase_if(scenario.warnings, [](const Message& warning) {
-        const std::string line = warning.english();
-        return line.starts_with("prices: ") || line.starts_with("power: ");
-    });
+    ranges::erase_if(scenario.warnings, [](const Message& warning) { return warning.is(kOfPrices) || warning.is(kOfPower); });
     if (file.billing == Billing{}) return Done{};
     Tariff tariff;
     Status status =

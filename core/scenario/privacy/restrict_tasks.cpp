@@ -173,7 +173,8 @@ Status resolvePrivacy(Scenario& scenario) {
     for (std::size_t rule = 0; rule < privacy.rules.size(); ++rule)
         for (const std::string& word : privacy.rules[rule].regions) warnOfAmbiguousRegion(scenario, rule, word);
     if (privacy.enclaves != Enclaves() && ranges::none_of(privacy.rules, &PrivacyRule::enclave))
-        scenario.warnings.push_back(Message("privacy.enclaves has no effect, because no rule has \"enclave\": true"));
+        scenario.warnings.push_back(
+            Message("privacy.enclaves has no effect, because no rule has \"enclave\": true").tagged(MessageTag::unusedSetting));
     if (!privacy.enforce) return Done{};
     const TaskRestricter restricter(scenario, *scenario.residency);
     if (Status agree = restricter.checkRulesAgree(); !agree) return agree;

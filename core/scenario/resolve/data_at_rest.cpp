@@ -66,7 +66,8 @@ void warnOfUnusedCipher(Scenario& scenario) {
                            (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
     for (std::size_t n = 0; usesDisks && n < scenario.platform->nodeCount(); ++n)
         if (!scenario.platform->node(NodeId(n)).disks.empty()) return;
-    scenario.warnings.push_back(Message("disks.encryption has no effect, because no disk is read or written"));
+    scenario.warnings.push_back(
+        Message("disks.encryption has no effect, because no disk is read or written").tagged(MessageTag::unusedSetting));
 }
 
 }  // namespace loom

@@ -29,7 +29,7 @@ public:
 private:
     void warnIf(bool isUnused, const Message& warning) {
         std::erase(scenario_.warnings, warning);
-        if (isUnused) scenario_.warnings.push_back(warning);
+        if (isUnused) scenario_.warnings.push_back(warning.tagged(MessageTag::unusedSetting));
     }
 
     void warnIf(bool isUnused, const char* key, const char* needed) {

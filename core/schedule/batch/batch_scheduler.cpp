@@ -360,7 +360,7 @@ void BatchScheduler::explain(const TaskPlacement& placed, Text rule) const {
     const double priority = options_.order == JobOrder::multifactor ? -job(task).key : job(task).tier;
     if (options_.scoring != NodeScoring::none)
         rule = Text("the highest-priority job that fits goes to the node with kube-scheduler's best score");
-    Decision decision{task, placed.nodes.front().node, step_, priority, rule, Message("node index, not compared"), {}};
+    Decision decision{task, placed.nodes.front().node, step_, priority, rule, kUncomparedIndexScore, {}};
     const std::vector<NodeId>& workers = view().estimate.workers();
     for (const NodeId node : workers)
         decision.candidates.push_back(

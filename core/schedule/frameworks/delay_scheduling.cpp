@@ -69,7 +69,7 @@ private:
         return any;
     }
     void start(const View& view, TaskId task, NodeId node, Text rule) {
-        place(task, node, static_cast<double>(skipped_), rule, Text("- local bytes"),
+        place(task, node, static_cast<double>(skipped_), rule, kLocalBytesScore,
               [&](const Candidate& c) { return -localBytes(view, task, c.node); });
         ready_.taken(task);
         pending_->remove(task);

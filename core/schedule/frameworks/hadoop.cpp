@@ -67,7 +67,7 @@ private:
                                               Text("the requesting node takes the oldest task, whose data is near no node"),
                                               Text("the requesting node takes the oldest task whose data is in its rack"),
                                               Text("no task has its data near the requesting node, so it takes the oldest")};
-            place(found.task, node, 0, kRules[static_cast<std::size_t>(found.locality)], Text("- local bytes"),
+            place(found.task, node, 0, kRules[static_cast<std::size_t>(found.locality)], kLocalBytesScore,
                   [&](const Candidate& c) { return -localBytes(view, found.task, c.node); });
             if (found.locality == Locality::node) wait_.startedLocally();
             ready_.taken(found.task);

@@ -138,7 +138,7 @@ private:
             Text("the node takes a task of the first stage that has no locality preference"),
             Text("after the locality wait, the node takes a rack-local task of the first stage"),
             Text("after the locality waits for nodes and racks, the node takes any task of the first stage")};
-        place(found.task, node, 0, kRules[static_cast<std::size_t>(found.locality)], Text("- local bytes"),
+        place(found.task, node, 0, kRules[static_cast<std::size_t>(found.locality)], kLocalBytesScore,
               [&](const Candidate& c) { return -localBytes(view, found.task, c.node); });
         ready_.taken(found.task);
         set.pending().remove(found.task);

@@ -12,7 +12,7 @@ public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         const Rationale reason{Message("in order of rank_u + rank_d, critical-path tasks go to that path's fastest node, others "
                                        "where they finish first"),
-                               Message("EFT")};
+                               kEftScore};
         priorities_ = pathLengths(view.estimate);
         PartialSchedule schedule(view, Fill::insertion, reason, log);
         const CriticalPin pin = criticalPin(view.estimate, priorities_);

@@ -129,7 +129,7 @@ public:
             balancing_
                 ? Message("the first idle node takes a ready task of its own or of a new DSC cluster, whichever starts earlier")
                 : Message("the largest DSC cluster goes to the least loaded node; tasks run by descending bottom level"),
-            Message("EFT")};
+            kEftScore};
         PartialSchedule schedule(view, Fill::append, reason, log);
         const Clustering clustering = dominantSequenceClusters(view.estimate);
         priorities_ = clustering.blevels;

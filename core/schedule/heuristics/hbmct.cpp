@@ -222,7 +222,7 @@ public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         const Rationale reason{
             Message("independent tasks, grouped by rank_u, go where they finish first, then move off the node that ends last"),
-            Message("EFT")};
+            kEftScore};
         PartialSchedule schedule(view, Fill::append, reason, log);
         priorities_ = meanUpwardRanks(view.estimate, Averaging::pairs);
         std::vector<TaskId> group;

@@ -56,7 +56,7 @@ public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         const Rationale reason{
             Message("critical tasks go in order, after their parents, to where they finish first, using idle gaps"),
-            Message("EFT")};
+            kEftScore};
         PartialSchedule schedule(view, Fill::insertion, reason, log);
         const std::vector<double> mean = meanSeconds(view.estimate);
         const std::vector<double> earliest = meanDownwardRanks(view.estimate, Averaging::pairs);

@@ -16,7 +16,7 @@ public:
             fill_ == Fill::insertion
                 ? Message("the task with the highest rank_u goes where it finishes first (EFT), using idle gaps")
                 : Message("the task with the highest rank_u goes where it finishes first (EFT), ignoring idle gaps"),
-            Message("EFT")};
+            kEftScore};
         priorities_ = meanUpwardRanks(view.estimate, averaging_);
         PartialSchedule schedule(view, fill_, reason, log);
         placeInOrder(schedule, priorityOrder(schedule.graph(), priorities_), priorities_,
@@ -36,7 +36,7 @@ public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         const Rationale reason{
             Message("the task with the highest deviation-based upward rank goes where it finishes first, using idle gaps"),
-            Message("EFT")};
+            kEftScore};
         priorities_ = upwardRanksOf(view.estimate, deviationSeconds(view.estimate));
         PartialSchedule schedule(view, Fill::insertion, reason, log);
         placeInOrder(schedule, priorityOrder(schedule.graph(), priorities_), priorities_,

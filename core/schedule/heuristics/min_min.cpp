@@ -17,7 +17,7 @@ public:
         const bool small = rule_ == PairRule::minMin;
         const Rationale reason{small ? Message("the ready task and node with the earliest finish time (EFT) are paired")
                                      : Message("the ready task whose earliest finish time (EFT) is latest goes to its best node"),
-                               Message("EFT")};
+                               kEftScore};
         PartialSchedule schedule(view, Fill::append, reason, log);
         ReadyPool pool(schedule, small ? ReadyPool::Pick::smallest : ReadyPool::Pick::largest);
         std::vector<TaskId> next;  // ready, but not yet in the pool

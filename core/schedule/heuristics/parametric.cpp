@@ -99,7 +99,7 @@ private:
     [[nodiscard]] Rationale reason() const {
         switch (switches_.comparator) {
             case NodeComparator::finish:
-                return {Message("the highest-priority ready task goes where it finishes first (EFT)"), Message("EFT")};
+                return {Message("the highest-priority ready task goes where it finishes first (EFT)"), kEftScore};
             case NodeComparator::start:
                 return {Message("the highest-priority ready task goes where it starts first (EST)"), Message("EST")};
             default:

@@ -32,7 +32,7 @@ public:
             view, Fill::insertion,
             {Message(
                  "level by level, the highest-ranked task (on ties the shorter) goes where it finishes first, using idle gaps"),
-             Message("EFT")},
+             kEftScore},
             log);
         priorities_ = petsRanks(view.estimate);
         const std::vector<double> mean = meanSeconds(view.estimate);

@@ -127,7 +127,7 @@ public:
                 ? Message(
                       "in each pass, ready tasks bid for their best node, which keeps the one that would lose most elsewhere")
                 : Message("the ready task that would lose most without its best node goes where it finishes first"),
-            Message("EFT")};
+            kEftScore};
         PartialSchedule schedule(view, Fill::append, reason, log);
         ReadyTree ready(schedule, nanoseconds);
         isLinear_ = differInWorkOnly(view.estimate);

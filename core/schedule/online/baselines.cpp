@@ -10,14 +10,13 @@ namespace loom {
 
 namespace {
 
-constexpr Text kNotCompared("EFT, not compared");
-
 // Task i on worker i mod n (or the next one that can run it). On each node tasks run in index order; where indices are not
 // topological that order could wait for itself, so the position in the topological order stands for it.
 class RoundRobin final : public StaticScheduler {
 public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
-        const Rationale reason{Message("task i goes to worker i mod n, which runs its tasks in index order"), kNotCompared};
+        const Rationale reason{Message("task i goes to worker i mod n, which runs its tasks in index order"),
+                               kUncomparedEftScore};
         PartialSchedule schedule(view, Fill::append, reason, log);
         const std::vector<NodeId>& workers = schedule.workers();
         for (const TaskId task : indexOrder(schedule.graph())) {
@@ -62,7 +61,7 @@ class RandomNode final : public StaticScheduler {
 public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         PartialSchedule schedule(view, Fill::append,
-                                 {Message("each task goes to a random node as it becomes ready"), kNotCompared}, log);
+                                 {Message("each task goes to a random node as it becomes ready"), kUncomparedEftScore}, log);
         std::vector<NodeId> nodes(schedule.graph().taskCount());
         std::vector<NodeId> able;
         for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -102,7 +101,8 @@ NodeId fastestNode(const Estimator& estimate) {
 class FastestNode final : public StaticScheduler {
 public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
-        const Rationale reason{Message("all tasks go to the node that is fastest overall, as they become ready"), kNotCompared};
+        const Rationale reason{Message("all tasks go to the node that is fastest overall, as they become ready"),
+                               kUncomparedEftScore};
         PartialSchedule schedule(view, Fill::append, reason, log);
         const NodeId fastest = fastestNode(view.estimate);
         std::vector<NodeId> nodes(schedule.graph().taskCount(), fastest);

@@ -242,7 +242,7 @@ private:
     bool placeAtOnce(const View& view, TaskId task) {
         const NodeId node = soonestIdle(view, task);
         if (!node.valid()) return false;
-        place(task, node, 0, Text("the task goes to the idle node where it finishes first"), Text("finish"),
+        place(task, node, 0, Text("the task goes to the idle node where it finishes first"), kFinishScore,
               [](const Candidate& each) { return each.finish.seconds(); });
         book_.taken(task);
         return true;

@@ -17,7 +17,7 @@ Rationale reasonOf(Rule rule) {
             return {Message("in index order, each task goes to the node that computes it fastest, however loaded"),
                     Message("compute time")};
         default:
-            return {Message("in index order, each task goes where it finishes first (EFT)"), Message("EFT")};
+            return {Message("in index order, each task goes where it finishes first (EFT)"), kEftScore};
     }
 }
 

@@ -37,7 +37,7 @@ private:
         if (!node.valid()) return false;
         Text rule = byFinish_ ? Text("the highest-priority ready task goes to the idle node where it finishes first")
                               : Text("the highest-priority ready task goes to the lowest-numbered idle node");
-        place(task, node, keys_[task.index()], rule, byFinish_ ? Text("finish") : Text("node index"),
+        place(task, node, keys_[task.index()], rule, byFinish_ ? kFinishScore : Text("node index"),
               [&](const Candidate& c) { return byFinish_ ? c.finish.seconds() : static_cast<double>(c.node.index()); });
         book_.taken(task);
         return true;

@@ -148,7 +148,7 @@ private:
         return task;
     }
     void start(const View& view, TaskId task, NodeId node, Text rule) {
-        place(task, node, 0, rule, Text("- local bytes"), [&](const Candidate& c) { return -localBytes(view, task, c.node); });
+        place(task, node, 0, rule, kLocalBytesScore, [&](const Candidate& c) { return -localBytes(view, task, c.node); });
         book_.taken(task);
         leave(view, task);
         placedAt_[task.index()] = step();

@@ -17,7 +17,7 @@ namespace loom {
 // What a scheduler says of itself in a Decision.
 struct Rationale {
     Message rule = {};
-    Message scoreName = Text("EFT");
+    Message scoreName = kEftScore;
 };
 
 // Everything is in Time, so a planned makespan equals the simulated one to the nanosecond. Not thread-safe; refers to

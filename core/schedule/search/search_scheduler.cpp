@@ -54,7 +54,7 @@ void SearchScheduler::plan(const View& view, std::vector<Placement>& placements,
     const Message rule =
         Message("%1: part of the best of %2 plans, %3 % shorter than HEFT's", {name_, report_.evaluations, gained});
     priorities_ = meanUpwardRanks(view.estimate, Averaging::pairs);
-    hunt.decoder().emit(hunt.best(), {rule, Text("EFT")}, priorities_, log, placements);
+    hunt.decoder().emit(hunt.best(), {rule, kEftScore}, priorities_, log, placements);
 }
 
 }  // namespace loom

@@ -213,7 +213,8 @@ void warnOfIdleParameters(CrowdPlan& plan) {
     const auto warnIf = [&plan](bool isSet, const std::string& name, const char* redundancy) {
         if (isSet)
             plan.warnings.push_back(
-                Message("`%1` has no effect on a fixed number of answers; add redundancy=%2", {name, redundancy}));
+                Message("`%1` has no effect on a fixed number of answers; add redundancy=%2", {name, redundancy})
+                    .tagged(MessageTag::unusedSetting));
     };
     warnIf(settings.quorum != usual.quorum, "quorum", "first-to");
     warnIf(settings.lead != usual.lead, "lead", "lead");

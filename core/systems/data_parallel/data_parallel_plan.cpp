@@ -138,7 +138,8 @@ void warnOfUnusedWorkerParams(const Params& params, const DataParallelSettings& 
     if (settings.servers && settings.servers->consistency != Consistency::staleSync)
         warnOfUnusedParams(params, {"slack"}, "consistency=stale", warnings);
     if (settings.isSynchronous() && params.isGiven("damping"))
-        warnings.push_back(Message("`%1` has no effect with %2=%3", {"damping", "consistency", "sync"}));
+        warnings.push_back(
+            Message("`%1` has no effect with %2=%3", {"damping", "consistency", "sync"}).tagged(MessageTag::unusedSetting));
 }
 
 Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSettings>& settings, const SystemInput& input) {

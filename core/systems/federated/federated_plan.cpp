@@ -133,7 +133,8 @@ Result<std::shared_ptr<SystemPlan>> planFederated(const SystemInput& input) {
         plan->warnings.push_back(
             Message("federated learning ignores accelerators: it scales the workload's times by each node's 'speed'"));
     if (input.params.isGiven("expansion") && !plan->job.isSecure)
-        plan->warnings.push_back(Message("federated: `expansion` has no effect without `secure`"));
+        plan->warnings.push_back(
+            Message("federated: `expansion` has no effect without `secure`").tagged(MessageTag::unusedSetting));
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

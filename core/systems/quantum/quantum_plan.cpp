@@ -40,7 +40,9 @@ Status checkQuantumInput(const QuantumPlan& plan, const Params& params) {
 
 void warnOfUnusedQuantumKeys(QuantumPlan& plan, const Params& params) {
     const auto warn = [&](const char* key, const char* needed) {
-        if (params.isGiven(key)) plan.warnings.push_back(Message("quantum: '%1' has no effect without '%2'", {key, needed}));
+        if (params.isGiven(key))
+            plan.warnings.push_back(
+                Message("quantum: '%1' has no effect without '%2'", {key, needed}).tagged(MessageTag::unusedSetting));
     };
     if (!params.has("tenantLoad"))
         for (const char* key : {"tenants", "tenantJob", "queue"}) warn(key, "tenantLoad");

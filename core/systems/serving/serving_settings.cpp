@@ -49,13 +49,15 @@ ServingSettings servingSettings(const Params& params, bool hasTokens, Messages& 
     const auto router = params.choice<RoutingPolicy>("router");
     const auto warnOfRouter = [&](const char* name) {
         if (params.isGiven(name))
-            warnings.push_back(Message("serving: `%1` has no effect with the router %2", {name, params.text("router")}));
+            warnings.push_back(Message("serving: `%1` has no effect with the router %2", {name, params.text("router")})
+                                   .tagged(MessageTag::unusedSetting));
     };
     if (router != RoutingPolicy::prefix) warnOfRouter("maxImbalance");
     if (router == RoutingPolicy::roundRobin || router == RoutingPolicy::random) warnOfRouter("routerDelay");
     for (const char* name : {"ttftGoal", "tpotGoal"})
         if (!hasTokens && params.isGiven(name))
-            warnings.push_back(Message("serving: `%1` has no effect on a model without tokens; use `latencyGoal`", {name}));
+            warnings.push_back(Message("serving: `%1` has no effect on a model without tokens; use `latencyGoal`", {name})
+                                   .tagged(MessageTag::unusedSetting));
     return {.prefillReplicas = params.count("prefillReplicas"),
             .router = router,
             .routerDelay = params.number("routerDelay"),

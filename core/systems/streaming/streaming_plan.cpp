@@ -208,10 +208,11 @@ void warnOfStreamOperators(const StreamJob& job, const std::vector<OperatorCapac
     for (std::size_t o = 0; o < peaks.size(); ++o) {
         const StreamOperator& op = job.operators[o];
         if (op.swing == 0 && op.period != kDefaultStreamPeriod)
-            warnings.push_back(Message("streaming: the `period` of '%1' has no effect without a `swing`", {op.name}));
+            warnings.push_back(Message("streaming: the `period` of '%1' has no effect without a `swing`", {op.name})
+                                   .tagged(MessageTag::unusedSetting));
         if (!op.changes.empty() && op.changes.back().at >= job.duration)
-            warnings.push_back(
-                Message("streaming: the `changes` of '%1' have no effect from the end of `duration` on", {op.name}));
+            warnings.push_back(Message("streaming: the `changes` of '%1' have no effect from the end of `duration` on", {op.name})
+                                   .tagged(MessageTag::unusedSetting));
         if (hasSeveralSources && peaks[o] > capacities[o].networkLimit)
             warnings.push_back(
                 Message("streaming: the network may limit '%1' more than in reality, because the model divides links "
@@ -247,7 +248,8 @@ void warnOfStreamSettings(StreamingPlan& plan, const Params& params, double stat
                     {formatQuantity(checkpoint, Dimension::time), formatQuantity(settings.checkpointTimeout, Dimension::time)}));
     if (params.has("keyGroups") &&
         ranges::none_of(plan.job->operators, [](const StreamOperator& op) { return op.keys.has_value(); }))
-        plan.warnings.push_back(Message("streaming: `keyGroups` has no effect, because no operator has `keys`"));
+        plan.warnings.push_back(
+            Message("streaming: `keyGroups` has no effect, because no operator has `keys`").tagged(MessageTag::unusedSetting));
 }
 
 // Sets firstTasks.

@@ -105,7 +105,8 @@ StreamingSettings streamingSettings(const Params& params, ModelRevision revision
     const auto read = [&](const char* name, double& value) {
         value = params.numberOr(name, value);
         if (params.has(name) && !settings.autoscales)
-            warnings.push_back(Message("streaming: `%1` has no effect without an `autoscaler`", {name}));
+            warnings.push_back(
+                Message("streaming: `%1` has no effect without an `autoscaler`", {name}).tagged(MessageTag::unusedSetting));
     };
     StreamScalingPolicy& policy = settings.scaling;
     read("window", policy.window);

@@ -171,7 +171,8 @@ Result<SystemJob> buildDataflowJob(const std::string&, const Params& params, con
     SystemJob job = jobOfDataflow(JobForm<Dataflow>(*flow));
     for (const char* name : {"skew", "hot"})
         if (hasOneReduce && params.isGiven(name))
-            job.warnings.push_back(Message("`%1` has no effect with %2=%3", {name, "reduces", 1}));
+            job.warnings.push_back(
+                Message("`%1` has no effect with %2=%3", {name, "reduces", 1}).tagged(MessageTag::unusedSetting));
     return job;
 }
 

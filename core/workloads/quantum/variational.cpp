@@ -46,8 +46,8 @@ Result<SystemJob> buildVariationalJob(const std::string& /*name*/, const Params&
                    .samplingOverhead = overhead}));
     for (const auto& [key, used] : {std::pair("cutAngle", gateCuts), {"communication", wireCuts}, {"recombination", cuts}})
         if (used == 0 && params.isGiven(key))
-            made.warnings.push_back(
-                Message("variational: '%1' has no effect, because there is no cut that it applies to", {key}));
+            made.warnings.push_back(Message("variational: '%1' has no effect, because there is no cut that it applies to", {key})
+                                        .tagged(MessageTag::unusedSetting));
     if (wireCuts > 0 && params.boolean("communication"))
         made.warnings.push_back(Message(
             "variational: subcircuits that communicate are assumed not to wait for each other, so the time is optimistic"));

@@ -73,7 +73,9 @@ private:
 
     void warnOfUnused(std::initializer_list<const char*> names) {
         for (const char* name : names)
-            if (params_.isGiven(name)) file_.warnings.push_back(Message("'%1' has no effect on these requests", {name}));
+            if (params_.isGiven(name))
+                file_.warnings.push_back(
+                    Message("'%1' has no effect on these requests", {name}).tagged(MessageTag::unusedSetting));
     }
 
     [[nodiscard]] double usualRate() const { return params_.numberOr("concurrency", 0) > 0 ? 0 : kDefaultRequestRate; }

@@ -102,7 +102,7 @@ NodeId PlanExecutor::chooseNode(TaskId task, Time now) {
     log->recovered(Decision{
         task, node, 0, static_cast<double>(allocator_.planOrder(task)),
         Message("after a failure, in the order of the plan: the live node where it would finish first, behind what waits there"),
-        Message("EFT"), std::move(compared)});
+        kEftScore, std::move(compared)});
     return node;
 }
 

@@ -91,7 +91,7 @@ bool SpeculativeExecution::placeAttempt(TaskId task, Context& context) {
                 ? Message("of the other nodes with enough free resources, the one where a speculative attempt would finish first")
                 : Message("of the other nodes with enough free resources, the one that the scheduler named");
         options.log->moment(context.now());
-        options.log->secondAttempt({task, taskSlots[0].node, 0, 0, rule, Message("EFT"), std::move(choices)});
+        options.log->secondAttempt({task, taskSlots[0].node, 0, 0, rule, kEftScore, std::move(choices)});
     }
     placer_.placeSpeculative(task, taskSlots, context);
     return true;

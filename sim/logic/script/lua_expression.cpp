@@ -105,9 +105,9 @@ int runExpression(lua_State* state) {
 }
 
 // Lua's message, with what people who know other languages meant.
-Message expressionFault(const Message& fault) {
+Message expressionFault(const Message& fault, const LuaSandbox& sandbox) {
+    if (sandbox.wasCutOff()) return Message("the expression does not come to an end");
     const std::string cause = fault.english();
-    if (cause.find("did not end within") != std::string::npos) return Message("the expression does not come to an end");
     Message advice = fault;
     if (cause.ends_with("near '='")) advice = Text("'equal' is written ==");
     if (cause.ends_with("near '!'")) advice = Text("'not equal' is written ~=");
@@ -127,7 +127,7 @@ Result<ExpressionValue> evaluateLua(const std::string& code, ExpressionObject gl
     const Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load("expression.lua", "", &own, nullptr);
     if (!sandbox) return sandbox.error();
     if (const Status ran = (*sandbox)->run(runExpression, kExpressionInstructions); !ran)
-        return failure(own.refusal.empty() ? expressionFault(ran.error().cause) : own.refusal);
+        return failure(own.refusal.empty() ? expressionFault(ran.error().cause, **sandbox) : own.refusal);
     return std::move(own.value);
 }
 

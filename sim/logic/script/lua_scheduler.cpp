@@ -94,7 +94,7 @@ public:
         // Asked inside the sandbox, as even a name takes memory.
         if (const Status asked = sandbox_->run(findFunctions, kReactInstructions); !asked) return asked.error().in(name);
         if (!context_.plans && !context_.reacts)
-            return Error{name, {}, Message("a scheduler script defines plan() or react(); this one defines neither")};
+            return Error{name, {}, script::kNoEntryPoint};
         return Done{};
     }
 
@@ -105,7 +105,7 @@ public:
         if (std::exchange(planned_, true)) reopen();
         if (failure_) return;
         rule_ = Message("as plan() of %1 decides%select{|; gaps included}2", {name_, context_.insertion});
-        PartialSchedule schedule(view, context_.insertion ? Fill::insertion : Fill::append, {rule_, Message("EFT")}, log);
+        PartialSchedule schedule(view, context_.insertion ? Fill::insertion : Fill::append, {rule_, kEftScore}, log);
         begin(view, log);
         context_.schedule = &schedule;
         context_.optionsOf = TaskId::none();
@@ -115,7 +115,7 @@ public:
         if (failure_) return;
         if (const TaskId task = leftOut(schedule); task.valid()) {
             failure_ = script::withAdvice(
-                Error{name_, {}, Message("plan() left task %1 without a node", {schedule.graph().name(task)})}, text_);
+                Error{name_, {}, Message(script::kTaskLeftOut, {schedule.graph().name(task)})}, text_);
             return;
         }
         schedule.emit(placements);

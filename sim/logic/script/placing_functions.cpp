@@ -3,6 +3,7 @@
 #include <limits>
 #include <utility>
 
+#include "sim/logic/script/script_advice.h"
 #include "sim/logic/script/script_values.h"
 
 namespace loom::script {
@@ -11,13 +12,13 @@ namespace {
 
 PartialSchedule& scheduleOf(lua_State* state) {
     PartialSchedule* schedule = contextOf(state).schedule;
-    if (schedule == nullptr) luaL_error(state, "schedule is for plan() of a script without react()");
+    if (schedule == nullptr) luaL_error(state, "%s", kOnlyInPlan);
     return *schedule;
 }
 
 PlacingRound& roundOf(lua_State* state) {
     PlacingRound* round = contextOf(state).round;
-    if (round == nullptr) luaL_error(state, "place and can_place are for react()");
+    if (round == nullptr) luaL_error(state, "%s", kOnlyInReact);
     return *round;
 }
 
@@ -26,7 +27,7 @@ void refuseUnlessParentsArePlaced(lua_State* state, int argument, TaskId task) {
     for (const TaskId parent : schedule.graph().predecessors(task))
         if (!schedule.isPlaced(parent))
             luaL_argerror(state, argument,
-                          lua_pushfstring(state, "task %d comes before its parent %d", static_cast<int>(task.value) + 1,
+                          lua_pushfstring(state, "task %d %s %d", static_cast<int>(task.value) + 1, kBeforeParent,
                                           static_cast<int>(parent.value) + 1));
 }
 
@@ -143,7 +144,7 @@ int reactPlace(lua_State* state) {
     const TaskId task = taskAt(state, 1);
     const NodeId node = nodeAt(state, 2);
     if (!round.fits(task, node))
-        return luaL_argerror(state, 2, "the task is placed already, or the node lacks the free resources for it now, or can never run it");
+        return luaL_argerror(state, 2, kCannotPlace);
     ScriptContext& context = contextOf(state);
     const bool explains = context.log != nullptr && context.log->wants(task);
     if (explains) explain(state, task, node);

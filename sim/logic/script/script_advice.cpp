@@ -16,6 +16,7 @@ namespace {
 // Applies where the error holds `cause` and the line holds `code`.
 struct KnownMistake {
     std::string_view cause, code, advice;
+    const Text* message = nullptr;  // in place of `cause`, for an error that has not passed through Lua
 };
 
 constexpr std::string_view kTaskLoop =
@@ -32,7 +33,6 @@ constexpr KnownMistake kMistakesInLine[] = {
     {"near '+'", "+=", "Lua has no +=: write x = x + 1"},
     {"near '-'", "-=", "Lua has no -=: write x = x - 1"},
     {"near '//'", "", "a comment begins with --"},
-    {"(0 is not one of", "", "they count from 1"},
     {"on bad self", "", "write a dot instead of the colon"},
     {"for iterator", "in tasks do", kTaskLoop},
     {"for iterator", "in nodes do", kNodeLoop},
@@ -48,18 +48,18 @@ constexpr KnownMistake kMistakesInLine[] = {
     {"(global 'require')", "", kNoFiles},
     {"(global 'dofile')", "", kNoFiles},
     {"(global 'unpack')", "", "write table.unpack"},
-    {"comes before its parent", "", "tasks.topological() and tasks.by(keys) list parents first"},
-    {"schedule is for plan()", "schedule.place", "react() calls place(task, node)"},
-    {"lacks the free resources for it now", "", "ask can_place(task, node) first"},
+    {kBeforeParent, "", "tasks.topological() and tasks.by(keys) list parents first"},
+    {kOnlyInPlan, "schedule.place", "react() calls place(task, node)"},
+    {kCannotPlace, "", "ask can_place(task, node) first"},
 };
 
 // These show later than the line that is wrong, so `code` may be anywhere.
 constexpr KnownMistake kMistakesElsewhere[] = {
-    {"defines neither", "local function plan", kNotLocal},
-    {"defines neither", "local function react", kNotLocal},
-    {"are for react()", "function plan", "plan() calls schedule.place(task, node)"},
-    {"without a node", "pairs(tasks)", kTaskLoop},
-    {"without a node", "pairs(nodes)", kNodeLoop},
+    {{}, "local function plan", kNotLocal, &kNoEntryPoint},
+    {{}, "local function react", kNotLocal, &kNoEntryPoint},
+    {kOnlyInReact, "function plan", "plan() calls schedule.place(task, node)"},
+    {{}, "pairs(tasks)", kTaskLoop, &kTaskLeftOut},
+    {{}, "pairs(nodes)", kNodeLoop, &kTaskLeftOut},
     {"number expected", "pairs(tasks)", kTaskLoop},
     {"number expected", "pairs(nodes)", kNodeLoop},
 };
@@ -102,10 +102,14 @@ std::string adviceOnUnknownFunction(std::string_view cause, std::string_view lin
 std::string adviceOn(const Error& error, std::string_view source) {
     const std::string cause = error.cause.english();
     const std::string_view line = sourceLine(source, error.place);
+    const auto isOf = [&](const KnownMistake& known) {
+        return known.message != nullptr ? error.cause.is(*known.message) : mentions(cause, known.cause);
+    };
+    if (mentions(cause, std::string("(0 ") + kNotOneOf)) return "they count from 1";
     for (const KnownMistake& known : kMistakesInLine)
-        if (mentions(cause, known.cause) && mentions(line, known.code)) return std::string(known.advice);
+        if (isOf(known) && mentions(line, known.code)) return std::string(known.advice);
     for (const KnownMistake& known : kMistakesElsewhere)
-        if (mentions(cause, known.cause) && mentions(source, known.code)) return std::string(known.advice);
+        if (isOf(known) && mentions(source, known.code)) return std::string(known.advice);
     return adviceOnUnknownFunction(cause, line);
 }
 

@@ -3,6 +3,8 @@
 #include <cstdlib>
 #include <limits>
 
+#include "sim/logic/script/script_advice.h"
+
 namespace loom::script {
 
 namespace {
@@ -88,7 +90,7 @@ void refuseWithoutView(lua_State* state) {
 
 void refuseId(lua_State* state, int argument, std::size_t count, const char* what) {
     const lua_Integer id = luaL_checkinteger(state, argument);
-    luaL_argerror(state, argument, lua_pushfstring(state, "%I is not one of the %I %s", id, static_cast<lua_Integer>(count), what));
+    luaL_argerror(state, argument, lua_pushfstring(state, "%I %s the %I %s", id, kNotOneOf, static_cast<lua_Integer>(count), what));
     std::abort();
 }
 

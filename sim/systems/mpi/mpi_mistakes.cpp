@@ -4,6 +4,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/systems/rank_rules.h"
 
 namespace loom {
 
@@ -58,7 +59,7 @@ public:
         const bool isCircle = rank && places.contains(*rank);
         if (isCircle) chain.erase(chain.begin(), chain.begin() + static_cast<std::ptrdiff_t>(places[*rank]));
         found.sentence =
-            Message("deadlock: %1%2%3", {describeChain(chain), describeEnd(chain, rank, isCircle), adviceOn(chain, isCircle)});
+            Message(kRanksInDeadlock, {describeChain(chain), describeEnd(chain, rank, isCircle), adviceOn(chain, isCircle)});
         return found;
     }
 
