@@ -228,6 +228,42 @@ Findings checkUnorderedIteration(const std::string& path, const std::string& tex
     return out;
 }
 
+Findings checkWording(const std::string& path, const std::string& text) {
+    // For each file, the one function that may. The list may only shrink.
+    static const std::map<std::string, std::string> exempt{
+        {"sim/logic/script/lua_expression.cpp", "expressionFault"},  // Lua's own errors have nothing but their text
+        {"core/domains/ranks/rank_lua.cpp", "rankFunction"},         // the same
+        {"sim/sweep/tournament_run.cpp", "failedTournamentRun"},     // removes the user's folders, wherever they stand
+        {"sim/analysis/bug_search/trials.cpp", "originOfFailure"},   // the place before the colon, also in a program's own error
+        {"app/cli/common/output.cpp", "reportError"},                // the name of an option at the beginning
+        {"app/session/document/json_places.cpp", "spanOfError"},     // the user's own word in quotes
+        {"app/models/decision_model.cpp", "reason"},                 // the full stop, which a script's sentence may have
+    };
+    static const std::string finished = R"((english\(\)|pattern\(\)\.english|error(\(\))?(\.|->)text\(\)|)"
+                                        R"(\b(messageText|errorText|render)\(([^()]|\([^()]*\))*\)))";
+    static const std::string inspected =
+        R"(\)?(\.(r?find\w*|starts_with|ends_with|contains|compare|startsWith|endsWith|indexOf|lastIndexOf)\(| [=!]= "))";
+    static const Pattern rendering(finished), variable(R"((string|string_view|QString|auto)&? (\w+) = )");
+    static const Pattern direct(finished + inspected + R"(|(\.match|strto\w+|strstr)\([^,;]*)" + finished +
+                                R"(|(\.|->)(cause|failure|scoreName) [=!]= "|[=!]= (Message\(|Text\()+")");
+    if (startsWithAny(path, {"tests/", "core/base/message.cpp"})) return {};
+    const auto exemption = exempt.find(path);
+    Findings out;
+    std::vector<Pattern> uses{direct};
+    bool isExempt = false;
+    for (const Line& line : numberedLines(text)) {
+        if (!line.text.empty() && line.text.front() != ' ') {  // a function begins or ends
+            uses = {direct};
+            isExempt = exemption != exempt.end() && line.text.find(exemption->second + "(") != std::string::npos;
+        }
+        if (rendering.isIn(line.text))
+            for (const std::string& name : variable.captures(line.text)) uses.emplace_back("[ (!]" + name + inspected);
+        if (!isExempt && std::ranges::any_of(uses, [&](const Pattern& use) { return use.isIn(line.text); }))
+            out.push_back(finding(path, line.number, "the wording of a message steers the program; use Message::is or data"));
+    }
+    return out;
+}
+
 void addRoomUses(const std::string& path, const std::string& text, RoomUses& uses) {
     const std::string directive = "#include \"";
     if (startsWith(path, "tests/")) return;
@@ -296,7 +332,7 @@ std::vector<std::string> ownNames(const std::string& source) {
 
 Findings checkFile(const std::string& path, const std::string& text) {
     Findings all;
-    for (const auto& check : {checkIncludes, checkLength, checkBans, checkUnorderedIteration}) {
+    for (const auto& check : {checkIncludes, checkLength, checkBans, checkUnorderedIteration, checkWording}) {
         const Findings found = check(path, text);
         all.insert(all.end(), found.begin(), found.end());
     }

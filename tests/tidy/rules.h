@@ -17,6 +17,8 @@ Findings checkLength(const std::string& path, const std::string& text);
 Findings checkBans(const std::string& path, const std::string& text);
 // Range-for over a variable that the same file declares as an unordered container.
 Findings checkUnorderedIteration(const std::string& path, const std::string& text);
+// A search in the text of a message, or its comparison with a literal, also through a variable of the same function.
+Findings checkWording(const std::string& path, const std::string& text);
 // The types that a header defines, with their namespace: two headers must not define one name, even where no file includes
 // both (the linker would take either's functions for both).
 std::vector<std::string> typesDefined(const std::string& header);

@@ -170,6 +170,20 @@ TEST(Tidy, LinksArePathsOutsideCode) {
               (std::vector<std::string>{"b.md", "../d"}));
 }
 
+TEST(TidyWording, FindsCodeThatInspectsASentence) {
+    for (const char* code :
+         {"why.english().starts_with(word);", "why.english() == \"late\";", "messageText(run.why()).contains(word);",
+          "ran.error().text().find(word);", "digits.match(errorText(error));", "error.cause == \"late\";",
+          "title == Message(Text(\"cost\"));", "    const std::string said = why.english();\n    return said.ends_with(word);"})
+        EXPECT_EQ(checkFile("app/a.cpp", code).size(), 1u) << code;
+    for (const char* code :
+         {"why.is(kLate);", "print(why.english());", "    auto said = why.english();\n}\nint f() {\n    said.find(word);"})
+        EXPECT_EQ(checkFile("app/a.cpp", code), Findings()) << code;
+    const std::string body = "() {\n    fault.english().find(word);\n}\n", path = "sim/logic/script/lua_expression.cpp";
+    EXPECT_EQ(checkFile(path, "Message expressionFault" + body), Findings());
+    EXPECT_EQ(checkFile(path, "Message expressionFault" + body + "Message other" + body).size(), 1u);
+}
+
 // Every rule, with a line that breaks it and a place where the same line is fine.
 struct RuleCase {
     const char* forbidden;
