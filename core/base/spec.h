@@ -57,9 +57,14 @@ struct ParamDef {
     Dimension dimension = Dimension::number;  // for quantity
     std::uint32_t savedFormat = 0;            // the oldest format of saved runs whose readers know it; 0: that of its row
     const char* whyNoEffect = nullptr;
+    std::vector<std::pair<std::string, std::uint32_t>> choiceFormats = {};  // `savedFormat` of the choices that came later
 
     [[nodiscard]] ParamDef since(std::uint32_t format) && {
         savedFormat = format;
+        return std::move(*this);
+    }
+    [[nodiscard]] ParamDef choicesSince(std::uint32_t format, const std::vector<std::string>& words) && {
+        for (const std::string& word : words) choiceFormats.emplace_back(word, format);
         return std::move(*this);
     }
     // Exempts the parameter from the test that changing it changes the run or its report, or gives a warning.

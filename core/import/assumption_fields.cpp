@@ -46,9 +46,11 @@ void describeAssumptions(Fields& f, Assumptions& assume) {
         .quantity(assume.sizeFactor, Dimension::number);
     for (const DemandKey& key : kDemandKeys)
         f.key(key.name, kDemandHelp[&key - kDemandKeys])
+            .since(kWithSites)
             .byDefault(Assumptions::Demand().*key.value)
             .quantity(assume.demand.*key.value, Dimension::number, key.least, key.most);
     f.key("deadline", "deadline of a task that states none, counted from its submission; must be positive")
+        .since(kWithJobs)
         .notZero(Text("must be above 0"))
         .slider(Text("deadline where none is stated"), kPositiveTime)
         .quantity(assume.deadline, Dimension::time);

@@ -44,9 +44,9 @@ void declareScenarioVersion(FieldDef field) {
 void describeScenarioWords(Fields& f, ScenarioWords& words) {
     f.key("name").text(words.name);
     f.key("description").text(words.description);
-    f.key("question").text(words.question);
-    f.key("answer").text(words.answer);
-    f.key("sources").text(words.sources);
+    f.key("question").since(kWithSites).text(words.question);
+    f.key("answer").since(kWithSites).text(words.answer);
+    f.key("sources").since(kWithSites).text(words.sources);
 }
 
 void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
@@ -58,6 +58,7 @@ void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
         .list(question.values, [](FieldDef& each, std::string& value) { each.orNumber().text(value); });
     f.key("metrics", "metrics that answer the question; see 'clusterloom metrics'").texts(question.metrics);
     f.key("goal", "what the application needs, such as 'missedDeadlines <= 5 %'; 'plan' finds the value that meets it")
+        .since(kWithSlotSharing)
         .text(question.goal);
     f.key("answer", "the answer for the scenario as it is written").text(question.answer);
     f.key("sources", "where the scenario's numbers come from, and which are assumed").text(question.sources);
@@ -90,12 +91,17 @@ void describeProgramSpec(Fields& f, ProgramSpec& program) {
         .spec(program.run);
     f.key("on", "nodes, one process each; absent: every node that computes").texts(program.on);
     f.key("cores", "cores that a process occupies while it computes; default: the program's choice")
+        .since(kWithShapes)
         .slider(Text("cores", "slider"))
         .whole(program.cores, 1, kMostTaskCores);
     f.key("inputs").objects("input", program.inputs, describeProgramInput);
-    f.key("source", "lines of Lua that are used in place of what 'run' names").lines(program.source);
-    f.key("invariants", "a Lua file that returns invariants over the program's shown variables").text(program.invariants);
-    f.key("invariantSource", "lines of Lua that are used in place of that file").lines(program.invariantSource);
+    f.key("source", "lines of Lua that are used in place of what 'run' names").since(kWithJsonPrograms).lines(program.source);
+    f.key("invariants", "a Lua file that returns invariants over the program's shown variables")
+        .since(kWithJsonPrograms)
+        .text(program.invariants);
+    f.key("invariantSource", "lines of Lua that are used in place of that file")
+        .since(kWithJsonPrograms)
+        .lines(program.invariantSource);
 }
 
 void declareWallTime(FieldDef field, std::optional<WallTime>& time) {
@@ -116,6 +122,7 @@ void describeDiskModel(Fields& f, DiskModel& disks) {
           "transfers bypass the disks (memory), run at the slowest of disks and network (stream), or use them in turn (staged)")
         .choice(disks.transfers, {"memory", "stream", "staged"});
     f.key("encryption", "encryption at rest: rate of the cipher, which limits each disk's reads and writes; default: none")
+        .since(kWithSites)
         .slidersIf(disks.encryption > 0)
         .slider(Text("Encryption at rest"))
         .quantity(disks.encryption, Dimension::bandwidth);
@@ -139,55 +146,63 @@ void describeGivenAnswer(Fields& f, GivenAnswer& answer) {
 
 // A key of "plan". Its value is kept as written, and is checked if it has a dimension.
 struct PlanKeyDef {
-    const char *name, *help;
+    const char* name;
+    std::uint32_t savedFormat;
+    const char* help;
     std::optional<Dimension> dimension = {};
     double low = 0, high = FieldOptions::kNoLimit;
     const char* alias = nullptr;
 };
 
 constexpr PlanKeyDef kPlanKeyDefs[]{
-    {"deadline", "when the work must be done: a duration, or a clock time such as Fri 17:00", Dimension::time, 1e-9},
-    {"share", "share of the runs that must meet all goals; default 0.95", Dimension::number, 0.001, 1},
-    {"price", "hourly price of a node if the scenario has no prices; for training or serving, of a GPU", Dimension::number},
-    {"nodes", "number of nodes, unless it is varied; default: the platform's", Dimension::number, 1},
-    {"cores", "cores of each node; default: the platform's", Dimension::number, 1},
-    {"memory", "memory of each node; default: the platform's", Dimension::memory},
-    {"link", "bandwidth of the links; default: the platform's", Dimension::bandwidth},
-    {"mttf", "mean time to failure of a node; default: from 'failures'", Dimension::time},
-    {"mttr", "mean time to repair a node; default: from 'failures'", Dimension::time},
-    {"nights", "maximum number of runs for each configuration", Dimension::number, 1},
-    {"currency", "currency of 'price', such as EUR"},
-    {"scheduler", "scheduler to plan with; default: the scenario's"},
-    {"schedulers", "schedulers to compare when 'axis' is the scheduler, separated by commas"},
-    {"axis", "the setting to vary, as PATH:FROM:TO, unless 'vary' is given; default: the number of nodes"},
-    {"second", "second axis of the heat map on the Plan page, written like 'axis'"},
-    {"answer", "the saved answer, as a sentence"},
-    {"seeds", "seeds of the runs behind the saved answer, as FIRST..LAST"},
-    {"version", "version of Clusterloom that gave the saved answer"},
-    {"goals", "goals such as 'p95(wait) < 10 min', separated by semicolons"},
-    {"minimise", "what to minimise: cost, nodes, another metric or a varied path"},
-    {"vary", "settings to vary, as PATH=a..b or PATH=a,b,c, separated by semicolons"},
-    {"starts", "wall-clock time at which the work starts; default: 'begins'"},
-    {"budget", "for training or a crowd: maximum cost, such as '10M USD'"},
-    {"gpus", "for training: number of GPUs for which the time is predicted", Dimension::number, 1},
-    {"stops", "for training: interruptions per 1000 server-days", Dimension::number, 0, FieldOptions::kNoLimit, "interruptions"},
-    {"save", "for training: time for which a checkpoint pauses it", Dimension::time, 0, FieldOptions::kNoLimit, "checkpoint"},
-    {"restart", "for training: time to find a fault and restart", Dimension::time},
-    {"repair", "for training: time to repair a failed server", Dimension::time},
-    {"interval", "for training: computing time between two checkpoints", Dimension::time},
-    {"spares", "for training: number of spare servers", Dimension::number},
-    {"waiting", "for training: the answer says how many spares keep waiting below this share of the time", Dimension::number},
-    {"batch", "for training: whether the batch size is fixed (exact) or may change by 10 % (rough)"},
-    {"measured", "for training: a step time to calibrate on, such as '2.8 s on 64 GPUs', or the model flop/s of one GPU"},
-    {"gpuPrices", "for serving: hourly prices of the GPUs to choose from, such as 'h100=2.5 USD, l4=0.8 USD'"},
-    {"benchmark", "for serving: path of a benchmark result to calibrate on"},
-    {"accuracy", "for a crowd: share of the items that must get the right label", Dimension::number, 1e-9, 1}};
+    {"deadline", kWithJobs, "when the work must be done: a duration, or a clock time such as Fri 17:00", Dimension::time, 1e-9},
+    {"share", kWithJobs, "share of the runs that must meet all goals; default 0.95", Dimension::number, 0.001, 1},
+    {"price", kWithJobs, "hourly price of a node if the scenario has no prices; for training or serving, of a GPU",
+     Dimension::number},
+    {"nodes", kWithJobs, "number of nodes, unless it is varied; default: the platform's", Dimension::number, 1},
+    {"cores", kWithJobs, "cores of each node; default: the platform's", Dimension::number, 1},
+    {"memory", kWithJobs, "memory of each node; default: the platform's", Dimension::memory},
+    {"link", kWithJobs, "bandwidth of the links; default: the platform's", Dimension::bandwidth},
+    {"mttf", kWithJobs, "mean time to failure of a node; default: from 'failures'", Dimension::time},
+    {"mttr", kWithJobs, "mean time to repair a node; default: from 'failures'", Dimension::time},
+    {"nights", kWithJobs, "maximum number of runs for each configuration", Dimension::number, 1},
+    {"currency", kWithJobs, "currency of 'price', such as EUR"},
+    {"scheduler", kWithJobs, "scheduler to plan with; default: the scenario's"},
+    {"schedulers", kWithJobs, "schedulers to compare when 'axis' is the scheduler, separated by commas"},
+    {"axis", kWithJobs, "the setting to vary, as PATH:FROM:TO, unless 'vary' is given; default: the number of nodes"},
+    {"second", kWithJobs, "second axis of the heat map on the Plan page, written like 'axis'"},
+    {"answer", kWithJobs, "the saved answer, as a sentence"},
+    {"seeds", kWithJobs, "seeds of the runs behind the saved answer, as FIRST..LAST"},
+    {"version", kWithJobs, "version of Clusterloom that gave the saved answer"},
+    {"goals", kWithJobs, "goals such as 'p95(wait) < 10 min', separated by semicolons"},
+    {"minimise", kWithJobs, "what to minimise: cost, nodes, another metric or a varied path"},
+    {"vary", kWithJobs, "settings to vary, as PATH=a..b or PATH=a,b,c, separated by semicolons"},
+    {"starts", kWithJobs, "wall-clock time at which the work starts; default: 'begins'"},
+    {"budget", kWithPeople, "for training or a crowd: maximum cost, such as '10M USD'"},
+    {"gpus", kWithPeople, "for training: number of GPUs for which the time is predicted", Dimension::number, 1},
+    {"stops", kWithPeople, "for training: interruptions per 1000 server-days", Dimension::number, 0, FieldOptions::kNoLimit,
+     "interruptions"},
+    {"save", kWithPeople, "for training: time for which a checkpoint pauses it", Dimension::time, 0, FieldOptions::kNoLimit,
+     "checkpoint"},
+    {"restart", kWithPeople, "for training: time to find a fault and restart", Dimension::time},
+    {"repair", kWithPeople, "for training: time to repair a failed server", Dimension::time},
+    {"interval", kWithPeople, "for training: computing time between two checkpoints", Dimension::time},
+    {"spares", kWithPeople, "for training: number of spare servers", Dimension::number},
+    {"waiting", kWithPeople, "for training: the answer says how many spares keep waiting below this share of the time",
+     Dimension::number},
+    {"batch", kWithPeople, "for training: whether the batch size is fixed (exact) or may change by 10 % (rough)"},
+    {"measured", kWithPeople,
+     "for training: a step time to calibrate on, such as '2.8 s on 64 GPUs', or the model flop/s of one GPU"},
+    {"gpuPrices", kWithServing, "for serving: hourly prices of the GPUs to choose from, such as 'h100=2.5 USD, l4=0.8 USD'"},
+    {"benchmark", kWithServing, "for serving: path of a benchmark result to calibrate on"},
+    {"accuracy", kWithPeople, "for a crowd: share of the items that must get the right label", Dimension::number, 1e-9, 1}};
 
 void describeCapacityQuestion(Fields& f, std::map<std::string, std::string>& plan) {
     f.about("the question of the planner and the answer that was kept; no run depends on it");
     for (const PlanKeyDef& key : kPlanKeyDefs) {
         FieldDef field = f.key(key.name, key.help);
         if (key.alias != nullptr) field.alias(key.alias);
+        field.since(key.savedFormat);
         const std::string* text = field.givenText();
         const bool isClockTime =
             field.name() == "deadline" && text != nullptr && parseDeadline(*text) && !parseQuantity(*text, Dimension::time);
@@ -205,12 +220,28 @@ void declareCapacityQuestion(FieldDef field, std::map<std::string, std::string>&
         field.map(plan, [](FieldDef& each, std::string& value) { each.text(value); });
 }
 
+void describeScenarioTexts(Fields& f, ScenarioFile& file) {
+    f.key("name").text(file.name);
+    f.key("description").mayHaveNoEffect("it is text for readers").text(file.description);
+    f.key("question", "what the scenario was written to find out, with a slider and the answer; no run depends on it")
+        .since(kWithSites)
+        .mayHaveNoEffect("only sweep, plan and the window read it")
+        .object("question", file.question, describeScenarioQuestion);
+    f.key("translations", "name, description and question in other languages, by code such as zh")
+        .since(kWithPrograms)
+        .mayHaveNoEffect("it is text for readers")
+        .expects(Text("an object with one member per language, such as \"zh\""))
+        .map(file.translations,
+             [](FieldDef& each, ScenarioWords& words) { each.object("translation", words, describeScenarioWords); });
+}
+
 // The system, the scheduler, the network and the platform.
 void describeScenarioModels(Fields& f, ScenarioFile& file, const ScenarioFile& absent) {
     const bool hasSystem = file.system.has_value();
     f.key(
          "system",
          "a system such as spark or mpi, which runs the workload in place of the scheduler; the network then defaults to max-min")
+        .since(kWithSystems)
         .registry(systemEntries)
         .slider(Text("System"))
         .spec(file.system);
@@ -233,6 +264,7 @@ void describeScenarioModels(Fields& f, ScenarioFile& file, const ScenarioFile& a
     declarePlatformSource(f.key("platform", "the cluster: a builder, a file's path or an object; default star[nodes=4]"),
                           file.platform);
     f.key("deployment", "the servers that are rented, such as edge, cloud or edge+eu; the others take no tasks and cost nothing")
+        .since(kWithSites)
         .text(file.deployment);
     describeEdgeDevices(f, file.edgeDevices);
 }
@@ -262,18 +294,22 @@ void describeScenarioWork(Fields& f, ScenarioFile& file) {
     if (f.reads()) followSystemDefaults(f, file);
     declareAdditions(f, file.additions, file.workloads.empty());
     f.key("workloads", "several task graphs on the same nodes, instead of workload")
+        .since(kWithShapes)
         .notEmpty(Text("names no workload"))
         .objects("workloadSpec", file.workloads, describeWorkloadSpec);
     if (f.has("workloads") && f.has("workload")) f.fail("workloads", Message("cannot be combined with 'workload'"));
     f.key("sharing",
           "which of several workloads of equal priority gets a free core: the one with the fewest cores (fair), or the first "
           "(order)")
+        .since(kWithShapes)
         .choice(file.sharing, {"fair", "order"});
     declareSpeculation(f, file.secondAttempts, !file.system.has_value());
     f.key("programs", "programs that run beside the workload; without a workload there are no tasks")
+        .since(kWithPrograms)
         .objects("program", file.programs, describeProgramSpec);
     f.key("search",
           "how 'clusterloom search' and 'clusterloom grade' test the programs; with it, 'run' also checks Raft and the like")
+        .since(kWithJsonPrograms)
         .mayHaveNoEffect("its members steer only search and grade")
         .presentIf(file.search != SearchSettings())
         .object("search", file.search, describeSearchSettings);
@@ -284,16 +320,7 @@ void describeScenarioWork(Fields& f, ScenarioFile& file) {
 void describeScenarioFile(Fields& f, ScenarioFile& file) {
     static const ScenarioFile absent;
     declareScenarioVersion(f.key("clusterloom", "version of the format"));
-    f.key("name").text(file.name);
-    f.key("description").mayHaveNoEffect("it is text for readers").text(file.description);
-    f.key("question", "what the scenario was written to find out, with a slider and the answer; no run depends on it")
-        .mayHaveNoEffect("only sweep, plan and the window read it")
-        .object("question", file.question, describeScenarioQuestion);
-    f.key("translations", "name, description and question in other languages, by code such as zh")
-        .mayHaveNoEffect("it is text for readers")
-        .expects(Text("an object with one member per language, such as \"zh\""))
-        .map(file.translations,
-             [](FieldDef& each, ScenarioWords& words) { each.object("translation", words, describeScenarioWords); });
+    describeScenarioTexts(f, file);
     f.key("seed", "seed of all random streams; default 1")
         .alwaysWritten()
         .schemaPatch(R"({"maximum": 18446744073709551615})")
@@ -302,10 +329,12 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
     describeScenarioModels(f, file, absent);
     describeScenarioWork(f, file);
     declareWallTime(
-        f.key("begins", "wall-clock time at the start: 2026-03-02 22:00, Fri 22:00 or 22:00; default: from the workload's file"),
+        f.key("begins", "wall-clock time at the start: 2026-03-02 22:00, Fri 22:00 or 22:00; default: from the workload's file")
+            .since(kWithJobs),
         file.begins);
-    f.key("anonymise", "replaces user names with user1, user2 ... in all output").boolean(file.anonymise);
+    f.key("anonymise", "replaces user names with user1, user2 ... in all output").since(kWithJobs).boolean(file.anonymise);
     f.key("until", "time limit of the run; absent: the run ends when all work is done")
+        .since(kWithPrograms)
         .byDefault(Time::never())
         .notZero(Text("must be later than the start"))
         .slider(Text("End of the run"), kPositiveTime)
@@ -337,14 +366,16 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
     if (f.has("workload") && hasNoTasks(file.workload) && (!file.programs.empty() || file.storage.use.has_value()))
         f.fail("workload.tasks", Message("names no task"));
     f.key("privacy", "data residency and trusted enclaves")
+        .since(kWithSites)
         .presentIf(file.privacy != absent.privacy)
         .object("privacy", file.privacy, describePrivacy);
     describeAutoscaling(f, file.autoscaling);
     describeBilling(f, file.billing);
     describeMonitoring(f, file.monitoring);
     f.key("yourAnswers", "the answers of the person of kind 'you', in order")
+        .since(kWithPeople)
         .objects("givenAnswer", file.yourAnswers, describeGivenAnswer);
-    declareCapacityQuestion(f.key("plan").mayHaveNoEffect("only plans read it"), file.plan);
+    declareCapacityQuestion(f.key("plan").since(kWithJobs).mayHaveNoEffect("only plans read it"), file.plan);
 }
 
 const FormatOutline& scenarioOutline() {

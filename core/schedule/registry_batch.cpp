@@ -27,7 +27,8 @@ Enum chosenAmong(const std::vector<std::string>& words, const std::string& word)
 ParamDef jobOrderParam() {
     return choiceParam("order", kOrderWords,
                        "order of the queue: by arrival, estimate, cores, earliest deadline, the job's own priority, or the "
-                       "greatest (wait + estimate) / estimate");
+                       "greatest (wait + estimate) / estimate")
+        .choicesSince(kWithSites, {"expansion"});
 }
 ParamDef preemptParam() {
     return booleanParam("preempt", false, "the first job preempts running jobs of lower priority, which are requeued");
@@ -74,6 +75,7 @@ Result<SchedulerPtr> makeBatch(BatchOptions options, const Params& p) {
 }
 
 SchedulerRow batchRow(RegistryEntry entry, Function<BatchOptions(const Params&)> optionsOf) {
+    if (entry.savedFormat == 0) entry.savedFormat = kWithJobs;
     entry.params.push_back(choiceParam("estimates", kEstimateWords,
                                        "runtime estimates: as jobs state them, else exact; the run time; that rounded up as "
                                        "users do; or that times a number drawn between 1 and the factor"));

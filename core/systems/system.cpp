@@ -75,7 +75,7 @@ Result<std::shared_ptr<const TaskGraph>> taskGraphOfJob(const SystemJob& job) {
 const std::vector<RegistryEntry>& systemEntries() {
     static const std::vector<RegistryEntry> entries = [] {
         std::vector<RegistryEntry> rows;
-        for (const System& system : systemRegistry()) rows.push_back(system.entry);
+        for (const System& system : systemRegistry()) rows.emplace_back(system.entry).savedFormat = system.savedFormat;
         return rows;
     }();
     return entries;

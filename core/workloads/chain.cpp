@@ -1,5 +1,6 @@
 #include <utility>
 
+#include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
 namespace loom {
@@ -29,8 +30,8 @@ Generator chainGenerator() {
              "",
              {integerParam("tasks", "10", 1, kMostTasks, "number of tasks"), workParam("work", "1 Gflop", "work of a task, flop"),
               bytesParam("bytes", "1 MB", "bytes from one task to the next"), partsParam(),
- timeParam("save-every", "0 s", "computing time between two checkpoints of a task, s; 0 = never"),
- timeParam("save-cost", "0 s", "time that a checkpoint takes, s")}},
+ timeParam("save-every", "0 s", "computing time between two checkpoints of a task, s; 0 = never").since(kWithJobs),
+ timeParam("save-cost", "0 s", "time that a checkpoint takes, s").since(kWithJobs)}},
             buildChain};
 }
 

@@ -1,5 +1,7 @@
 #include "core/workloads/generator.h"
 
+#include "core/io/archive/run_schema.h"
+
 namespace loom {
 
 Status withinLimits(double tasks, double edges) {
@@ -10,7 +12,7 @@ Status withinLimits(double tasks, double edges) {
 }
 
 ParamDef partsParam() {
-    return integerParam("parts", "1", 1, 1e6, "parts of each task, which take one core each and run at the same time, on one node or several");
+    return integerParam("parts", "1", 1, 1e6, "parts of each task, which take one core each and run at the same time, on one node or several").since(kWithShapes);
 }
 ParamDef workParam(std::string_view name, std::string_view defaultValue, std::string_view help) {
     return quantityParam(name, defaultValue, Dimension::work, 0, 1e18, help);

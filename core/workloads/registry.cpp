@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
 namespace loom {
@@ -12,18 +13,22 @@ const std::vector<Generator>& generators() {
     static const std::vector<Generator> all = [] {
         std::vector<Generator> rows{chainGenerator(),           forkJoinGenerator(), layeredGenerator(),
                                     choleskyGenerator(),        montageGenerator(),  mapReduceGenerator(),
-                                    imageRecognitionGenerator(), arrivalsGenerator(), jobsGenerator(),
-                                    broadcastGenerator(),       floodGenerator(),    anomalyGenerator(),
-                                    backlogGenerator(), deviceKernelsGenerator()};
-        for (Generator& row : dataflowGenerators()) rows.push_back(std::move(row));
-        for (Generator& row : vertexGenerators()) rows.push_back(std::move(row));
-        for (Generator& row : remoteGenerators()) rows.push_back(std::move(row));
-        for (Generator& row : rankGenerators()) rows.push_back(std::move(row));
-        for (Generator& row : trainingGenerators()) rows.push_back(std::move(row));
-        rows.insert(rows.end(), {labellingGenerator(), digitsGenerator(), variationalGenerator()});
-        rows.push_back(requestsGenerator());
-        rows.push_back(streamGenerator());
-        for (Generator& row : servingGenerators()) rows.push_back(std::move(row));
+                                    imageRecognitionGenerator()};
+        // `format` is that of saved runs, for the rows that state none.
+        const auto add = [&](std::uint32_t format, std::vector<Generator> more) {
+            for (Generator& row : more) {
+                if (row.entry.savedFormat == 0) row.entry.savedFormat = format;
+                rows.push_back(std::move(row));
+            }
+        };
+        add(kWithJobs, {arrivalsGenerator(), jobsGenerator(), broadcastGenerator(), floodGenerator()});
+        add(kWithSystems, {anomalyGenerator(), backlogGenerator()});
+        rows.push_back(deviceKernelsGenerator());
+        for (const auto family : {dataflowGenerators, vertexGenerators, remoteGenerators}) add(kWithSystems, family());
+        for (const auto family : {rankGenerators, trainingGenerators}) add(kWithPeople, family());
+        add(kWithPeople, {labellingGenerator(), digitsGenerator()});
+        add(kWithSites, {variationalGenerator(), requestsGenerator(), streamGenerator()});
+        add(kWithServing, servingGenerators());
         return rows;
     }();
     return all;

@@ -5,6 +5,7 @@
 #include "core/base/unused_params.h"
 #include "core/domains/crowd/crowd_platform.h"
 #include "core/domains/crowd/person.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/topologies.h"
 
@@ -53,7 +54,8 @@ PlatformBuilder crowdBuilder() {
              ParamDefs{speedParam("speed", "1Gf", "speed of one core of the machine, flop/s"),
                        integerParam("cores", "1", 1, 1e6, "cores of the machine"),
                        quantityParam("memory", "0", Dimension::memory, 0, 1e18, "memory of the machine, B; 0 = unlimited")} +
-             portParams()},
+             portParams(),
+         kWithPeople},
         buildCrowdPlatform,
         resizeCrowd};
 }

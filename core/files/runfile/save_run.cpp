@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <cstdint>
+#include <nlohmann/json.hpp>
 #include <variant>
 
-#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/domains/crowd/crowd_platform.h"
 #include "core/files/runfile/revised_models.h"
@@ -18,7 +18,6 @@
 #include "core/files/runfile/run_input_files.h"
 #include "core/io/fields/saved_format.h"
 #include "core/model/cost/device_cost.h"
-#include "core/model/platform/gpu_cluster.h"
 #include "core/results/bill/bill.h"
 #include "core/results/measures/measures.h"
 #include "core/results/trace/run.h"
@@ -26,6 +25,7 @@
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/cluster/former_gpu_memory.h"
 #include "core/scenario/inline_form.h"
+#include "core/scenario/json_document.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/scenario_fields.h"
 #include "core/scenario/workload/job_sources.h"
@@ -38,89 +38,33 @@ namespace loom {
 
 namespace {
 
-// Keys that readers of format 5 do not know.
-bool hasNewerKeys(const Scenario& scenario) {
-    bool newer = shapesInUse(scenario).any() || scenario.file.sharing != ScenarioFile{}.sharing;
-    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n) newer |= !scenario.platform->node(NodeId(n)).labels.empty();
-    if (const auto* generator = std::get_if<Spec>(&scenario.file.workload))
-        for (const auto& [key, value] : generator->arguments) newer |= key == "parts";
-    return newer;
+std::uint32_t formatOfKeys(const std::string& scenario) {
+    const Result<Json> json = parseJson(scenario);
+    ScenarioFile read;
+    return json ? savedFormatOf(*json, [&](Fields& f) { describeScenarioFile(f, read); }) : 0;
 }
 
-// Keys that readers of format 6 do not know. The facts of imported jobs stand as keys in the graph that is kept.
-bool hasKeysOfFormat7(const Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    if (file.begins || isBilled(scenario) || !file.failures.spot.empty() || file.batch != BatchRules{}) return true;
-    for (const char* key : {"goals", "minimise", "vary", "starts"})
-        if (file.plan.contains(key)) return true;
-    return statesJobFacts(*scenario.graph);
-}
-
-bool isOfFormat8(const SpeculationPolicy& second, const SchedulerHost& host) {
-    return second != SpeculationPolicy{.after = second.after} || host.standby != Standby{};
-}
-
-bool hasKeysOfFormat8(const Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    const RetryPolicy plainRetry{file.retry.maxAttempts, file.retry.backoff, file.retry.multiplier};
-    if (file.retry != plainRetry || file.copies != TaskReplication{} || file.checksums || file.shedding != Shedding{} ||
-        file.giveUp != GivingUp{})
-        return true;
-    if (file.detection.use || file.savePoints != CheckpointPolicy{} || !file.lineage || scenario.storage != nullptr ||
-        file.monitoring)
-        return true;
-    const auto ofWorkload = [](const WorkloadSpec& each) { return isOfFormat8(each.secondAttempts, each.host); };
-    const auto ofTask = [](const TaskTerms& terms) {
-        return terms.save != CheckpointSpec{terms.save.every, terms.save.cost, terms.save.bytes, terms.save.to};
-    };
-    return isOfFormat8(file.secondAttempts, file.schedulerHost) || ranges::any_of(file.workloads, ofWorkload) ||
-           ranges::any_of(scenario.graph->distinctTerms(), ofTask) ||
-           ranges::any_of(file.programs, [](const ProgramSpec& each) { return each.run.name == "phi"; }) ||
-           hasNewerFailures(file.failures, *scenario.platform);
-}
-
-// Readers of format 10 know the parameter, but not this choice.
-bool ordersByExpansion(const Spec& scheduler) {
-    const std::string* order = scheduler.find("order");
-    return order != nullptr && *order == "expansion";
-}
-
-// Keys that readers of format 10 do not know.
-bool hasKeysOfFormat11(const Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    bool newer = file.disks.encryption > 0;
-    newer |= !file.edgeDevices.empty();
-    newer |= !file.privacy.rules.empty();
-    newer |= file.question.has_value();
-    newer |= std::holds_alternative<SitePlatform>(file.platform) || !file.deployment.empty();
-    newer |= usesDeviceModel(*scenario.graph, *scenario.platform);
-    newer |= ordersByExpansion(file.scheduler);
-    newer |= file.batch.usable != 1;
-    const auto isTimed = [](const auto& rule) { return rule.timing != RuleTiming(); };
-    if (file.monitoring) newer |= ranges::any_of(file.monitoring->rules, isTimed) || ranges::any_of(file.monitoring->series, isTimed);
-    for (const TaskTerms& terms : scenario.graph->distinctTerms()) newer |= terms.partsPerNode > 1;
-    forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
-        if (const auto* log = std::get_if<FileReference>(&source)) newer |= log->assume.demand != Assumptions::Demand();
-    });
-    for (const WorkloadSpec& each : file.workloads) newer |= each.scheduler && ordersByExpansion(*each.scheduler);
-    if (scenario.tariff != nullptr && scenario.tariff->prices)
-        for (const TrafficPrice& row : scenario.tariff->prices->traffic) newer |= !row.across.empty();
-    return newer;
-}
-
-// Keys that readers of format 11 do not know.
-bool hasKeysOfFormat12(const Scenario& scenario) {
-    bool newer = scenario.population != nullptr && scenario.population->hasJsonPrograms();
-    newer |= scenario.file.search != ScenarioFile().search;
-    for (const MessageFault& fault : scenario.file.failures.messages) newer |= fault.inOrder;
-    return newer;
-}
-
-bool hasGpuOfFormat13(const Scenario& scenario) {
-    const auto* platform = std::get_if<Spec>(&scenario.file.platform);
-    if (platform == nullptr || platform->find("gpu") == nullptr) return false;
-    const Gpu* gpu = findGpu(gpuClusterOf(*scenario.platform).gpu.name);
-    return gpu != nullptr && !isGpuOfVersion17(*gpu);
+// What no key shows: the tasks, nodes, jobs and programs that came from files or generators, and what names turned out to mean.
+std::uint32_t formatOfResolved(const Scenario& scenario) {
+    const TaskGraph& graph = *scenario.graph;
+    const Platform& platform = *scenario.platform;
+    std::uint32_t format = kPlainRuns;
+    const auto needs = [&](std::uint32_t since, bool isUsed) { format = isUsed ? std::max(format, since) : format; };
+    needs(kWithPrograms, scenario.population != nullptr);
+    needs(kWithShapes, shapesInUse(scenario).any());
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) needs(kWithShapes, !platform.node(NodeId(n)).labels.empty());
+    needs(kWithJobs, isBilled(scenario) || statesJobFacts(graph));
+    needs(kWithFailures, scenario.storage != nullptr || hasNewerFailures(scenario.file.failures, platform));
+    needs(kWithSystems, scenario.system != nullptr || scenario.job != nullptr);
+    needs(kWithPeople, peopleCount(platform) > 0);
+    needs(kWithSites, usesDeviceModel(graph, platform));
+    for (const TaskTerms& terms : graph.distinctTerms()) {
+        needs(kWithFailures, terms.save != CheckpointSpec{terms.save.every, terms.save.cost, terms.save.bytes, terms.save.to});
+        needs(kWithSites, terms.partsPerNode > 1);
+    }
+    needs(kWithJsonPrograms, scenario.population != nullptr && scenario.population->hasJsonPrograms());
+    needs(kWithSlotSharing, scenario.file.modelRevision > ModelRevision::version18 && usesRevisedModels(scenario));
+    return scenario.system != nullptr ? std::max(format, scenario.system->system->savedFormat) : format;
 }
 
 std::uint32_t formatOfRecord(const Record& record) {
@@ -133,25 +77,10 @@ std::uint32_t formatOfRecord(const Record& record) {
 }
 
 // The oldest that holds its keys and records, so that earlier versions open it; see resources/manual/reference/saved-runs.md.
-std::uint32_t formatFor(const Run& run) {
-    const Scenario& scenario = *run.scenario;
-    std::uint32_t format = scenario.population != nullptr ? kWithPrograms : kPlainRuns;
-    if (hasNewerKeys(scenario)) format = kWithShapes;
-    if (hasKeysOfFormat7(scenario)) format = kWithJobs;
-    if (hasKeysOfFormat8(scenario)) format = kWithFailures;
-    if (scenario.system != nullptr || scenario.job != nullptr) format = kWithSystems;
-    if (peopleCount(*scenario.platform) > 0 || !scenario.file.yourAnswers.empty()) format = kWithPeople;
-    if (hasKeysOfFormat11(scenario)) format = kWithSites;
-    if (hasKeysOfFormat12(scenario)) format = kWithJsonPrograms;
-    if (hasGpuOfFormat13(scenario)) format = kWithServing;
-    if (scenario.file.question && !scenario.file.question->goal.empty()) format = kWithSlotSharing;
-    if (scenario.file.modelRevision > ModelRevision::version18 && usesRevisedModels(scenario)) format = kWithSlotSharing;
-    forEachWorkloadSource(scenario.file, [&](const WorkloadSource& source, const std::string&) {
-        if (const auto* drawn = std::get_if<InlineWorkload>(&source); drawn != nullptr && !drawn->positions.empty()) format = kWithSlotSharing;
-    });
-    const auto describe = [&](Fields& f) { describeScenarioFile(f, const_cast<ScenarioFile&>(scenario.file)); };
-    format = std::max(format, savedFormatOfSpecs(describe));
-    if (scenario.system != nullptr) format = std::max(format, scenario.system->system->savedFormat);
+// The saved text differs from the scenario's own where files, such as a price list, have been written into it.
+std::uint32_t formatFor(const Run& run, const std::string& savedText) {
+    std::uint32_t format = std::max(formatOfResolved(*run.scenario), formatOfKeys(savedText));
+    if (const std::string own = formatScenario(run.scenario->file); own != savedText) format = std::max(format, formatOfKeys(own));
     for (std::size_t i = 0; i < run.trace->size(); ++i) format = std::max(format, formatOfRecord((*run.trace)[i]));
     return format;
 }
@@ -327,7 +256,7 @@ Status writeRun(const std::string& path, const RunParts& parts, const std::vecto
     const bool small = run.trace->size() < kSmallRun;
     Result<SqliteFile> file = SqliteFile::create(path, small ? 4096 : 16384);
     if (!file) return file.error();
-    const std::uint32_t version = formatFor(run);
+    const std::uint32_t version = formatFor(run, parts.scenario);
     std::string begin = "PRAGMA application_id = " + std::to_string(kRunFileId) +
                         "; PRAGMA user_version = " + std::to_string(version) + "; BEGIN; ";
     for (const RunFileTable& table : runTables(version)) begin += table.sql + "; ";

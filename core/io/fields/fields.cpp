@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/io/fields/saved_format.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -45,8 +46,20 @@ FieldDef& FieldDef::slider(const Text& title, const NumberRange& range) { return
 FieldDef& FieldDef::slidersIf(bool areOffered) { return options_.hidesSliders = !areOffered, *this; }
 FieldDef& FieldDef::title(const Text& title) { return options_.title = title, *this; }
 FieldDef& FieldDef::slidersBy(FunctionRef<void(const NumberWalk&)> walk) { return options_.numbers = walk, *this; }
-FieldDef& FieldDef::registry(RegistryFunction table) { return options_.registry = table, *this; }
 // clang-format on
+
+FieldDef& FieldDef::registry(RegistryFunction table) {
+    options_.registry = table;
+    if (owner_->formatFinder_ != nullptr && givenText() != nullptr) owner_->formatFinder_->addSpec(*givenText(), table());
+    return *this;
+}
+
+FieldDef& FieldDef::since(std::uint32_t format) {
+    assert(format >= kPlainRuns && format <= kRunFileVersion);
+    options_.savedFormat = format;
+    if (owner_->formatFinder_ != nullptr && given() != nullptr) owner_->formatFinder_->add(format);
+    return *this;
+}
 
 FieldDef& FieldDef::mayHaveNoEffect(const char* reason) {
     options_.whyNoEffect = reason;
@@ -146,7 +159,10 @@ bool FieldDef::choose(std::size_t& index, const std::vector<std::string>& words)
 
 void FieldDef::custom(FunctionRef<Json()> write) { owner_->visitCustom(options_, write); }
 
-void FieldDef::object(const char* name, DescribeFields describe) { owner_->visitObject(options_, name, describe); }
+void FieldDef::object(const char* name, DescribeFields describe) {
+    if (owner_->formatFinder_ == nullptr) return owner_->visitObject(options_, name, describe);
+    owner_->visitObject(options_, name, [&](Fields& inner) { owner_->formatFinder_->watch(inner, describe); });
+}
 
 void FieldDef::list(const FieldList& elements) { owner_->visitList(options_, elements); }
 
@@ -209,6 +225,10 @@ FieldDef Fields::entry(std::string_view name, const Json* given) {
 bool Fields::says(std::string_view name, std::string_view word) const {
     const Json* value = find(name);
     return value != nullptr && value->is_string() && value->get_ref<const std::string&>() == word;
+}
+
+void Fields::parameterRegistry(const char* parameter, RegistryFunction table) {
+    if (formatFinder_ != nullptr) formatFinder_->addNestedSpec(parameter, table());
 }
 
 void Fields::require(std::string_view name) {

@@ -23,6 +23,7 @@
 
 #include "core/base/spec.h"
 #include "core/base/time.h"
+#include "core/io/archive/run_schema.h"
 #include "core/io/fields/function_ref.h"
 #include "core/io/fields/number_range.h"
 
@@ -33,6 +34,7 @@ using Json = nlohmann::ordered_json;
 class FieldDef;
 class Fields;
 class NumberWalk;
+class SavedFormatFinder;
 
 using DescribeFields = FunctionRef<void(Fields&)>;
 using RegistryFunction = const std::vector<RegistryEntry>& (*)();
@@ -49,6 +51,7 @@ struct FieldOptions {
     const char* whyNoEffect = nullptr;
     const Json* given = nullptr;  // the value in the file; null unless it is being read
     std::size_t index = 0;        // the position of a list element
+    std::uint32_t savedFormat = 0;
     Place place = Place::member;
     Style style = Style::withUnit;
     Numerals numerals = Numerals::none;
@@ -106,6 +109,8 @@ public:
     FieldDef& alias(std::string_view standardName);
     // A test demands that changing a key changes the run or its report, or gives a warning. This exempts the value and all in it.
     FieldDef& mayHaveNoEffect(const char* reason);
+    // The oldest format of saved runs whose readers know the key. Without it, the key is as old as its object.
+    FieldDef& since(std::uint32_t format);
 
     // --- Presence and defaults ---
     FieldDef& required();
@@ -291,7 +296,7 @@ public:
     // --- For the outline and the schema ---
     [[nodiscard]] bool outlines() const { return role_ == Role::outline; }
     // Declares a parameter of a registry text whose value is a registry text itself.
-    virtual void parameterRegistry(const char*, RegistryFunction) {}
+    virtual void parameterRegistry(const char* parameter, RegistryFunction table);
     virtual void about(const char*) {}
     virtual void schemaPatch(const char*) {}
     virtual void schemaNeedsOneOf(std::initializer_list<const char*>) {}
@@ -311,6 +316,7 @@ protected:
 
 private:
     friend class FieldDef;
+    friend class SavedFormatFinder;
 
     // The visit functions return whether they have assigned the value.
     virtual void open(FieldOptions&) {}
@@ -329,6 +335,7 @@ private:
     virtual void visitList(const FieldOptions& field, const FieldList& list) = 0;
     virtual void visitMap(const FieldOptions& field, const FieldMap& map) = 0;
 
+    SavedFormatFinder* formatFinder_ = nullptr;  // set only in the readers of savedFormatOf()
     Role role_;
     bool hasFailed_ = false;
 };

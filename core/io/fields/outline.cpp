@@ -31,6 +31,7 @@ private:
         if (field.registry != nullptr)
             outline_.forms[standsForObject ? std::string(outer_.key) : key.name].registry = field.registry;
         if (nesting_ > 0) return false;
+        key.savedFormat = field.savedFormat;
         if (range.has_value()) key.range = range;
         key.impliedText = field.defaultSpec != nullptr ? field.defaultSpec->text() : field.impliedText;
         if (field.replacedKey == nullptr) return false;

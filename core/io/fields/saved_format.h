@@ -1,4 +1,4 @@
-// Finds the format of saved runs that the registry texts of a declaration need.
+// Finds the format of saved runs that a file needs. It watches the reader, and so meets just what an earlier reader would.
 #pragma once
 
 #include <cstdint>
@@ -7,8 +7,22 @@
 
 namespace loom {
 
-// The greatest `savedFormat` of the rows that the texts name and of the parameters that they state, or 0. It assigns to no
-// member.
-std::uint32_t savedFormatOfSpecs(DescribeFields describe);
+// Reads the object. Returns the greatest format of the keys, rows, parameters and choices that it states before any error, or 0.
+std::uint32_t savedFormatOf(const Json& object, DescribeFields describe);
+
+// What the declarations report to during savedFormatOf().
+class SavedFormatFinder {
+public:
+    void watch(Fields& reader, DescribeFields describe);
+    void add(std::uint32_t format);
+    void addSpec(std::string_view text, const std::vector<RegistryEntry>& registry);
+    // Adds a parameter of the last text, whose value is a registry text itself.
+    void addNestedSpec(const char* parameter, const std::vector<RegistryEntry>& registry);
+    [[nodiscard]] std::uint32_t format() const { return format_; }
+
+private:
+    std::uint32_t format_ = 0;
+    Spec last_;
+};
 
 }  // namespace loom

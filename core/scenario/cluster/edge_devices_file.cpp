@@ -109,6 +109,7 @@ void warnOfRoaming(Scenario& scenario) {
 
 void describeEdgeDevices(Fields& f, std::vector<EdgeDeviceSpec>& devices) {
     f.key("edgeDevices", "nodes that have a battery and a radio, and that may move or leave")
+        .since(kWithSites)
         .objects("edgeDevice", devices, describeEdgeDevice);
 }
 

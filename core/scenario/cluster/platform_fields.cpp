@@ -24,13 +24,16 @@ constexpr const char* kSchemaWithoutMaxItems = R"({"maxItems": null})";
 
 void describeProcessorRates(Fields& f, ProcessorRates& rates) {
     f.key("rates", "speed of one core or device by class of operation; 0: it cannot run the class; other classes run at 'speed'")
+        .since(kWithSites)
         .map(rates.byClass,
              [](FieldDef& each, double& rate) { each.slider(Text("speed for %1")).quantity(rate, Dimension::speed); });
     f.key("memoryBandwidth", "memory bandwidth of one core or device, for the roofline; 0 or absent: no limit")
+        .since(kWithSites)
         .slider(Text("memory bandwidth"), kRateRange)
         .slidersIf(rates.memoryBandwidth > 0)
         .quantity(rates.memoryBandwidth, Dimension::bandwidth);
     f.key("smoothRoofline", "a kernel takes sqrt(compute^2 + memory^2) instead of the greater of the two times")
+        .since(kWithSites)
         .boolean(rates.smoothRoofline);
 }
 
@@ -51,18 +54,22 @@ void describeAccelerator(Fields& f, AcceleratorInfo& device) {
     f.key("setup", "time that a device needs to switch to another kind of task").slider(Text("setup time")).seconds(device.setup);
     describeProcessorRates(f, device.rates);
     f.key("memory", "memory of one device; 0 or absent: unlimited")
+        .since(kWithSites)
         .slider(Text("memory"), kMemoryRange)
         .quantity(device.memory, Dimension::memory);
-    f.key("launch", "time added to every kernel").slider(Text("launch overhead")).seconds(device.launch);
+    f.key("launch", "time added to every kernel").since(kWithSites).slider(Text("launch overhead")).seconds(device.launch);
     f.key("streams", "tasks that a device holds at once; their copies overlap with a kernel")
+        .since(kWithSites)
         .byDefault(1)
         .slider(Text("streams", "of a device"))
         .whole(device.streams, 1, 128);
     f.key("bitstream", "size of the configuration that an FPGA loads at every setup")
+        .since(kWithSites)
         .slider(Text("bitstream"))
         .slidersIf(device.bitstream > 0)
         .quantity(device.bitstream, Dimension::bytes);
     f.key("reconfigurationBandwidth", "rate at which the bitstream is loaded; default 400 MB/s")
+        .since(kWithSites)
         .byDefault(AcceleratorInfo().reconfigurationBandwidth)
         .notZero()
         .slider(Text("reconfiguration bandwidth"), kRateRange)
@@ -139,15 +146,16 @@ void describeInlineNode(Fields& f, InlineNode& node) {
         .whole(node.cores, isStorage ? 0 : 1, kMostTaskCores);
     describeNodeEquipment(f, node);
     f.key("group", "rack, zone or region").text(node.group);
-    f.key("labels", "words by which tasks may ask for the node").list(node.labels, [](FieldDef& each, std::string& label) {
-        each.notEmpty(Text("holds an empty text")).text(label);
-    });
+    f.key("labels", "words by which tasks may ask for the node")
+        .since(kWithShapes)
+        .list(node.labels, [](FieldDef& each, std::string& label) { each.notEmpty(Text("holds an empty text")).text(label); });
     f.key("storage", "whether the node holds the workflow's inputs").boolean(node.storage);
     f.key("disks", "disks of the node; the first holds its data").objects("disk", node.disks, describeNodeDisk);
     declareProfile(f.key("speedProfile", "factor of the node's speed over time"), Text("speed"), node.speedProfile, {});
     declareProfile(f.key("stateProfile", "state over time; at 0 the node is off and its running tasks are lost"), Text("state"),
                    node.stateProfile, kStateRange);
     f.key("person", "makes the node a crowd worker of this kind, such as expert[pay=2]")
+        .since(kWithPeople)
         .schema(R"({"type": "string"})")
         .registry(personRegistry)
         .spec(node.person);
@@ -293,7 +301,7 @@ void describeInlineLinks(Fields& f, InlinePlatform& platform) {
             describeRegularNetwork(network, platform, isStar);
         });
     }
-    f.key("graph", "a network of switches and cables").object("linkGraph", platform.graph, describeLinkGraph);
+    f.key("graph", "a network of switches and cables").since(kWithJobs).object("linkGraph", platform.graph, describeLinkGraph);
     f.key("profiles", "how links change over time").objects("linkProfiles", platform.profiles, describeLinkProfiles);
 }
 
@@ -350,6 +358,7 @@ void describeInlinePlatform(Fields& f, InlinePlatform& platform) {
         .writtenIf(platform.graph.has_value() || !platform.bandwidth.empty())
         .object("links", platform, describeInlineLinks);
     f.key("positions")
+        .since(kWithJobs)
         .mayHaveNoEffect("only the editor reads them")
         .objects("position", platform.positions, describeInlinePosition);
 }

@@ -76,8 +76,8 @@ RetryPolicy declareRetryPreset(FieldDef field, std::string& preset) {
 
 void describeRetryPolicy(Fields& f, RetryPolicy& retry) {
     f.about("what happens after a failed attempt");
-    const RetryPolicy absent =
-        declareRetryPreset(f.key("preset", "a known policy that sets the defaults of the other keys"), retry.preset);
+    const RetryPolicy absent = declareRetryPreset(
+        f.key("preset", "a known policy that sets the defaults of the other keys").since(kWithFailures), retry.preset);
     f.key("attempts", "failed attempts after which a task fails permanently")
         .byDefault(absent.maxAttempts)
         .slider(Text("attempts"))
@@ -91,31 +91,42 @@ void describeRetryPolicy(Fields& f, RetryPolicy& retry) {
         .writtenAsFloat()
         .slider(Text("backoff multiplier"))
         .quantity(retry.multiplier, Dimension::number, 1, 1e6);
-    declareAttemptTime(
-        f.key("cap", "maximum backoff; default: none").byDefault(absent.cap).slider(Text("maximum backoff"), kPositiveTime),
-        retry.cap);
-    f.key("jitter", "how the backoff is randomised").byDefault(absent.jitter).choice(retry.jitter, jitterWords());
+    declareAttemptTime(f.key("cap", "maximum backoff; default: none")
+                           .since(kWithFailures)
+                           .byDefault(absent.cap)
+                           .slider(Text("maximum backoff"), kPositiveTime),
+                       retry.cap);
+    f.key("jitter", "how the backoff is randomised")
+        .since(kWithFailures)
+        .byDefault(absent.jitter)
+        .choice(retry.jitter, jitterWords());
     f.key("spread", "size of proportional jitter, as a share of the backoff")
+        .since(kWithFailures)
         .byDefault(absent.spread)
         .writtenAsFloat()
         .slider(Text("jitter"))
         .slidersIf(retry.jitter == Jitter::proportional)
         .fraction(retry.spread);
     declareAttemptTime(f.key("timeout", "time limit of each attempt, counted from when its task is ready; default: none")
+                           .since(kWithFailures)
                            .byDefault(absent.timeout)
                            .slider(Text("timeout"), kPositiveTime),
                        retry.timeout);
     f.key("abandoned", "with 'run', an attempt that timed out keeps its cores or its place in the queue")
+        .since(kWithFailures)
         .byDefault(absent.abandonedRuns)
         .choice(retry.abandonedRuns, {"stop", "run"});
     f.key("then", "whether a task that fails permanently ends the run or is dropped")
+        .since(kWithFailures)
         .byDefault(absent.dropsFailed)
         .choice(retry.dropsFailed, {"fail", "drop"});
     f.key("budget", "retry budget; a number alone is its 'share'")
+        .since(kWithFailures)
         .shortFor("share")
         .title(Text("retry budget"))
         .object("retryBudget", retry.budget, describeRetryBudget);
     f.key("breaker", "circuit breaker; a number alone is its 'failures'")
+        .since(kWithFailures)
         .shortFor("failures")
         .title(Text("circuit breaker"))
         .object("breaker", retry.breaker, describeCircuitBreaker);
@@ -192,16 +203,19 @@ void describeSpeculation(Fields& f, SpeculationPolicy& second) {
             .slider(Text("Speculate after this many expected runtimes"))
             .quantity(second.after, Dimension::number, 1, 1e6);
     const bool percentileIsSet = f.key("percentile", "use this percentile of the measured durations of tasks of the same kind")
+                                     .since(kWithFailures)
                                      .insteadOf("delay")
                                      .slider(Text("Speculate after this percentile of runtimes"), {Dimension::number, 1e-9, 100})
                                      .number(second.percentile, 0, 100);
     f.key("samples", "number of measured durations that the percentile needs")
+        .since(kWithFailures)
         .byDefault(SpeculationPolicy().samples)
         .slider(Text("Runtimes that a percentile needs"))
         .slidersIf(second.percentile > 0)
         .whole(second.samples, 1, kMaxCountedAttempts);
     const bool delayIsSet = declareAttemptTime(
-        f.key("delay", "use this fixed time").slider(Text("Speculate after this time"), kPositiveTime), second.delay);
+        f.key("delay", "use this fixed time").since(kWithFailures).slider(Text("Speculate after this time"), kPositiveTime),
+        second.delay);
     if (afterIsSet && second.after == 0) second = {};
     if (percentileIsSet && second.percentile > 0) second.delay = 0;
     if (delayIsSet && second.delay > 0) second.percentile = 0;
@@ -244,15 +258,22 @@ void describeAttempts(Fields& f, ScenarioFile& file) {
         .object("retry", file.retry, describeRetryPolicy);
     f.key("copies", "runs each task on several nodes")
         .alias("taskReplicas")
+        .since(kWithFailures)
         .shortFor("count")
         .writtenIf(file.copies != TaskReplication())
         .object("copies", file.copies, describeTaskReplication);
-    f.key("checksums").orFlag().title(Text("Checksums")).object("checksums", file.checksums, describeChecksums);
+    f.key("checksums")
+        .since(kWithFailures)
+        .orFlag()
+        .title(Text("Checksums"))
+        .object("checksums", file.checksums, describeChecksums);
     f.key("shedding", "load shedding")
+        .since(kWithFailures)
         .shortFor("queue")
         .writtenIf(file.shedding != Shedding())
         .object("shedding", file.shedding, describeShedding);
     f.key("giveUp", "drops tasks that miss their deadline")
+        .since(kWithFailures)
         .shortFor("when")
         .presentIf(file.giveUp != GivingUp())
         .object("giveUp", file.giveUp, describeGivingUp);
@@ -261,6 +282,7 @@ void describeAttempts(Fields& f, ScenarioFile& file) {
 void declareSpeculation(Fields& f, SpeculationPolicy& second, bool hasSliders) {
     f.key("secondAttempts", "starts a second attempt of a slow task")
         .alias("speculativeExecution")
+        .since(kWithShapes)
         .writtenIf(second.after != 0)
         .slidersIf(hasSliders)
         .object("secondAttempts", second, describeSpeculation);

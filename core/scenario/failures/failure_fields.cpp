@@ -44,6 +44,7 @@ void describeFaultScope(Fields& f, FaultSubject subject, FaultScope& scope, std:
         }
         const bool isDefault = isPlural && each == FaultScope::node && names == "*";
         f.key(key, isPlural && row.pluralHelp != nullptr ? row.pluralHelp : row.help)
+            .since(each == FaultScope::node ? kPlainRuns : kWithFailures)
             .writtenIf(scope == each && !isDefault)
             .text(names);
     }
@@ -91,8 +92,10 @@ void describeRandomFailures(Fields& f, RandomFailures& random) {
     describeFaultScope(f, FaultSubject::several, random.scope, random.nodes);
     describeFaultMeans(f, random.scope, random.meanTimeToFailure, random.meanTimeToRepair, random.distributions);
     f.key("failsWhileDown", "the time to the next failure counts from the last failure, not from its repair")
+        .since(kWithFailures)
         .boolean(random.failsWhileDown);
     f.key("burst", "correlated failures")
+        .since(kWithFailures)
         .writtenIf(random.burst != FailureBurst())
         .object("burst", random.burst, describeFailureBurst);
 }
@@ -169,6 +172,7 @@ void describeMessageFault(Fields& f, MessageFault& fault) {
         .slider(Text("maximum messages"), {Dimension::number, 1, 9e15, true})
         .whole(fault.most);
     f.key("inOrder", "later messages of the same sender and receiver wait behind a delayed one, as in TCP")
+        .since(kWithJsonPrograms)
         .boolean(fault.inOrder);
 }
 
@@ -270,19 +274,20 @@ void describeFailurePlan(Fields& f, FailurePlan& plan) {
     f.key("crashes", "crashes at fixed times").objects("crash", plan.crashes, describeNodeCrash);
     f.key("random", "crashes at random times").objects("randomFailures", plan.random, describeRandomFailures);
     f.key("slowdowns").objects("slowdown", plan.slowdowns, describeSlowdown);
-    f.key("pauses").objects("pause", plan.pauses, describeNodePause);
-    f.key("restarts").objects("rollingRestart", plan.restarts, describeRollingRestart);
-    f.key("spot", "interruptions of spot nodes").objects("spot", plan.spot, describeSpotReclaims);
+    f.key("pauses").since(kWithFailures).objects("pause", plan.pauses, describeNodePause);
+    f.key("restarts").since(kWithFailures).objects("rollingRestart", plan.restarts, describeRollingRestart);
+    f.key("spot", "interruptions of spot nodes").since(kWithJobs).objects("spot", plan.spot, describeSpotReclaims);
     f.key("cuts").alias("linkFailures").objects("cut", plan.cuts, describeLinkCut);
     f.key("randomCuts").alias("randomLinkFailures").objects("randomCuts", plan.randomCuts, describeRandomCuts);
-    f.key("messages").objects("messageFault", plan.messages, describeMessageFault);
-    f.key("partitions", "network partitions").objects("partition", plan.partitions, describePartition);
-    f.key("taskErrors").objects("taskErrors", plan.taskErrors, describeTaskErrors);
-    f.key("stragglers").objects("stragglers", plan.stragglers, describeStragglers);
-    f.key("corruption").objects("corruption", plan.corruption, describeCorruption);
-    f.key("domains").objects("faultDomain", plan.domains, describeFaultDomain);
-    f.key("log", "path of a table of recorded failures, relative to the scenario file").text(plan.log);
+    f.key("messages").since(kWithPrograms).objects("messageFault", plan.messages, describeMessageFault);
+    f.key("partitions", "network partitions").since(kWithPrograms).objects("partition", plan.partitions, describePartition);
+    f.key("taskErrors").since(kWithFailures).objects("taskErrors", plan.taskErrors, describeTaskErrors);
+    f.key("stragglers").since(kWithFailures).objects("stragglers", plan.stragglers, describeStragglers);
+    f.key("corruption").since(kWithFailures).objects("corruption", plan.corruption, describeCorruption);
+    f.key("domains").since(kWithFailures).objects("faultDomain", plan.domains, describeFaultDomain);
+    f.key("log", "path of a table of recorded failures, relative to the scenario file").since(kWithFailures).text(plan.log);
     f.key("need", "nodes that must be up for serviceAvailability; default more than half")
+        .since(kWithFailures)
         .slider(Text("Nodes that the service needs"))
         .whole(plan.need, 0, kMaxInFaultCounts);
     f.key("stallTimeout", "time that a transfer stalls on a failed link before it fails and is requested again; default 60 s")

@@ -101,10 +101,11 @@ void describeFaultShapes(Fields& f, FaultDistributions& shapes, const char* upKe
     };
     declareFaultShape(
         f.key("uptime",
-              "distribution of the time to the fault: exponential (default), weibull[shape=0.7], lognormal[sigma=1.2] or fixed"),
+              "distribution of the time to the fault: exponential (default), weibull[shape=0.7], lognormal[sigma=1.2] or fixed")
+            .since(kWithFailures),
         Text("uptime"), shapes.up, upKey, hasShape(upKey), areUsed);
-    declareFaultShape(f.key("downtime", "distribution of the fault's duration, written like 'uptime'"), Text("downtime"),
-                      shapes.down, downKey, hasShape(downKey), areUsed);
+    declareFaultShape(f.key("downtime", "distribution of the fault's duration, written like 'uptime'").since(kWithFailures),
+                      Text("downtime"), shapes.down, downKey, hasShape(downKey), areUsed);
 }
 
 }  // namespace
@@ -155,6 +156,7 @@ void declareFaultRepeat(Fields& f, FaultMoment& moment, Time length, const char*
     const NumberRange gaps{Dimension::time, std::max(kShortestFaultGap, length.seconds()),
                            std::max(kAnyTime.high, length.seconds())};
     f.key("repeat", "period with which the fault repeats, from start to start")
+        .since(kWithFailures)
         .slider(Text("repeats every"), gaps)
         .slidersIf(hasSlider && !length.isNever())
         .seconds(moment.repeat, kShortestFaultGap, kLongestFaultTime);
@@ -180,6 +182,7 @@ void declareSpellDuration(FieldDef field, const FaultSpellMembers& spell, const 
 void describeSpellRecurrence(Fields& f, const FaultSpellMembers& spell) {
     declareFaultRepeat(f, spell.moment, spell.duration, "duration", spell.every == 0);
     declareFaultMean(f.key("every", "mean random time from the end of one fault to the next")
+                         .since(kWithFailures)
                          .slider(Text("mean interval"), {Dimension::time, kShortestFaultGap, kAnyTime.high})
                          .slidersIf(!spell.duration.isNever() && spell.moment.repeat == 0),
                      spell.every, spell.distributions.up);

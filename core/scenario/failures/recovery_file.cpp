@@ -53,10 +53,11 @@ void describeCheckpointKeys(Fields& f, CheckpointSpec& save, bool* ofMemory) {
     if (!bytesComeLast) declareBytes();
     f.key("to", "the node that stores the checkpoint; default: the storage node, or else the task's own").text(save.to);
     f.key("restart", "time to restart from a checkpoint")
+        .since(kWithFailures)
         .slider(Text("time to restart from a checkpoint"))
         .slidersIf(save.isOn())
         .seconds(save.restart, 0, kLongestRecoveryTime);
-    f.key("last", "whether a checkpoint is also written when the work is done").boolean(save.last);
+    f.key("last", "whether a checkpoint is also written when the work is done").since(kWithFailures).boolean(save.last);
     if (bytesComeLast) declareBytes();
     if (!save.isOn()) f.fail("every", Message("must be positive"));
 }
@@ -99,6 +100,7 @@ void describeRecovery(Fields& f, ScenarioFile& file) {
     FailureDetection& detection = file.detection;
     f.key("detection",
           "the failure detector from which schedulers learn of crashes: heartbeat, phi or swim; absent: they know at once")
+        .since(kWithFailures)
         .orWord("none")
         .textFor("use")
         .implies("heartbeat")
@@ -108,11 +110,13 @@ void describeRecovery(Fields& f, ScenarioFile& file) {
         .object("detection", detection, describeFailureDetection);
     f.key("savePoints", "checkpoints for every task that has no 'checkpoint' of its own")
         .alias("checkpoints")
+        .since(kWithFailures)
         .orWord("none")
         .writtenIf(file.savePoints.save.isOn())
         .title(Text("Checkpoints"))
         .object("savePoints", file.savePoints, describeCheckpointPolicy);
     f.key("lineage", "whether a lost output is recomputed; if false, its whole workload restarts")
+        .since(kWithFailures)
         .byDefault(true)
         .boolean(file.lineage);
 }

@@ -48,6 +48,7 @@ void describeAutoscaling(Fields& f, Autoscaling& scaling) {
             f.fail("autoscaler." + key, Message("is a parameter of the rule; write it as in \"hpa[%1=...]\"", {key}));
     // The pools may not fit another rule, so a rule that is set by path replaces them.
     f.key("autoscaler", "autoscaling policy (see 'clusterloom autoscalers'); the platform gives the maximum size")
+        .since(kWithJobs)
         .orWord("none")
         .textFor("use")
         .replacedWhole()

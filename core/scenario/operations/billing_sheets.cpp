@@ -140,14 +140,17 @@ void describeNodePrice(Fields& f, NodePrice& price, const NodePrice& common) {
     describeSheetNodes(f, price.kind);
     const char* const onlyForPlans = "only plans add nodes of an instance type";
     f.key("cores", "cores of an instance type that 'plan' may add; such a row has a name and no 'on'")
+        .since(kWithSites)
         .mayHaveNoEffect(onlyForPlans)
         .schemaPatch(kSchemaWithoutMaximum)
         .whole(price.type.cores, 1, 1'000'000);
     f.key("gpus", "GPUs of the instance type")
+        .since(kWithSites)
         .mayHaveNoEffect(onlyForPlans)
         .schemaPatch(kSchemaWithoutMaximum)
         .whole(price.type.gpus, 0, 10'000);
     f.key("memory", "memory of the instance type, in bytes or with a unit")
+        .since(kWithSites)
         .mayHaveNoEffect(onlyForPlans)
         .schema(R"({"type": ["number", "string"]})")
         .quantity(price.type.memory, Dimension::memory, 1);
@@ -198,6 +201,7 @@ void describeTrafficPrice(Fields& f, TrafficPrice& price) {
         price.name = (price.from.empty() ? "*" : joinTexts(price.from, ", ")) + " > " +
                      (price.to.empty() ? "*" : joinTexts(price.to, ", "));
     f.key("across", "the widest boundary that the data crosses; each provider then counts its own tiers")
+        .since(kWithSites)
         .orOne()
         .list(price.across, [](FieldDef& each, Boundary& boundary) {
             each.choice(boundary, {kBoundaryWords.begin(), kBoundaryWords.end()});
@@ -225,7 +229,7 @@ void describeStoragePrice(Fields& f, StoragePrice& price) {
         .quantity(price.bytes, Dimension::bytes, 0, kGreatestRate * kBytesInGigabyte);
     declareRate(f.key("perRequest", "price of a transfer from or to the storage node, or of a request to an object store"),
                 price.perRequest);
-    declareRate(f.key("perPut", "price of a write to an object store; default: perRequest"), price.perPut);
+    declareRate(f.key("perPut", "price of a write to an object store; default: perRequest").since(kWithFailures), price.perPut);
 }
 
 // The curve is a published server, a table, or idle and peak power. A server's source is added to `credits`.

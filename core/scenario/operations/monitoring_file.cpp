@@ -101,8 +101,10 @@ void walkAlertThreshold(const NumberWalk& at, AlertRuleSpec& rule) {
 }
 
 void describeRuleTiming(Fields& f, RuleTiming& timing) {
-    declareMonitorTime(f.key("interval", "time between evaluations of the rule; default: the monitor's"), timing.interval);
-    declareMonitorTime(f.key("queryOffset", "the rule is evaluated for a time this far in the past"), timing.queryOffset);
+    declareMonitorTime(f.key("interval", "time between evaluations of the rule; default: the monitor's").since(kWithSites),
+                       timing.interval);
+    declareMonitorTime(f.key("queryOffset", "the rule is evaluated for a time this far in the past").since(kWithSites),
+                       timing.queryOffset);
 }
 
 void describeAlertRule(Fields& f, AlertRuleSpec& rule) {
@@ -257,6 +259,7 @@ void describeMonitor(Fields& f, Monitoring& monitoring) {
 
 void describeMonitoring(Fields& f, std::optional<Monitoring>& monitoring) {
     f.key("monitoring", "series, alerting rules and service level objectives (see 'clusterloom alerts --list')")
+        .since(kWithFailures)
         .orFlag()
         .orWord("default")
         .orWord("none")

@@ -70,6 +70,7 @@ void describeStore(Fields& f, Storage& storage) {
 
 void describeStorage(Fields& f, Storage& storage) {
     f.key("storage", "the store that keeps files, and the workflow's inputs and outputs (clusterloom stores)")
+        .since(kWithFailures)
         .orWord("none")
         .textFor("use")
         .implies(kFileSystemName)

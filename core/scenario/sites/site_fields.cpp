@@ -97,6 +97,7 @@ bool operator==(const SitePlatform& a, const SitePlatform& b) { return a.list ==
 void describeSitePlatform(Fields& f, SitePlatform& platform) {
     SiteList list = platform.list != nullptr ? *platform.list : SiteList();
     f.key("sites", "zones of cloud regions, sites at the edge, and groups of devices")
+        .since(kWithSites)
         .required()
         .notEmpty(Text("names no site"))
         .atMost(kMaxSites, Text("more than %1 sites"))

@@ -11,36 +11,55 @@ constexpr std::uint32_t kMaxTaskItems = 0xFFFFFFFFu;
 void describeTaskTerms(Fields& f, TaskTerms& terms) {
     f.key("parts",
           "number of parts that start and end together, on one node or several; each takes the task's cores, memory and device")
+        .since(kWithShapes)
         .byDefault(1)
         .slider(Text("parts"))
         .whole(terms.parts, 1, kMaxParts);
     f.key("partsPerNode", "number of parts placed on one node; must divide 'parts'")
+        .since(kWithSites)
         .byDefault(1)
         .schemaPatch(kSchemaWithoutMaximum)
         .whole(terms.partsPerNode, 1, kMaxParts);
-    f.key("wholeNodes", "every part has a node to itself").boolean(terms.wholeNodes);
+    f.key("wholeNodes", "every part has a node to itself").since(kWithShapes).boolean(terms.wholeNodes);
     f.key("on", "names, labels or groups of nodes, any of which will do; absent: anywhere")
+        .since(kWithShapes)
         .orOne()
         .list(terms.on, [](FieldDef& each, std::string& name) { each.notEmpty(Text("holds an empty text")).text(name); });
-    f.key("near", "a file: the first part runs on the node that made it, or in that node's group").text(terms.near);
-    f.key("apart", "tasks with the same value never share a node at the same time").alias("antiAffinity").text(terms.apart);
-    f.key("together", "tasks with the same value start at the same time (gang scheduling)").alias("gang").text(terms.together);
-    f.key("save").alias("checkpoint").presentIf(terms.save.isOn()).object("save", terms.save, describeTaskCheckpoints);
+    f.key("near", "a file: the first part runs on the node that made it, or in that node's group")
+        .since(kWithShapes)
+        .text(terms.near);
+    f.key("apart", "tasks with the same value never share a node at the same time")
+        .alias("antiAffinity")
+        .since(kWithShapes)
+        .text(terms.apart);
+    f.key("together", "tasks with the same value start at the same time (gang scheduling)")
+        .alias("gang")
+        .since(kWithShapes)
+        .text(terms.together);
+    f.key("save")
+        .alias("checkpoint")
+        .since(kWithShapes)
+        .presentIf(terms.save.isOn())
+        .object("save", terms.save, describeTaskCheckpoints);
 }
 
 void describeKernelTerms(Fields& f, KernelTerms& kernel) {
     f.key("devices", "kinds of accelerator, or cpu, among which the scheduler chooses")
+        .since(kWithSites)
         .orOne()
         .list(kernel.devices, [](FieldDef& each, std::string& kind) { each.notEmpty(Text("holds an empty text")).text(kind); });
     f.key("operations", "relative shares of the work by class of operation, such as scalar, gemm or fft")
+        .since(kWithSites)
         .map(kernel.operations, [](FieldDef& each, double& share) {
             each.notZero().slider(Text("share of %1"), kAboveZeroRange).quantity(share, Dimension::number, 0, 1e30);
         });
     f.key("intensity", "arithmetic intensity: flop for each byte of memory traffic; absent: memory never limits")
+        .since(kWithSites)
         .slider(Text("arithmetic intensity"))
         .slidersIf(kernel.intensity > 0)
         .quantity(kernel.intensity, Dimension::number);
     f.key("deviceMemory", "memory that the task needs on its device")
+        .since(kWithSites)
         .slider(Text("device memory"), kMemoryRange)
         .slidersIf(kernel.deviceMemory > 0)
         .quantity(kernel.deviceMemory, Dimension::memory);
@@ -89,10 +108,10 @@ void describeInlineTask(Fields& f, InlineTask& task) {
         .slider(Text("priority"))
         .number(task.priority, -kMostPriority, kMostPriority);
     describeTaskTerms(f, task.terms);
-    f.key("estimate", "runtime that the user requested; batch policies plan with it").seconds(task.job.estimate);
-    f.key("deadline", "time after its release by which the task should finish").seconds(task.job.deadline);
-    f.key("user", "the submitting user, for fair share and limits").text(task.job.user);
-    f.key("queue", "the queue or partition it was submitted to").text(task.job.queue);
+    f.key("estimate", "runtime that the user requested; batch policies plan with it").since(kWithJobs).seconds(task.job.estimate);
+    f.key("deadline", "time after its release by which the task should finish").since(kWithJobs).seconds(task.job.deadline);
+    f.key("user", "the submitting user, for fair share and limits").since(kWithJobs).text(task.job.user);
+    f.key("queue", "the queue or partition it was submitted to").since(kWithJobs).text(task.job.queue);
 }
 
 void describeInlineEdge(Fields& f, InlineEdge& edge) {
@@ -124,6 +143,7 @@ void describeInlineWorkload(Fields& f, InlineWorkload& workload) {
     f.key("edges").objects("edge", workload.edges, describeInlineEdge);
     f.key("files").objects("file", workload.files, describeInlineFile);
     f.key("positions")
+        .since(kWithSlotSharing)
         .mayHaveNoEffect("only the editor reads them")
         .objects("taskPosition", workload.positions, describeTaskPosition);
 }

@@ -145,24 +145,31 @@ void describeSchedulerHost(Fields& f, Spec& scheduler, SchedulerHost& host) {
         .slider()
         .spec(scheduler);
     f.key("on", "the node that hosts the scheduler; messages cross the network, and the scheduler fails with this node")
+        .since(kWithShapes)
         .text(host.on);
-    declareDelay(
-        f.key("hear", "delay until the scheduler learns of an event, in addition to network latency").alias("reportDelay"),
-        Text("report delay"), host.hear);
-    declareDelay(f.key("tell", "delay until a node learns of a decision, in addition to network latency").alias("dispatchDelay"),
+    declareDelay(f.key("hear", "delay until the scheduler learns of an event, in addition to network latency")
+                     .alias("reportDelay")
+                     .since(kWithShapes),
+                 Text("report delay"), host.hear);
+    declareDelay(f.key("tell", "delay until a node learns of a decision, in addition to network latency")
+                     .alias("dispatchDelay")
+                     .since(kWithShapes),
                  Text("dispatch delay"), host.tell);
-    declareDelay(f.key("perTask", "time for each decision; decisions are made one at a time"), Text("time for a decision"),
-                 host.perTask);
-    declareDelay(f.key("start", "launch overhead of a task; tasks shorter than half of it have none"),
+    declareDelay(f.key("perTask", "time for each decision; decisions are made one at a time").since(kWithShapes),
+                 Text("time for a decision"), host.perTask);
+    declareDelay(f.key("start", "launch overhead of a task; tasks shorter than half of it have none").since(kWithShapes),
                  Text("time to start a task"), host.start);
-    declareDelay(f.key("transfer", "start-up overhead of a transfer"), Text("time to start a transfer"), host.transfer);
+    declareDelay(f.key("transfer", "start-up overhead of a transfer").since(kWithShapes), Text("time to start a transfer"),
+                 host.transfer);
     f.key("takeover", "failover time, after which a successor continues from the saved state; absent: everything restarts")
+        .since(kWithShapes)
         .notZero(Text("must be positive; leave it out for no successor"))
         .insteadOf("standby")
         .slider(Text("failover time"), kPositiveTime)
         .slidersIf(!host.on.empty())
         .seconds(host.takeover, 0, kLongestDelay);
     f.key("standby", "a second scheduler that takes over when this one's node dies")
+        .since(kWithFailures)
         .textFor("kind")
         .presentIf(host.standby.kind != Standby::Kind::none)
         .title(Text("standby"))
@@ -190,6 +197,7 @@ void declareWorkloadSource(FieldDef field, WorkloadSource& source, bool isOnly) 
 
 void declareAdditions(Fields& f, std::vector<AdditionSpec>& additions, bool hasSliders) {
     f.key("additions", "tasks that join the running workload in this order; the scheduler does not know them in advance")
+        .since(kWithShapes)
         .slidersIf(hasSliders)
         .list(additions, [](FieldDef& each, AdditionSpec& addition) {
             each.object("addition", [&](Fields& inner) { describeAddition(inner, addition, each.index()); });

@@ -54,13 +54,15 @@ void refuseTwins(Fields& f, const char* key, const std::vector<Rule>& rules) {
 
 void describeBatchRules(Fields& f, BatchRules& rules) {
     f.key("usable", "share of the nodes that take jobs under batch policies")
+        .since(kWithSites)
         .byDefault(1)
         .writtenAsFloat()
         .quantity(rules.usable, Dimension::number, 0.001, 1);
     f.key("queues", "the queues of a batch system; a job goes to the one it names, else to the first that admits it")
+        .since(kWithJobs)
         .atMost(kMaxQueueRules, Text("more than %1 queues"))
         .objects("queue", rules.queues, describeQueueRule);
-    f.key("users", "shares and limits under batch policies").objects("user", rules.users, describeUserRule);
+    f.key("users", "shares and limits under batch policies").since(kWithJobs).objects("user", rules.users, describeUserRule);
     refuseTwins(f, "queues", rules.queues);
     refuseTwins(f, "users", rules.users);
 }

@@ -15,6 +15,7 @@
 #include "core/domains/training/group_times.h"
 #include "core/domains/training/split_search.h"
 #include "core/domains/training/training_job.h"
+#include "core/io/archive/run_schema.h"
 #include "core/systems/gang/gang_servers.h"
 #include "core/systems/megatron/megatron_messages.h"
 #include "core/systems/stated_times.h"
@@ -263,7 +264,8 @@ System megatronSystem() {
             .accepts = {JobFormKind::training},
             .family = SystemFamily::training,
             .remedies = gangRemedies(),
-            .runsOnlyOwnJobs = true};
+            .runsOnlyOwnJobs = true,
+            .savedFormat = kWithPeople};
 }
 
 }  // namespace loom

@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/unused_params.h"
 #include "core/domains/dataflow/system_job.h"
+#include "core/io/archive/run_schema.h"
 #include "core/systems/gang/gang_servers.h"
 #include "core/systems/mpi/mpi_messages.h"
 #include "core/systems/mpi/mpi_tally.h"
@@ -167,7 +168,8 @@ System mpiSystem() {
             .family = SystemFamily::ranks,
             .remedies = gangRemedies(),
             .variedParameter = "library",
-            .variedValues = {"mpich", "openmpi"}};
+            .variedValues = {"mpich", "openmpi"},
+            .savedFormat = kWithPeople};
 }
 
 }  // namespace loom

@@ -82,7 +82,7 @@ void describeRecordedStage(Fields& f, RecordedStage& stage) {
     f.key("fetched", "shuffle bytes that a task reads")
         .writtenWithoutUnit()
         .quantities(stage.fetched, Dimension::bytes, kMaxOfPartition);
-    f.key("causes").object("stageCauses", stage.causes, describeStageCauses);
+    f.key("causes").since(kWithSites).object("stageCauses", stage.causes, describeStageCauses);
 }
 
 void describeRecordedAction(Fields& f, RecordedAction& times) {
@@ -121,7 +121,7 @@ void describeRecordedApplication(Fields& f, RecordedApplication& recorded) {
     f.about("what a log says of the whole application");
     f.key("version", "version of Spark, such as 3.5.1").text(recorded.version);
     f.key("settings", "NAME=VALUE, as logged").list(recorded.settings, declareRecordedSetting);
-    f.key("cluster").object("recordedCluster", recorded.cluster, describeRecordedCluster);
+    f.key("cluster").since(kWithSites).object("recordedCluster", recorded.cluster, describeRecordedCluster);
     f.key("executors", "the executors that came late or left early")
         .objects("recordedExecutor", recorded.executors, describeRecordedExecutor);
 }

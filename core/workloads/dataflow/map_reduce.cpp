@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/domains/dataflow/dataflow.h"
+#include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
 namespace loom {
@@ -66,9 +67,9 @@ Generator mapReduceGenerator() {
           numberParam("selectivity", "1", 0, 1000, "bytes a map writes for each byte it reads"),
           workParam("map-work", "10 Gflop", "work of a map, flop"),
           workParam("reduce-work", "10 Gflop", "work of a reduce, flop"),
-          numberParam("skew", "0", 0, 10, "Zipf exponent of the bytes and work of the reduces; 0 = even"),
-          numberParam("hot", "0", 0, 1, "share of all bytes and reduce work that the first reduce gets at least"),
-          numberParam("combiner", "1", 0, 1, "share of the bytes and reduce work left after each map has combined its output; 1 = no combiner")}},
+          numberParam("skew", "0", 0, 10, "Zipf exponent of the bytes and work of the reduces; 0 = even").since(kWithJobs),
+          numberParam("hot", "0", 0, 1, "share of all bytes and reduce work that the first reduce gets at least").since(kWithJobs),
+          numberParam("combiner", "1", 0, 1, "share of the bytes and reduce work left after each map has combined its output; 1 = no combiner").since(kWithJobs)}},
         buildMapReduce, nullptr, buildMapReduceJob};
 }
 

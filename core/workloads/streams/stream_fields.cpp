@@ -41,6 +41,7 @@ void describeStreamOperator(Fields& f, StreamOperatorSpec& op) {
     f.key("keys", "number of keys by which events are partitioned; default: chained or round robin")
         .whole(op.keys, 1, kMaxStreamKeys);
     f.key("rebalance", "takes its events round robin, even where it could be chained to its input")
+        .since(kWithSlotSharing)
         .mayHaveNoEffect("only operators of equal parallelism that share slots are chained")
         .boolean(op.rebalances);
     f.key("skew", "Zipf exponent of the keys' frequencies").quantity(op.skew, Dimension::number, 0, kMaxKeySkew);

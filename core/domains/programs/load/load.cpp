@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "core/io/archive/run_schema.h"
+
 namespace loom {
 
 namespace {
@@ -85,7 +87,8 @@ Program loadProgram() {
             {"work", ParamType::quantity, "1 s", "compute time per round, in s", 1e-6, 1e6, {}, Dimension::time},
             {"every", ParamType::quantity, "2 s", "time from one round to the next, in s", 0, 1e6, {}, Dimension::time},
             {"times", ParamType::integer, "10", "rounds of each process", 1, 1e7, {}, Dimension::number},
-        }};
+        },
+        kWithShapes};
     program.words.states = {{"resting", Tone::quiet}, {"busy", Tone::active}};
     program.words.detail = "round";
     program.words.figures = {"rounds", "meanResponse"};

@@ -5,6 +5,7 @@
 
 #include "core/domains/programs/membership/accrual.h"
 #include "core/domains/programs/membership/outlook.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -201,7 +202,8 @@ Program phiProgram() {
         {"phi",
          "phi accrual failure detector: learns the timeout from past heartbeats",
          "Hayashibara, Défago, Yared, Katayama, SRDS 2004; as in Akka",
-         {}},
+         {},
+         kWithFailures},
         {{"threshold",
           ParamType::number,
           "8",

@@ -1,6 +1,7 @@
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/gpu_cluster.h"
 
@@ -67,12 +68,15 @@ Result<Platform> buildGpuCluster(const Params& params, std::uint64_t /*seed*/, s
 }  // namespace
 
 PlatformBuilder gpuClusterBuilder() {
-    std::vector<std::string> names;
-    for (const Gpu& gpu : gpuCatalogue()) names.push_back(gpu.name);
+    std::vector<std::string> names, newer;
+    for (const Gpu& gpu : gpuCatalogue()) {
+        names.push_back(gpu.name);
+        if (!isGpuOfVersion17(gpu)) newer.push_back(gpu.name);
+    }
     const ParamDefs params{
         integerParam("servers", "2", 1, kMaxGpus, "servers"),
         integerParam("gpus", "8", 1, 1024, "GPUs of a server; each is a node"),
-        choiceParam("gpu", names, "the GPU; it decides all values that are left empty"),
+        choiceParam("gpu", names, "the GPU; it decides all values that are left empty").choicesSince(kWithServing, newer),
         bandwidthParam("inside", "", "bandwidth from a GPU to the others in its server, each direction, B/s"),
         latencyParam("insideLatency", "4us", "latency between two GPUs of a server, s"),
         bandwidthParam("port", "", "bandwidth of a port to other servers, each way, B/s"),
@@ -89,7 +93,8 @@ PlatformBuilder gpuClusterBuilder() {
         latencyParam("launch", "", "time that a matrix product takes at least, s"),
         numberParam("watts", "", 0, 1e6, "power of a GPU at full load, W")
             .mayHaveNoEffect("only plans of training read it; a run takes its watts from 'power'")};
-    return {{kGpuClusterName, "servers of GPUs, with a switch inside each and a leaf-spine network between them", "", params},
+    return {{kGpuClusterName, "servers of GPUs, with a switch inside each and a leaf-spine network between them", "", params,
+             kWithPeople},
             buildGpuCluster};
 }
 

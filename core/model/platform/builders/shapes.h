@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <string>
 
+#include "core/io/archive/run_schema.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/zones/cluster_links.h"
 #include "core/model/platform/zones/fat_tree.h"
@@ -13,7 +14,7 @@ namespace loom {
 
 inline constexpr std::uint64_t kMostShapeCables = 400'000;
 
-inline ParamDef usedParam() { return integerParam("used", "0", 0, 1e6, "nodes that compute, from the first; the others only forward; 0 = all"); }
+inline ParamDef usedParam() { return integerParam("used", "0", 0, 1e6, "nodes that compute, from the first; the others only forward; 0 = all").since(kWithJobs); }
 
 inline Status keepUsedNodes(PlatformDraft& draft, std::size_t count, std::size_t used) {
     if (used > count) return failure("parameter 'used' is more than the %1 nodes of this shape", {count});

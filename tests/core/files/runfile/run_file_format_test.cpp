@@ -143,6 +143,18 @@ TEST_F(SavedRun, RegistryRowsThatFormat10LacksNeedFormat11) {
     }
 }
 
+TEST_F(SavedRun, KeysRowsAndParametersNeedTheFormatOfTheirRelease) {
+    for (const auto& [keys, format] :
+         {std::pair(R"("scheduler": {"use": "fifo"}, "anonymise": false)", 4), {R"("until": 1000)", 5}, {R"("anonymise": true)", 7},
+          {R"("scheduler": "sjf")", 7}, {R"("workload": "map-reduce[skew=1]")", 7}, {R"("platform": "star[disk=1GBps]")", 9},
+          {R"("plan": {"spares": 1})", 10}, {R"("platform": "gpu-cluster")", 10},
+          {R"("prices": {"currency": "USD", "storage": {"perPut": 1}})", 8}}) {
+        const ScenarioFile file = parseScenario(std::string(R"({"clusterloom": 1, )") + keys + "}", "").value();
+        ASSERT_TRUE(saveRun(*simulated(file), path_.string()).ok()) << keys;
+        EXPECT_EQ(askSql(path_, "PRAGMA user_version"), format) << keys;
+    }
+}
+
 TEST_F(SavedRun, StreamsNeedFormat14AndKeepTheirModelRevision) {
     const ScenarioFile file = parseScenario(R"({"clusterloom": 1, "workload": "stream[duration=1s]"})", "").value();
     RunControl control;
@@ -178,7 +190,7 @@ TEST_F(SavedRun, OnlyWhatIsStatedRaisesTheFormat) {
         EXPECT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
         return askSql(path_, "PRAGMA user_version");
     };
-    EXPECT_EQ(format(), 4);
+    EXPECT_EQ(format(), 7);
     file.question = ScenarioQuestion{"How many?", "Two.", "Assumed.", "cluster.nodes", {"1", "2"}, {"makespan"}};
     EXPECT_EQ(format(), 11);
     file.question->goal = "makespan < 1 h";
