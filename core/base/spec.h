@@ -45,6 +45,27 @@ Result<Spec> parseSpec(std::string_view text);
 
 enum class ParamType { integer, number, quantity, boolean, choice, text };
 
+// What the text of a key or a parameter refers to, so that it follows renamings and pseudonyms.
+enum class Referent : std::uint8_t {
+    none,
+    place,          // a node, a group, a label or a switch
+    selection,      // places and ranges of nodes with blanks between them, or a disk
+    link,
+    linkOrPlace,
+    process,        // a program, one of its processes, or a node that sends messages
+    taskSelection,  // names, kinds and patterns of tasks with blanks between them
+    taskPattern,    // one such, where a name has the prefix of its workload
+    user,
+    text            // any text in which a user's name may stand
+};
+
+// What happens when all that a value names has been deleted.
+enum class IfDeleted : std::uint8_t {
+    reset,
+    dropEntry,  // the object or registry text that has the value goes too
+    keep        // the name stays, so that the scenario is refused where it would else mean something different
+};
+
 // One parameter of a registry entry; enough to check text, draw a form and print help.
 struct ParamDef {
     std::string name;
@@ -57,6 +78,8 @@ struct ParamDef {
     Dimension dimension = Dimension::number;  // for quantity
     std::uint32_t savedFormat = 0;            // the oldest format of saved runs whose readers know it; 0: that of its row
     const char* whyNoEffect = nullptr;
+    Referent referent = Referent::none;
+    IfDeleted ifDeleted = IfDeleted::reset;
     std::vector<std::pair<std::string, std::uint32_t>> choiceFormats = {};  // `savedFormat` of the choices that came later
 
     [[nodiscard]] ParamDef since(std::uint32_t format) && {
@@ -65,6 +88,11 @@ struct ParamDef {
     }
     [[nodiscard]] ParamDef choicesSince(std::uint32_t format, const std::vector<std::string>& words) && {
         for (const std::string& word : words) choiceFormats.emplace_back(word, format);
+        return std::move(*this);
+    }
+    [[nodiscard]] ParamDef names(Referent kind, IfDeleted rule = IfDeleted::reset) && {
+        referent = kind;
+        ifDeleted = rule;
         return std::move(*this);
     }
     // Exempts the parameter from the test that changing it changes the run or its report, or gives a warning.

@@ -14,6 +14,7 @@
 #include "core/scenario/information_modes.h"
 #include "core/scenario/operations/autoscaling_file.h"
 #include "core/scenario/operations/billing_file.h"
+#include "core/scenario/operations/billing_renaming.h"
 #include "core/scenario/operations/monitoring_file.h"
 #include "core/scenario/operations/storage_file.h"
 #include "core/scenario/own_system.h"
@@ -42,16 +43,20 @@ void declareScenarioVersion(FieldDef field) {
 }
 
 void describeScenarioWords(Fields& f, ScenarioWords& words) {
-    f.key("name").text(words.name);
-    f.key("description").text(words.description);
-    f.key("question").since(kWithSites).text(words.question);
-    f.key("answer").since(kWithSites).text(words.answer);
-    f.key("sources").since(kWithSites).text(words.sources);
+    f.key("name").names(Referent::text).text(words.name);
+    f.key("description").names(Referent::text).text(words.description);
+    f.key("question").names(Referent::text).since(kWithSites).text(words.question);
+    f.key("answer").names(Referent::text).since(kWithSites).text(words.answer);
+    f.key("sources").names(Referent::text).since(kWithSites).text(words.sources);
 }
 
 void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
-    f.key("text", "the question").required().notEmpty().text(question.text);
-    f.key("slider", "path of the number that is varied, such as platform.nodes").required().notEmpty().text(question.slider);
+    f.key("text", "the question").names(Referent::text).required().notEmpty().text(question.text);
+    f.key("slider", "path of the number that is varied, such as platform.nodes")
+        .names(Referent::text)
+        .required()
+        .notEmpty()
+        .text(question.slider);
     f.key("values", "values of that number, which 'sweep' runs if nothing else is varied")
         .required()
         .notEmpty()
@@ -60,8 +65,10 @@ void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
     f.key("goal", "what the application needs, such as 'missedDeadlines <= 5 %'; 'plan' finds the value that meets it")
         .since(kWithSlotSharing)
         .text(question.goal);
-    f.key("answer", "the answer for the scenario as it is written").text(question.answer);
-    f.key("sources", "where the scenario's numbers come from, and which are assumed").text(question.sources);
+    f.key("answer", "the answer for the scenario as it is written").names(Referent::text).text(question.answer);
+    f.key("sources", "where the scenario's numbers come from, and which are assumed")
+        .names(Referent::text)
+        .text(question.sources);
 }
 
 void describeProgramInput(Fields& f, ProgramInput& input) {
@@ -73,7 +80,7 @@ void describeProgramInput(Fields& f, ProgramInput& input) {
         return Done{};
     };
     f.key("at").required().slider(Text("time of input %1")).time(input.at);
-    f.key("to", "the process that receives the input").required().text(input.to);
+    f.key("to", "the process that receives the input").names(Referent::process, IfDeleted::dropEntry).required().text(input.to);
     f.key("word", "a number, or text that the program understands: x=7")
         .required()
         .readBy(readWord)
@@ -89,7 +96,8 @@ void describeProgramSpec(Fields& f, ProgramSpec& program) {
         .registry(programEntries)
         .slider()
         .spec(program.run);
-    f.key("on", "nodes, one process each; absent: every node that computes").texts(program.on);
+    f.key("on", "nodes, one process each; absent: every node that computes").names(Referent::place).texts(program.on);
+    if (f.lostTarget()) f.refuseChange(Message("The program %1 would have no node left.", {program.name}));
     f.key("cores", "cores that a process occupies while it computes; default: the program's choice")
         .since(kWithShapes)
         .slider(Text("cores", "slider"))
@@ -221,8 +229,8 @@ void declareCapacityQuestion(FieldDef field, std::map<std::string, std::string>&
 }
 
 void describeScenarioTexts(Fields& f, ScenarioFile& file) {
-    f.key("name").text(file.name);
-    f.key("description").mayHaveNoEffect("it is text for readers").text(file.description);
+    f.key("name").names(Referent::text).text(file.name);
+    f.key("description").mayHaveNoEffect("it is text for readers").names(Referent::text).text(file.description);
     f.key("question", "what the scenario was written to find out, with a slider and the answer; no run depends on it")
         .since(kWithSites)
         .mayHaveNoEffect("only sweep, plan and the window read it")
@@ -371,6 +379,7 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
         .object("privacy", file.privacy, describePrivacy);
     describeAutoscaling(f, file.autoscaling);
     describeBilling(f, file.billing);
+    if (const NameChange* change = f.nameChange()) renameInBilling(file.billing, *change);
     describeMonitoring(f, file.monitoring);
     f.key("yourAnswers", "the answers of the person of kind 'you', in order")
         .since(kWithPeople)

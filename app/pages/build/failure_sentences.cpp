@@ -7,10 +7,10 @@
 
 #include "app/pages/build/failure_details.h"
 #include "app/pages/build/safeguard_sentences.h"
-#include "app/session/edits/failure_references.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/scenario/failures/failure_lists.h"
+#include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_distribution.h"
 
 namespace loom {

@@ -5,7 +5,6 @@
 
 #include "app/frame/feature.h"
 #include "app/session/edits/cluster_edits.h"
-#include "app/session/edits/failure_references.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"

@@ -7,7 +7,6 @@
 #include <QCoreApplication>
 
 #include "app/session/edits/drawn_cluster.h"
-#include "app/session/edits/failure_references.h"
 #include "app/session/edits/references.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
@@ -249,7 +248,7 @@ EditResult moveToRack(ScenarioFile& file, const NameList& nodes, const std::stri
     appendCables(cluster, std::move(added));
     if (!rack.empty())
         ranges::erase_if(cluster.positions, [&](const InlinePosition& position) { return moved.contains(position.id); });
-    dropLostPlaces(file, before, cluster.nodes);
+    if (const Status dropped = dropLostPlaces(file, before, cluster.nodes); !dropped) return dropped.error();
     return NamedParts{};
 }
 
@@ -273,10 +272,7 @@ EditResult renameInCluster(ScenarioFile& file, const std::string& name, const st
         followRenaming(cable.from, renaming);
         followRenaming(cable.to, renaming);
     });
-    if (isSwitch)
-        renameGroupReferences(file, renaming);
-    else if (const Status followed = renameNodeReferences(file, renaming); !followed)
-        return followed.error();
+    if (const Status followed = renameNodeReferences(file, renaming); !followed) return followed.error();
     return NamedParts{};
 }
 
@@ -343,7 +339,7 @@ EditResult deleteFromCluster(ScenarioFile& file, const NamedParts& parts) {
     });
     if (const Status followed = renameNodeReferences(file, nodes); !followed) return followed.error();
     renameLinkReferences(file, deletionOf(parts.vertices));  // a cut may name a switch
-    dropLostPlaces(file, before, cluster.nodes);
+    if (const Status dropped = dropLostPlaces(file, before, cluster.nodes); !dropped) return dropped.error();
     return NamedParts{};
 }
 

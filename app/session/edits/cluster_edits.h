@@ -37,4 +37,8 @@ void setCableCuts(ScenarioFile& file, const NameList& cables, double seconds);
 // Cuts both directions at `at`, for `duration`.
 void cutCables(ScenarioFile& file, const NameList& cables, Time at, Time duration);
 
+// Whether the rule is about single nodes or links, as the editor's table shows them.
+inline bool isOfSingleParts(const RandomFailures& rule) { return rule.scope == FaultScope::node; }
+inline bool isOfSingleParts(const RandomCuts& /*rule*/) { return true; }
+
 }  // namespace loom

@@ -11,13 +11,11 @@
 
 #include "app/text/text.h"
 #include "core/base/result.h"
+#include "core/io/text/renaming.h"
 
 namespace loom {
 
-using NameList = std::vector<std::string>;
 using NameSet = std::unordered_set<std::string>;
-// From old names to new ones; an empty new name means that the thing is deleted.
-using Renaming = std::unordered_map<std::string, std::string>;
 
 struct NamedParts {
     NameList vertices{};     // nodes and switches, or tasks
@@ -29,23 +27,8 @@ using EditResult = Result<NamedParts>;
 
 inline NameSet nameSet(const NameList& names) { return {names.begin(), names.end()}; }
 inline Error refusedEdit(const QString& sentence) { return failureOf(sentence); }
-Renaming deletionOf(const NameList& names);
-// Applies the renaming. False if the thing is deleted; the name is then empty.
-bool followRenaming(std::string& name, const Renaming& renaming);
-void followRenaming(NameList& names, const Renaming& renaming);
-// Applies the renaming to a selectNodes() expression or to disks ("n2/ssd"). Returns false if no name is left.
-bool followSelection(std::string& words, const Renaming& renaming);
 // Refuses a name that is empty, "*", taken, or has control characters.
 Status checkNewName(const std::string& name, const NameSet& taken);
-
-// std::erase_if for a predicate that changes the elements it keeps.
-template <class Element, class Keep>
-void keepIf(std::vector<Element>& elements, Keep keep) {
-    std::vector<Element> kept;
-    for (Element& element : elements)
-        if (keep(element)) kept.push_back(std::move(element));
-    elements = std::move(kept);
-}
 
 class FreshNames {
 public:

@@ -7,10 +7,9 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-#include "app/session/edits/failure_references.h"
-#include "app/session/edits/privacy_references.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
+#include "core/scenario/editing/name_references.h"
 #include "core/scenario/inline_form.h"
 
 namespace loom {
@@ -147,8 +146,7 @@ void WorkflowEdits::renameTasks(const Renaming& renaming) {
             if (lostFiles.contains(task.terms.near)) task.terms.near.clear();
     }
     for (AdditionSpec& addition : additions_) followRenaming(addition.after, renaming);
-    renameTasksInFailures(file_, workload_, renaming);
-    renameTasksInPrivacy(file_, workload_, renaming);
+    renameTaskReferences(file_, workload_, renaming);
 }
 
 EditResult WorkflowEdits::rename(const std::string& task, const std::string& newName) {

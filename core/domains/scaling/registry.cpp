@@ -37,7 +37,8 @@ ParamDef scalingTimeParam(const char* name, const char* value, const char* help,
 // The common parameters, followed by the rule's own.
 std::vector<ParamDef> withScalingLimits(const char* period, const std::vector<ParamDef>& own, int least = 0) {
     std::vector<ParamDef> params{
-        textParam("nodes", "*", "the nodes it manages: names, labels, groups or ranges such as n4..n9, separated by spaces"),
+        textParam("nodes", "*", "the nodes it manages: names, labels, groups or ranges such as n4..n9, separated by spaces")
+            .names(Referent::selection, IfDeleted::dropEntry),
         integerParam("min", std::to_string(least), least, kMaxScaledNodes, "minimum number of nodes"),
         integerParam("max", "", 1, kMaxScaledNodes, "maximum number of nodes; unset: all managed nodes"),
         integerParam("initial", "", 0, kMaxScaledNodes, "nodes that are up at the start; unset: the minimum at that time"),

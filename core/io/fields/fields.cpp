@@ -66,6 +66,14 @@ FieldDef& FieldDef::mayHaveNoEffect(const char* reason) {
     return *this;
 }
 
+FieldDef& FieldDef::names(Referent kind, IfDeleted rule) {
+    options_.referent = kind;
+    options_.ifDeleted = rule;
+    return *this;
+}
+
+const NameChange* FieldDef::nameChange() const { return owner_->nameChange(); }
+
 FieldDef& FieldDef::required() {
     options_.isRequired = true;
     if (options_.given == nullptr) owner_->require(options_.key);

@@ -35,6 +35,7 @@ class FieldDef;
 class Fields;
 class NumberWalk;
 class SavedFormatFinder;
+struct NameChange;
 
 using DescribeFields = FunctionRef<void(Fields&)>;
 using RegistryFunction = const std::vector<RegistryEntry>& (*)();
@@ -55,6 +56,8 @@ struct FieldOptions {
     Place place = Place::member;
     Style style = Style::withUnit;
     Numerals numerals = Numerals::none;
+    Referent referent = Referent::none;
+    IfDeleted ifDeleted = IfDeleted::reset;
     bool isQuantity = false, isOptional = false, isRequired = false, mayBeEmpty = true;
     bool takesFlag = false, takesOne = false, isShortForText = false, isReplacedWhole = false, isWrittenShort = false;
     bool hasSlider = false, hidesSliders = false;
@@ -83,6 +86,7 @@ struct FieldList {
     std::size_t size = 0;
     FunctionRef<void(std::size_t capacity)> clear = {};
     FunctionRef<void(FieldDef& element)> declare = {};
+    FunctionRef<void(std::size_t index)> erase = {};
 };
 
 // An object whose keys the user chooses.
@@ -111,6 +115,8 @@ public:
     FieldDef& mayHaveNoEffect(const char* reason);
     // The oldest format of saved runs whose readers know the key. Without it, the key is as old as its object.
     FieldDef& since(std::uint32_t format);
+    // What the text, or each text of the list, refers to.
+    FieldDef& names(Referent kind, IfDeleted rule = IfDeleted::reset);
 
     // --- Presence and defaults ---
     FieldDef& required();
@@ -224,7 +230,8 @@ public:
               [&](FieldDef& each) {
                   if (each.index() == member.size()) member.emplace_back();
                   declare(each, member[each.index()]);
-              }});
+              },
+              [&](std::size_t at) { member.erase(member.begin() + static_cast<std::ptrdiff_t>(at)); }});
     }
     template <class T, class Describe>
     void objects(const char* name, std::vector<T>& member, Describe describe) {
@@ -263,6 +270,7 @@ public:
     [[nodiscard]] std::string_view name() const { return options_.key; }
     [[nodiscard]] std::size_t index() const { return options_.index; }
     void fail(Message cause) const;
+    [[nodiscard]] const NameChange* nameChange() const;
 
 private:
     friend class Fields;
@@ -293,6 +301,13 @@ public:
     void fail(Message cause);           // about the whole object
     virtual void fail(const Error&) {}  // with a relative place
 
+    // --- For what FieldDef::names() cannot say. They do nothing, or give null or false, outside renameInFields(). ---
+    [[nodiscard]] virtual const NameChange* nameChange() const { return nullptr; }
+    // Whether the value that was declared last has lost all its names or entries.
+    [[nodiscard]] virtual bool lostTarget() const { return false; }
+    virtual void dropEntry() {}  // removes this object from its list
+    virtual void refuseChange(const Message&) {}
+
     // --- For the outline and the schema ---
     [[nodiscard]] bool outlines() const { return role_ == Role::outline; }
     // Declares a parameter of a registry text whose value is a registry text itself.
@@ -307,7 +322,7 @@ public:
     }
 
 protected:
-    enum class Role : std::uint8_t { reader, writer, outline, numbers };
+    enum class Role : std::uint8_t { reader, writer, outline, numbers, renamer };
     explicit Fields(Role role) : role_(role) {}
 
     FieldDef element(std::size_t index, const Json* given = nullptr);

@@ -32,6 +32,8 @@ private:
             outline_.forms[standsForObject ? std::string(outer_.key) : key.name].registry = field.registry;
         if (nesting_ > 0) return false;
         key.savedFormat = field.savedFormat;
+        key.referent = field.referent;
+        key.ifDeleted = field.ifDeleted;
         if (range.has_value()) key.range = range;
         key.impliedText = field.defaultSpec != nullptr ? field.defaultSpec->text() : field.impliedText;
         if (field.replacedKey == nullptr) return false;

@@ -29,6 +29,8 @@ struct KeyOutline {
     std::size_t nesting = 0;                    // how many lists or maps lie between the key and those objects
     std::optional<NumberRange> range = {};      // the slider range, if the value is a number
     std::string impliedText = {};               // the registry text whose parameters a path sets when the key is absent
+    Referent referent = Referent::none;
+    IfDeleted ifDeleted = IfDeleted::reset;
     std::uint32_t savedFormat = 0;
 };
 

@@ -75,4 +75,22 @@ bool matchesAll(std::span<const LabelMatcher> matchers, const Labels& labels) {
     });
 }
 
+void changeMatcherValues(std::string& expression, const Function<void(const std::string&, std::string&)>& change) {
+    static const re2::RE2 matcher(R"((\w+)\s*!?=\s*("[^"\\]*"|'[^'\\]*'))");
+    re2::StringPiece rest(expression), quoted;
+    std::string changed, label;
+    const char* copied = expression.c_str();
+    while (re2::RE2::FindAndConsume(&rest, matcher, &label, &quoted)) {
+        std::string value(quoted.data() + 1, quoted.size() - 2);
+        change(label, value);
+        changed.append(copied, quoted.data() + 1);
+        for (const char letter : value) {
+            if (letter == '\\' || letter == quoted[0]) changed += '\\';
+            changed += letter;
+        }
+        copied = rest.data() - 1;
+    }
+    expression = changed.append(copied, expression.c_str() + expression.size());
+}
+
 }  // namespace loom::promql

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/io/promql/series_store.h"
 
@@ -36,5 +37,8 @@ struct LabelMatcher {
 };
 
 bool matchesAll(std::span<const LabelMatcher> matchers, const Labels& labels);
+
+// Lets `change` set the values of node="n2" and node!="n2" in an expression. Regular expressions and values with escapes stay.
+void changeMatcherValues(std::string& expression, const Function<void(const std::string& label, std::string& value)>& change);
 
 }  // namespace loom::promql

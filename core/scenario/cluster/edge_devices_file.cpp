@@ -15,7 +15,10 @@ namespace {
 
 void describeDeviceMove(Fields& f, DeviceMove& move) {
     f.key("at", "time of the handover").required().time(move.at);
-    f.key("to", "the switch of the new site, such as site1").required().text(move.to);
+    f.key("to", "the switch of the new site, such as site1")
+        .names(Referent::place, IfDeleted::dropEntry)
+        .required()
+        .text(move.to);
 }
 
 void describeEdgeDevice(Fields& f, EdgeDeviceSpec& device) {
@@ -25,6 +28,7 @@ void describeEdgeDevice(Fields& f, EdgeDeviceSpec& device) {
     };
     f.title(Text("Edge devices %1"));
     f.key("on", "names, labels or groups of nodes; of several entries that name a node, the first counts")
+        .names(Referent::selection, IfDeleted::dropEntry)
         .byDefault(absent.on)
         .notEmpty()
         .text(device.on);

@@ -283,7 +283,10 @@ void describeLinkGraph(Fields& f, InlineLinkGraph& graph) {
 
 void describeLinkProfiles(Fields& f, InlineLinkProfiles& profiles) {
     f.title(Text("Link %1"), {profiles.link});
-    f.key("link", "name of the link: a-b in a full network, a.up or a.down in a star").required().text(profiles.link);
+    f.key("link", "name of the link: a-b in a full network, a.up or a.down in a star")
+        .names(Referent::link, IfDeleted::dropEntry)
+        .required()
+        .text(profiles.link);
     declareProfile(f.key("bandwidth"), Text("bandwidth"), profiles.bandwidth, {Dimension::bandwidth});
     declareProfile(f.key("latency"), Text("latency"), profiles.latency, kAnyTime);
     declareProfile(f.key("state", "state over time; at 0 the link is off and transfers stall"), Text("state"), profiles.state,

@@ -1,6 +1,8 @@
 // The key "failures".
 #include <string>
 
+#include "core/base/ranges.h"
+#include "core/io/fields/field_renamer.h"
 #include "core/io/fields/fields.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_distribution.h"
@@ -46,6 +48,7 @@ void describeFaultScope(Fields& f, FaultSubject subject, FaultScope& scope, std:
         f.key(key, isPlural && row.pluralHelp != nullptr ? row.pluralHelp : row.help)
             .since(each == FaultScope::node ? kPlainRuns : kWithFailures)
             .writtenIf(scope == each && !isDefault)
+            .names(each == FaultScope::domain ? Referent::none : Referent::selection, IfDeleted::dropEntry)
             .text(names);
     }
     if (subject == FaultSubject::oneOfAnyScope) f.schemaNeedsOneOf({"node", "disk", "rack", "region", "domain"});
@@ -127,7 +130,7 @@ void describeNodePause(Fields& f, NodePause& pause) {
 void describeRollingRestart(Fields& f, RollingRestart& restart) {
     const RollingRestart absent;
     f.title(Text("Rolling restart %1"));
-    f.key("nodes", kFaultNodesHelp).byDefault(absent.nodes).text(restart.nodes);
+    f.key("nodes", kFaultNodesHelp).names(Referent::selection, IfDeleted::dropEntry).byDefault(absent.nodes).text(restart.nodes);
     declareFaultStart(f.key("at").alwaysWritten(), restart.at, restart.moment);
     f.key("batch", "number of nodes that restart at a time")
         .byDefault(absent.batch)
@@ -143,13 +146,19 @@ void describeRollingRestart(Fields& f, RollingRestart& restart) {
 
 void describeLinkCut(Fields& f, LinkCut& cut) {
     f.title(Text("Cut of %1"), {cut.link});
-    f.key("link", "one direction of a link; or a switch or node: all its links").required().text(cut.link);
+    f.key("link", "one direction of a link; or a switch or node: all its links")
+        .names(Referent::linkOrPlace, IfDeleted::dropEntry)
+        .required()
+        .text(cut.link);
     describeFaultOutage(f, cut, "time until the link heals; absent: it stays cut");
 }
 
 void describeRandomCuts(Fields& f, RandomCuts& random) {
     f.title(random.links == "*" ? Text("All links") : Text("Link %1"), {random.links});
-    f.key("links", "a link, a switch, or * for every link (default)").byDefault("*").text(random.links);
+    f.key("links", "a link, a switch, or * for every link (default)")
+        .names(Referent::linkOrPlace, IfDeleted::dropEntry)
+        .byDefault("*")
+        .text(random.links);
     // Links typically last as long as racks.
     describeFaultMeans(f, FaultScope::rack, random.meanTimeToFailure, random.meanTimeToRepair, random.distributions);
 }
@@ -157,8 +166,14 @@ void describeRandomCuts(Fields& f, RandomCuts& random) {
 void describeMessageFault(Fields& f, MessageFault& fault) {
     f.about("what happens to messages between processes");
     f.title(Text("Message fault %1"));
-    f.key("from", "sender: a process, a program, or * for all").byDefault("*").text(fault.from);
-    f.key("to", "receiver: a process, a program, or * for all").byDefault("*").text(fault.to);
+    f.key("from", "sender: a process, a program, or * for all")
+        .names(Referent::process, IfDeleted::dropEntry)
+        .byDefault("*")
+        .text(fault.from);
+    f.key("to", "receiver: a process, a program, or * for all")
+        .names(Referent::process, IfDeleted::dropEntry)
+        .byDefault("*")
+        .text(fault.to);
     f.key("at").slider(Text("start time")).time(fault.at);
     f.key("duration", "how long the fault lasts; absent: for ever")
         .byDefault(Time::never())
@@ -181,12 +196,16 @@ void describePartition(Fields& f, Partition& partition) {
     f.title(Text("Partition %1"));
     declareFaultStart(f.key("at"), partition.at, partition.moment);
     declareSpellDuration(f.key("duration", "how long it lasts; with 'every', the mean"), spellMembersOf(partition));
+    const std::size_t sides = partition.groups.size();
     f.key("groups", "the nodes on each side of the partition")
+        .names(Referent::selection)
         .required()
         .schemaPatch(R"({"minItems": 2})")
-        .list(partition.groups, [](FieldDef& group, std::vector<std::string>& nodes) {
+        .list(partition.groups, [&](FieldDef& group, std::vector<std::string>& nodes) {
             group.expects(Text("an array of node names")).texts(nodes);
+            if (f.lostTarget() && partition.oneWay && group.index() == 0) f.dropEntry();
         });
+    if (partition.groups.size() < sides && partition.groups.size() < 2) f.dropEntry();
     f.key("oneWay", "blocks only traffic from the first group to the others").boolean(partition.oneWay);
     describeSpellRecurrence(f, spellMembersOf(partition));
     if (partition.groups.size() < 2) f.fail("groups", Message("needs two groups or more"));
@@ -194,8 +213,11 @@ void describePartition(Fields& f, Partition& partition) {
 
 // `what` tells which of the keys make sense, and so have sliders.
 void describeAttemptChoice(Fields& f, AttemptChoice& choice, Corruption::Of what = Corruption::Of::results) {
-    f.key("tasks", "task names or kinds; * matches any characters").byDefault("*").text(choice.tasks);
-    f.key("nodes", kFaultNodesHelp).byDefault("*").text(choice.nodes);
+    f.key("tasks", "task names or kinds; * matches any characters")
+        .names(Referent::taskSelection, IfDeleted::dropEntry)
+        .byDefault("*")
+        .text(choice.tasks);
+    f.key("nodes", kFaultNodesHelp).names(Referent::selection, IfDeleted::dropEntry).byDefault("*").text(choice.nodes);
     declareFaultStart(f.key("at"), choice.at, choice.moment);
     f.key("duration", "how long the fault lasts; absent: for ever")
         .byDefault(Time::never())
@@ -264,11 +286,51 @@ void describeCorruption(Fields& f, Corruption& corruption) {
 void describeFaultDomain(Fields& f, FaultDomain& domain) {
     f.about("nodes that fail together");
     f.key("name").required().text(domain.name);
-    f.key("nodes", "names, labels, groups or FIRST..LAST").required().text(domain.nodes);
+    f.key("nodes", "names, labels, groups or FIRST..LAST")
+        .names(Referent::selection, IfDeleted::dropEntry)
+        .required()
+        .text(domain.nodes);
     if (domain.name.empty() || domain.name == "*") f.fail("name", Message("must be a name"));
 }
 
+// Calls follow(names, scope) for the entries that have a scope, and keeps those for which it holds.
+template <class Follow>
+void followScopedFailures(FailurePlan& plan, Follow follow) {
+    const auto ofOne = [&](auto& entry) { return follow(entry.node, entry.scope); };
+    keepIf(plan.crashes, ofOne);
+    keepIf(plan.slowdowns, ofOne);
+    keepIf(plan.pauses, ofOne);
+    keepIf(plan.random, [&](RandomFailures& rule) { return follow(rule.nodes, rule.scope); });
+}
+
+void followDomains(FailurePlan& plan, const Renaming& domains) {
+    followScopedFailures(plan, [&](std::string& names, FaultScope scope) {
+        if (scope == FaultScope::domain && names == "*") return !plan.domains.empty();
+        return scope == FaultScope::node || scope == FaultScope::disk || followSelection(names, domains);
+    });
+}
+
+// A failure of a domain goes with the domain's last node. One that names no declared domain names a place.
+void followPlacesInDomains(FailurePlan& plan, const NameChange& change) {
+    followScopedFailures(plan, [&](std::string& names, FaultScope scope) {
+        return scope != FaultScope::domain || ranges::count(plan.domains, names, &FaultDomain::name) > 0 ||
+               change.follow(Referent::selection, names);
+    });
+    Renaming emptied;
+    ranges::erase_if(plan.domains, [&](const FaultDomain& domain) {
+        if (std::string nodes = domain.nodes; !change.follow(Referent::selection, nodes)) emptied[domain.name] = {};
+        return emptied.contains(domain.name);
+    });
+    if (!emptied.empty()) followDomains(plan, emptied);
+}
+
 }  // namespace
+
+void renameFaultDomain(FailurePlan& plan, const std::string& name, const std::string& newName) {
+    const Renaming renaming{{name, newName}};
+    for (FaultDomain& domain : plan.domains) followRenaming(domain.name, renaming);
+    followDomains(plan, renaming);
+}
 
 void describeFailurePlan(Fields& f, FailurePlan& plan) {
     f.key("crashes", "crashes at fixed times").objects("crash", plan.crashes, describeNodeCrash);
@@ -284,6 +346,7 @@ void describeFailurePlan(Fields& f, FailurePlan& plan) {
     f.key("taskErrors").since(kWithFailures).objects("taskErrors", plan.taskErrors, describeTaskErrors);
     f.key("stragglers").since(kWithFailures).objects("stragglers", plan.stragglers, describeStragglers);
     f.key("corruption").since(kWithFailures).objects("corruption", plan.corruption, describeCorruption);
+    if (const NameChange* change = f.nameChange()) followPlacesInDomains(plan, *change);
     f.key("domains").since(kWithFailures).objects("faultDomain", plan.domains, describeFaultDomain);
     f.key("log", "path of a table of recorded failures, relative to the scenario file").since(kWithFailures).text(plan.log);
     f.key("need", "nodes that must be up for serviceAvailability; default more than half")

@@ -11,6 +11,7 @@ namespace loom {
 class Fields;
 
 void describeFailurePlan(Fields& f, FailurePlan& plan);
+void renameFaultDomain(FailurePlan& plan, const std::string& name, const std::string& newName);
 
 // What "typical" stands for as mttf, s: 5 years for a node or a region, 10 for a rack or a domain, 1.5 % of disks a year.
 double typicalUptime(FaultScope scope);

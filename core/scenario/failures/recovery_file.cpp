@@ -13,7 +13,7 @@ constexpr double kLongestRecoveryTime = 1e9;  // s; a few of them add up to less
 
 void describeFailureDetection(Fields& f, FailureDetection& detection) {
     f.key("use", "the failure detector").required().registry(detectorEntries).slider().spec(detection.use);
-    f.key("on", "the node whose failure detector informs the schedulers").text(detection.on);
+    f.key("on", "the node whose failure detector informs the schedulers").names(Referent::place).text(detection.on);
     f.key("actOn", "the state in swim at which a node is treated as failed").choice(detection.hasty, {"dead", "suspect"});
 }
 
@@ -51,7 +51,9 @@ void describeCheckpointKeys(Fields& f, CheckpointSpec& save, bool* ofMemory) {
         .slidersIf(save.isOn())
         .seconds(save.cost);
     if (!bytesComeLast) declareBytes();
-    f.key("to", "the node that stores the checkpoint; default: the storage node, or else the task's own").text(save.to);
+    f.key("to", "the node that stores the checkpoint; default: the storage node, or else the task's own")
+        .names(Referent::place)
+        .text(save.to);
     f.key("restart", "time to restart from a checkpoint")
         .since(kWithFailures)
         .slider(Text("time to restart from a checkpoint"))
@@ -85,7 +87,7 @@ void describeStandby(Fields& f, Standby& standby) {
         .byDefault(Standby::Kind::warm)
         .alwaysWritten()
         .choice(standby.kind, {"none", "cold", "warm", "hot"});
-    f.key("on", "node of the standby; default: the first other node that is up").text(standby.on);
+    f.key("on", "node of the standby; default: the first other node that is up").names(Referent::place).text(standby.on);
     declareTime(f.key("detect", "time to detect the failure, unless 'detection' is set"), Text("detection time"),
                 &Standby::detect);
     declareTime(f.key("elect", "time for the election, or for the lease to expire"), Text("election time"), &Standby::elect);

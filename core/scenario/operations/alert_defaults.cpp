@@ -6,7 +6,10 @@ namespace loom {
 
 const std::vector<RegistryEntry>& alertActionRegistry() {
     constexpr double kYear = 365 * 86400.0;
-    const auto node = [] { return textParam("node", "", "the node; empty: the one that the alert is about"); };
+    const auto node = [] {
+        return textParam("node", "", "the node; empty: the one that the alert is about")
+            .names(Referent::place, IfDeleted::dropEntry);
+    };
     static const std::vector<RegistryEntry> kRows{
         {"notify", "sends a notification, together with the other alerts of its group", "", {}},
         {"scale",

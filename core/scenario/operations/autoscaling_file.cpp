@@ -18,7 +18,7 @@ constexpr const char* kNodeSetHelp = "names, labels or groups of nodes, ranges s
 void describeNodePool(Fields& f, NodePool& pool) {
     constexpr NumberRange kPoolSize{Dimension::number, 0, kMaxScaledNodes, true};
     f.title(Text("pool %1"), {pool.nodes});
-    f.key("nodes", kNodeSetHelp).required().text(pool.nodes);
+    f.key("nodes", kNodeSetHelp).names(Referent::selection, IfDeleted::dropEntry).required().text(pool.nodes);
     f.key("min", "minimum number of nodes").slider(Text("minimum nodes"), kPoolSize).whole(pool.least, 0, kMaxScaledNodes);
     f.key("max", "maximum number of nodes; absent: all")
         .slider(Text("maximum nodes"), kPoolSize)
@@ -37,7 +37,9 @@ void describeAutoscaler(Fields& f, Autoscaling& scaling) {
         .registry(autoscalerRegistry)
         .slider()
         .spec(scaling.rule);
+    if (f.lostTarget()) f.dropEntry();
     f.key("pools", "node pools, each with its own limits").objects("nodePool", scaling.pools, describeNodePool);
+    if (f.lostTarget()) f.dropEntry();
 }
 
 }  // namespace
@@ -56,13 +58,14 @@ void describeAutoscaling(Fields& f, Autoscaling& scaling) {
         .writtenShortIf(scaling.pools.empty())
         .title(Text("Autoscaler"))
         .object("autoscaler", scaling, describeAutoscaler);
+    if (f.lostTarget()) scaling = {};
 }
 
 void describeSpotReclaims(Fields& f, SpotReclaims& spot) {
     const SpotReclaims absent;
     f.about("spot nodes that their provider interrupts; needs 'every' or 'at'");
     f.title(Text("Spot nodes %1"), {spot.nodes});
-    f.key("nodes", kNodeSetHelp).byDefault(absent.nodes).text(spot.nodes);
+    f.key("nodes", kNodeSetHelp).names(Referent::selection, IfDeleted::dropEntry).byDefault(absent.nodes).text(spot.nodes);
     f.key("every", "mean time between two interruptions of one node")
         .slider(Text("interrupted every"), {Dimension::time, 1})
         .seconds(spot.every, 1);

@@ -3,52 +3,20 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "core/base/function.h"
+#include "core/io/fields/field_renamer.h"
 #include "core/scenario/json_document.h"
+#include "core/scenario/scenario_fields.h"
 
 namespace loom {
 
-namespace {
-
-using SheetRenaming = Function<bool(std::string&)>;
-
-// Renames within a word or a list of words. Returns false if none is left.
-bool renameSheetWords(Json& words, const SheetRenaming& follow) {
-    if (words.is_string()) return follow(words.get_ref<std::string&>());
-    if (!words.is_array() || words.empty()) return true;
-    Json kept = Json::array();
-    for (Json& word : words)
-        if (!word.is_string() || follow(word.get_ref<std::string&>())) kept.push_back(std::move(word));
-    words = std::move(kept);
-    return !words.empty();
-}
-
-bool renameSheetRow(Json& row, const SheetRenaming& follow) {
-    bool stays = true;
-    for (const char* key : {"on", "from", "to"})
-        if (row.contains(key)) stays = renameSheetWords(row[key], follow) && stays;
-    return stays;
-}
-
-void renameInSheet(SheetSource& source, const SheetRenaming& follow) {
-    const Result<Json> before = parseJson(source.json);
-    if (!before) return;
-    Json sheet = *before;
-    for (const char* list : {"nodes", "traffic"}) {
-        if (!sheet.contains(list) || !sheet[list].is_array()) continue;
-        Json kept = Json::array();
-        for (Json& row : sheet[list])
-            if (renameSheetRow(row, follow)) kept.push_back(std::move(row));
-        sheet[list] = std::move(kept);
+void renameInBilling(Billing& billing, const NameChange& change) {
+    for (const auto& [key, source] : {std::pair("prices", &billing.prices), {"power", &billing.power}}) {
+        const Result<Json> before = parseJson(source->json);
+        if (!before || !before->is_object()) continue;
+        Json sheet = *before;
+        renameInJson(sheet, scenarioOutline(), scenarioOutline().find("", key)->definitions.front(), change);
+        if (sheet != *before) source->json = sheet.dump(-1, ' ', false, Json::error_handler_t::replace);
     }
-    if (sheet != *before) source.json = sheet.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
-
-}  // namespace
-
-void renameInBilling(Billing& billing, const SheetRenaming& follow) {
-    for (SheetSource* source : {&billing.prices, &billing.power})
-        if (!source->json.empty()) renameInSheet(*source, follow);
 }
 
 }  // namespace loom

@@ -110,7 +110,8 @@ void declareNodeWords(FieldDef field, std::vector<std::string>& words) {
 // The key "name" must have been declared.
 void describeSheetNodes(Fields& f, SheetNodes& kind) {
     declareNodeWords(
-        f.key("on", "the nodes of this row; default: all that compute. A node takes the first row that has room for it"),
+        f.key("on", "the nodes of this row; default: all that compute. A node takes the first row that has room for it")
+            .names(Referent::selection, IfDeleted::dropEntry),
         kind.on);
     if (f.reads() && !f.has("name")) kind.name = joinTexts(kind.on, ", ");
     f.key("count", "limits the row to this number of nodes, from the first").whole(kind.count, 1, 100'000'000);
@@ -195,8 +196,8 @@ void describePriceTier(Fields& f, std::pair<double, double>& tier) {
 
 void describeTrafficPrice(Fields& f, TrafficPrice& price) {
     f.key("name", "name of the row on the bill").text(price.name);
-    declareNodeWords(f.key("from", "the sending nodes; default: all"), price.from);
-    declareNodeWords(f.key("to", "the receiving nodes; default: all"), price.to);
+    declareNodeWords(f.key("from", "the sending nodes; default: all").names(Referent::place, IfDeleted::dropEntry), price.from);
+    declareNodeWords(f.key("to", "the receiving nodes; default: all").names(Referent::place, IfDeleted::dropEntry), price.to);
     if (f.reads() && !f.has("name") && (!price.from.empty() || !price.to.empty()))
         price.name = (price.from.empty() ? "*" : joinTexts(price.from, ", ")) + " > " +
                      (price.to.empty() ? "*" : joinTexts(price.to, ", "));

@@ -5,9 +5,11 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/io/fields/field_renamer.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/fields/number_walk.h"
 #include "core/io/promql/expression.h"
+#include "core/io/promql/label_matcher.h"
 #include "core/scenario/operations/alert_plan.h"
 #include "core/scenario/operations/alert_sentence.h"
 
@@ -18,6 +20,21 @@ namespace {
 constexpr double kShortestMonitorTime = 1e-3, kLongestMonitorTime = 10 * 365 * 86400.0;
 constexpr std::size_t kMaxHistogramBuckets = 200;
 constexpr NumberRange kAlertValueRange{Dimension::number, -1e30, 1e30};
+
+Referent referentOfLabel(std::string_view label) {
+    if (label == "node" || label == "rack") return Referent::place;
+    if (label == "link") return Referent::link;
+    return label == "workload" ? Referent::text : Referent::none;
+}
+
+// A matcher of what is deleted stays, and matches nothing.
+void renameInMatchers(const Fields& f, std::initializer_list<std::string*> expressions) {
+    if (f.nameChange() == nullptr) return;
+    for (std::string* expression : expressions)
+        promql::changeMatcherValues(*expression, [&](const std::string& label, std::string& value) {
+            if (std::string name = value; f.nameChange()->follow(referentOfLabel(label), name)) value = name;
+        });
+}
 
 // "5m" is five minutes here, as in Prometheus.
 Status readMonitorTime(const Json& value, double& seconds) {
@@ -75,7 +92,7 @@ void declareAlertActions(Fields& f, std::vector<Spec>& actions) {
 void declareAlertLabel(FieldDef& label, std::string& value) {
     if (!promql::isLabelName(std::string(label.name())) || label.name().starts_with("__") || label.name() == "alertname")
         label.fail(Message("the name of a label has letters, digits and '_', and is not one of Prometheus's own"));
-    label.text(value);
+    label.names(referentOfLabel(label.name()), IfDeleted::keep).text(value);
 }
 
 // `when` may be a whole sentence; the keys beside it win.
@@ -129,9 +146,13 @@ void describeAlertRule(Fields& f, AlertRuleSpec& rule) {
         rule.clear);
     f.key("severity", "absent: warning").text(rule.severity);
     f.key("labels", "labels added to the alerts").map(rule.labels, declareAlertLabel);
-    f.key("summary", "may hold {{ $labels.NAME }} and {{ $value }}").mayHaveNoEffect("it is text for readers").text(rule.summary);
+    f.key("summary", "may hold {{ $labels.NAME }} and {{ $value }}")
+        .names(Referent::text)
+        .mayHaveNoEffect("it is text for readers")
+        .text(rule.summary);
     declareAlertActions(f, rule.actions);
     f.key("truth", "ground truth against which alerts are scored, such as fault{kind=\"crash\"} for 1m").text(rule.truth);
+    renameInMatchers(f, {&rule.when, &rule.truth});
     describeRuleTiming(f, rule.timing);
 }
 
@@ -170,10 +191,11 @@ void describeServiceGoal(Fields& f, ServiceGoalSpec& goal) {
     declareMonitorTime(f.key("latency", "tasks slower than this are bad events; absent: failed attempts are")
                            .slider(Text("latency"), {Dimension::time, kShortestMonitorTime, kLongestMonitorTime}),
                        goal.latency);
-    f.key("workload", "the workload whose tasks count; default: all").text(goal.workload);
+    f.key("workload", "the workload whose tasks count; default: all").names(Referent::text).text(goal.workload);
     f.key("bad", "selector of counters of bad events").text(goal.bad);
     f.key("total", "selector of counters of all events").text(goal.total);
     f.key("truth", "ground truth against which alerts are scored").text(goal.truth);
+    renameInMatchers(f, {&goal.bad, &goal.total, &goal.truth});
     FieldDef alerts = f.key("alerts", "burn-rate alerts; default: the three of the SRE workbook");
     if (alerts.takes(true, goal.alerts.has_value()))
         alerts.alwaysWritten().objects("burnAlert", engaged(goal.alerts), describeBurnAlert);
@@ -183,6 +205,7 @@ void describeDerivedSeries(Fields& f, DerivedSeriesSpec& series) {
     f.about("a recording rule");
     f.key("name", "name of the new series").required().text(series.name);
     f.key("expr", "PromQL").required().text(series.expression);
+    renameInMatchers(f, {&series.expression});
     describeRuleTiming(f, series.timing);
 }
 
@@ -190,6 +213,7 @@ void describeInhibition(Fields& f, InhibitionSpec& inhibition) {
     f.about("while a source fires, targets are muted");
     f.key("source", "the alerts that mute others: a rule's name, or a selector").required().text(inhibition.source);
     f.key("target", "the alerts that are muted: a rule's name, or a selector").required().text(inhibition.target);
+    renameInMatchers(f, {&inhibition.source, &inhibition.target});
     f.key("equal", "labels that source and target must share").texts(inhibition.equal);
 }
 
@@ -197,6 +221,7 @@ void describeSilence(Fields& f, SilenceSpec& silence) {
     f.about("mutes alerts for a time");
     f.title(Text("silence %1"));
     f.key("match", "a rule's name, or a selector").required().text(silence.match);
+    renameInMatchers(f, {&silence.match});
     declareMonitorTime(f.key("at", "absent: from the start").slider(Text("start time")), silence.at);
     declareMonitorTime(f.key("duration", "absent: to the end").slider(Text("duration", "slider")), silence.duration,
                        kShortestMonitorTime);
@@ -231,7 +256,7 @@ void describeMonitor(Fields& f, Monitoring& monitoring) {
     declareMonitorTime(
         f.key("evaluate", "evaluation interval; default: the scrape interval").slider(Text("time between evaluations")),
         monitoring.evaluate, kShortestMonitorTime);
-    f.key("on", "the node that scrapes; default: outside the cluster").text(monitoring.on);
+    f.key("on", "the node that scrapes; default: outside the cluster").names(Referent::place).text(monitoring.on);
     f.key("extrapolate", "rate, increase and delta extrapolate as in Prometheus; absent: true")
         .byDefault(true)
         .boolean(monitoring.extrapolate);

@@ -27,13 +27,14 @@ void describeStoredFile(Fields& f, StoredFileSpec& file) {
         .slider(Text("number of files"))
         .whole(file.count, 1, StorageLayout::kMaxFiles);
     f.key("at", "when the files are written; absent: they exist from the start").slider(Text("time of writing")).time(file.at);
-    f.key("from", "the node that writes the files, or wrote them before the run").text(file.from);
-    f.key("on", "the data nodes that hold the files at the start; default: all").text(file.on);
+    f.key("from", "the node that writes the files, or wrote them before the run").names(Referent::place).text(file.from);
+    if (f.lostTarget()) file.at.reset();
+    f.key("on", "the data nodes that hold the files at the start; default: all").names(Referent::selection).text(file.on);
 }
 
 void describeStoredRead(Fields& f, StoredReadSpec& read) {
     f.key("file", "a name of storage.files").required().text(read.file);
-    f.key("by", "the node that reads").required().text(read.by);
+    f.key("by", "the node that reads").names(Referent::place, IfDeleted::dropEntry).required().text(read.by);
     f.key("at").slider(Text("time of read %1")).time(read.at);
 }
 
@@ -55,8 +56,11 @@ void describeStore(Fields& f, Storage& storage) {
         .slidersBy([&](const NumberWalk& at) { walkStoreParameters(at, store); })
         .spec(store);
     f.parameterRegistry("placement", blockPlacementRegistry);
-    f.key("on", "the nodes that keep data: names, labels, groups or FIRST..LAST; default: all").text(storage.on);
+    f.key("on", "the nodes that keep data: names, labels, groups or FIRST..LAST; default: all")
+        .names(Referent::selection)
+        .text(storage.on);
     f.key("nameServers", "the node of the name server, then its standbys; default: outside the cluster")
+        .names(Referent::place)
         .texts(storage.nameServers);
     f.key("files", "files that no task reads").objects("storedFile", storage.files, describeStoredFile);
     f.key("reads", "reads of the listed files").objects("storedRead", storage.reads, describeStoredRead);

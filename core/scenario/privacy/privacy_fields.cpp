@@ -1,5 +1,7 @@
 #include "core/base/ranges.h"
+#include "core/io/fields/field_renamer.h"
 #include "core/scenario/privacy/privacy_file.h"
+#include "core/scenario/privacy/residency.h"
 
 namespace loom {
 
@@ -11,11 +13,28 @@ void declarePrivacyWords(FieldDef field, std::vector<std::string>& words) {
     });
 }
 
+// A task that a pattern selected by its name stays selected when it is renamed.
+void declareTaskPatterns(const FieldDef& field, std::vector<std::string>& patterns) {
+    declarePrivacyWords(field, patterns);
+    if (field.nameChange() == nullptr) return;
+    const auto selects = [&](const std::string& name) {
+        return ranges::any_of(patterns, [&](const std::string& each) { return matchesNamePattern(name, each); });
+    };
+    for (const auto& [before, after] : field.nameChange()->tasks)
+        if (!after.empty() && selects(before) && !selects(after)) patterns.push_back(after);
+}
+
+// An empty list would lift the rule, so its last name stays when it is deleted.
 void describePrivacyRule(Fields& f, PrivacyRule& rule) {
-    declarePrivacyWords(f.key("data", "names of restricted files; * stands for any text"), rule.data);
-    declarePrivacyWords(f.key("inputsOf", "names or kinds of tasks whose workflow inputs are restricted"), rule.inputsOf);
-    declarePrivacyWords(f.key("tasks", "names or kinds of tasks that are restricted together with their outputs"), rule.tasks);
-    declarePrivacyWords(f.key("regions", "where the data may be: regions, groups, labels or nodes; default: anywhere"),
+    declarePrivacyWords(f.key("data", "names of restricted files; * stands for any text").names(Referent::text), rule.data);
+    declareTaskPatterns(f.key("inputsOf", "names or kinds of tasks whose workflow inputs are restricted")
+                            .names(Referent::taskPattern, IfDeleted::keep),
+                        rule.inputsOf);
+    declareTaskPatterns(f.key("tasks", "names or kinds of tasks that are restricted together with their outputs")
+                            .names(Referent::taskPattern, IfDeleted::keep),
+                        rule.tasks);
+    declarePrivacyWords(f.key("regions", "where the data may be: regions, groups, labels or nodes; default: anywhere")
+                            .names(Referent::place, IfDeleted::keep),
                         rule.regions);
     f.key("enclave", "the data is processed only in trusted enclaves").boolean(rule.enclave);
     f.schemaNeedsOneOf({"data", "inputsOf", "tasks"});
@@ -24,7 +43,8 @@ void describePrivacyRule(Fields& f, PrivacyRule& rule) {
 }
 
 void describeEnclaves(Fields& f, Enclaves& enclaves) {
-    declarePrivacyWords(f.key("on", "the nodes that have an enclave: regions, groups, labels or names; default: all"),
+    declarePrivacyWords(f.key("on", "the nodes that have an enclave: regions, groups, labels or names; default: all")
+                            .names(Referent::place, IfDeleted::keep),
                         enclaves.on);
     f.key("slowdown", "factor of a task's time in an enclave; default 1.25, which is assumed")
         .byDefault(Enclaves().slowdown)
@@ -39,7 +59,9 @@ void describePrivacy(Fields& f, Privacy& privacy) {
         .required()
         .notEmpty()
         .objects("privacyRule", privacy.rules, describePrivacyRule);
-    declarePrivacyWords(f.key("anonymisers", "names or kinds of tasks whose outputs inherit no rule"), privacy.anonymisers);
+    declareTaskPatterns(
+        f.key("anonymisers", "names or kinds of tasks whose outputs inherit no rule").names(Referent::taskPattern),
+        privacy.anonymisers);
     f.key("enclaves")
         .writtenIf(privacy.enclaves != Enclaves())
         .slidersIf(ranges::any_of(privacy.rules, &PrivacyRule::enclave))

@@ -1,4 +1,5 @@
 // The keys of a task graph that stands in the scenario.
+#include "core/io/fields/field_renamer.h"
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/scenario_parts.h"
 
@@ -22,6 +23,7 @@ void describeTaskTerms(Fields& f, TaskTerms& terms) {
         .whole(terms.partsPerNode, 1, kMaxParts);
     f.key("wholeNodes", "every part has a node to itself").since(kWithShapes).boolean(terms.wholeNodes);
     f.key("on", "names, labels or groups of nodes, any of which will do; absent: anywhere")
+        .names(Referent::place)
         .since(kWithShapes)
         .orOne()
         .list(terms.on, [](FieldDef& each, std::string& name) { each.notEmpty(Text("holds an empty text")).text(name); });
@@ -81,6 +83,8 @@ void describeInlineTask(Fields& f, InlineTask& task) {
         .expects(Text("an object of node names and seconds"))
         .notEmpty(Text("names no node"))
         .map(task.runtimes, [](FieldDef& each, double& seconds) { each.slider(Text("runtime on %1")).seconds(seconds); });
+    if (const NameChange* change = f.nameChange())
+        keepIf(task.runtimes, [&](auto& runtime) { return change->follow(Referent::place, runtime.first); });
     f.key("cores", "cores needed on one node").byDefault(1).slider(Text("cores", "slider")).whole(task.cores, 1, kMostTaskCores);
     f.key("serialFraction",
           "f in Amdahl's law: k cores take f + (1 - f) / k of the time of one; work and runtimes then refer to one core")

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/import/assumption_fields.h"
+#include "core/io/fields/field_renamer.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/fields/number_walk.h"
 #include "core/scenario/failures/attempts_file.h"
@@ -85,6 +86,14 @@ void walkJobNumbers(const NumberWalk& at, DescribedJob& described) {
     if (Result<JobPointer> changed = readDescribedJob(written)) described.job = std::move(*changed);
 }
 
+void renameInJob(DescribedJob& described, const NameChange& change) {
+    const Json before = described.job->json();
+    Json written = before;
+    renameInJson(written, scenarioOutline(), jobKindOf(written)->definition, change);
+    if (written == before) return;
+    if (Result<JobPointer> changed = readDescribedJob(written)) described.job = std::move(*changed);
+}
+
 constexpr double kLongestDelay = 1e9;  // s; a few of them add up to less than simulated time can count
 
 Status readWorkloadText(const Json& value, WorkloadSource& source) {
@@ -113,6 +122,7 @@ void declareDescribedJob(FieldDef field, WorkloadSource& source, const JobKind* 
     }
     auto* described = std::get_if<DescribedJob>(&source);
     if (described == nullptr || field.given() != nullptr) return;
+    if (const NameChange* change = field.nameChange()) renameInJob(*described, *change);
     field.slidersBy([&](const NumberWalk& at) { walkJobNumbers(at.in({}, Text("Job")), *described); }).custom([&] {
         return described->job->json();
     });
@@ -145,8 +155,13 @@ void describeSchedulerHost(Fields& f, Spec& scheduler, SchedulerHost& host) {
         .slider()
         .spec(scheduler);
     f.key("on", "the node that hosts the scheduler; messages cross the network, and the scheduler fails with this node")
+        .names(Referent::place)
         .since(kWithShapes)
         .text(host.on);
+    if (f.lostTarget()) {
+        host.takeover = 0;
+        host.standby = {};
+    }
     declareDelay(f.key("hear", "delay until the scheduler learns of an event, in addition to network latency")
                      .alias("reportDelay")
                      .since(kWithShapes),
@@ -213,6 +228,7 @@ void declareScheduler(FieldDef field, Spec& scheduler, SchedulerHost& host) {
 void describeWorkloadSpec(Fields& f, WorkloadSpec& spec) {
     f.title(Text("%1"), {spec.name});
     f.key("name", "unique prefix of its task names, as in night/t1; may not contain '/' or '.'")
+        .names(Referent::text)
         .required()
         .notEmpty(Text("must not be empty"))
         .text(spec.name);

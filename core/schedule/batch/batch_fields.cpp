@@ -19,7 +19,7 @@ void describeRunningLimit(Fields& f, RunningLimit& most, const char* coresHelp) 
 
 void describeQueueRule(Fields& f, QueueRule& queue) {
     f.title(Text("Queue %1"), {queue.name});
-    f.key("name", "the name by which jobs choose the queue").required().notEmpty().text(queue.name);
+    f.key("name", "the name by which jobs choose the queue").names(Referent::text).required().notEmpty().text(queue.name);
     f.key("priority", "jobs of a queue with a higher priority go before all others")
         .slider(Text("priority"))
         .number(queue.priority, -1e15, 1e15);
@@ -34,7 +34,7 @@ void describeQueueRule(Fields& f, QueueRule& queue) {
 
 void describeUserRule(Fields& f, UserRule& user) {
     f.title(Text("User %1"), {user.name});
-    f.key("name", "* stands for each user who is not listed").required().notEmpty().text(user.name);
+    f.key("name", "* stands for each user who is not listed").names(Referent::user).required().notEmpty().text(user.name);
     f.key("share", "fair-share weight, relative to the other users'; 1 if absent")
         .byDefault(1)
         .schema(R"({"type": "number", "minimum": 1e-9, "maximum": 1e15})")

@@ -165,8 +165,9 @@ RegistryEntry federatedEntry() {
             "McMahan et al., AISTATS 2017; Bonawitz et al., CCS 2017",
             {choiceParam("mode", {"fedavg", "pooled"},
                          "fedavg: the model travels; pooled: all records go to the server, which trains"),
-             textParam("server", "", "name, group or label of the server's node; unset: the first node"),
-             textParam("sites", "", "group or label of the nodes that hold records; unset: all but the server"),
+             textParam("server", "", "name, group or label of the server's node; unset: the first node").names(Referent::place),
+             textParam("sites", "", "group or label of the nodes that hold records; unset: all but the server")
+                 .names(Referent::place, IfDeleted::keep),
              integerParam("localSteps", "10", 1, 1e9, "steps that a site takes in a round"),
              numberParam("participation", "1", 0, 1, "share of the sites that a round invites; it invites at least one"),
              numberParam("skew", "0", 0, 1, "share of the examples that are dealt out by label; 0 is IID"),

@@ -278,7 +278,8 @@ std::vector<ParamDef> mapReduceParams() {
         booleanParam("outOfBand", false, "a node also asks when a task has ended (mapreduce.tasktracker.outofband.heartbeat)"));
     params.push_back(booleanParam("skipBadRecords", false, "a record on which a task has failed twice is skipped"));
     params.push_back(
-        textParam("master", "", "the node on which the master runs; empty = one outside the cluster, which never fails"));
+        textParam("master", "", "the node on which the master runs; empty = one outside the cluster, which never fails")
+            .names(Referent::place));
     return params;
 }
 

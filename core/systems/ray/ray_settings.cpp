@@ -46,7 +46,7 @@ RegistryEntry rayEntry() {
         "Ray: owners lease workers from raylets; object store, actors, tasks that start tasks, placement groups.",
         "Wang et al., NSDI 2021; ray_config_def.h; release/perf_metrics/microbenchmark.json",
         {choiceParam("version", versions, "Sets the costs from that release's benchmarks, and its health checks and policies."),
-         textParam("head", "", "The node of the driver and the GCS; empty: the first that has cores."),
+         textParam("head", "", "The node of the driver and the GCS; empty: the first that has cores.").names(Referent::place),
          booleanParam("headWorks", true, "Tasks and actors may run on the head (false: ray start --head --num-cpus=0)."),
          rayTime("submitCost", "", "What submitting one call costs its owner; by version."),
          rayTime("rpcTime", "", "Round trip of a request between two processes, without the network; by version.", 1e-6),

@@ -168,7 +168,8 @@ std::vector<ParamDef> sparkFailureParams() {
             sparkTime("retryWait", "5s", "time between retries of a fetch (spark.shuffle.io.retryWait)"),
             sparkSwitch("shuffleService",
                         "shuffle files outlive their executor (spark.shuffle.service.enabled); auto: as the log says, else no"),
-            textParam("killExecutor", "", "nodes, separated by blanks, whose executor exits while the node lives on"),
+            textParam("killExecutor", "", "nodes, separated by blanks, whose executor exits while the node lives on")
+                .names(Referent::selection),
             sparkTime("killAt", "0s", "when those executors exit"),
             sparkTime("executorRestart", "10s", "time until new ones have taken their place")};
 }
@@ -183,7 +184,8 @@ std::vector<ParamDef> sparkDataParams() {
                     "share of that which tasks cannot take from the cache (spark.memory.storageFraction)"),
         numberParam("expansion", "1", 0.001, 1000, "bytes in memory for each byte in a file"),
         integerParam("replicas", "3", 1, 512, "replicas of stored output, unless the job says (dfs.replication)"),
-        textParam("driver", "", "node that gets results and sends broadcasts; empty: the storage node, else the first"),
+        textParam("driver", "", "node that gets results and sends broadcasts; empty: the storage node, else the first")
+            .names(Referent::place),
         sparkSwitch("adaptive", "partitions follow the sizes of the shuffle (spark.sql.adaptive.enabled); auto: since 3.2"),
         booleanParam("coalesce", true, "small partitions are merged (spark.sql.adaptive.coalescePartitions.enabled)"),
         sparkSize("advisorySize", "64MiB", 1,

@@ -195,6 +195,7 @@ private:
         describeDatasetAmounts(f, set);
         f.key("generated", "the tasks generate this source instead of reading it").boolean(set.generated);
         f.key("places", "preferred nodes of each partition, which also hold its split; a short list repeats")
+            .names(Referent::place, IfDeleted::keep)
             .list(set.places, [](FieldDef& each, std::vector<std::string>& nodes) {
                 each.orOne().writtenShortIf(nodes.size() == 1).texts(nodes);
             });

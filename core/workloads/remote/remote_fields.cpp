@@ -112,7 +112,7 @@ void describeRemoteCallee(Fields& f, RemoteFunction& function) {
     f.key("uses", "memory that is actually used").quantity(function.uses, Dimension::memory, 0, 1e15);
     f.key("strategy", "scheduling strategy; each-node binds call i to the ith node after the head")
         .choice(function.strategy, {"default", "spread", "each-node"});
-    f.key("on", "names, labels or groups of nodes").orOne().texts(function.on);
+    f.key("on", "names, labels or groups of nodes").names(Referent::place, IfDeleted::keep).orOne().texts(function.on);
     f.key("soft", "allows other nodes while all those in 'on' are down").boolean(function.soft);
     if (!function.on.empty() && function.strategy == RemoteStrategy::eachNode)
         f.fail("on", Message("cannot be combined with 'each-node'"));
