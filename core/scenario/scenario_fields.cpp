@@ -180,6 +180,7 @@ constexpr PlanKeyDef kPlanKeyDefs[]{
     {"axis", kWithJobs, "the setting to vary, as PATH:FROM:TO, unless 'vary' is given; default: the number of nodes"},
     {"second", kWithJobs, "second axis of the heat map on the Plan page, written like 'axis'"},
     {"answer", kWithJobs, "the saved answer, as a sentence"},
+    {"result", kWithSlotSharing, "the saved answer as data, with which the present answer is compared"},
     {"seeds", kWithJobs, "seeds of the runs behind the saved answer, as FIRST..LAST"},
     {"version", kWithJobs, "version of Clusterloom that gave the saved answer"},
     {"goals", kWithJobs, "goals such as 'p95(wait) < 10 min', separated by semicolons"},

@@ -191,7 +191,7 @@ void showSystemTable(ReportSection& section, SystemTable table, std::size_t maxR
     const ReportTable all = reportTableOf(std::move(table));
     shown.columns = all.columns;
     for (ReportColumn& column : shown.columns)
-        if (isReal && column.title == Message("simulated")) column.title = Text("measured");
+        if (isReal && column.key == "simulated") column.title = Text("measured");
     std::size_t covered = 0;
     while (covered < all.size() && shown.size() < maxRows) {
         ReportRow cells = all.row(covered);

@@ -962,10 +962,6 @@
         <translation>名称 %1 已经有了。</translation>
     </message>
     <message>
-        <source>The program %1 would have no node left.</source>
-        <translation>这样程序 %1 就没有节点可用了。</translation>
-    </message>
-    <message>
         <source>That would make a cycle: %1.</source>
         <translation>这样会形成环：%1。</translation>
     </message>
@@ -14157,10 +14153,6 @@ every %2</source>
     <message>
         <source>If it is better</source>
         <translation>如果更好</translation>
-    </message>
-    <message>
-        <source>an answer in another language; point here to read it</source>
-        <translation>原文是英文，鼠标悬停可查看</translation>
     </message>
     <message>
         <source>Summary…</source>

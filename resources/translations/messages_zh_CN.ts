@@ -406,8 +406,10 @@
   <translation>%1 个任务请求的核数不是整数，已向上取整</translation></message>
 <message><source>%1 %plural{task asks|tasks ask}1 for certain nodes</source>
   <translation>%1 个任务要求特定的节点</translation></message>
-<message><source>%1 %plural{task asks|tasks ask}1 for more cores than %select{any node has|there are}2</source>
-  <translation>%select{%1 个任务要求的核心比任何节点都多|%1 个任务要求的核心比全部节点的还多}2</translation></message>
+<message><source>%1 %plural{task asks|tasks ask}1 for more cores than any node has</source>
+  <translation>%1 个任务要求的核心比任何节点都多</translation></message>
+<message><source>%1 %plural{task asks|tasks ask}1 for more cores than there are</source>
+  <translation>%1 个任务要求的核心比全部节点的还多</translation></message>
 <message><source>%1 %plural{task asks|tasks ask}1 for nodes without a worker and may run on any.</source>
   <translation>%1 个任务要求的节点没有工作线程，可在任意节点上运行。</translation></message>
 <message><source>%1 %plural{task began before the file does and is|tasks began before the file does and are}1 ignored</source>
@@ -1264,10 +1266,6 @@
   <translation>%1：没有适用的公式；'clusterloom formulas' 会列出适用的公式</translation></message>
 <message><source>%1: no host or router '%2' in zone '%3'</source>
   <translation>%1：区域 '%3' 中没有主机或路由器 '%2'</translation></message>
-<message><source>%1: no node, group, label or device is called '%2'</source>
-  <translation>%1：没有名为 '%2' 的节点、组、标签或设备</translation></message>
-<message><source>%1: no row is for node '%2'%3; such a node %4</source>
-  <translation>%1：没有哪一行适用于节点 '%2'%3；这样的节点 %4</translation></message>
 <message><source>%1: no zone '%2'</source>
   <translation>%1：没有区域 '%2'</translation></message>
 <message><source>%1: p = %2</source>
@@ -2630,6 +2628,8 @@
   <translation>允许每个任务尝试 12 次</translation></message>
 <message><source>An arc is a node's next timer running down.</source>
   <translation>圆弧表示节点下一个定时器的剩余时间。</translation></message>
+<message><source>An earlier version gave the kept answer: %1</source>
+  <translation>保留的答案由较早的版本给出：%1</translation></message>
 <message><source>An owner on %node evicts half of its lineage: it has %1, above %2.</source>
   <translation>%node 上的所有者逐出一半血缘：已有 %1，超过 %2。</translation></message>
 <message><source>Answers</source>
@@ -4274,6 +4274,8 @@
   <translation>%other 的主副本已丢失；%node 上的副本取而代之。</translation></message>
 <message><source>The privacy rules allow its data in %1%select{|, and it runs in an enclave}2.</source>
   <translation>隐私规则允许其数据位于 %1%select{|，且它在飞地中运行}2。</translation></message>
+<message><source>The program %1 would have no node left.</source>
+  <translation>这样程序 %1 就没有节点可用了。</translation></message>
 <message><source>The pull of %node waits: %other has %1 under way, and sends at most %2 at a time.</source>
   <translation>%node 的拉取在等待：%other 正在发送 %1，一次最多发送 %2。</translation></message>
 <message><source>The racks differ in size; the formulas take their mean.</source>
@@ -6544,6 +6546,8 @@
   <translation>设备数</translation></message>
 <message><source>devices move from site to site</source>
   <translation>设备在站点之间移动</translation></message>
+<message><source>devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them</source>
+  <translation>“%1”等设备不计功耗，除非某一行或“edgeDevices”指定了它们</translation></message>
 <message><source>did not answer init within %1 (initTimeout); it hangs, or does not flush standard output</source>
   <translation>在 %1 内没有回复 init（initTimeout）；它已卡住，或没有刷新标准输出</translation></message>
 <message><source>did you mean '%1'?</source>
@@ -6674,6 +6678,8 @@
   <translation>选举</translation></message>
 <message><source>election time</source>
   <translation>选举时间</translation></message>
+<message><source>electricity is not on the bill without the key 'power'</source>
+  <translation>没有键 'power' 时，电费不计入账单</translation></message>
 <message><source>elements are nested deeper than %1</source>
   <translation>元素的嵌套超过 %1 层</translation></message>
 <message><source>elementwise work</source>
@@ -8732,6 +8738,8 @@
   <translation>它可用的节点都没有其“devices”中的设备</translation></message>
 <message><source>no node with cores has the name, label or group '%1'</source>
   <translation>带核心的节点中，没有名称、标签或组为 '%1' 的</translation></message>
+<message><source>no node, group, label or device is called '%1'</source>
+  <translation>没有名为 '%1' 的节点、组、标签或设备</translation></message>
 <message><source>no node, label or group is called '%1'%2</source>
   <translation>没有名为 '%1' 的节点、标签或组%2</translation></message>
 <message><source>no order of the operations on this key explains that</source>
@@ -8772,6 +8780,10 @@
   <translation>存有它的节点都没有路由可达</translation></message>
 <message><source>no route leads to node %1 for data it needs</source>
   <translation>没有路由能把所需数据送到节点 %1</translation></message>
+<message><source>no row is for node '%1'%2; such a node %3</source>
+  <translation>没有哪一行适用于节点 '%1'%2；这样的节点 %3</translation></message>
+<message><source>no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing</source>
+  <translation>“traffic”中没有适用于从“%1”到“%2”的数据的行，因此这部分出站流量不计费</translation></message>
 <message><source>no scenario is open</source>
   <translation>没有打开的场景</translation></message>
 <message><source>no server is spare, so every interruption waits for a repair; set `spares`</source>
@@ -8884,6 +8896,12 @@
   <translation>节点 %1 没有给出可分配的 CPU 和内存</translation></message>
 <message><source>node '%1'</source>
   <translation>节点 '%1'</translation></message>
+<message><source>node '%1' has no price for its GPUs or other devices, so they cost nothing; state 'perDeviceHour'</source>
+  <translation>节点 '%1' 的 GPU 或其他设备没有价格，因此不产生费用；请写明 'perDeviceHour'</translation></message>
+<message><source>node '%1' has no watts for its GPUs or other devices, so they draw nothing; state 'devicePeak'</source>
+  <translation>节点 '%1' 的 GPU 或其他设备没有给出功率，因此不耗电；请写明 'devicePeak'</translation></message>
+<message><source>node '%1' has only a price for devices, and no device, so it costs nothing; state 'perHour'</source>
+  <translation>节点 '%1' 只有设备的价格，却没有设备，因此不产生费用；请写明 'perHour'</translation></message>
 <message><source>node '%1' is given twice</source>
   <translation>节点 '%1' 给出了两次</translation></message>
 <message><source>node down</source>
@@ -9452,12 +9470,10 @@
   <translation>接收功率（W）</translation></message>
 <message><source>power to send (W)</source>
   <translation>发送功率（W）</translation></message>
-<message><source>power: devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them</source>
-  <translation>power：“%1”等设备不计功耗，除非某一行或“edgeDevices”指定了它们</translation></message>
+<message><source>power: %1</source>
+  <translation>power：%1</translation></message>
 <message><source>power: mean, peak</source>
   <translation>功率：平均、峰值</translation></message>
-<message><source>power: node '%1' has no watts for its GPUs or other devices, so they draw nothing; state 'devicePeak'</source>
-  <translation>power：节点 '%1' 的 GPU 或其他设备没有给出功率，因此不耗电；请写明 'devicePeak'</translation></message>
 <message><source>precision of products</source>
   <translation>矩阵乘法的精度</translation></message>
 <message><source>precision=8: the %1 has no 8-bit floating point</source>
@@ -9496,20 +9512,10 @@
   <translation>价格、完整记录和已应答的设备请求</translation></message>
 <message><source>prices, and all that privacyDelay needs</source>
   <translation>价格，以及 privacyDelay 所需的全部条件</translation></message>
+<message><source>prices: %1</source>
+  <translation>prices：%1</translation></message>
 <message><source>prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group</source>
   <translation>prices：“traffic”中没有“from”或“to”的行不起作用，因为所有节点都在同一组</translation></message>
-<message><source>prices: electricity is not on the bill without the key 'power'</source>
-  <translation>prices：没有键 'power' 时，电费不计入账单</translation></message>
-<message><source>prices: no row of 'traffic' is for data from '%1' to '%2', so this egress costs nothing</source>
-  <translation>prices：“traffic”中没有适用于从“%1”到“%2”的数据的行，因此这部分出站流量不计费</translation></message>
-<message><source>prices: node '%1' has no price for its GPUs or other devices, so they cost nothing; state 'perDeviceHour'</source>
-  <translation>prices：节点 '%1' 的 GPU 或其他设备没有价格，因此不产生费用；请写明 'perDeviceHour'</translation></message>
-<message><source>prices: node '%1' has only a price for devices, and no device, so it costs nothing; state 'perHour'</source>
-  <translation>prices：节点 '%1' 只有设备的价格，却没有设备，因此不产生费用；请写明 'perHour'</translation></message>
-<message><source>prices: the example has no price for the GPU of node '%1', and assumes %2 %3 an hour</source>
-  <translation>prices：示例中没有节点“%1”的 GPU 的价格，假设为每小时 %2 %3</translation></message>
-<message><source>prices: they are in %1 and the system pays in %2, so the bill leaves out system.cost; set system.currency</source>
-  <translation>prices：价格以 %1 计，而系统以 %2 支付，因此账单不含 system.cost；请设置 system.currency</translation></message>
 <message><source>printed %1 without ending the line; print a newline and flush after each message</source>
   <translation>输出了 %1，但没有换行；请在每条消息后换行并刷新缓冲区</translation></message>
 <message><source>printed %1, which %2</source>
@@ -11016,6 +11022,8 @@
   <translation>设备能耗需要 --record full</translation></message>
 <message><source>the events of the stream job wait for a node or a link</source>
   <translation>流作业的事件在等待某个节点或链路</translation></message>
+<message><source>the example has no price for the GPU of node '%1', and assumes %2 %3 an hour</source>
+  <translation>示例中没有节点“%1”的 GPU 的价格，假设为每小时 %2 %3</translation></message>
 <message><source>the execution has task '%1' twice</source>
   <translation>任务 '%1' 在 execution 中出现了两次</translation></message>
 <message><source>the execution names task '%1', which the specification does not have</source>
@@ -12270,6 +12278,8 @@
   <translation>这些任务不读取工作流输入；请把它们写在“tasks”下</translation></message>
 <message><source>these: %1</source>
   <translation>%1</translation></message>
+<message><source>they are in %1 and the system pays in %2, so the bill leaves out system.cost; set system.currency</source>
+  <translation>价格以 %1 计，而系统以 %2 支付，因此账单不含 system.cost；请设置 system.currency</translation></message>
 <message><source>this cable is one link, so it has one bandwidth</source>
   <translation>这条连线是单条链路，因此只有一个带宽</translation></message>
 <message><source>this clause appears twice</source>

@@ -47,7 +47,7 @@ ReportColumn shareColumnOfPage(const PlanAnswer& answer) {
 
 // The bill of a run, also where costs are compared by the month.
 ReportColumn costColumnOfPage(const PlanAnswer& answer) {
-    ReportColumn column{.title = Text("cost"), .unit = answer.question.currency};
+    ReportColumn column{.title = kPlanCostTitle, .unit = answer.question.currency};
     if (answer.steady()) return column;
     const Text run = runNoun(answer.question, false);
     column.title = formLabel(PlanCharts::tr("Cost per %1").arg(messageText(run)));
@@ -85,7 +85,7 @@ CellTable PlanCharts::columns(const PlanAnswer& answer, std::size_t selected) {
     const int afterTimes = answer.steady() ? 2 : 3;
     for (ReportColumn& column : table.columns) {
         const std::optional<Message>& exported = column.exportTitle ? column.exportTitle : column.title;
-        if (exported == planShareColumn().title || exported == Message(Text("cost"))) column.title.reset();
+        if (exported == planShareColumn().title || exported == Message(kPlanCostTitle)) column.title.reset();
     }
     table.columns.insert(table.columns.begin() + afterTimes, {shareColumnOfPage(answer), costColumnOfPage(answer)});
     table.markedRow = selected;

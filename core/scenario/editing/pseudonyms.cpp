@@ -1,6 +1,7 @@
 #include "core/scenario/editing/pseudonyms.h"
 
 #include <algorithm>
+#include <cassert>
 #include <filesystem>
 #include <set>
 #include <unordered_set>
@@ -9,9 +10,11 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
+#include "core/io/fields/field_renamer.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/scenario/inline_form.h"
+#include "core/scenario/scenario_fields.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/workload_sources.h"
 
@@ -61,21 +64,14 @@ std::vector<std::string> distinctPseudonymous(const Pseudonyms& pseudonyms, std:
 }
 
 void replaceUserNamesInFile(const Pseudonyms& names, ScenarioFile& file) {
-    const auto replace = [&](std::string& text) { text = names.in(text); };
+    const auto replace = [&](Referent kind, std::string& value) {
+        if (kind == Referent::user) value = names.of(value);
+        if (kind == Referent::text || kind == Referent::taskPattern || kind == Referent::taskSelection) value = names.in(value);
+        return true;
+    };
     file.anonymise = true;
-    replace(file.name);
-    replace(file.description);
-    if (std::optional<ScenarioQuestion>& question = file.question)
-        for (std::string* text : {&question->text, &question->answer, &question->sources, &question->slider}) replace(*text);
-    for (auto& [language, words] : file.translations)
-        for (std::string* text : {&words.name, &words.description, &words.question, &words.answer, &words.sources})
-            replace(*text);
-    for (UserRule& user : file.batch.users) user.name = names.of(user.name);
-    for (QueueRule& queue : file.batch.queues) replace(queue.name);
-    for (WorkloadSpec& workload : file.workloads) replace(workload.name);
-    std::ranges::for_each(file.privacy.anonymisers, replace);
-    for (PrivacyRule& rule : file.privacy.rules)
-        for (auto* patterns : {&rule.data, &rule.inputsOf, &rule.tasks}) std::ranges::for_each(*patterns, replace);
+    [[maybe_unused]] const Status replaced = renameInFields([&](Fields& f) { describeScenarioFile(f, file); }, {replace});
+    assert(replaced.ok());
 }
 
 // Nodes keep their names, groups and labels.

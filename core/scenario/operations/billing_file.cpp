@@ -32,7 +32,7 @@ using DescribeSheet = void (*)(Fields&, Sheet&);
 // A name, or an object that is checked and kept as it was written.
 template <class Sheet>
 void declareSheetSource(Fields& f, const char* key, SheetSource& source, const char* definition, DescribeSheet<Sheet> describe) {
-    FieldDef field = f.key(key, "a file, example:NAME or an object");
+    FieldDef field = f.key(key, "a file, example:NAME or an object").since(kWithJobs);
     const bool isObject = field.given() != nullptr && field.given()->is_object();
     if (Sheet sheet; field.takes(isObject, false)) {
         field.object(definition, sheet, describe);

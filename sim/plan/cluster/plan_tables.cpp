@@ -200,7 +200,7 @@ ReportCell planShareCell(const PlanOutcome& cell) {
 }
 
 ReportColumn planCostColumn(const PlanQuestion& question) {
-    return {.title = question.countsMonths() ? Text("monthly cost") : Text("cost"), .unit = question.currency};
+    return {.title = question.countsMonths() ? Text("monthly cost") : kPlanCostTitle, .unit = question.currency};
 }
 
 ReportCell planCostCell(const PlanQuestion& question, double cost) { return {cost, planCostText(cost, question)}; }

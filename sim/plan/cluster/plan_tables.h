@@ -33,6 +33,7 @@ ReportCell planTimeCell(const PlanQuestion& question, double seconds, double lon
 // The greater of `longest` and the configuration's median, if it has one.
 double longerMedian(double longest, const PlanOutcome& cell);
 ReportColumn planShareColumn();
+inline constexpr Text kPlanCostTitle("cost");
 ReportCell planShareCell(const PlanOutcome& cell);
 ReportColumn planCostColumn(const PlanQuestion& question);
 ReportCell planCostCell(const PlanQuestion& question, double cost);

@@ -38,6 +38,15 @@ TEST(UserPseudonyms, ThatAreThereAlreadyStay) {
     EXPECT_EQ(ruled.in("anna user1"), "user2 user1");
 }
 
+TEST(UserPseudonyms, ReachTheKeysThatNameTasksAndWorkloads) {
+    const char* const text = R"({"clusterloom": 1, "anonymise": true,
+        "workloads": [{"name": "anna", "workload": {"tasks": [{"id": "anna-1", "work": 1, "user": "anna"}]}}],
+        "failures": {"stragglers": [{"tasks": "anna-1"}]}, "monitoring": {"goals": [{"objective": 0.9, "workload": "anna"}]}})";
+    const Result<ScenarioPtr> scenario = resolveScenario(parseScenario(text, "").value());
+    ASSERT_TRUE(scenario.ok()) << scenario.error().text();
+    EXPECT_EQ(formatScenario(fileWithoutUserNames(**scenario)).find("anna"), std::string::npos);
+}
+
 TEST(UserPseudonyms, HoldInEveryWorkloadAndAdditionAndWhenResolvedAgain) {
     const ScenarioFile file =
         parseScenario(R"({"clusterloom": 1, "anonymise": true, "users": [{"name": "boris", "share": 2}], "workloads": [
