@@ -1,12 +1,11 @@
 #include "app/session/document/scenario_text.h"
 
 #include <map>
-#include <vector>
 
 #include "app/text/text.h"
 #include "core/scenario/cluster/default_network.h"
+#include "core/scenario/editing/merge_scenarios.h"
 #include "core/scenario/editing/unfinished.h"
-#include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/workload/workload_sources.h"
 
 namespace loom {
@@ -64,61 +63,6 @@ Status restoreNotShown(ScenarioFile& file, const ScenarioFile& base) {
     return status;
 }
 
-template <class Value>
-void mergeValue(Value& typed, const Value& base, const Value& current) {
-    if (typed == base) typed = current;
-}
-
-// Merges element by element unless one was removed. Elements that either side appended are kept.
-template <class Element>
-void mergeValue(std::vector<Element>& typed, const std::vector<Element>& base, const std::vector<Element>& current) {
-    if (typed == base) {
-        typed = current;
-    } else if (typed.size() >= base.size() && current.size() >= base.size()) {
-        for (std::size_t i = 0; i < base.size(); ++i) mergeValue(typed[i], base[i], current[i]);
-        typed.insert(typed.end(), current.begin() + std::ssize(base), current.end());
-    }
-}
-
-template <class Whole, class... Member>
-void mergeMembers(Whole& typed, const Whole& base, const Whole& current, Member... member) {
-    (mergeValue(typed.*member, base.*member, current.*member), ...);
-}
-
-void mergeStorage(Storage& typed, const Storage& base, const Storage& current) {
-    if (!typed.use || !current.use) return mergeValue(typed, base, current);
-    mergeMembers(typed, base, current, &Storage::use, &Storage::on, &Storage::nameServers, &Storage::files, &Storage::reads,
-                 &Storage::inputs, &Storage::outputs, &Storage::through);
-}
-
-void mergeMonitoring(std::optional<Monitoring>& typed, const std::optional<Monitoring>& base,
-                     const std::optional<Monitoring>& current) {
-    if (!typed || !current) return mergeValue(typed, base, current);
-    using Key = Monitoring;
-    mergeMembers(*typed, base.value_or(Key()), *current, &Key::scrape, &Key::evaluate, &Key::on, &Key::extrapolate, &Key::buckets,
-                 &Key::defaults, &Key::series, &Key::rules, &Key::goals, &Key::notify);
-}
-
-void mergeScenario(ScenarioFile& typed, const ScenarioFile& base, const ScenarioFile& current) {
-    using File = ScenarioFile;
-    mergeMembers(typed, base, current, &File::name, &File::description, &File::question, &File::translations, &File::seed,
-                 &File::scheduler, &File::network, &File::compute, &File::platform, &File::sharing, &File::schedulerHost,
-                 &File::secondAttempts, &File::programs, &File::until, &File::retry, &File::information, &File::viewDelay,
-                 &File::fetchAhead, &File::disks, &File::real, &File::begins, &File::batch, &File::autoscaling, &File::billing,
-                 &File::plan, &File::baseFolder, &File::anonymise, &File::copies, &File::checksums, &File::shedding,
-                 &File::giveUp, &File::detection, &File::savePoints, &File::lineage);
-    mergeMembers(typed, base, current, &File::edgeDevices, &File::deployment, &File::privacy);
-    mergeStorage(typed.storage, base.storage, current.storage);
-    mergeMonitoring(typed.monitoring, base.monitoring, current.monitoring);
-    // A file has either `workload` or `workloads`.
-    const bool tasksUntouched = typed.workload == base.workload && typed.workloads == base.workloads;
-    if (tasksUntouched || typed.workloads.empty() == current.workloads.empty())
-        mergeMembers(typed, base, current, &File::workload, &File::additions, &File::workloads);
-    const auto mergePlan = [&](auto... member) { mergeMembers(typed.failures, base.failures, current.failures, member...); };
-    forEachFailureList([&](const char*, auto list) { mergePlan(list); });
-    mergePlan(&FailurePlan::log, &FailurePlan::need, &FailurePlan::stallTimeout);
-}
-
 }  // namespace
 
 ScenarioListing listScenario(const FilePtr& file) {
@@ -154,8 +98,9 @@ Result<ScenarioFile> readTypedScenario(const TypedScenario& typed, const Scenari
     Result<ScenarioFile> file = parseUnfinishedScenario(typed.text.toStdString(), {});
     if (!file) return file;
     if (const Status restored = restoreNotShown(*file, *typed.base); !restored) return restored.error();
-    file->baseFolder = typed.base->baseFolder;
-    if (typed.base.get() != &current) mergeScenario(*file, *typed.base, current);
+    if (typed.base.get() != &current) file = mergeScenarios(*file, *typed.base, current);
+    if (!file) return file;
+    file->baseFolder = current.baseFolder;
     keepNetworkChoice(current, *file);
     return file;
 }

@@ -174,6 +174,37 @@ private slots:
         QCOMPARE(formatScenario(merged), formatScenario(current));
     }
 
+    void typedTextKeepsWhateverElseWasEditedMeanwhile() {
+        const auto base = std::make_shared<const ScenarioFile>();
+        const QString text = listScenario(base).text.replace("\"seed\": 1", "\"seed\": 77");
+        const QStringList paths = exampleFiles() + galleryFiles();
+        QVERIFY(paths.size() > 50);
+        for (const QString& path : paths) {
+            ScenarioFile current = *readCompiledIn(path);
+            current.yourAnswers.push_back({"item", "label", 1});
+            const ScenarioFile merged = readTypedScenario({text, base}, current).value();
+            current.seed = 77;
+            QCOMPARE(formatScenario(merged), formatScenario(current));
+        }
+    }
+
+    void aTypedObjectStaysWholeIfItWasRemovedMeanwhile() {
+        const auto base = std::make_shared<const ScenarioFile>(fileWith(R"("monitoring": {"rules": ["up == 0"]})"));
+        ScenarioFile typed = *base, current = *base;
+        typed.monitoring.value().scrape = 7;
+        current.monitoring.reset();
+        const QString text = toQString(formatScenario(typed));
+        QCOMPARE(toQString(formatScenario(readTypedScenario({text, base}, current).value())), text);
+    }
+
+    void aTypedWorkloadWinsOverSeveralThatWereAdded() {
+        const auto base = std::make_shared<const ScenarioFile>();
+        const QString text = listScenario(base).text.replace("chain", "montage");
+        const ScenarioFile merged =
+            readTypedScenario({text, base}, *readCompiledIn(exampleFiles().filter("/18-").first())).value();
+        QVERIFY(merged.workloads.empty() && std::get<Spec>(merged.workload).name == "montage");
+    }
+
     void errorsAreFoundInTheText() {
         for (const char* marked : kMistakes) {
             QString text = QString(marked).remove(u'«').remove(u'»');
