@@ -73,17 +73,17 @@ private:
     void visitList(const FieldOptions& field, const FieldList& list) override {
         if (!isPresent(field) || list.size == 0) return;
         if (field.place != FieldOptions::Place::element) elementKind_ = field.referent;
-        std::vector<std::size_t> lost;
+        std::vector<std::size_t> kept;
         for (std::size_t index = 0; index < list.size; ++index) {
             FieldDef each = element(index);
             isLost_ = false;
             list.declare(each);
-            if (isLost_) lost.push_back(index);
+            if (!isLost_) kept.push_back(index);
         }
-        finish(field, lost.size() == list.size);
+        finish(field, kept.empty());
         if (isLost_ && field.ifDeleted == IfDeleted::keep) return;
-        assert(lost.empty() || list.erase);
-        for (; !lost.empty(); lost.pop_back()) list.erase(lost.back());
+        assert(kept.size() == list.size || list.keepOnly);
+        if (kept.size() < list.size) list.keepOnly(kept);
     }
 
     void visitMap(const FieldOptions& field, const FieldMap& map) override {

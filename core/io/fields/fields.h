@@ -86,7 +86,7 @@ struct FieldList {
     std::size_t size = 0;
     FunctionRef<void(std::size_t capacity)> clear = {};
     FunctionRef<void(FieldDef& element)> declare = {};
-    FunctionRef<void(std::size_t index)> erase = {};
+    FunctionRef<void(const std::vector<std::size_t>& ascending)> keepOnly = {};
 };
 
 // An object whose keys the user chooses.
@@ -231,7 +231,11 @@ public:
                   if (each.index() == member.size()) member.emplace_back();
                   declare(each, member[each.index()]);
               },
-              [&](std::size_t at) { member.erase(member.begin() + static_cast<std::ptrdiff_t>(at)); }});
+              [&](const std::vector<std::size_t>& kept) {
+                  for (std::size_t i = 0; i < kept.size(); ++i)
+                      if (kept[i] != i) member[i] = std::move(member[kept[i]]);
+                  while (member.size() > kept.size()) member.pop_back();
+              }});
     }
     template <class T, class Describe>
     void objects(const char* name, std::vector<T>& member, Describe describe) {

@@ -111,7 +111,7 @@ void declareNodeWords(FieldDef field, std::vector<std::string>& words) {
 void describeSheetNodes(Fields& f, SheetNodes& kind) {
     declareNodeWords(
         f.key("on", "the nodes of this row; default: all that compute. A node takes the first row that has room for it")
-            .names(Referent::selection, IfDeleted::dropEntry),
+            .names(Referent::place, IfDeleted::dropEntry),
         kind.on);
     if (f.reads() && !f.has("name")) kind.name = joinTexts(kind.on, ", ");
     f.key("count", "limits the row to this number of nodes, from the first").whole(kind.count, 1, 100'000'000);
