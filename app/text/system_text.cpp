@@ -44,11 +44,9 @@ QString kindOfRankText(const Scenario& scenario, TaskId rank) {
     return kind == "servers" ? QCoreApplication::translate("RankTerms", "parameter servers") : stageText(kind);
 }
 
-QString nodeOrReplicaText(const Scenario& scenario, NodeId node) {
-    QStringList names{toQString(scenario.platform->node(node).name)};
-    for (const std::vector<NodeId>& replica : scenario.system->replicas)
-        if (replica.front() == node)
-            for (const NodeId each : replica) names << toQString(scenario.platform->node(each).name);
+QString replicaText(const Platform& platform, std::span<const NodeId> nodes) {
+    QStringList names;
+    for (const NodeId node : nodes) names << toQString(platform.node(node).name);
     names.removeDuplicates();
     return names.size() <= 2 ? listed(names) : names.front() + QStringLiteral(" – ") + names.back();
 }

@@ -27,8 +27,8 @@ QString ruleLabelText(const Run& run, std::size_t index);
 // The display names of a rank, and of its stage or role.
 QString rankText(const Scenario& scenario, TaskId rank);
 QString kindOfRankText(const Scenario& scenario, TaskId rank);
-// The first node of a replica stands for all its nodes, because the failure of any of them stops it: "n0, n1".
-QString nodeOrReplicaText(const Scenario& scenario, NodeId node);
+// Names all nodes of a replica, because the failure of any of them stops it: "n0, n1".
+QString replicaText(const Platform& platform, std::span<const NodeId> nodes);
 QString tableRowText(const SystemTable& table, std::size_t row);
 // An amount with its unit: whole numbers in full, others with four digits, and a dash for NaN.
 QString systemAmountText(double amount, Dimension dimension);

@@ -7,6 +7,7 @@
 
 #include <QCoreApplication>
 
+#include "app/models/table_text.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/canvas/task_groups.h"
@@ -81,8 +82,8 @@ void addRateCharts(const Run& run, SystemSeries& series, std::vector<SystemChart
         const double sum = sumOfSteps(values);
         if (!(sum > 0)) continue;
         sums[chart] += sum;
-        rates[chart].curves.push_back(
-            {purposeText(purpose), strongInkOf(ink), std::move(values), false, flowPurposeText(purpose).released});
+        rates[chart].curves.push_back({purposeText(purpose), strongInkOf(ink), std::move(values), false,
+                                       releasedHeading(flowPurposeText(purpose).released)});
         if (published != tables.end()) addPublishedPoints(*published, purpose, rates[chart]);
     }
     const double all = std::accumulate(sums.begin(), sums.end(), 0.0);
@@ -105,6 +106,13 @@ void raiseToGauge(const std::vector<GaugePoint>& points, double step, std::vecto
     }
 }
 
+// The gauges of a replica are those of its first node.
+QString nodeOrItsReplica(const Scenario& scenario, NodeId node) {
+    for (const std::vector<NodeId>& replica : scenario.system->replicas)
+        if (replica.front() == node) return replicaText(*scenario.platform, replica);
+    return toQString(scenario.platform->node(node).name);
+}
+
 // A line for each node if they are few; otherwise their mean and maximum.
 std::vector<SystemCurve> curvesByNode(const Run& run, std::uint16_t gauge, SystemSeries& series) {
     const std::vector<std::vector<GaugePoint>> byNode = gaugeSeries(*run.scenario->system, *run.trace, gauge);
@@ -120,8 +128,9 @@ std::vector<SystemCurve> curvesByNode(const Run& run, std::uint16_t gauge, Syste
     for (std::size_t node = 0; node < byNode.size(); ++node) {
         if (byNode[node].empty()) continue;
         if (areFew)
-            curves.push_back({nodeOrReplicaText(*run.scenario, NodeId(node)),
-                              static_cast<std::uint8_t>(kFirstNodeInk + curves.size()), std::vector<double>(series.steps), true});
+            curves.push_back({nodeOrItsReplica(*run.scenario, NodeId(node)),
+                              static_cast<std::uint8_t>(kFirstNodeInk + curves.size()), std::vector<double>(series.steps), true,
+                              toQString(run.scenario->platform->node(NodeId(node)).name)});
         raiseToGauge(byNode[node], series.step, curves.back().values);
     }
     return curves;
@@ -143,8 +152,11 @@ void addGaugeCharts(const Run& run, SystemSeries& series, std::vector<SystemChar
         if (gauges[gauge].byNode)
             chart.curves = curvesByNode(run, static_cast<std::uint16_t>(gauge), series);
         else
-            chart.curves = {
-                {{}, strongInkOf(AttemptPhase::loading), std::move(series.gauges[gauge]), false, gauges[gauge].words.released}};
+            chart.curves = {{{},
+                             strongInkOf(AttemptPhase::loading),
+                             std::move(series.gauges[gauge]),
+                             false,
+                             releasedHeading(gauges[gauge].words.released)}};
         charts.push_back(std::move(chart));
     }
 }

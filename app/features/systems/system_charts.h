@@ -20,7 +20,7 @@ struct SystemCurve {
     std::uint8_t ink = 0;
     std::vector<double> values{};  // by step
     bool isLine = false;           // a line of each step's peak, instead of a stacked area of means
-    const char* released = "";     // what names the curve in English exports, if that differs
+    QString exportName{};          // what names the curve in exports, if that differs
 };
 
 struct SystemChart {

@@ -152,7 +152,7 @@ QList<TwinColumn> SystemCurves::twinColumns() const {
     if (!charts_->charts()) return columns;
     for (const SystemChart& chart : charts_->charts()->charts)
         for (const SystemCurve& curve : chart.curves) {
-            TwinColumn column{chart.title, bareUnitOf(chart.dimension), releasedHeading(curve.released)};
+            TwinColumn column{chart.title, bareUnitOf(chart.dimension), curve.exportName};
             if (!curve.name.isEmpty()) {
                 column.title = labelled(chart.title, curve.name);
                 if (!column.exportTitle.isEmpty()) column.exportTitle = labelled(chart.title, column.exportTitle);
