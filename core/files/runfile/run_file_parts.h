@@ -19,6 +19,7 @@ struct RunParts {
     Messages warnings;
     std::vector<Placement> plan;
     std::vector<SearchReport::Incumbent> incumbents;  // what else is known of the search stands in `meta`
+    std::uint32_t formatOfKeys = 0;  // the oldest whose readers know the keys of `scenario`; set only for saving
 };
 // Sixteen hexadecimal digits over all of it: the fingerprint guards the records, this the rest.
 std::string checksum(const RunParts& parts);

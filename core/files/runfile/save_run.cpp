@@ -22,6 +22,7 @@
 #include "core/results/measures/measures.h"
 #include "core/results/trace/run.h"
 #include "core/scenario/editing/protocol_scenario.h"
+#include "core/scenario/editing/unfinished.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/cluster/former_gpu_memory.h"
 #include "core/scenario/inline_form.h"
@@ -38,10 +39,14 @@ namespace loom {
 
 namespace {
 
-std::uint32_t formatOfKeys(const std::string& scenario) {
+// Fails if the text cannot be read back.
+Result<std::uint32_t> formatOfKeys(const std::string& scenario) {
     const Result<Json> json = parseJson(scenario);
+    if (!json) return json.error();
     ScenarioFile read;
-    return json ? savedFormatOf(*json, [&](Fields& f) { describeScenarioFile(f, read); }) : 0;
+    Result<std::uint32_t> format = savedFormatOf(*json, [&](Fields& f) { describeScenarioFile(f, read); });
+    if (const Status finished = checkFinished(read); format && !finished) return finished.error();
+    return format;
 }
 
 // What no key shows: the tasks, nodes, jobs and programs that came from files or generators, and what names turned out to mean.
@@ -78,9 +83,10 @@ std::uint32_t formatOfRecord(const Record& record) {
 
 // The oldest that holds its keys and records, so that earlier versions open it; see resources/manual/reference/saved-runs.md.
 // The saved text differs from the scenario's own where files, such as a price list, have been written into it.
-std::uint32_t formatFor(const Run& run, const std::string& savedText) {
-    std::uint32_t format = std::max(formatOfResolved(*run.scenario), formatOfKeys(savedText));
-    if (const std::string own = formatScenario(run.scenario->file); own != savedText) format = std::max(format, formatOfKeys(own));
+std::uint32_t formatFor(const Run& run, const RunParts& parts) {
+    std::uint32_t format = std::max(formatOfResolved(*run.scenario), parts.formatOfKeys);
+    if (const std::string own = formatScenario(run.scenario->file); own != parts.scenario)
+        if (const Result<std::uint32_t> stated = formatOfKeys(own)) format = std::max(format, *stated);
     for (std::size_t i = 0; i < run.trace->size(); ++i) format = std::max(format, formatOfRecord((*run.trace)[i]));
     return format;
 }
@@ -113,7 +119,15 @@ struct StandingAlone {
     std::string text;  // of the scenario
     std::vector<RunInputFile> inputs;
     bool keepsGraph = false;  // among them
+    std::uint32_t formatOfKeys = 0;
 };
+
+Result<StandingAlone> readBack(StandingAlone scenario) {
+    const Result<std::uint32_t> format = formatOfKeys(scenario.text);
+    if (!format) return format.error();
+    scenario.formatOfKeys = *format;
+    return scenario;
+}
 
 // As it was written, with the files it names and what was made of the workload's.
 Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& folder) {
@@ -123,8 +137,7 @@ Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& fol
     const bool keeps = hasWorkloadSource<FileReference>(file) && fitsText(*scenario.graph);
     if (keeps) inputs->push_back(keepWorkload(scenario));
     std::string text = formatScenario(file);
-    if (const Result<ScenarioFile> read = parseScenario(text, ""); !read) return read.error();
-    return StandingAlone{std::move(text), std::move(*inputs), keeps};
+    return readBack({std::move(text), std::move(*inputs), keeps});
 }
 
 // What is named by file written inline, or `everything`.
@@ -144,8 +157,8 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
     read->modelRevision = file.modelRevision;
     if (const Status same = remakes(std::move(*read), scenario); !same) return same.error();
     Result<std::vector<RunInputFile>> scripts = takeInputFiles(file, scenario.job.get());
-    if (scripts && !scripts->empty()) return StandingAlone{formatScenario(file), std::move(*scripts), false};
-    return StandingAlone{std::move(text), {}, false};  // a run is shown without its scripts, too
+    if (scripts && !scripts->empty()) return readBack({formatScenario(file), std::move(*scripts), false});
+    return readBack({std::move(text), {}, false});  // a run is shown without its scripts, too
 }
 
 // The scenario as it can be read again from the saved run alone. Where its files are gone or have changed since, or it never
@@ -187,6 +200,7 @@ Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<Ru
     if (!scenario) return scenario.error();
     RunParts parts;
     parts.scenario = std::move(scenario->text);
+    parts.formatOfKeys = scenario->formatOfKeys;
     inputs = std::move(scenario->inputs);
     if (std::holds_alternative<FileReference>(run.scenario->file.platform)) inputs.push_back({kBuiltWays, waysText(run)});
     parts.warnings = run.scenario->warnings;
@@ -256,7 +270,7 @@ Status writeRun(const std::string& path, const RunParts& parts, const std::vecto
     const bool small = run.trace->size() < kSmallRun;
     Result<SqliteFile> file = SqliteFile::create(path, small ? 4096 : 16384);
     if (!file) return file.error();
-    const std::uint32_t version = formatFor(run, parts.scenario);
+    const std::uint32_t version = formatFor(run, parts);
     std::string begin = "PRAGMA application_id = " + std::to_string(kRunFileId) +
                         "; PRAGMA user_version = " + std::to_string(version) + "; BEGIN; ";
     for (const RunFileTable& table : runTables(version)) begin += table.sql + "; ";

@@ -37,9 +37,10 @@ void SavedFormatFinder::addNestedSpec(const char* parameter, const std::vector<R
     last_ = outer;
 }
 
-std::uint32_t savedFormatOf(const Json& object, DescribeFields describe) {
+Result<std::uint32_t> savedFormatOf(const Json& object, DescribeFields describe) {
     SavedFormatFinder finder;
-    [[maybe_unused]] const Status read = readFields(object, "", [&](Fields& f) { finder.watch(f, describe); });
+    const Status read = readFields(object, "", [&](Fields& f) { finder.watch(f, describe); });
+    if (!read) return read.error();
     return finder.format();
 }
 

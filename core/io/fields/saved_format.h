@@ -7,8 +7,8 @@
 
 namespace loom {
 
-// Reads the object. Returns the greatest format of the keys, rows, parameters and choices that it states before any error, or 0.
-std::uint32_t savedFormatOf(const Json& object, DescribeFields describe);
+// Reads the object. Returns the greatest format of the keys, rows, parameters and choices that it states, or 0.
+Result<std::uint32_t> savedFormatOf(const Json& object, DescribeFields describe);
 
 // What the declarations report to during savedFormatOf().
 class SavedFormatFinder {
