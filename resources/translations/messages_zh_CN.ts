@@ -14154,6 +14154,8 @@
   <translation>检查点耗时</translation></message>
 <message><source>checkpoint timeout</source><comment>parameter</comment>
   <translation>检查点超时时间</translation></message>
+<message><source>checkpoints</source><comment>metric</comment>
+  <translation>检查点数</translation></message>
 <message><source>checkpoints much shorter than M</source>
   <translation>检查点远短于 M</translation></message>
 <message><source>checkpoints that may expire in a row before the job restarts</source>
@@ -16800,8 +16802,6 @@
   <translation>检查点间隔</translation></message>
 <message><source>save interval</source><comment>metric</comment>
   <translation>检查点间隔</translation></message>
-<message><source>save points</source><comment>metric</comment>
-  <translation>检查点数</translation></message>
 <message><source>saved bytes</source><comment>metric</comment>
   <translation>检查点总大小</translation></message>
 <message><source>saved run of Clusterloom, to be opened again</source>

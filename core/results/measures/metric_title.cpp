@@ -11,6 +11,7 @@ namespace loom {
 Message metricTitle(const Scenario& scenario, const std::string& name) {
     if (scenario.system && name.starts_with("system."))
         return systemFigureTitle(*scenario.system->system, name.substr(name.find('.') + 1));
+    if (name == "savePoints") return titleOfKey("checkpoints", "metric");  // the standard term
     for (const MeasureDef& measure : measureTable())
         if (measure.isCalled(name)) return titleOfKey(measure.name, "metric");
     const std::optional<TaskStatistic> statistic = parseTaskStatistic(name);

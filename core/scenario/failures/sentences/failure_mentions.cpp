@@ -233,7 +233,7 @@ private:
         if (behind(end, "times|attempt*|tries|retries|message*|次|条") > 0) return MentionRole::count;
         if (behind(end, "node*|machine*|server*|rack*|region*|disk*|个|台|块") > 0) return MentionRole::several;
         if (endsInPhrase(head(), "chance|chance of|probability|probability of|概率|概率为")) return MentionRole::share;
-        if (endsInPhrase(head(), "×|factor|factor of")) return MentionRole::factor;
+        if (endsInPhrase(head(), "×|factor|factor of|倍数")) return MentionRole::factor;
         if (!found_.empty() && found_.back().role == MentionRole::distribution) return MentionRole::shape;
         return std::nullopt;
     }

@@ -50,7 +50,7 @@ constexpr WordsOfRole kWordsOfRoles[]{
     {AssignedRole::count, "up to|at most|first|最多|至多|前", "times|at most|次|条"},
     {AssignedRole::batch, "batches|每次|每批|一次", "at a time|simultaneously|个|台|一批"},
     {AssignedRole::several, "有", "个|台|块"},
-    {AssignedRole::shape, "shape|sigma|形状|参数", {}},
+    {AssignedRole::shape, "shape|sigma|形状|对数标准差|参数", {}},
     {AssignedRole::distribution, "uptime|downtime|lifetime*|服从|故障间隔|修复时间", "distribut*|lifetime*|分布"},
     {AssignedRole::title, "called|named|as|名为|构成", {}}};
 
