@@ -215,7 +215,7 @@ TEST(AnswersCommand, IsBriefUnlessStepsAreAskedFor) {
     const std::string command = "answers " + example("02-image-recognition");
     const std::string brief = clusterloom(command).output;
     EXPECT_LE(std::count(brief.begin(), brief.end(), '\n'), 11) << brief;
-    for (const char* part : {"\nformula ", "45.67 s", "\nsimulation ", "11.29 s", "\nreal run ", "240 images", "--steps"})
+    for (const char* part : {"\nformula ", "51.16 s", "\nsimulation ", "15.28 s", "\nreal run ", "240 images", "--steps"})
         EXPECT_NE(brief.find(part), std::string::npos) << part;
     EXPECT_NE(clusterloom(command + " --steps").output.find("workers share the tasks"), std::string::npos);
 }

@@ -51,8 +51,8 @@ done
 convert shot.png -crop 2888x286+300+379 +repage -crop 2x1@ +repage -append shot.png
 keep gallery-cards
 
-# The first transfers take 40 ms, so they get more frames, as in playback.
-for time in $(LC_ALL=C seq -f %06.3f 0.004 0.005 0.04; LC_ALL=C seq -f %06.3f 0.1 0.2 11.3); do
+# The first transfers are short, so they get more frames, as in playback.
+for time in $(LC_ALL=C seq -f %06.3f 0.04 0.04 0.24; LC_ALL=C seq -f %06.3f 0.3 0.25 15.3); do
   (window $recognition --at "$time" --screenshot "frame-$time.png")
 done
 convert -delay 16 frame-*.png +dither +remap -layers optimize "$manual/pictures/overview.gif"

@@ -149,7 +149,7 @@ private slots:
         QVERIFY(runHeadline(*studio_).text.contains("Its workers were busy"));
         QVERIFY(click("Watch the cluster") && !studio_->view().ghost());
         studio_->display().compareWith(studio_->real().measured()->serial);
-        QVERIFY(runHeadline(*studio_).text.startsWith("The scenario's cluster needs 11.3 s; the real run took"));
+        QVERIFY(runHeadline(*studio_).text.startsWith("The scenario's cluster needs 15.3 s; the real run took"));
 
         QTest::keyClick(page_->findChild<QSpinBox*>(), Qt::Key_Down);
         QVERIFY(settle() && !wall->isVisible());

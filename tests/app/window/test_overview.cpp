@@ -85,13 +85,13 @@ private slots:
     }
 
     void eachChangeGetsItsReason() {
-        QCOMPARE(window_->page().sentence().text, "Image recognition: fifo finishes 41 tasks on 4 nodes in 11.3 s.");
+        QCOMPARE(window_->page().sentence().text, "Image recognition: fifo finishes 29 tasks on 4 nodes in 15.3 s.");
         QVERIFY(detail().contains("240 images") && triggerAndWait("addNode"));
         QCOMPARE(shown().platform->totalCores(), 5u);
         QCOMPARE(throughput()->twinColumns().last().title, "Baseline");
-        QCOMPARE(detail(), "The main reason is that the 20 “infer” tasks take 4 rounds instead of 5.");
+        QCOMPARE(detail(), "The main reason is that the 14 “infer” tasks take 3 rounds instead of 4.");
         QVERIFY(triggerAndWait("addNode") && triggerAndWait("whyColumn"));
-        QVERIFY2(detail().contains("still take 4 rounds"), qPrintable(detail()));
+        QVERIFY2(detail().contains("still take 3 rounds"), qPrintable(detail()));
         QCOMPARE(child<QLabel>("changeReason")->text(), detail());
         QVERIFY(child<QPushButton>("reasonLesson")->isVisible() && throughput()->isVisible());
         QCOMPARE(document().undoStack().count(), 2);
