@@ -17,7 +17,7 @@
 #include "core/files/runfile/run_file.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/editing/pseudonyms.h"
-#include "core/domains/dataflow/system_job.h"
+#include "core/workloads/system_job.h"
 #include "core/systems/system.h"
 #include "sim/analysis/explain/background.h"
 

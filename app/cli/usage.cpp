@@ -7,7 +7,7 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/model/platform/platform.h"
 #include "core/scenario/cluster/network_models.h"
 #include "core/schedule/scheduler.h"

@@ -7,7 +7,7 @@
 
 #include <QCoreApplication>
 
-#include "app/course/play/view_needs.h"
+#include "app/features/lessons/course/play/view_needs.h"
 #include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"

@@ -39,7 +39,7 @@ struct ViewInfo {
     ViewSlot slot = ViewSlot::scene;
     // Null for a part that its page makes itself. The caller owns the result, or the outermost widget if it lies in one.
     QWidget* (*make)(Studio&) = nullptr;
-    // Why the view cannot be shown, beyond what app/course/play/view_needs.cpp says of its key; empty if it can.
+    // Why the view cannot be shown, beyond what app/features/lessons/course/play/view_needs.cpp says of its key; empty if it can.
     QString (*refusal)(Studio&) = nullptr;
     // Whether the view is useful for the displayed run of this scenario. An irrelevant view still opens on request.
     bool (*isRelevant)(Studio&, const Scenario&) = nullptr;

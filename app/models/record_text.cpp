@@ -4,13 +4,13 @@
 
 #include "app/frame/feature.h"
 #include "app/models/recovery_text.h"
-#include "app/models/storage_text.h"
+#include "app/features/storage/storage_text.h"
 #include "app/text/marks.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
-#include "core/domains/scaling/scale_step.h"
+#include "core/features/scaling/scale_step.h"
 #include "core/model/record/device_records.h"
-#include "core/results/trace/alert_records.h"
+#include "core/features/alerts/results/alert_records.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {

@@ -1,6 +1,6 @@
 #include "app/state/fault_request.h"
 
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {

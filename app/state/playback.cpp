@@ -8,7 +8,7 @@
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
 #include "core/base/ranges.h"
-#include "core/domains/programs/message_paths.h"
+#include "core/model/process/message_paths.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include "app/common/picture/failure_history.h"
 #include "app/common/picture/pace.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

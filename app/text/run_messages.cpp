@@ -7,7 +7,7 @@
 #include <QCoreApplication>
 
 #include "app/text/text.h"
-#include "core/domains/crowd/crowd_platform.h"
+#include "core/features/crowd/model/crowd_platform.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 

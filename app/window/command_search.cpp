@@ -4,9 +4,9 @@
 #include <QMenuBar>
 #include <QPointer>
 
-#include "app/pages/start/lesson_cards.h"
+#include "app/features/lessons/page/lesson_cards.h"
 #include "app/pages/watch/watch_page.h"
-#include "app/session/lesson/lesson_player.h"
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/views/search/search_popup.h"
 #include "app/window/file_opener.h"
 #include "app/text/action_text.h"

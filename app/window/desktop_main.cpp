@@ -11,14 +11,14 @@
 #include <QRegularExpression>
 #include <QSettings>
 
-#include "app/session/lesson/lesson_player.h"
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/style/theme.h"
-#include "app/views/export/figure_inputs.h"
+#include "app/features/formats/figure_inputs.h"
 #include "app/window/main_window.h"
 #include "app/window/picture.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
-#include "app/course/catalogue/catalogue.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
 
 namespace loom {
 namespace {

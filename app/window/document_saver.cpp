@@ -9,9 +9,9 @@
 #include "app/session/document/file_place.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/study/variant.h"
-#include "app/views/export/export_items.h"
+#include "app/features/formats/export_items.h"
 #include "app/views/save/save_dialog.h"
-#include "app/views/script/script_panel.h"
+#include "app/features/editor/script/script_panel.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 
 #include "app/session/engine/background_job.h"
 #include "app/window/document_saver.h"
-#include "app/window/lesson_commands.h"
+#include "app/features/lessons/page/lesson_commands.h"
 
 class QMimeData;
 

@@ -9,7 +9,7 @@
 
 #include "app/frame/status_line.h"
 #include "app/frame/top_row.h"
-#include "app/session/lesson/lesson_player.h"
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/session/study/input_watch.h"
 #include "app/style/icons.h"
 #include "app/style/input_guard.h"

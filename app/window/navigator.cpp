@@ -3,8 +3,8 @@
 #include <cassert>
 
 #include "app/pages/watch/watch_page.h"
-#include "app/session/lesson/lesson_player.h"
-#include "app/views/script/script_panel.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/editor/script/script_panel.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <QScreen>
 #include <QSettings>
 
-#include "app/session/lesson/lesson_player.h"
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/style/system_motion.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"

@@ -11,8 +11,8 @@
 #include <QPushButton>
 #include <QSettings>
 
-#include "app/session/lesson/lesson_player.h"
-#include "app/views/script/script_panel.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/editor/script/script_panel.h"
 
 namespace loom {
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "app/window/document_saver.h"
-#include "app/window/export_commands.h"
+#include "app/features/formats/export_commands.h"
 #include "app/window/file_opener.h"
-#include "app/window/lesson_commands.h"
+#include "app/features/lessons/page/lesson_commands.h"
 #include "app/window/navigator.h"
 #include "app/window/preferences.h"
 #include "app/window/recovery_bar.h"

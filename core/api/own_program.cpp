@@ -3,7 +3,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "core/domains/programs/script/script_node.h"
+#include "core/features/programs/protocols/script/script_node.h"
 
 namespace clusterloom {
 

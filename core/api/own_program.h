@@ -1,7 +1,7 @@
 // Runs a NodeProgram of the library's user as a program of the engine.
 #pragma once
 
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/include/clusterloom/program.h"
 
 namespace clusterloom {

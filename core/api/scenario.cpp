@@ -11,7 +11,7 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/named_platform.h"
-#include "core/scenario/editing/protocol_scenario.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/base/typed_text.h"
-#include "core/import/clusters/slurm_cluster.h"
+#include "core/features/jobs/clusters/slurm_cluster.h"
 #include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 

@@ -14,7 +14,7 @@
 #include "core/model/graph/task_graph.h"
 #include "core/import/assumptions.h"
 #include "core/import/import_report.h"
-#include "core/import/clusters/logged_cluster.h"
+#include "core/features/jobs/clusters/logged_cluster.h"
 #include "core/import/recorded_run.h"
 #include "core/model/platform/platform.h"
 

@@ -15,7 +15,7 @@
 #include "core/base/wall_time.h"
 #include "core/import/formats.h"
 #include "core/import/importer.h"
-#include "core/import/jobs/job_heading.h"
+#include "core/features/jobs/logs/job_heading.h"
 #include "core/import/table/log_table.h"
 #include "core/import/table/zip_archive.h"
 #include "core/import/task_heading.h"

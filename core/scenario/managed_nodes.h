@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/domains/scaling/autoscaler.h"
+#include "core/features/scaling/autoscaler.h"
 #include "core/model/platform/node_set.h"
 #include "core/scenario/scenario.h"
 

@@ -5,7 +5,7 @@
 #include "core/base/units.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/cluster/compute_models.h"
-#include "core/workloads/crowd/label_fields.h"
+#include "core/features/crowd/workload/label_fields.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/failures/recovery_file.h"

@@ -1,5 +1,5 @@
 // One system, such as Spark: its parameters and presets, the tasks that it makes of a job, and what can be said about a run under
-// it. A system is one folder under core/systems, one row in registry.cpp, and a driver under sim/systems.
+// it. A system is one folder under core/systems, one row in registry.cpp, and a driver under sim/features/systems.
 #pragma once
 
 #include <cstdint>
@@ -12,9 +12,9 @@
 #include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
-#include "core/domains/crowd/given_answer.h"
-#include "core/domains/dataflow/system_job.h"
-#include "core/domains/programs/program.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/workloads/system_job.h"
+#include "core/model/process/program.h"
 #include "core/io/report/evidence.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/message_cost.h"

@@ -5,8 +5,8 @@
 #include <map>
 #include <utility>
 
-#include "core/domains/storage/storage_layout.h"
-#include "core/domains/storage/storage_records.h"
+#include "core/features/storage/storage_layout.h"
+#include "core/features/storage/storage_records.h"
 #include "core/systems/system_flows.h"
 
 namespace loom {

@@ -3,12 +3,12 @@
 #include <nlohmann/json.hpp>
 
 #include "core/io/fields/fields.h"
-#include "core/workloads/crowd/label_fields.h"
-#include "core/workloads/dataflow/dataflow_fields.h"
-#include "core/workloads/ranks/rank_fields.h"
-#include "core/workloads/remote/remote_fields.h"
-#include "core/workloads/streams/stream_fields.h"
-#include "core/workloads/vertex/vertex_fields.h"
+#include "core/features/crowd/workload/label_fields.h"
+#include "core/features/dataflow/workload/dataflow_fields.h"
+#include "core/features/ranks/workload/rank_fields.h"
+#include "core/features/ray/workload/remote_fields.h"
+#include "core/features/streams/stream_fields.h"
+#include "core/features/pregel/workload/vertex_fields.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 #include "core/base/spec.h"
-#include "core/domains/dataflow/system_job.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -109,7 +109,7 @@ function(loom_precompile target)
     loom_shareable(loom_headers)
     loom_precompile_headers(loom_headers <algorithm> <charconv> <cmath> <deque> <filesystem> <numeric> <set> <unordered_map>
                             <core/results/trace/metrics/metrics.h> <core/results/trace/run.h> <core/schedule/scheduler.h> <core/systems/system.h>
-                            <core/domains/dataflow/system_job.h> <core/model/graph/graph_builder.h>)
+                            <core/workloads/system_job.h> <core/model/graph/graph_builder.h>)
   endif()
   target_precompile_headers(${target} REUSE_FROM loom_headers)
 endfunction()

@@ -1,4 +1,4 @@
-// The lesson as app/course/pages/exported_lesson.cpp writes it, and the student's guesses. Words of the lesson are safe HTML.
+// The lesson as app/features/lessons/course/pages/exported_lesson.cpp writes it, and the student's guesses. Words of the lesson are safe HTML.
 
 const [lessonId, revision, questionsHash, askRows, stopRows, runRows, playerPage, concept] =
   JSON.parse(byId("lesson").textContent);

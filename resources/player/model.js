@@ -1,4 +1,4 @@
-// The run as written by core/files/export/player, indexed for drawing. Times are seconds.
+// The run as written by core/features/formats/export/player, indexed for drawing. Times are seconds.
 
 const framed = window.frameElement?.playerSetup; // inside a lesson: see lesson_runs.js
 const run = JSON.parse(framed?.json ?? byId("run").textContent);

@@ -5,7 +5,7 @@
 #include "core/api/guarded.h"
 #include "core/base/file.h"
 #include "core/files/export/exporter.h"
-#include "core/files/export/run_pictures.h"
+#include "core/features/formats/export/run_pictures.h"
 #include "core/include/clusterloom/export.h"
 #include "core/io/archive/input_file.h"
 #include "core/scenario/workload/named_files.h"

@@ -6,10 +6,10 @@
 #include "core/api/access.h"
 #include "core/api/guarded.h"
 #include "core/include/clusterloom/export.h"
-#include "core/results/monitoring/alert_analysis.h"
-#include "core/results/monitoring/derived_series.h"
-#include "core/results/monitoring/scraper.h"
-#include "core/results/monitoring/series_courses.h"
+#include "core/features/alerts/results/alert_analysis.h"
+#include "core/features/alerts/results/derived_series.h"
+#include "core/features/alerts/results/scraper.h"
+#include "core/features/alerts/results/series_courses.h"
 #include "sim/api/watched_threads.h"
 
 namespace clusterloom {

@@ -13,12 +13,12 @@
 #include "core/scenario/input_kind.h"
 #include "sim/api/json_table.h"
 #include "sim/api/watched_threads.h"
-#include "sim/plan/cluster/cluster_study.h"
-#include "sim/plan/labelling/labelling_study.h"
-#include "sim/plan/plan_request.h"
-#include "sim/plan/sentence.h"
-#include "sim/plan/serving/sizing_study.h"
-#include "sim/plan/training/training_study.h"
+#include "sim/features/planning/cluster/cluster_study.h"
+#include "sim/features/crowd/plan/labelling_study.h"
+#include "sim/features/planning/plan_request.h"
+#include "sim/features/planning/sentence.h"
+#include "sim/features/serving/plan/sizing_study.h"
+#include "sim/features/training/plan/training_study.h"
 
 namespace clusterloom {
 

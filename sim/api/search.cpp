@@ -3,7 +3,7 @@
 #include "core/api/access.h"
 #include "core/io/report/write_data.h"
 #include "core/io/report/write_text.h"
-#include "sim/analysis/bug_search/bug_search_report.h"
+#include "sim/features/programs/search/bug_search_report.h"
 #include "sim/api/watched_threads.h"
 
 namespace clusterloom {

@@ -7,7 +7,7 @@
 #include "core/api/own_scheduler.h"
 #include "core/schedule/own_schedulers.h"
 #include "sim/api/watched_threads.h"
-#include "sim/external/external_run.h"
+#include "sim/features/programs/external/external_run.h"
 #include "sim/session/logged_run.h"
 
 namespace clusterloom {

@@ -8,9 +8,9 @@
 #include "sim/api/study_tables.h"
 #include "sim/api/watched_threads.h"
 #include "sim/parallel/farm/run_farm.h"
-#include "sim/study/sweep_study.h"
-#include "sim/study/system_comparison.h"
-#include "sim/sweep/contest_report.h"
+#include "sim/features/studies/study/sweep_study.h"
+#include "sim/features/studies/study/system_comparison.h"
+#include "sim/features/studies/sweep/contest_report.h"
 
 namespace clusterloom {
 

@@ -5,7 +5,7 @@
 #include "core/api/access.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/setting_text.h"
-#include "sim/sweep/axis.h"
+#include "sim/features/studies/sweep/axis.h"
 
 namespace clusterloom {
 

@@ -1,4 +1,4 @@
-// One call of a study: the public arguments as sim/study takes them, and what it warns of.
+// One call of a study: the public arguments as sim/features/studies/study takes them, and what it warns of.
 #pragma once
 
 #include <set>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/include/clusterloom/scenario.h"
-#include "sim/study/overrides.h"
+#include "sim/session/overrides.h"
 
 namespace clusterloom {
 

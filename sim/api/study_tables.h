@@ -5,8 +5,8 @@
 
 #include "core/include/clusterloom/study.h"
 #include "sim/api/study_call.h"
-#include "sim/study/sweep_rows.h"
-#include "sim/study/sweep_table.h"
+#include "sim/features/studies/study/sweep_rows.h"
+#include "sim/features/studies/study/sweep_table.h"
 
 namespace clusterloom {
 

@@ -3,15 +3,15 @@
 
 #include "core/api/access.h"
 #include "core/api/guarded.h"
-#include "core/files/tournament/tournament_file.h"
+#include "core/features/studies/tournament_file.h"
 #include "core/io/report/write_data.h"
 #include "core/scenario/scenario_paths.h"
 #include "sim/api/json_table.h"
 #include "sim/api/study_tables.h"
 #include "sim/api/watched_threads.h"
-#include "sim/study/tournament_study.h"
-#include "sim/sweep/tournament_description.h"
-#include "sim/sweep/tournament_run.h"
+#include "sim/features/studies/study/tournament_study.h"
+#include "sim/features/studies/sweep/tournament_description.h"
+#include "sim/features/studies/sweep/tournament_run.h"
 
 namespace clusterloom {
 

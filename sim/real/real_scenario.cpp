@@ -11,7 +11,7 @@
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/scenario/operations/alert_plan.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"

@@ -10,7 +10,7 @@
 #include "core/base/function.h"
 #include "core/results/prediction/three_answers.h"
 #include "sim/real/kernels/kernel.h"
-#include "sim/real/ranks/rank_findings.h"
+#include "sim/features/ranks/real/rank_findings.h"
 #include "sim/real/real_run.h"
 #include "sim/session/session.h"
 

@@ -1,8 +1,8 @@
 #include "sim/real/system_runs.h"
 
-#include "sim/real/ranks/machine_scenario.h"
-#include "sim/real/ranks/real_ranks.h"
-#include "sim/real/serving/real_serving.h"
+#include "sim/features/ranks/real/machine_scenario.h"
+#include "sim/features/ranks/real/real_ranks.h"
+#include "sim/features/serving/real/real_serving.h"
 
 namespace loom {
 

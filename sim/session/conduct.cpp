@@ -3,15 +3,15 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/programs/timer_log.h"
+#include "core/model/process/timer_log.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/workload/shapes_in_use.h"
-#include "sim/logic/edge/device_shutdown.h"
-#include "sim/logic/monitoring/live_monitor.h"
-#include "sim/logic/storage/storage_service.h"
+#include "sim/features/edge/device_shutdown.h"
+#include "sim/features/alerts/live_monitor.h"
+#include "sim/features/storage/storage_service.h"
 #include "sim/loop/run_loop.h"
-#include "sim/systems/system_runtime.h"
+#include "sim/features/systems/system_runtime.h"
 
 namespace loom {
 

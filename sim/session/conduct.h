@@ -12,8 +12,8 @@
 #include "sim/logic/coordinator/coordinator.h"
 #include "sim/logic/coordinator/late_news.h"
 #include "sim/logic/coordinator/member_logic.h"
-#include "sim/logic/fleet/fleet.h"
-#include "sim/logic/programs/program_host.h"
+#include "sim/features/scaling/fleet.h"
+#include "sim/features/programs/host/program_host.h"
 #include "sim/loop/control.h"
 #include "sim/loop/world.h"
 

@@ -3,7 +3,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/results/measures/privacy_measures.h"
+#include "core/features/privacy/privacy_measures.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "sim/loop/clocks.h"
@@ -11,7 +11,7 @@
 #include "sim/session/logged_run.h"
 #include "sim/session/measured_run.h"
 #include "sim/session/scheduled_graphs.h"
-#include "sim/systems/crowd/lua_policy.h"
+#include "sim/features/crowd/driver/lua_policy.h"
 #include "sim/world/virtual/sim_world.h"
 
 namespace loom {

@@ -9,7 +9,7 @@
 #include <QTemporaryDir>
 #include <QTreeWidget>
 
-#include "app/views/export/export_dialog.h"
+#include "app/features/formats/export_dialog.h"
 #include "app/window/main_window.h"
 #include "tests/bench/gui_watched.h"
 

@@ -1,7 +1,7 @@
 // Runs per second of a sweep: the same 1 k-task graph of layers on 64 nodes, other seeds of the trouble, one thread.
 #include <benchmark/benchmark.h>
 
-#include "sim/sweep/sweep.h"
+#include "sim/features/studies/sweep/sweep.h"
 
 namespace {
 

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/domains/crowd/crowd_formulas.h"
+#include "core/features/crowd/model/crowd_formulas.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {

@@ -10,7 +10,7 @@ function(loom_add_row list header first_row row)
   file(CONFIGURE OUTPUT ${name} CONTENT "#include \"tests/extension/${header}\"\n${text}" @ONLY)
 endfunction()
 loom_add_row(core/systems/registry.cpp core/relay_plan.h "mapReduceSystem()" "relaySystem()")
-loom_add_row(sim/systems/drivers.cpp sim/relay_driver.h "{\"mapreduce\"" "{\"relay\", makeRelayDriver}")
+loom_add_row(sim/features/systems/drivers.cpp sim/relay_driver.h "{\"mapreduce\"" "{\"relay\", makeRelayDriver}")
 
 add_library(loom_relay OBJECT ${CMAKE_CURRENT_SOURCE_DIR}/core/relay_plan.cpp ${CMAKE_CURRENT_SOURCE_DIR}/sim/relay_driver.cpp
             ${CMAKE_CURRENT_BINARY_DIR}/registry.cpp ${CMAKE_CURRENT_BINARY_DIR}/drivers.cpp)

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/results/monitoring/alert_analysis.h"
-#include "core/scenario/operations/alert_sentence.h"
+#include "core/features/alerts/results/alert_analysis.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const auto rule = loom::parseAlertSentence(std::string_view(reinterpret_cast<const char*>(data), size));

@@ -2,7 +2,7 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/domains/programs/maelstrom/envelope.h"
+#include "core/features/programs/protocols/maelstrom/envelope.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const auto sent = loom::parseEnvelope({reinterpret_cast<const char*>(data), size});

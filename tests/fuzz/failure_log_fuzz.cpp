@@ -2,7 +2,7 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/import/clusters/failure_log.h"
+#include "core/features/jobs/clusters/failure_log.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const auto log = loom::readFailureLog({reinterpret_cast<const char*>(data), size});

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/domains/vertex/graph_file.h"
+#include "core/features/pregel/model/graph_file.h"
 #include "core/io/text/lines.h"
 
 namespace {

@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/domains/programs/checkers/history_file.h"
+#include "core/features/programs/protocols/checkers/history_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const loom::Result<loom::HistoryFile> file = loom::parseHistory({reinterpret_cast<const char*>(data), size});

@@ -8,7 +8,7 @@
 
 #include "core/model/graph/graph_summary.h"
 #include "core/import/formats.h"
-#include "core/import/clusters/recorded_platform.h"
+#include "core/features/jobs/clusters/recorded_platform.h"
 
 namespace {
 

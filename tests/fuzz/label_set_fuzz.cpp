@@ -5,8 +5,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "core/domains/crowd/label_study.h"
-#include "core/workloads/crowd/label_file.h"
+#include "core/features/crowd/model/label_study.h"
+#include "core/features/crowd/workload/label_file.h"
 
 namespace {
 

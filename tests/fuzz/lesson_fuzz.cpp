@@ -4,11 +4,11 @@
 #include <cstdlib>
 #include <string>
 
-#include "app/course/format/answer_sheet.h"
-#include "app/course/format/lesson.h"
-#include "app/course/format/lesson_units.h"
-#include "app/course/format/text_figures.h"
-#include "app/course/play/expressions.h"
+#include "app/features/lessons/course/format/answer_sheet.h"
+#include "app/features/lessons/course/format/lesson.h"
+#include "app/features/lessons/course/format/lesson_units.h"
+#include "app/features/lessons/course/format/text_figures.h"
+#include "app/features/lessons/course/play/expressions.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string bytes(reinterpret_cast<const char*>(data), size);

@@ -1,8 +1,8 @@
 // Any bytes as a node program: an error that names the file, or a process that starts and can read every message that it sends.
 #include <cstdlib>
 
-#include "core/domains/programs/json_body.h"
-#include "core/domains/programs/script/lua_program.h"
+#include "core/model/process/json_body.h"
+#include "core/features/programs/protocols/script/lua_program.h"
 #include "core/io/text/json_value.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <string>
 
-#include "core/domains/crowd/person.h"
-#include "core/workloads/crowd/people_file.h"
+#include "core/features/crowd/model/person.h"
+#include "core/features/crowd/workload/people_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string text(reinterpret_cast<const char*>(data), size);

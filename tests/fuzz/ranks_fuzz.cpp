@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/domains/ranks/rank_source.h"
+#include "core/features/ranks/model/rank_source.h"
 
 namespace {
 

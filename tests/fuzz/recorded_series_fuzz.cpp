@@ -5,8 +5,8 @@
 #include <functional>
 #include <string_view>
 
-#include "core/results/monitoring/recorded_series.h"
-#include "core/results/monitoring/rule_file.h"
+#include "core/features/alerts/results/recorded_series.h"
+#include "core/features/alerts/results/rule_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string_view text(reinterpret_cast<const char*>(data), size);

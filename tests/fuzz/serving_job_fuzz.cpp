@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/workloads/registry.h"
-#include "core/workloads/serving/request_file.h"
+#include "core/features/serving/workload/request_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string content(reinterpret_cast<const char*>(data), size);

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "core/import/simgrid/simgrid_xml.h"
+#include "core/features/formats/simgrid/simgrid_xml.h"
 
 namespace {
 

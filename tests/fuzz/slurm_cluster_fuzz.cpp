@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "core/import/clusters/slurm_cluster.h"
+#include "core/features/jobs/clusters/slurm_cluster.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string text(reinterpret_cast<const char*>(data), size);

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "core/files/tournament/tournament_file.h"
+#include "core/features/studies/tournament_file.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const auto tournament = loom::parseTournament(std::string_view(reinterpret_cast<const char*>(data), size), "/fuzz");

@@ -3,10 +3,10 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "core/domains/crowd/person_hours.h"
-#include "core/domains/durability/durability_question.h"
-#include "core/domains/programs/program.h"
-#include "core/domains/scaling/weekly_hours.h"
+#include "core/features/crowd/model/person_hours.h"
+#include "core/features/durability/durability_question.h"
+#include "core/model/process/program.h"
+#include "core/features/scaling/weekly_hours.h"
 #include "core/import/assumptions.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/failures/sentences/typed_failure.h"
@@ -14,11 +14,11 @@
 #include "core/scenario/setting_text.h"
 #include "core/workloads/job_draws.h"
 #include "core/workloads/registry.h"
-#include "sim/external/external_run.h"
+#include "sim/features/programs/external/external_run.h"
 #include "sim/parallel/farm/results_folder.h"
-#include "sim/plan/question.h"
-#include "sim/plan/serving/gpu_offers.h"
-#include "sim/plan/serving/serving_goal.h"
+#include "sim/features/planning/question.h"
+#include "sim/features/serving/plan/gpu_offers.h"
+#include "sim/features/serving/plan/serving_goal.h"
 
 namespace {
 

@@ -11,7 +11,7 @@ ECHO = "external[nodes=2,initTimeout=99s,hangTimeout=99s,workload=echo[count=3,t
 class External(unittest.TestCase):
     def test_a_run_is_checked_and_logged(self) -> None:
         logs = scratch(self)
-        command = [sys.executable, str(ROOT / "tests/sim/external/node.py"), "print(me, file=sys.stderr)",
+        command = [sys.executable, str(ROOT / "tests/sim/features/programs/external/node.py"), "print(me, file=sys.stderr)",
                    "reply(echo=body['echo'])"]
         self.assertEqual(clusterloom.run_external(ECHO, command, logs=logs).metric("clients.valid"), 1)
         self.assertEqual((logs / "n1.log").read_text(), "n1\n")

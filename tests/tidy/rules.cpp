@@ -46,33 +46,33 @@ const std::vector<IncludeRule>& includeRules() {
     static const std::vector<IncludeRule> rules{
         {"core/include/", {"core/api/", "sim/api/", "app/python/", "tests/"}},
         {"core/", {"core/", "sim/", "app/", "tests/"}, {"core/include/"}},
-        {"sim/", {"sim/", "app/course/play/", "app/course/pages/", "app/session/", "app/features/", "app/cli/", "tests/"}, {"app/session/edits/"}},
+        {"sim/", {"sim/", "app/features/lessons/course/play/", "app/features/lessons/course/pages/", "app/session/", "app/features/", "app/cli/", "tests/"}, {"app/features/editor/edits/"}},
         {"app/common/picture/", {"app/", "tests/"}},
-        {"app/course/", {"app/", "tests/"}},
+        {"app/features/lessons/course/", {"app/", "tests/"}},
         {"app/window/", {"app/window/", "tests/"}},
         {"app/cli/", {"app/cli/", "tests/"}},
         {"app/features/", {"app/features/", "tests/"}},
         {"app/pages/", {"app/pages/", "app/features/", "app/window/", "tests/"}},
         {"app/views/", {"app/views/", "app/pages/", "app/features/", "app/window/", "tests/"}},
-        {"app/", {"app/", "tests/"}, {"app/course/", "app/common/picture/"}},
+        {"app/", {"app/", "tests/"}, {"app/features/lessons/course/", "app/common/picture/"}},
         {"tests/", {"tests/"}},
         {"boost/", {"core/model/graph/", "app/python/", "tests/"}},
         {"pybind11/", {"app/python/"}},
-        {"nlohmann/", {"core/io/fields/", "core/workloads/", "core/import/", "core/results/monitoring/recorded_series", "core/files/runfile/", "core/scenario/", "core/files/tournament/", 
-                       "core/domains/programs/script/script_fields", "sim/api/", "tests/"}},
+        {"nlohmann/", {"core/io/fields/", "core/workloads/", "core/import/", "core/features/alerts/results/recorded_series", "core/files/runfile/", "core/scenario/", "core/features/studies/", 
+                       "core/features/programs/protocols/script/script_fields", "sim/api/", "tests/"}},
         {"pugixml", {"core/io/text/", "core/base/catalogue.cpp"}},
         {"lz4", {"core/import/"}},
         {"xxhash", {"core/import/"}},
         {"zip.h", {"core/import/"}},
         {"cctz/", {"core/import/"}},
-        {"re2/", {"core/io/promql/"}},
+        {"re2/", {"core/features/alerts/promql/"}},
         {"yaml", {"core/import/"}},
         {"sqlite3", {"core/io/archive/", "tests/core/files/runfile/"}},
-        {"zlib", {"core/import/", "app/course/pages/", "tests/"}},
+        {"zlib", {"core/import/", "app/features/lessons/course/pages/", "tests/"}},
         {"zstd", {"core/io/archive/", "core/import/", "tests/"}},
         {"lua", {"core/io/lua/", "sim/logic/script/"}},
-        {"otf2/", {"core/domains/ranks/", "tests/core/domains/ranks/"}},
-        {"md4c", {"app/course/pages/"}},
+        {"otf2/", {"core/features/ranks/model/", "tests/core/features/ranks/model/"}},
+        {"md4c", {"app/features/lessons/course/pages/"}},
         {"xnnpack.h", {"sim/real/"}},
         {"opencv2/", {"sim/real/", "tests/sim/real/"}},
         {"stb_", {"sim/real/", "tests/sim/real/"}},
@@ -159,17 +159,17 @@ const std::vector<Ban>& generalBans() {
          {"core/base/function.h", "core/include/", "sim/api/", "tests/"}},
         // The exceptions of the following rules may only shrink.
         {Pattern("_cast<(const )?(Crowd|Dask|DataParallel|Gang|MapReduce|Megatron|Mpi|Pregel|Ray|Spark)Plan\\b"),
-         "a cast to the plan of one system; ask the traits of SystemPlan", {"core/systems/", "sim/systems/", "sim/real/ranks/machine_scenario.cpp", "tests/"}},
+         "a cast to the plan of one system; ask the traits of SystemPlan", {"core/systems/", "sim/features/systems/", "sim/features/ranks/real/machine_scenario.cpp", "tests/"}},
         {Pattern("\\b(ofRanks|isOfRanks|isForPeople|isOfCrowd|SystemFamily)\\b"), "the window's shared code asks for a kind of job; use JobTraits",
-         {"core/", "sim/", "app/cli/", "app/course/play/view_needs.cpp", "app/features/crowd/", "app/features/ranks/", "tests/"}},
+         {"core/", "sim/", "app/cli/", "app/features/lessons/course/play/view_needs.cpp", "app/features/crowd/", "app/features/ranks/", "tests/"}},
         {Pattern("Message::stored\\("), "finished English that is parsed again; keep the Message",
          {"core/base/", "core/files/", "core/scenario/editing/pseudonyms", "core/systems/system_text", "sim/parallel/farm/results_file",
-          "sim/sweep/tournament_run", "app/text/system_text", "tests/"}},
+          "sim/features/studies/sweep/tournament_run", "app/text/system_text", "tests/"}},
         // The first bytes of U+4000 to U+9FFF in UTF-8, within quotes and outside comments. The exceptions read what users write, and name the language.
         {Pattern("^([^/]|/[^/])*\"[^\"]*[\xE4-\xE9][^\"]*\""), "Chinese text; it belongs in resources/translations",
-         {"core/io/text/due_time", "core/base/unit_words", "core/domains/vertex/edge_list", "core/import/", "core/scenario/failures/",
-          "core/workloads/crowd/",
-          "sim/plan/goal", "app/course/format/lesson_units", "app/course/pages/", "app/session/lesson/prepared_stop", "app/text/language", "resources/", "tests/"}},
+         {"core/io/text/due_time", "core/base/unit_words", "core/features/pregel/model/edge_list", "core/import/", "core/scenario/failures/",
+          "core/features/crowd/workload/",
+          "sim/features/planning/goal", "app/features/lessons/course/format/lesson_units", "app/features/lessons/course/pages/", "app/features/lessons/session/prepared_stop", "app/text/language", "resources/", "tests/"}},
     };
     return bans;
 }
@@ -203,7 +203,7 @@ Findings checkLength(const std::string& path, const std::string& text) {
 
 Findings checkBans(const std::string& path, const std::string& text) {
     Findings out;
-    const bool pure = startsWithAny(path, {"core/", "sim/", "app/common/picture/", "app/course/"});
+    const bool pure = startsWithAny(path, {"core/", "sim/", "app/common/picture/", "app/features/lessons/course/"});
     for (const Line& line : numberedLines(text)) {
         const auto report = [&](const std::vector<Ban>& bans) {
             for (const Ban& ban : bans)
@@ -217,7 +217,7 @@ Findings checkBans(const std::string& path, const std::string& text) {
 }
 
 Findings checkUnorderedIteration(const std::string& path, const std::string& text) {
-    if (!startsWithAny(path, {"core/", "sim/", "app/course/"}) || text.find("unordered_") == std::string::npos) return {};
+    if (!startsWithAny(path, {"core/", "sim/", "app/features/lessons/course/"}) || text.find("unordered_") == std::string::npos) return {};
     static const Pattern declaration("unordered_(map|set|multimap|multiset)<.*>\\s*&?\\s*([A-Za-z_]+)\\s*[;={(,)]");
     Findings out;
     for (const std::string& name : declaration.captures(text)) {
@@ -232,9 +232,9 @@ Findings checkWording(const std::string& path, const std::string& text) {
     // For each file, the one function that may. The list may only shrink.
     static const std::map<std::string, std::string> exempt{
         {"sim/logic/script/lua_expression.cpp", "expressionFault"},  // Lua's own errors have nothing but their text
-        {"core/domains/ranks/rank_lua.cpp", "rankFunction"},         // the same
-        {"sim/sweep/tournament_run.cpp", "failedTournamentRun"},     // removes the user's folders, wherever they stand
-        {"sim/analysis/bug_search/trials.cpp", "originOfFailure"},   // the place before the colon, also in a program's own error
+        {"core/features/ranks/model/rank_lua.cpp", "rankFunction"},         // the same
+        {"sim/features/studies/sweep/tournament_run.cpp", "failedTournamentRun"},     // removes the user's folders, wherever they stand
+        {"sim/features/programs/search/trials.cpp", "originOfFailure"},   // the place before the colon, also in a program's own error
         {"app/cli/common/output.cpp", "reportError"},                // the name of an option at the beginning
         {"app/session/document/json_places.cpp", "spanOfError"},     // the user's own word in quotes
         {"app/models/decision_model.cpp", "reason"},                 // the full stop, which a script's sentence may have

@@ -64,7 +64,7 @@ TEST(Tidy, LongerCirclesAreFoundAtAnyDepth) {
 }
 
 TEST(Tidy, EverySourceLiesInARoom) {
-    for (const char* house : {"core", "sim", "app", "app/course", "app/session", "app/views", "app/pages"})
+    for (const char* house : {"core", "sim", "app", "app/features/lessons/course", "app/session", "app/views", "app/pages"})
         for (const auto& entry : fs::directory_iterator(sourceFolder() / house))
             EXPECT_TRUE(entry.path().extension() != ".h" && entry.path().extension() != ".cpp") << entry.path();
 }

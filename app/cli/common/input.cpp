@@ -12,13 +12,13 @@
 #include "core/import/importer.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/results/faults/plan_messages.h"
-#include "core/scenario/editing/protocol_scenario.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/setting_text.h"
 #include "core/scenario/cluster/stock_platforms.h"
 #include "core/workloads/registry.h"
-#include "sim/plan/subject.h"
+#include "sim/features/planning/subject.h"
 
 namespace loom::cli {
 

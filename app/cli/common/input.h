@@ -9,7 +9,7 @@
 #include "core/io/report/report.h"
 #include "core/scenario/workload/named_files.h"
 #include "core/scenario/scenario.h"
-#include "sim/study/overrides.h"
+#include "sim/session/overrides.h"
 
 namespace loom::cli {
 

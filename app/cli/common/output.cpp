@@ -10,7 +10,7 @@
 #include "core/io/report/write_data.h"
 #include "core/io/report/write_text.h"
 #include "core/io/text/text_escape.h"
-#include "core/files/tournament/tournament_file.h"
+#include "core/features/studies/tournament_file.h"
 
 namespace loom::cli {
 

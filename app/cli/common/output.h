@@ -9,7 +9,7 @@
 #include "core/base/result.h"
 #include "core/base/units.h"
 #include "core/io/report/report.h"
-#include "sim/study/caller.h"
+#include "sim/session/caller.h"
 
 namespace loom::cli {
 

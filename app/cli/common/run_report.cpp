@@ -6,17 +6,17 @@
 
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
-#include "core/domains/programs/json_body.h"
-#include "core/domains/programs/script/program_script.h"
+#include "core/model/process/json_body.h"
+#include "core/features/programs/protocols/script/program_script.h"
 #include "core/import/formats.h"
 #include "core/results/sections/check_sections.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
 #include "core/results/trace/words.h"
-#include "sim/analysis/calibrate/past_replay.h"
-#include "sim/plan/round_values.h"
-#include "sim/plan/plan_data.h"
+#include "sim/features/planning/calibrate/past_replay.h"
+#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/plan_data.h"
 
 namespace loom::cli {
 

@@ -11,7 +11,7 @@
 #include "core/results/measures/measures.h"
 #include "core/results/prediction/prediction_report.h"
 #include "core/results/sections/run_sections.h"
-#include "app/course/play/lesson_laws.h"
+#include "app/features/lessons/course/play/lesson_laws.h"
 
 namespace loom::cli {
 

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "core/base/ranges.h"
-#include "core/domains/programs/timer_log.h"
+#include "core/model/process/timer_log.h"
 #include "core/model/record/record_scan.h"
 #include "core/systems/system.h"
 

@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "core/domains/programs/history.h"
-#include "core/domains/programs/message_paths.h"
+#include "core/features/programs/protocols/history.h"
+#include "core/model/process/message_paths.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/run.h"
 #include "core/scenario/failures/active_partitions.h"

@@ -5,9 +5,9 @@
 #include "app/common/picture/trouble_words.h"
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
-#include "core/domains/storage/storage_state.h"
+#include "core/features/storage/storage_state.h"
 #include "core/scenario/operations/billing_tariff.h"
-#include "core/scenario/privacy/residency.h"
+#include "core/features/privacy/residency.h"
 
 namespace loom::picture {
 

@@ -4,9 +4,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/storage/storage_history.h"
-#include "core/domains/storage/storage_records.h"
-#include "core/domains/storage/storage_state.h"
+#include "core/features/storage/storage_history.h"
+#include "core/features/storage/storage_records.h"
+#include "core/features/storage/storage_state.h"
 #include "core/model/record/record_scan.h"
 #include "core/scenario/failures/fault_targets.h"
 

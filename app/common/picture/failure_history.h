@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/results/trace/alert_records.h"
+#include "core/features/alerts/results/alert_records.h"
 #include "core/results/trace/record_fits.h"
 #include "core/results/trace/run.h"
 #include "core/results/trace/wrong_results.h"

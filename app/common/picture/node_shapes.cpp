@@ -4,7 +4,7 @@
 #include "app/common/picture/cluster_frame.h"
 #include "app/common/picture/trouble_words.h"
 #include "core/base/ranges.h"
-#include "core/domains/storage/storage_state.h"
+#include "core/features/storage/storage_state.h"
 #include "core/systems/system.h"
 
 namespace loom::picture {

@@ -4,7 +4,7 @@
 
 #include "app/common/picture/cluster_frame.h"
 #include "core/base/ranges.h"
-#include "core/domains/programs/json_body.h"
+#include "core/model/process/json_body.h"
 
 namespace loom::picture {
 

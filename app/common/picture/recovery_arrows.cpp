@@ -1,7 +1,7 @@
 #include "app/common/picture/recovery_arrows.h"
 
 #include "core/base/ranges.h"
-#include "core/domains/storage/storage_history.h"
+#include "core/features/storage/storage_history.h"
 
 namespace loom {
 

@@ -1,6 +1,6 @@
 #include "app/common/picture/selection.h"
 
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

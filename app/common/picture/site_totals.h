@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/results/edge/device_meter.h"
+#include "core/features/edge/device_meter.h"
 #include "core/results/sites/site_traffic.h"
 #include "core/results/trace/run.h"
 

@@ -10,7 +10,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/base/stable_sort.h"
-#include "core/scenario/operations/alert_sentence.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
 
 namespace loom {
 

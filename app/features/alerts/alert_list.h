@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/results/monitoring/alert_analysis.h"
+#include "core/features/alerts/results/alert_analysis.h"
 
 namespace loom {
 

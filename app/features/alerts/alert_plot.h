@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "core/results/monitoring/alert_analysis.h"
-#include "core/results/monitoring/series_courses.h"
+#include "core/features/alerts/results/alert_analysis.h"
+#include "core/features/alerts/results/series_courses.h"
 
 namespace loom {
 

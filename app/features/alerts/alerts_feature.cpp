@@ -6,10 +6,10 @@
 #include "app/features/alerts/monitoring_sentences.h"
 #include "app/features/list.h"
 #include "app/frame/controls.h"
-#include "app/pages/build/failures_page.h"
+#include "app/features/editor/build/failures_page.h"
 #include "app/text/text.h"
-#include "core/results/trace/alert_records.h"
-#include "core/scenario/operations/alert_sentence.h"
+#include "core/features/alerts/results/alert_records.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

@@ -16,7 +16,7 @@
 #include "app/features/alerts/alert_list.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
-#include "core/scenario/operations/series_catalog.h"
+#include "core/features/alerts/scenario/series_catalog.h"
 
 namespace loom {
 

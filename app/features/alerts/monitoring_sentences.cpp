@@ -7,11 +7,11 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include "app/pages/build/file_part.h"
-#include "app/session/edits/names.h"
+#include "app/features/editor/build/file_part.h"
+#include "app/features/editor/edits/names.h"
 #include "app/text/text.h"
-#include "core/scenario/operations/alert_plan.h"
-#include "core/scenario/operations/alert_sentence.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
 
 namespace loom {
 

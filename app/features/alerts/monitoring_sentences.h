@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/pages/build/editable_sentence.h"
+#include "app/features/editor/build/editable_sentence.h"
 
 namespace loom {
 

@@ -16,7 +16,7 @@
 #include "app/text/run_messages.h"
 #include "app/views/form/quantity_edit.h"
 #include "core/base/ranges.h"
-#include "core/systems/crowd/crowd_plan.h"
+#include "core/features/crowd/system/crowd_plan.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
-#include "core/systems/crowd/crowd_plan.h"
+#include "core/features/crowd/system/crowd_plan.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/session/engine/background_job.h"
 #include "app/views/canvas/canvas.h"
-#include "sim/plan/labelling/frontier.h"
+#include "sim/features/crowd/plan/frontier.h"
 
 namespace loom {
 

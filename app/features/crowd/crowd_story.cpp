@@ -7,8 +7,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/crowd/person_answer.h"
-#include "core/systems/crowd/crowd_plan.h"
+#include "core/features/crowd/model/person_answer.h"
+#include "core/features/crowd/system/crowd_plan.h"
 
 namespace loom {
 

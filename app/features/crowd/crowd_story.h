@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "app/state/view_state.h"
-#include "core/domains/crowd/label_job.h"
-#include "core/domains/crowd/person.h"
-#include "core/systems/crowd/crowd_ledger.h"
+#include "core/features/crowd/model/label_job.h"
+#include "core/features/crowd/model/person.h"
+#include "core/features/crowd/system/crowd_ledger.h"
 
 namespace loom {
 

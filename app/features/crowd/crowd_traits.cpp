@@ -1,11 +1,11 @@
 #include "app/features/crowd/crowd_traits.h"
 
-#include "app/pages/editor/cluster_draft.h"
-#include "app/session/edits/cluster_edits.h"
+#include "app/features/editor/drawing/cluster_draft.h"
+#include "app/features/editor/edits/cluster_edits.h"
 #include "app/text/job_traits.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
-#include "core/domains/crowd/person.h"
+#include "core/features/crowd/model/person.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/system.h"
 

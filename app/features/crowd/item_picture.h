@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "core/domains/crowd/label_job.h"
+#include "core/features/crowd/model/label_job.h"
 
 class QPainter;
 class QRectF;

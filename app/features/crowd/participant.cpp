@@ -10,7 +10,7 @@
 #include "app/text/text.h"
 #include "core/base/function.h"
 #include "core/scenario/scheduler_choice.h"
-#include "core/systems/crowd/crowd_plan.h"
+#include "core/features/crowd/system/crowd_plan.h"
 
 namespace loom {
 

@@ -14,7 +14,7 @@
 
 #include "app/session/engine/background_job.h"
 #include "core/base/function.h"
-#include "sim/systems/crowd/participant.h"
+#include "sim/features/crowd/driver/participant.h"
 
 namespace loom {
 

@@ -15,7 +15,7 @@
 #include "app/features/crowd/item_picture.h"
 #include "app/features/crowd/participant.h"
 #include "app/frame/controls.h"
-#include "app/pages/lesson/lesson_widgets.h"
+#include "app/features/lessons/page/lesson_widgets.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"

@@ -6,7 +6,7 @@
 #include <QObject>
 
 #include "app/session/engine/background_job.h"
-#include "sim/real/real_recognition.h"
+#include "sim/features/crowd/real/real_recognition.h"
 
 namespace loom {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/engine/digest.h"
-#include "core/systems/crowd/crowd_ledger.h"
+#include "core/features/crowd/system/crowd_ledger.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

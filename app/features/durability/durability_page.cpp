@@ -9,7 +9,7 @@
 #include "app/features/durability/durability_study.h"
 #include "app/features/durability/nines_chart.h"
 #include "app/frame/controls.h"
-#include "app/pages/study/study_form.h"
+#include "app/features/studies/study_form.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

@@ -1,7 +1,7 @@
 // The probability of data loss, for several replication and erasure-coding layouts.
 #pragma once
 
-#include "app/pages/study/study_page.h"
+#include "app/features/studies/study_page.h"
 
 namespace loom {
 

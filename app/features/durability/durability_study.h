@@ -8,8 +8,8 @@
 
 #include "app/session/document/document.h"
 #include "app/session/study/background_study.h"
-#include "core/domains/durability/durability_report.h"
-#include "core/results/prediction/scenario_durability.h"
+#include "core/features/durability/durability_report.h"
+#include "core/features/durability/scenario_durability.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include "app/session/engine/digest.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "core/results/edge/edge_summary.h"
+#include "core/features/edge/edge_summary.h"
 #include "core/results/measures/measures.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/latest_job.h"
 #include "core/io/report/write_html.h"
-#include "core/results/sections/privacy_section.h"
+#include "core/features/privacy/privacy_section.h"
 
 namespace loom {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/studio/studio.h"
-#include "sim/analysis/bug_search/bug_search.h"
+#include "sim/features/programs/search/bug_search.h"
 
 namespace loom {
 

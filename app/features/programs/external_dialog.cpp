@@ -9,11 +9,11 @@
 #include <QPushButton>
 
 #include "app/text/text.h"
-#include "core/domains/programs/checkers/client_workloads.h"
+#include "core/features/programs/protocols/checkers/client_workloads.h"
 #include "core/io/text/shell_text.h"
-#include "core/scenario/editing/protocol_scenario.h"
-#include "sim/external/external_run.h"
-#include "sim/external/external_scenario.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
+#include "sim/features/programs/external/external_run.h"
+#include "sim/features/programs/external/external_scenario.h"
 
 namespace loom {
 

@@ -15,7 +15,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
-#include "core/domains/programs/message_paths.h"
+#include "core/model/process/message_paths.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

@@ -7,17 +7,17 @@
 #include "app/features/programs/process_cluster.h"
 #include "app/features/programs/programs_view.h"
 #include "app/frame/view_hooks.h"
-#include "app/pages/lesson/lesson_widgets.h"
-#include "app/pages/lesson/run_pane.h"
+#include "app/features/lessons/page/lesson_widgets.h"
+#include "app/features/lessons/page/run_pane.h"
 #include "app/pages/start/miniature.h"
 #include "app/pages/watch/run_menus.h"
-#include "app/session/lesson/lesson_player.h"
-#include "app/session/lesson/lesson_stage.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/lesson_stage.h"
 #include "app/session/studio/network_cuts.h"
 #include "app/style/theme.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "core/base/ranges.h"
-#include "core/domains/programs/json_body.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include "app/features/programs/program_records.h"
 #include "app/views/timecanvas/causal_arrows.h"
-#include "core/domains/programs/gossip/spread.h"
+#include "core/features/programs/protocols/gossip/spread.h"
 
 namespace loom {
 

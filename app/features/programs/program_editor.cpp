@@ -8,9 +8,9 @@
 #include "app/features/programs/program_code.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
-#include "app/views/script/code_edit.h"
+#include "app/features/editor/script/code_edit.h"
 #include "core/base/ranges.h"
-#include "core/domains/programs/script/lua_program.h"
+#include "core/features/programs/protocols/script/lua_program.h"
 
 namespace loom {
 

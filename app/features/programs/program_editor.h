@@ -1,7 +1,7 @@
 // The editor of node programs, and the ways to begin one.
 #pragma once
 
-#include "app/views/script/script_panel.h"
+#include "app/features/editor/script/script_panel.h"
 
 namespace loom {
 

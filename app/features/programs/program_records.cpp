@@ -5,7 +5,7 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
-#include "core/domains/programs/json_body.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

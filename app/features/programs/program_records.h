@@ -10,8 +10,8 @@
 
 #include "app/state/catch_up.h"
 #include "app/state/view_state.h"
-#include "core/domains/programs/history.h"
-#include "core/domains/programs/message_paths.h"
+#include "core/features/programs/protocols/history.h"
+#include "core/model/process/message_paths.h"
 
 namespace loom {
 

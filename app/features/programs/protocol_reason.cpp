@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "app/session/engine/change_factors.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/model/record/record_scan.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/views/timecanvas/causal_arrows.h"
-#include "core/results/trace/checker/program_checks.h"
+#include "core/features/programs/results/program_checks.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/progress.h"
-#include "core/domains/programs/happens_before.h"
+#include "core/model/process/happens_before.h"
 #include "core/results/prediction/three_answers.h"
 #include "core/results/trace/run.h"
 #include "core/systems/system_records.h"

@@ -7,13 +7,13 @@
 
 #include "app/features/serving/request_lanes.h"
 #include "app/frame/view_hooks.h"
-#include "app/pages/study/study_page.h"
+#include "app/features/studies/study_page.h"
 #include "app/state/view_state.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "core/systems/serving/serving_plan.h"
+#include "core/features/serving/system/serving_plan.h"
 
 namespace loom {
 

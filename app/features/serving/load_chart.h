@@ -8,7 +8,7 @@
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
 #include "core/scenario/scenario.h"
-#include "sim/plan/serving/load_curve.h"
+#include "sim/features/serving/plan/load_curve.h"
 
 namespace loom {
 

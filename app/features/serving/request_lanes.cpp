@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "core/systems/serving/serving_plan.h"
+#include "core/features/serving/system/serving_plan.h"
 
 namespace loom {
 

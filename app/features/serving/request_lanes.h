@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/results/trace/run.h"
-#include "core/systems/serving/serving_history.h"
+#include "core/features/serving/system/serving_history.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include "app/views/timeline/fault_marks.h"
 #include "app/views/timeline/phase_looks.h"
 #include "core/base/ranges.h"
-#include "core/systems/serving/serving_plan.h"
+#include "core/features/serving/system/serving_plan.h"
 
 namespace loom {
 

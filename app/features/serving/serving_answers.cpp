@@ -3,7 +3,7 @@
 #include "app/pages/answers/answers_wording.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "core/systems/serving/serving_plan.h"
+#include "core/features/serving/system/serving_plan.h"
 
 namespace loom {
 

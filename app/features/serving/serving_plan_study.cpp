@@ -12,7 +12,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
-#include "sim/plan/training/training_question.h"
+#include "sim/features/training/plan/training_question.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "app/session/study/scenario_study.h"
-#include "sim/plan/serving/sizing.h"
+#include "sim/features/serving/plan/sizing.h"
 
 namespace loom {
 

@@ -6,17 +6,17 @@
 
 #include "app/features/serving/load_chart.h"
 #include "app/frame/controls.h"
-#include "app/pages/study/study_form.h"
+#include "app/features/studies/study_form.h"
 #include "app/session/studio/studio.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/study/study_figure.h"
-#include "core/domains/serving/serving_job.h"
+#include "core/features/serving/model/serving_job.h"
 #include "core/io/report/write_html.h"
 #include "core/model/platform/gpu_catalogue.h"
-#include "core/workloads/serving/quantization.h"
-#include "sim/analysis/calibrate/serving_fit.h"
-#include "sim/plan/serving/sizing_messages.h"
+#include "core/features/serving/workload/quantization.h"
+#include "sim/features/serving/plan/serving_fit.h"
+#include "sim/features/serving/plan/sizing_messages.h"
 
 namespace loom {
 

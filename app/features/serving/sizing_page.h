@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/features/serving/serving_plan_study.h"
-#include "app/pages/study/study_page.h"
+#include "app/features/studies/study_page.h"
 
 namespace loom {
 

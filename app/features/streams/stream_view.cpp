@@ -12,7 +12,7 @@
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/study/figure_text.h"
 #include "core/base/ranges.h"
-#include "core/domains/dataflow/system_job.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

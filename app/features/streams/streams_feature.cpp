@@ -11,9 +11,9 @@
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
 #include "app/views/study/figure_text.h"
-#include "core/domains/dataflow/system_job.h"
-#include "core/systems/streaming/streaming_laws.h"
-#include "core/systems/streaming/streaming_plan.h"
+#include "core/workloads/system_job.h"
+#include "core/features/streams/streaming_laws.h"
+#include "core/features/streams/streaming_plan.h"
 
 namespace loom {
 

@@ -1,13 +1,13 @@
 // The curves, metrics and tables of any system, and the graph of a vertex job.
 #include "app/features/list.h"
-#include "app/features/systems/frontier/frontier_view.h"
+#include "app/features/pregel/frontier_view.h"
 #include "app/features/systems/system_curves.h"
 #include "app/features/systems/system_figures_panel.h"
 #include "app/features/systems/system_tables_panel.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
-#include "app/session/lesson/lesson_player.h"
-#include "app/session/lesson/lesson_stage.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/lesson_stage.h"
 #include "app/session/studio/studio.h"
 #include "app/views/timeline/timeline_view.h"
 

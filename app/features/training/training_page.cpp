@@ -10,7 +10,7 @@
 #include <vector>
 #include "app/features/training/training_plan_study.h"
 #include "app/frame/controls.h"
-#include "app/pages/study/study_form.h"
+#include "app/features/studies/study_form.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"

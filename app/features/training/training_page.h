@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "app/features/training/training_plan_study.h"
-#include "app/pages/study/study_page.h"
+#include "app/features/studies/study_page.h"
 
 class QComboBox;
 

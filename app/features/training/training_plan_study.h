@@ -4,9 +4,9 @@
 #include <memory>
 
 #include "app/session/study/scenario_study.h"
-#include "sim/plan/training/training_levers.h"
-#include "sim/plan/training/training_messages.h"
-#include "sim/plan/training/training_tables.h"
+#include "sim/features/training/plan/training_levers.h"
+#include "sim/features/training/plan/training_messages.h"
+#include "sim/features/training/plan/training_tables.h"
 
 namespace loom {
 

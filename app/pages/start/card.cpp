@@ -6,7 +6,7 @@
 #include <QPainter>
 
 #include "app/frame/controls.h"
-#include "app/pages/start/lesson_cards.h"
+#include "app/features/lessons/page/lesson_cards.h"
 #include "app/pages/start/miniature.h"
 #include "app/style/theme.h"
 

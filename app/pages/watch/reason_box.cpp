@@ -4,7 +4,7 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include "app/course/catalogue/catalogue.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/frame/controls.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/studio/change_explainer.h"

@@ -7,7 +7,7 @@
 
 #include <QObject>
 
-#include "app/session/engine/adversary_find.h"
+#include "app/features/studies/adversary_find.h"
 #include "app/session/engine/background_job.h"
 #include "app/session/engine/digest.h"
 #include "app/session/engine/open_files.h"

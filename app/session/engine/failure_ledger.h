@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/domains/storage/storage_history.h"
+#include "core/features/storage/storage_history.h"
 #include "core/results/trace/task_fates.h"
 
 namespace loom {

@@ -9,7 +9,7 @@
 
 #include "app/session/document/file_place.h"
 #include "core/base/ranges.h"
-#include "core/import/jobs/log_importer.h"
+#include "core/features/jobs/logs/log_importer.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/import/graph_edges.h"
 #include "core/import/importer.h"
@@ -22,8 +22,8 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/systems/system.h"
-#include "core/files/tournament/tournament_file.h"
-#include "sim/analysis/calibrate/past_replay.h"
+#include "core/features/studies/tournament_file.h"
+#include "sim/features/planning/calibrate/past_replay.h"
 
 namespace loom {
 

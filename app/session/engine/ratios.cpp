@@ -6,8 +6,8 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
-#include "sim/sweep/contest.h"
-#include "sim/sweep/sweep.h"
+#include "sim/features/studies/sweep/contest.h"
+#include "sim/features/studies/sweep/sweep.h"
 
 namespace loom {
 

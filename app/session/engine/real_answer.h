@@ -11,7 +11,7 @@
 #include "core/base/function.h"
 #include "sim/real/kernels/image_feed.h"
 #include "sim/real/same_job.h"
-#include "sim/analysis/calibrate/past_replay.h"
+#include "sim/features/planning/calibrate/past_replay.h"
 
 namespace loom {
 

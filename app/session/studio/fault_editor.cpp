@@ -15,7 +15,7 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/model/record/record_scan.h"
 #include "core/scenario/failures/fault_targets.h"
 

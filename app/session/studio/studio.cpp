@@ -16,7 +16,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"
-#include "core/files/tournament/tournament.h"
+#include "core/features/studies/tournament.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
-#include "sim/plan/question.h"
+#include "sim/features/planning/question.h"
 
 namespace loom {
 

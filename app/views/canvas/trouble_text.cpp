@@ -3,7 +3,7 @@
 #include "app/common/picture/trouble_words.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
-#include "core/domains/storage/storage_state.h"
+#include "core/features/storage/storage_state.h"
 
 namespace loom {
 

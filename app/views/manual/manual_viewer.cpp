@@ -10,7 +10,7 @@
 #include <QTextBrowser>
 #include <QToolBar>
 
-#include "app/course/pages/markdown.h"
+#include "app/common/markdown/markdown.h"
 #include "app/style/theme.h"
 #include "app/text/text.h"
 #include "app/views/manual/manual.h"

@@ -5,7 +5,7 @@
 #include <QLabel>
 #include <QLocale>
 
-#include "app/course/pages/markdown.h"
+#include "app/common/markdown/markdown.h"
 #include "app/frame/controls.h"
 #include "app/session/document/examples.h"
 #include "app/text/text.h"

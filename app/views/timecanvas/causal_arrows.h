@@ -6,7 +6,7 @@
 #include <QCoreApplication>
 
 #include "app/views/timecanvas/time_source.h"
-#include "core/domains/programs/happens_before.h"
+#include "core/model/process/happens_before.h"
 
 namespace loom {
 

@@ -17,7 +17,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

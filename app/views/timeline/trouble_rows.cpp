@@ -12,7 +12,7 @@
 #include "app/views/canvas/trouble_text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/storage/storage_history.h"
+#include "core/features/storage/storage_history.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {

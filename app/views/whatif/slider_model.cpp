@@ -11,7 +11,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/storage/storage_registry.h"
+#include "core/features/storage/storage_registry.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/scenario/failures/failure_keys_readable.h"
 #include "core/scenario/workload/workload_sources.h"

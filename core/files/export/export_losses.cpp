@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/base/join.h"
-#include "core/domains/crowd/crowd_platform.h"
+#include "core/features/crowd/model/crowd_platform.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/platform/edge_devices.h"
 

@@ -11,7 +11,7 @@
 
 #include "core/base/progress.h"
 #include "core/base/result.h"
-#include "core/files/export/report.h"
+#include "core/features/formats/export/report.h"
 #include "core/results/trace/run.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include "core/base/ranges.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
-#include "core/domains/programs/program_figures.h"
+#include "core/features/programs/protocols/program_figures.h"
 #include "core/io/archive/run_schema.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/systems/system_figures.h"

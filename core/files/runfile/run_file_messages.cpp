@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/domains/programs/shown_log.h"
+#include "core/model/process/shown_log.h"
 #include "core/files/runfile/little_endian.h"
 #include "core/io/archive/packed.h"
 

@@ -12,7 +12,7 @@
 #include "core/io/archive/packed.h"
 #include "core/base/file.h"
 #include "core/import/formats.h"
-#include "core/import/simgrid/simgrid_xml.h"
+#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/system_file.h"

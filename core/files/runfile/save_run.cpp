@@ -4,7 +4,7 @@
 #include <variant>
 
 #include "core/base/stable_sort.h"
-#include "core/domains/crowd/crowd_platform.h"
+#include "core/features/crowd/model/crowd_platform.h"
 #include "core/files/runfile/revised_models.h"
 #include "core/io/archive/run_file_seal.h"
 #include "core/io/archive/run_schema.h"
@@ -21,7 +21,7 @@
 #include "core/results/bill/bill.h"
 #include "core/results/measures/measures.h"
 #include "core/results/trace/run.h"
-#include "core/scenario/editing/protocol_scenario.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/cluster/former_gpu_memory.h"

@@ -58,7 +58,7 @@ enum class RecordKind : std::uint8_t {
     nodeOrdered = 45,       // subject node, which is down: it starts, and is paid for, from now; nodeUp follows, or
                             // nodeDown if the order is withdrawn
     nodeCordoned = 46,      // subject node, a Reason, b ms of notice: it takes no new work. Reason none: it does again
-    scaleStep = 47,         // an autoscaler's step and its figures: see core/domains/scaling/scale_step.h
+    scaleStep = 47,         // an autoscaler's step and its figures: see core/features/scaling/scale_step.h
     nodePaused = 48,  // subject node: it stands still; a nodeSpeed of 0 follows
     nodeResumed = 49,  // subject node
     diskDown = 50,  // subject node, a disk: what it held is gone
@@ -76,12 +76,12 @@ enum class RecordKind : std::uint8_t {
     attemptUnheard = 62,  // subject task, a node, b node that is down unnoticed, extra attempt: it was ordered, and never begins
     failoverStep = 63,  // subject workload, a node of the successor, extra what is over: 0 detection, 1 election, 2 loading
     groupSave = 64,  // subject workload, a running attempts, extra 0: they stop for a save point, 1: it is complete, 2: all roll back
-    blockChanged = 65,  // subject block, a node, b node it came from or none, extra: see core/domains/storage/storage_records.h
+    blockChanged = 65,  // subject block, a node, b node it came from or none, extra: see core/features/storage/storage_records.h
     blockFlow = 66,  // subject block, a from node, b to node, extra why, and whether it begins or ends: the same
     storeChanged = 67,  // subject node, a what became of it as a data node or name server: the same
     fileChanged = 68,  // subject stored file, a node or none, extra what: a write or read begins or ends, it is lost: the same
-    objectRequest = 69,  // subject stored file, a node that asks, b requests, extra an ObjectEvent: see core/domains/storage/object_event.h
-    alertChanged = 70,  // subject alert, a what it is about, b its value, extra rule and state: see core/results/trace/alert_records.h
+    objectRequest = 69,  // subject stored file, a node that asks, b requests, extra an ObjectEvent: see core/features/storage/object_event.h
+    alertChanged = 70,  // subject alert, a what it is about, b its value, extra rule and state: see core/features/alerts/results/alert_records.h
     alertActed = 71,  // subject alert, a what it is about, b a count, extra rule and action: the same
     // Of a run under a system; core/systems/system_records.h reads and writes them.
     phaseEntered = 72,  // subject task, a node, b AttemptPhase, extra attempt: what the attempt does from now on

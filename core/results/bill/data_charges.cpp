@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/storage/object_event.h"
-#include "core/domains/storage/storage_layout.h"
-#include "core/domains/storage/storage_records.h"
+#include "core/features/storage/object_event.h"
+#include "core/features/storage/storage_layout.h"
+#include "core/features/storage/storage_records.h"
 #include "core/laws/economy.h"
 #include "core/scenario/operations/traffic_prices.h"
 

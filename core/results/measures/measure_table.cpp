@@ -2,10 +2,10 @@
 #include <utility>
 
 #include "core/model/graph/graph_measures.h"
-#include "core/results/measures/alert_measures.h"
+#include "core/features/alerts/results/alert_measures.h"
 #include "core/results/measures/measures.h"
 #include "core/results/measures/monthly_cost.h"
-#include "core/results/measures/privacy_measures.h"
+#include "core/features/privacy/privacy_measures.h"
 #include "core/results/measures/task_statistic.h"
 #include "core/results/prediction/scenario_laws.h"
 #include "core/results/sites/site_traffic.h"

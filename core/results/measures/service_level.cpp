@@ -8,9 +8,9 @@
 #include "core/base/units.h"
 #include "core/model/cost/task_origins.h"
 #include "core/model/record/record_scan.h"
-#include "core/results/edge/edge_summary.h"
-#include "core/results/measures/privacy_measures.h"
-#include "core/results/trace/checker/program_checks.h"
+#include "core/features/edge/edge_summary.h"
+#include "core/features/privacy/privacy_measures.h"
+#include "core/features/programs/results/program_checks.h"
 #include "core/results/trace/metrics/overloaded_link.h"
 #include "core/systems/system.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/ranges.h"
-#include "core/domains/programs/membership/membership.h"
+#include "core/features/programs/protocols/membership/membership.h"
 #include "core/laws/checkpoint.h"
 #include "core/results/trace/metrics/bounds.h"
 #include "core/scenario/failures/checkpoint_plan.h"

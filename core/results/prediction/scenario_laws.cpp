@@ -9,7 +9,7 @@
 #include "core/laws/checkpoint.h"
 #include "core/laws/serial_total.h"
 #include "core/laws/speedup.h"
-#include "core/results/edge/offload_outlook.h"
+#include "core/features/edge/offload_outlook.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/results/prediction/scenario_features.h"
 

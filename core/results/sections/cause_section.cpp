@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/base/stable_sort.h"
-#include "core/domains/programs/happens_before.h"
-#include "core/domains/programs/message_paths.h"
+#include "core/model/process/happens_before.h"
+#include "core/model/process/message_paths.h"
 
 namespace loom {
 

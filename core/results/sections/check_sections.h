@@ -1,9 +1,9 @@
 // The results of the checks of programs and histories.
 #pragma once
 
-#include "core/domains/programs/checkers/history_file.h"
+#include "core/features/programs/protocols/checkers/history_file.h"
 #include "core/io/report/report.h"
-#include "core/results/trace/checker/program_checks.h"
+#include "core/features/programs/results/program_checks.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/programs/membership/membership.h"
+#include "core/features/programs/protocols/membership/membership.h"
 #include "core/results/faults/availability.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"

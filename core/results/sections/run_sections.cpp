@@ -3,17 +3,17 @@
 #include <optional>
 
 #include "core/base/ranges.h"
-#include "core/domains/storage/storage_report.h"
+#include "core/features/storage/storage_report.h"
 #include "core/results/bill/bill_report.h"
-#include "core/results/monitoring/alert_report.h"
+#include "core/features/alerts/results/alert_report.h"
 #include "core/results/prediction/prediction_report.h"
 #include "core/results/sections/check_sections.h"
 #include "core/results/sections/device_section.h"
-#include "core/results/sections/edge_section.h"
-#include "core/results/sections/privacy_section.h"
+#include "core/features/edge/edge_section.h"
+#include "core/features/privacy/privacy_section.h"
 #include "core/results/sections/sites_section.h"
 #include "core/results/sites/site_map.h"
-#include "core/results/trace/alert_records.h"
+#include "core/features/alerts/results/alert_records.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {

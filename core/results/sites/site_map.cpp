@@ -5,7 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/model/platform/edge_devices.h"
-#include "core/results/edge/edge_summary.h"
+#include "core/features/edge/edge_summary.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

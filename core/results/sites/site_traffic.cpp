@@ -7,7 +7,7 @@
 #include "core/base/stable_sort.h"
 #include "core/results/bill/carried_data.h"
 #include "core/results/trace/run.h"
-#include "core/scenario/privacy/residency.h"
+#include "core/features/privacy/residency.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include "core/model/cost/estimator.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/systems/system.h"
-#include "core/results/trace/rank_chain.h"
+#include "core/features/ranks/results/rank_chain.h"
 #include "core/results/trace/metrics/stage_waits.h"
 #include "core/results/trace/timeline.h"
 

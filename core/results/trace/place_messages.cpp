@@ -5,7 +5,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/model/cost/places.h"
-#include "core/scenario/privacy/residency.h"
+#include "core/features/privacy/residency.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/domains/programs/membership/opinions.h"
+#include "core/features/programs/protocols/membership/opinions.h"
 #include "core/results/trace/run.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "core/domains/scaling/scale_step.h"
+#include "core/features/scaling/scale_step.h"
 #include "core/model/record/trace.h"
 
 namespace loom {

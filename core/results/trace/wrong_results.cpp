@@ -1,6 +1,6 @@
 #include "core/results/trace/wrong_results.h"
 
-#include "core/domains/storage/storage_records.h"
+#include "core/features/storage/storage_records.h"
 
 namespace loom {
 

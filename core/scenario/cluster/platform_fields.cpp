@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/crowd/person.h"
+#include "core/features/crowd/model/person.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/fields/number_walk.h"
 #include "core/model/platform/check_profile.h"

@@ -8,7 +8,7 @@
 #include "core/scenario/failures/fault_distribution.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/failures/fault_time_fields.h"
-#include "core/scenario/operations/autoscaling_file.h"
+#include "core/features/scaling/autoscaling_file.h"
 
 namespace loom {
 

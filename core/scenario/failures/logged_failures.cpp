@@ -13,7 +13,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
-#include "core/import/clusters/failure_log.h"
+#include "core/features/jobs/clusters/failure_log.h"
 #include "core/import/importer.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/failures/fault_targets.h"

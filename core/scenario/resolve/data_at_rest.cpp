@@ -1,7 +1,7 @@
 #include "core/scenario/resolve/data_at_rest.h"
 
 #include "core/scenario/failures/checkpoint_plan.h"
-#include "core/scenario/privacy/residency.h"
+#include "core/features/privacy/residency.h"
 #include "core/systems/system.h"
 
 namespace loom {

@@ -11,7 +11,7 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/domains/dataflow/dataflow.h"
+#include "core/features/dataflow/model/dataflow.h"
 #include "core/import/importer.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_joiner.h"

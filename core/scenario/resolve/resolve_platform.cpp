@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "core/base/file.h"
-#include "core/domains/crowd/crowd_platform.h"
-#include "core/import/clusters/recorded_platform.h"
-#include "core/import/clusters/slurm_cluster.h"
+#include "core/features/crowd/model/crowd_platform.h"
+#include "core/features/jobs/clusters/recorded_platform.h"
+#include "core/features/jobs/clusters/slurm_cluster.h"
 #include "core/import/foreign_kind.h"
 #include "core/import/importer.h"
-#include "core/import/simgrid/simgrid_xml.h"
+#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/io/text/json_fault.h"
 #include "core/scenario/cluster/platform_preset.h"
 #include "core/scenario/cluster/stock_platforms.h"
@@ -20,8 +20,8 @@
 #include "core/scenario/resolve/resolve_inline.h"
 #include "core/scenario/sites/sites.h"
 #include "core/scenario/workload/import_cache.h"
-#include "core/workloads/crowd/label_file.h"
-#include "core/workloads/crowd/people_file.h"
+#include "core/features/crowd/workload/label_file.h"
+#include "core/features/crowd/workload/people_file.h"
 
 namespace loom {
 namespace {

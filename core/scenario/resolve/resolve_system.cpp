@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/dataflow/system_job.h"
+#include "core/workloads/system_job.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/cluster/network_factors.h"

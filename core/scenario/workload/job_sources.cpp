@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/dataflow/dataflow.h"
+#include "core/features/dataflow/model/dataflow.h"
 #include "core/import/importer.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/json_document.h"
-#include "core/workloads/dataflow/dataflow_fields.h"
+#include "core/features/dataflow/workload/dataflow_fields.h"
 #include "core/workloads/registry.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/domains/dataflow/system_job.h"
+#include "core/workloads/system_job.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scenario_paths.h"
 

@@ -11,7 +11,7 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/import/importer.h"
-#include "core/import/simgrid/simgrid_xml.h"
+#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/io/archive/input_file.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"

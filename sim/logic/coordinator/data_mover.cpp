@@ -4,7 +4,7 @@
 #include <cassert>
 #include <iterator>
 
-#include "sim/logic/storage/storage_service.h"
+#include "sim/features/storage/storage_service.h"
 
 namespace loom {
 

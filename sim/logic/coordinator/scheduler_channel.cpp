@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/logic/storage/storage_service.h"
+#include "sim/features/storage/storage_service.h"
 
 namespace loom {
 

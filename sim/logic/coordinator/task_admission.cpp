@@ -3,7 +3,7 @@
 #include <cassert>
 
 #include "core/base/ranges.h"
-#include "sim/logic/storage/storage_service.h"
+#include "sim/features/storage/storage_service.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <QSpinBox>
 #include <QtTest>
 
-#include "app/views/adversary/adversary_dialog.h"
+#include "app/features/studies/adversary_dialog.h"
 #include "app/views/charts/climb_chart.h"
 #include "tests/app/support/network_studio.h"
 #include "tests/app/support/qt_test.h"

@@ -5,7 +5,7 @@
 #include <QtWidgets>
 
 #include "app/frame/controls.h"
-#include "app/views/script/json_edit.h"
+#include "app/features/editor/script/json_edit.h"
 #include "app/window/main_window.h"
 
 namespace loom::test {

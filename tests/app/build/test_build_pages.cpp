@@ -5,7 +5,7 @@
 #include "app/views/form/quantity_edit.h"
 #include "app/views/whatif/whatif_panel.h"
 #include "core/base/file.h"
-#include "core/scenario/operations/alert_sentence.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
 #include "tests/app/build/build_room.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/qt_test.h"

@@ -2,9 +2,9 @@
 #include <QtTest>
 
 #include "app/features/alerts/monitoring_sentences.h"
-#include "app/pages/build/failure_sentences.h"
-#include "app/pages/build/safeguard_sentences.h"
-#include "app/pages/build/storage_sentences.h"
+#include "app/features/editor/build/failure_sentences.h"
+#include "app/features/editor/build/safeguard_sentences.h"
+#include "app/features/storage/storage_sentences.h"
 #include "app/session/document/examples.h"
 #include "app/session/document/json_places.h"
 #include "app/session/document/scenario_numbers.h"

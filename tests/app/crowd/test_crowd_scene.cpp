@@ -8,7 +8,7 @@
 #include "app/pages/watch/watch_page.h"
 #include "app/state/run_figure.h"
 #include "app/text/marks.h"
-#include "app/views/export/record_figure.h"
+#include "app/features/formats/record_figure.h"
 #include "app/views/timeline/timeline_view.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"

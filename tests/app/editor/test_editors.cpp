@@ -2,10 +2,10 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/pages/editor/cluster_page.h"
-#include "app/pages/editor/workflow_page.h"
-#include "app/session/edits/drawn_cluster.h"
-#include "app/session/edits/read_back.h"
+#include "app/features/editor/drawing/cluster_page.h"
+#include "app/features/editor/drawing/workflow_page.h"
+#include "app/features/editor/edits/drawn_cluster.h"
+#include "app/features/editor/edits/read_back.h"
 #include "app/session/engine/open_files.h"
 #include "app/session/studio/studio.h"
 #include "app/views/form/spec_editor.h"

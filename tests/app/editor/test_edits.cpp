@@ -1,11 +1,11 @@
 // The edits alone, without a window.
 #include <QtTest>
 
-#include "app/pages/editor/cluster_draft.h"
-#include "app/pages/editor/workflow_draft.h"
-#include "app/session/edits/cluster_edits.h"
-#include "app/session/edits/references.h"
-#include "app/session/edits/workflow_edits.h"
+#include "app/features/editor/drawing/cluster_draft.h"
+#include "app/features/editor/drawing/workflow_draft.h"
+#include "app/features/editor/edits/cluster_edits.h"
+#include "app/features/editor/edits/references.h"
+#include "app/features/editor/edits/workflow_edits.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "sim/session/session.h"

@@ -3,7 +3,7 @@
 #include <QtWidgets>
 
 #include "app/session/document/examples.h"
-#include "app/views/diagram/diagram_canvas.h"
+#include "app/features/editor/drawing/diagram_canvas.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"

@@ -5,10 +5,10 @@
 #include <QMessageBox>
 #include <QTextBrowser>
 
-#include "app/pages/plan/plan_charts.h"
+#include "app/features/planning/plan_charts.h"
 #include "app/session/engine/pasted_workflow.h"
 #include "app/session/study/input_watch.h"
-#include "app/session/study/planner.h"
+#include "app/features/planning/planner.h"
 #include "app/views/canvas/canvas.h"
 #include "app/text/text.h"
 #include "tests/app/support/opening_test.h"

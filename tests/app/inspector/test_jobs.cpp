@@ -9,7 +9,7 @@
 
 #include "app/pages/watch/watch_page.h"
 #include "app/session/document/scenario_numbers.h"
-#include "app/session/edits/references.h"
+#include "app/features/editor/edits/references.h"
 #include "app/session/engine/open_files.h"
 #include "app/text/job_messages.h"
 #include "app/views/canvas/clock_ticks.h"

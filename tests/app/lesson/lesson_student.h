@@ -2,8 +2,8 @@
 // folder.
 #pragma once
 
-#include "app/session/lesson/lesson_player.h"
-#include "app/session/lesson/lesson_stage.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/lesson_stage.h"
 #include "app/text/text.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/schedule_canvas.h"

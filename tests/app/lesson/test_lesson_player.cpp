@@ -1,5 +1,5 @@
 // The lesson player, by clicks and keys at 1280 x 720.
-#include "app/course/catalogue/catalogue.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/style/theme.h"
 #include "tests/app/lesson/lesson_student.h"
 #include "tests/app/lesson/shop_lesson.h"

@@ -8,7 +8,7 @@
 #include "app/features/programs/programs_view.h"
 #include "app/features/programs/run_verdict.h"
 #include "app/text/language.h"
-#include "app/views/script/code_edit.h"
+#include "app/features/editor/script/code_edit.h"
 #include "app/views/search/search_popup.h"
 #include "core/base/file.h"
 #include "tests/app/support/answer_dialogs.h"

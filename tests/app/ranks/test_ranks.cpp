@@ -10,7 +10,7 @@
 #include "app/features/training/training_plan_study.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/real_answer.h"
-#include "app/views/script/code_edit.h"
+#include "app/features/editor/script/code_edit.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/systems/system_figures.h"

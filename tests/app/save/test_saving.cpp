@@ -3,7 +3,7 @@
 
 #include "app/session/document/examples.h"
 #include "app/session/document/file_place.h"
-#include "app/views/script/script_panel.h"
+#include "app/features/editor/script/script_panel.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"

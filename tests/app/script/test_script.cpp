@@ -17,10 +17,10 @@
 #include <QToolButton>
 #include <QtTest>
 
-#include "app/views/script/code_edit.h"
-#include "app/views/script/json_edit.h"
-#include "app/views/script/lua_highlighter.h"
-#include "app/views/script/script_panel.h"
+#include "app/features/editor/script/code_edit.h"
+#include "app/features/editor/script/json_edit.h"
+#include "app/features/editor/script/lua_highlighter.h"
+#include "app/features/editor/script/script_panel.h"
 #include "app/window/main_window.h"
 #include "tests/app/support/contended_window.h"
 #include "tests/app/support/qt_test.h"

@@ -5,9 +5,9 @@
 #include "app/features/systems/system_cells.h"
 #include "app/models/table_text.h"
 #include "app/views/study/cell_table.h"
-#include "core/domains/durability/durability_report.h"
+#include "core/features/durability/durability_report.h"
 #include "core/systems/system_text.h"
-#include "sim/plan/training/training_tables.h"
+#include "sim/features/training/plan/training_tables.h"
 #include "tests/app/support/exported_headings.h"
 #include "tests/app/support/qt_test.h"
 

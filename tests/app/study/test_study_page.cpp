@@ -7,8 +7,8 @@
 #include <QThread>
 #include <QtTest>
 
-#include "app/pages/study/study_form.h"
-#include "app/pages/study/study_page.h"
+#include "app/features/studies/study_form.h"
+#include "app/features/studies/study_page.h"
 #include "app/session/studio/studio.h"
 #include "app/session/study/background_study.h"
 #include "app/text/language.h"

@@ -11,7 +11,7 @@
 #include "app/views/form/field_edit.h"
 #include "app/views/search/search_popup.h"
 #include "app/views/timecanvas/time_scene.h"
-#include "core/systems/serving/serving_plan.h"
+#include "core/features/serving/system/serving_plan.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"

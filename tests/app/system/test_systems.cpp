@@ -11,7 +11,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/dag/dag_view.h"
-#include "app/views/diagram/diagram_canvas.h"
+#include "app/features/editor/drawing/diagram_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/systems/system_figures.h"

@@ -11,7 +11,7 @@
 #include "app/views/cluster/network_view.h"
 #include "app/views/costs/cost_bars.h"
 #include "app/views/dag/dag_view.h"
-#include "app/views/diagram/diagram_canvas.h"
+#include "app/features/editor/drawing/diagram_canvas.h"
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "tests/app/support/drawn_text.h"

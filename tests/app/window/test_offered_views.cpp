@@ -3,11 +3,11 @@
 #include <QMenu>
 #include <QTextBrowser>
 
-#include "app/course/format/lesson.h"
+#include "app/features/lessons/course/format/lesson.h"
 #include "app/frame/feature.h"
 #include "app/pages/watch/scenes.h"
 #include "app/pages/watch/side_column.h"
-#include "app/views/export/export_items.h"
+#include "app/features/formats/export_items.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 

@@ -4,7 +4,7 @@
 #include "app/features/overview/real_run_panel.h"
 #include "app/features/overview/throughput_chart.h"
 #include "app/session/document/examples.h"
-#include "app/session/study/planned_run.h"
+#include "app/features/planning/planned_run.h"
 #include "app/style/theme.h"
 #include "app/views/answers/image_wall.h"
 #include "app/views/dag/dag_view.h"

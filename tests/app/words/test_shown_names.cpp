@@ -2,17 +2,17 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/course/catalogue/catalogue.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/features/systems/system_cells.h"
 #include "app/session/document/examples.h"
 #include "app/session/document/scenario_numbers.h"
-#include "app/session/lesson/lesson_player.h"
-#include "app/session/lesson/prepared_stop.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/prepared_stop.h"
 #include "app/text/language.h"
 #include "app/views/form/spec_editor.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/window/window_parts.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/io/fields/number_walk.h"
 #include "core/results/measures/measures.h"
 #include "core/results/measures/metric_title.h"

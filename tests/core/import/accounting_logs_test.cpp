@@ -1,6 +1,6 @@
 // The accounting files of batch systems other than Slurm, Kubernetes' objects, and Slurm's further forms.
 #include "core/base/join.h"
-#include "core/import/clusters/slurm_cluster.h"
+#include "core/features/jobs/clusters/slurm_cluster.h"
 #include "tests/core/import/job_text.h"
 
 namespace loom::test {

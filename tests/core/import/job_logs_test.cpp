@@ -1,6 +1,6 @@
 // Logs that programs write: sacct, Nextflow, Google's task events, Batsim; and Slurm's lists of nodes.
-#include "core/import/clusters/slurm_cluster.h"
-#include "core/import/clusters/slurm_words.h"
+#include "core/features/jobs/clusters/slurm_cluster.h"
+#include "core/features/jobs/clusters/slurm_words.h"
 #include "tests/core/import/job_text.h"
 
 namespace loom::test {

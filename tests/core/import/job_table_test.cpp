@@ -3,7 +3,7 @@
 
 #include <rapidcheck/gtest.h>
 
-#include "core/import/clusters/recorded_platform.h"
+#include "core/features/jobs/clusters/recorded_platform.h"
 #include "core/import/table/log_clock.h"
 #include "tests/core/import/job_text.h"
 #include "tests/support/paths.h"

@@ -1,5 +1,5 @@
 // Tables of labels as platforms, papers and spreadsheets write them.
-#include "core/workloads/crowd/label_file.h"
+#include "core/features/crowd/workload/label_file.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "core/import/clusters/recorded_platform.h"
+#include "core/features/jobs/clusters/recorded_platform.h"
 
 #include <gtest/gtest.h>
 

@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/import/simgrid/simgrid_units.h"
-#include "core/import/simgrid/simgrid_xml.h"
+#include "core/features/formats/simgrid/simgrid_units.h"
+#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/scenario/scenario.h"
 #include "tests/support/shared_data.h"
 

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/domains/crowd/aggregation.h"
-#include "core/domains/crowd/crowd_formulas.h"
+#include "core/features/crowd/model/aggregation.h"
+#include "core/features/crowd/model/crowd_formulas.h"
 #include "core/laws/reliability.h"
 #include "core/laws/tails.h"
 #include "tests/core/laws/law_vectors.h"

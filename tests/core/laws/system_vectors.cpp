@@ -4,8 +4,8 @@
 
 #include "core/laws/economy.h"
 #include "core/laws/protocols.h"
-#include "core/domains/scaling/hpa.h"
-#include "core/domains/scaling/spark_allocation.h"
+#include "core/features/scaling/hpa.h"
+#include "core/features/scaling/spark_allocation.h"
 #include "core/schedule/online/policies.h"
 #include "tests/core/laws/law_vectors.h"
 #include "tests/support/formulas/textbook.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/scenario/operations/monitoring.h"
+#include "core/features/alerts/scenario/monitoring.h"
 
 namespace loom::test {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-#include "core/scenario/operations/storage.h"
+#include "core/features/storage/storage.h"
 
 namespace loom::test {
 

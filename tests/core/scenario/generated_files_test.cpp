@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "app/course/play/lesson_laws.h"
+#include "app/features/lessons/course/play/lesson_laws.h"
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/json_values.h"

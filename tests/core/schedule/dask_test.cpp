@@ -7,7 +7,7 @@
 
 #include "core/model/graph/graph_builder.h"
 #include "core/schedule/online/assignment_book.h"
-#include "core/schedule/frameworks/dask_groups.h"
+#include "core/features/schedulers/frameworks/dask_groups.h"
 #include "tests/core/schedule/conversation.h"
 
 namespace loom::test {

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "core/schedule/heuristics/dominant_sequence.h"
-#include "core/schedule/heuristics/last_message.h"
+#include "core/features/schedulers/heuristics/dominant_sequence.h"
+#include "core/features/schedulers/heuristics/last_message.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
 

@@ -1,5 +1,5 @@
 // NodeProfiles against a table with one count for each node and nanosecond.
-#include "core/schedule/batch/node_profiles.h"
+#include "core/features/jobs/schedule/node_profiles.h"
 
 #include <gtest/gtest.h>
 

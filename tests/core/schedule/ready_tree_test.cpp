@@ -1,5 +1,5 @@
 // What the tree finds by bounds is what looking at every task finds.
-#include "core/schedule/heuristics/ready_tree.h"
+#include "core/features/schedulers/heuristics/ready_tree.h"
 
 #include <gtest/gtest.h>
 

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "core/schedule/heuristics/dominant_sequence.h"
-#include "core/schedule/heuristics/optimistic_cost.h"
+#include "core/features/schedulers/heuristics/dominant_sequence.h"
+#include "core/features/schedulers/heuristics/optimistic_cost.h"
 #include "core/schedule/planning/priority_order.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/support/reference_instance.h"

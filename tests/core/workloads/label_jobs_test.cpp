@@ -5,9 +5,9 @@
 #include <cmath>
 #include <set>
 
-#include "core/domains/crowd/label_job.h"
-#include "core/domains/learning/digits.h"
-#include "core/workloads/crowd/guess_file.h"
+#include "core/features/crowd/model/label_job.h"
+#include "core/features/training/learning/digits.h"
+#include "core/features/crowd/workload/guess_file.h"
 #include "core/workloads/registry.h"
 
 namespace loom {

@@ -7,11 +7,11 @@
 #include <stdexcept>
 
 #include "core/base/file.h"
-#include "core/domains/serving/serving_cluster.h"
+#include "core/features/serving/model/serving_cluster.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/workloads/registry.h"
-#include "core/workloads/serving/request_file.h"
-#include "core/workloads/training/model_config.h"
+#include "core/features/serving/workload/request_file.h"
+#include "core/features/training/workload/model_config.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::test {

@@ -1,4 +1,4 @@
-#include "app/course/catalogue/catalogue.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "app/course/pages/lesson_pages.h"
+#include "app/features/lessons/course/pages/lesson_pages.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

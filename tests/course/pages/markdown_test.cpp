@@ -1,4 +1,4 @@
-#include "app/course/pages/markdown.h"
+#include "app/common/markdown/markdown.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,11 +1,11 @@
 // Every complaint of `lesson check`: one fault for one mistake, at its line.
-#include "app/course/play/check_lesson.h"
+#include "app/features/lessons/course/play/check_lesson.h"
 
 #include <gmock/gmock.h>
 
-#include "app/course/pages/lesson_pages.h"
-#include "app/course/play/new_lesson.h"
-#include "app/course/play/played_lesson.h"
+#include "app/features/lessons/course/pages/lesson_pages.h"
+#include "app/features/lessons/course/play/new_lesson.h"
+#include "app/features/lessons/course/play/played_lesson.h"
 #include "tests/course/play/small_lesson.h"
 #include "tests/support/run_command.h"
 

@@ -1,10 +1,10 @@
 // Steps, figures, guesses, requests and filling.
-#include "app/course/play/played_lesson.h"
+#include "app/features/lessons/course/play/played_lesson.h"
 
-#include "app/course/format/answer_sheet.h"
-#include "app/course/format/lesson_units.h"
-#include "app/course/play/fill_lesson.h"
-#include "app/course/play/lesson_laws.h"
+#include "app/features/lessons/course/format/answer_sheet.h"
+#include "app/features/lessons/course/format/lesson_units.h"
+#include "app/features/lessons/course/play/fill_lesson.h"
+#include "app/features/lessons/course/play/lesson_laws.h"
 #include "tests/course/play/small_lesson.h"
 #include "tests/support/paths.h"
 #include "tests/support/run_command.h"

@@ -7,9 +7,9 @@
 
 #include <gtest/gtest.h>
 
-#include "app/course/catalogue/catalogue.h"
-#include "app/course/pages/lesson_pages.h"
-#include "app/course/play/check_lesson.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
+#include "app/features/lessons/course/pages/lesson_pages.h"
+#include "app/features/lessons/course/play/check_lesson.h"
 #include "core/base/units.h"
 #include "tests/support/paths.h"
 #include "tests/support/run_command.h"

@@ -1,6 +1,6 @@
 #include "tests/extension/sim/relay_driver.h"
 
-#include "sim/systems/system_runtime.h"
+#include "sim/features/systems/system_runtime.h"
 #include "tests/extension/core/relay_plan.h"
 
 namespace loom {

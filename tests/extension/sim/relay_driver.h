@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "sim/systems/system_driver.h"
+#include "sim/features/systems/system_driver.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <iostream>
 
 #include "core/base/rng.h"
-#include "core/results/measures/privacy_measures.h"
+#include "core/features/privacy/privacy_measures.h"
 #include "sim/session/session.h"
 #include "tests/support/directed_run.h"
 #include "tests/support/environment.h"

@@ -1,5 +1,5 @@
 // Privacy rules on cases that are small enough to work out on paper.
-#include "core/scenario/privacy/residency.h"
+#include "core/features/privacy/residency.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -9,11 +9,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/files/export/write_swf.h"
+#include "core/features/formats/export/write_swf.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/laws/queueing.h"
 #include "core/results/trace/metrics/job_times.h"
-#include "sim/analysis/calibrate/past_sentences.h"
+#include "sim/features/planning/calibrate/past_sentences.h"
 #include "sim/session/session.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"

@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <fstream>
 
-#include "sim/sweep/sweep.h"
+#include "sim/features/studies/sweep/sweep.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"
 

@@ -5,7 +5,7 @@
 
 #include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
-#include "sim/sweep/sweep.h"
+#include "sim/features/studies/sweep/sweep.h"
 #include "tests/support/environment.h"
 #include "tests/support/random_scenario.h"
 

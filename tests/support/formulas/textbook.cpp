@@ -8,7 +8,7 @@
 #include <queue>
 
 #include "core/base/statistics.h"
-#include "core/domains/crowd/crowd_formulas.h"
+#include "core/features/crowd/model/crowd_formulas.h"
 #include "core/laws/queueing.h"
 #include "core/laws/training.h"
 

@@ -6,7 +6,7 @@
 #include "app/views/study/cell_table.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
-#include "core/domains/crowd/label_study.h"
+#include "core/features/crowd/model/label_study.h"
 
 namespace loom {
 

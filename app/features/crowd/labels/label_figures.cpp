@@ -10,8 +10,8 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/crowd/label_report.h"
-#include "core/domains/crowd/label_tables.h"
+#include "core/features/crowd/model/label_report.h"
+#include "core/features/crowd/model/label_tables.h"
 
 namespace loom {
 

@@ -8,8 +8,8 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
-#include "core/systems/crowd/crowd_plan.h"
-#include "core/workloads/crowd/label_file.h"
+#include "core/features/crowd/system/crowd_plan.h"
+#include "core/features/crowd/workload/label_file.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include "app/session/engine/digest.h"
 #include "app/session/studio/file_holder.h"
 #include "core/base/result.h"
-#include "core/domains/crowd/label_results.h"
+#include "core/features/crowd/model/label_results.h"
 
 namespace loom {
 

@@ -10,7 +10,7 @@
 
 #include "app/features/crowd/labels/labelling_plan_study.h"
 #include "app/frame/controls.h"
-#include "app/pages/study/study_form.h"
+#include "app/features/studies/study_form.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/study/frontier_chart.h"

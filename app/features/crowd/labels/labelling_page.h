@@ -1,7 +1,7 @@
 // The cheapest configuration that labels items accurately enough and on time, among all that were tried.
 #pragma once
 
-#include "app/pages/study/study_page.h"
+#include "app/features/studies/study_page.h"
 
 namespace loom {
 

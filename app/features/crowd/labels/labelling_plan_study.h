@@ -7,8 +7,8 @@
 
 #include "app/session/document/document.h"
 #include "app/session/study/background_study.h"
-#include "sim/plan/labelling/labelling_messages.h"
-#include "sim/plan/labelling/labelling_plan.h"
+#include "sim/features/crowd/plan/labelling_messages.h"
+#include "sim/features/crowd/plan/labelling_plan.h"
 
 namespace loom {
 

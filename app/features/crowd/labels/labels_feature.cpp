@@ -5,7 +5,7 @@
 #include "app/features/crowd/labels/labels_page.h"
 #include "app/features/list.h"
 #include "app/session/studio/studio.h"
-#include "core/workloads/crowd/label_file.h"
+#include "core/features/crowd/workload/label_file.h"
 
 namespace loom {
 

@@ -22,8 +22,8 @@
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/study/study_figure.h"
-#include "core/domains/crowd/label_report.h"
-#include "core/domains/crowd/label_tables.h"
+#include "core/features/crowd/model/label_report.h"
+#include "core/features/crowd/model/label_tables.h"
 
 namespace loom {
 

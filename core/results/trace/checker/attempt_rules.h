@@ -5,7 +5,7 @@
 #include "core/results/trace/checker/gang_rules.h"
 #include "core/results/trace/checker/lane_rules.h"
 #include "core/results/trace/checker/retry_rules.h"
-#include "core/results/trace/checker/scaling_rules.h"
+#include "core/features/scaling/scaling_rules.h"
 #include "core/results/trace/checker/share_rules.h"
 #include "core/results/trace/checker/workload_rules.h"
 #include "core/results/trace/data_copies.h"

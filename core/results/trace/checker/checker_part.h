@@ -1,7 +1,7 @@
 // What all parts of the checker share: the position in the trace, which nodes are up, and the violations found.
 #pragma once
 
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/results/trace/checker/checker.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/metrics/node_use.h"

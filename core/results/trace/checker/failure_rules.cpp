@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
-#include "core/domains/storage/storage_records.h"
+#include "core/features/storage/storage_records.h"
 #include "core/scenario/failures/failures_file.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/scenario.h"
 

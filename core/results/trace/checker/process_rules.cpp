@@ -1,7 +1,7 @@
 #include "core/results/trace/checker/process_rules.h"
 
 #include "core/base/ranges.h"
-#include "core/domains/programs/waivable_rules.h"
+#include "core/features/programs/protocols/waivable_rules.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "core/domains/storage/storage_rules.h"
+#include "core/features/storage/storage_rules.h"
 #include "core/results/trace/checker/checker_part.h"
 #include "core/results/trace/data_copies.h"
 #include "core/results/trace/transfer_table.h"

@@ -6,8 +6,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/domains/storage/storage_layout.h"
-#include "core/domains/storage/storage_records.h"
+#include "core/features/storage/storage_layout.h"
+#include "core/features/storage/storage_records.h"
 #include "core/systems/system_flows.h"
 #include "core/results/trace/metrics/metrics_series.h"
 #include "core/results/trace/record_fits.h"

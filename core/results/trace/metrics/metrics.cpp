@@ -17,7 +17,7 @@
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/metrics/metrics_saves.h"
 #include "core/results/trace/metrics/metrics_series.h"
-#include "core/results/trace/rank_work.h"
+#include "core/features/ranks/results/rank_work.h"
 #include "core/results/trace/record_fits.h"
 #include "core/results/trace/metrics/response_times.h"
 #include "core/results/trace/task_fates.h"

@@ -6,7 +6,7 @@
 #include <queue>
 #include <set>
 
-#include "sim/logic/storage/storage_service.h"
+#include "sim/features/storage/storage_service.h"
 
 namespace loom {
 

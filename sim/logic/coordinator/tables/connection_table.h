@@ -3,7 +3,7 @@
 
 #include "core/model/platform/edge_devices.h"
 #include "core/schedule/scheduler.h"
-#include "sim/logic/storage/node_reach.h"
+#include "sim/logic/hosting/node_reach.h"
 
 namespace loom {
 

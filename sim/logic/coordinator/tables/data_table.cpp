@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/logic/storage/storage_service.h"
+#include "sim/features/storage/storage_service.h"
 
 namespace loom {
 

@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "core/files/export/chrome_trace.h"
-#include "core/files/export/report.h"
-#include "core/files/export/writers.h"
+#include "core/features/formats/export/chrome_trace.h"
+#include "core/features/formats/export/report.h"
+#include "core/features/formats/export/writers.h"
 #include "sim/session/session.h"
 #include "tests/support/trace_text.h"
 

@@ -1,5 +1,5 @@
 // The data of the page that plays a run. What a browser makes of it is tested by tests/player/drive.js.
-#include "core/files/export/player/player.h"
+#include "core/features/formats/export/player/player.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

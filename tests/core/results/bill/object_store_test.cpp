@@ -4,8 +4,8 @@
 #include <stdexcept>
 #include <string>
 
-#include "core/domains/storage/object_event.h"
-#include "core/domains/storage/object_rules.h"
+#include "core/features/storage/object_event.h"
+#include "core/features/storage/object_rules.h"
 #include "core/results/bill/bill.h"
 #include "core/results/measures/measures.h"
 #include "core/results/trace/checker/checker.h"

@@ -6,7 +6,7 @@
 
 #include <gmock/gmock.h>
 
-#include "core/files/export/report.h"
+#include "core/features/formats/export/report.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/report/write_data.h"
 #include "core/io/report/write_text.h"

@@ -1,0 +1,21 @@
+// A lesson as one HTML page that fetches nothing, in the lesson's language. Neither page holds `cures`.
+#pragma once
+
+#include <string>
+
+#include "app/features/lessons/course/play/played_lesson.h"
+#include "core/base/progress.h"
+
+namespace loom {
+
+enum class PrintedAnswers : bool { none, end };
+
+// Both functions block while they simulate the solutions of `do` blocks. They start no real run, so a question about a missing
+// one has no solution. This one makes the page for printing.
+Result<std::string> printedLesson(const PlayedLesson& played, PrintedAnswers answers, const Progress& progress);
+// Finds worksheet text that refers to a picture although its section has none.
+std::vector<Error> worksheetFaults(const PlayedLesson& played);
+// The interactive page for a browser, with the recorded runs.
+Result<std::string> exportedLesson(const PlayedLesson& played, const Progress& progress);
+
+}  // namespace loom

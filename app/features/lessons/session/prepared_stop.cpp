@@ -1,0 +1,208 @@
+#include "app/features/lessons/session/prepared_stop.h"
+
+#include <algorithm>
+
+#include <QCryptographicHash>
+#include <QRegularExpression>
+#include <QTextDocumentFragment>
+
+#include "app/features/lessons/course/format/lesson_units.h"
+#include "app/common/markdown/markdown.h"
+#include "app/text/text.h"
+#include "core/base/ranges.h"
+
+namespace loom {
+
+namespace {
+
+// Copies the run up to `cut`, without plan, totals, metrics and outcome. At time zero no record is kept, because a static
+// scheduler places every task then.
+RunPtr pastOfRun(const Run& run, Time cut) {
+    auto past = std::make_shared<Run>();
+    auto scenario = std::make_shared<Scenario>(*run.scenario);
+    const auto isAhead = [cut](const auto& fault) { return fault.at > cut || cut == Time::zero(); };
+    ranges::erase_if(scenario->file.failures.crashes, isAhead);  // their flags are drawn from the plan
+    ranges::erase_if(scenario->file.failures.slowdowns, isAhead);
+    ranges::erase_if(scenario->file.failures.cuts, isAhead);
+    past->scenario = scenario;
+    past->messages = run.messages;  // reached only through records
+    past->trace = std::make_shared<Trace>();
+    const std::size_t count = cut > Time::zero() ? run.trace->upperBound(cut) : 0;
+    // Running bars end at the last record, so a neutral record closes the trace: it repeats the first node's speed.
+    Record closing{.time = cut + Time::fromNanoseconds(1), .kind = RecordKind::nodeSpeed, .subject = 0, .a = 1'000'000};
+    for (std::size_t i = 0; i < count; ++i) {
+        const Record& record = (*run.trace)[i];
+        if (record.kind == closing.kind && record.subject == closing.subject) closing.a = record.a;
+        past->trace->append(record);
+    }
+    if (count > 0 && count < run.trace->size()) past->trace->append(closing);
+    return past;
+}
+
+template <class Worded>
+void fillTextsOf(const PlayedLesson& played, std::vector<Worded>& all) {
+    for (Worded& each : all) each.words = played.filled(each.words);
+}
+
+AskBlock filledAsk(const PlayedLesson& played, AskBlock ask) {
+    ask.question = played.filled(ask.question);
+    fillTextsOf(played, ask.choices);
+    fillTextsOf(played, ask.hints);
+    return ask;
+}
+
+// Choices that each begin with a time, as "9 s: a quarter less" does.
+std::vector<double> secondsOfChoices(const AskBlock& ask) {
+    static const QRegularExpression leading(
+        QStringLiteral("^[*… ]*(?:[Aa]bout |大?约 ?)?([0-9.]+ ?\\p{L}+)\\**(?:$|[:：,，.。])"));
+    if (!codeMentions(codeOfAsk(ask), "makespan")) return {};
+    std::vector<double> seconds;
+    for (const AskChoice& choice : ask.choices) {
+        const Result<double> time = parseGuess(leading.match(toQString(choice.words)).captured(1).toStdString(), "s");
+        if (!time) return {};
+        seconds.push_back(*time);
+    }
+    return seconds;
+}
+
+void prepareQuestion(const PlayedLesson& played, const LessonStop& stop, const StudentGuess& guess, PreparedStop& out) {
+    const AskBlock& ask = stop.ask != nullptr ? *stop.ask : *stop.judged;
+    out.choiceSeconds = secondsOfChoices((stop.ask != nullptr ? out.ask : out.judged).emplace(filledAsk(played, ask)));
+    const Result<GuessVerdict> verdict = played.judge(ask, guess.value.value_or(1));
+    if (verdict && verdict->solution.moment && ask.number)
+        out.unitSeconds = lessonUnit(ask.number->unit).value_or(LessonUnit{}).size;
+    if (stop.ask != nullptr) return;
+    if (!verdict) {
+        out.problem = errorText(verdict.error());
+        return;
+    }
+    out.verdict = *verdict;
+    for (const double hand : guess.hands) out.rightHands += judgeGuess(ask, verdict->solution, hand).right ? 1 : 0;
+}
+
+// A `play` that only names a run offers what that run sets. Values in JSON get no field: crashes and cuts are made in the
+// picture.
+std::vector<LessonControl> controlsOfRequest(const Lesson& lesson, const DoBlock& request) {
+    if (request.restricted) return request.controls;
+    const auto named = ranges::find(lesson.runs, request.play.base, &RunBlock::name);
+    const bool borrows = request.play.settings.empty() && named != lesson.runs.end() && named->name != request.opened;
+    std::vector<LessonControl> controls;
+    for (const Setting& setting : borrows ? named->recipe.settings : request.play.settings)
+        if (!setting.value.starts_with('{') && !setting.value.starts_with('[')) controls.push_back({.path = setting.path});
+    return controls;
+}
+
+Status prepareRequest(const PlayedLesson& played, const DoBlock& request, const Progress& progress, PreparedStop& out) {
+    DoBlock& filled = out.request.emplace(request);
+    filled.request = played.filled(request.request);
+    filled.controls = controlsOfRequest(played.lesson(), request);
+    fillTextsOf(played, filled.controls);
+    fillTextsOf(played, filled.hints);
+    const Result<RunSetup> solution = played.setupOf(request.play), start = played.startOf(request);
+    if (!solution || !start) return (solution ? start : solution).error();
+    out.solution = *solution;
+    const QByteArray text = QByteArray::fromStdString(formatScenario(start->file));
+    out.startHash = QString::fromLatin1(QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex());
+    if (!out.runs.empty() && out.runs.front().sight == RunSight::hidden) return Done{};
+    const LessonRunPtr opened = played.run(request.opened);
+    const bool same = opened && opened->setup.file == start->file;
+    const Result<LessonRunPtr> made = same ? opened : makeLessonRun({start->file}, &progress);
+    if (!made) return made.error();
+    out.runs = {stageRun(**made, out.wantsWatching() ? RunSight::fresh : RunSight::seen)};
+    out.runs.front().label = toQString(played.filled((*made)->label));
+    // Crashes and cuts happen at the cursor, and at the end of the run they would do nothing.
+    if (!out.at && !request.restricted && (*made)->run && solution->file.failures != start->file.failures)
+        out.at = Time::fromSeconds((*made)->run->trace->end().seconds() / 2);
+    if (!request.play.select.empty() && !out.views.contains("inspector")) out.views << "inspector";
+    return Done{};
+}
+
+}  // namespace
+
+QString plainLessonText(std::string_view markdown) {
+    return QTextDocumentFragment::fromHtml(toQString(markdownInlineHtml(markdown))).toPlainText();
+}
+
+// The texts of lessons give short times to four digits, and round long ones.
+QString lessonSeconds(double seconds) { return seconds < 3600 ? quantityText(seconds, Dimension::time) : secondsText(seconds); }
+
+StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut) {
+    StagedRun staged{.label = toQString(made.label), .sight = sight, .cut = cut};
+    if (!made.run) return staged;
+    const bool hidden = sight == RunSight::hidden;
+    staged.run = hidden ? pastOfRun(*made.run, cut) : made.run;
+    staged.digest = makeDigest(*staged.run, hidden ? WithFormulas::no : WithFormulas::yes);
+    if (hidden || made.setup.repeat == 1) return staged;
+    staged.repeat = made.setup.repeat;
+    if (const auto mean = made.measures.find("makespan"); mean != made.measures.end()) staged.mean = mean->second.value;
+    return staged;
+}
+
+std::vector<std::string> realRunsOfStop(const PlayedLesson& played, const LessonStop& stop) {
+    std::vector<std::string> names;
+    const auto add = [&](const LessonPart& part) {
+        for (const std::string& name : played.missingRealRuns(part))
+            if (ranges::count(names, name) == 0) names.push_back(name);
+    };
+    for (std::size_t i = stop.first; i < stop.end - (stop.ask != nullptr ? 1 : 0); ++i) add(played.lesson().parts[i]);
+    if (stop.ask != nullptr) add(ProseBlock{.markdown = stop.ask->question});
+    if (stop.judged != nullptr) add(*stop.judged);
+    for (const StopRun& run : stop.runs)
+        if (run.sight != RunSight::hidden) add(RevealBlock{.show = {run.name}});
+    return names;
+}
+
+PreparedStop prepareStop(const PlayedLesson& played, const LessonStop& stop, const StudentGuess& guess,
+                         const Progress& progress) {
+    const Lesson& lesson = played.lesson();
+    PreparedStop out;
+    if (stop.step < lesson.steps.size()) out.heading = played.filled(lesson.steps[stop.step].heading);
+    std::string* text = &out.before;
+    for (std::size_t i = stop.first; i < stop.end; ++i) {
+        if (const auto* prose = std::get_if<ProseBlock>(&lesson.parts[i]))
+            *text += played.filled(prose->markdown) + "\n\n";
+        else if (!std::holds_alternative<ViewBlock>(lesson.parts[i]))
+            text = &out.after;
+    }
+    if (stop.view != nullptr) {
+        for (const std::string& key : stop.view->show) out.views << toQString(key);
+        for (const std::string& key : stop.view->curves) out.curves << toQString(key);
+    }
+    for (const StopRun& run : stop.runs) {
+        const bool opened = stop.view != nullptr && stop.view->open == run.name;
+        const bool timed = opened && stop.view->at && stop.reveal == nullptr;
+        if (timed) out.at = Time::fromSeconds(*stop.view->at);
+        const LessonRunPtr made = played.run(run.name);
+        if (!made) continue;
+        StagedRun& staged = out.runs.emplace_back(stageRun(*made, run.sight, timed ? *out.at : Time::zero()));
+        staged.label = run.introduced ? toQString(played.filled(made->label)) : QString();
+        staged.opened = opened;
+    }
+    if (stop.ask != nullptr || stop.judged != nullptr) prepareQuestion(played, stop, guess, out);
+    if (stop.reveal != nullptr) {
+        fillTextsOf(played, out.reveal.emplace(*stop.reveal).tries);
+        fillTextsOf(played, out.reveal->notes);
+    }
+    if (stop.request != nullptr)
+        if (const Status ready = prepareRequest(played, *stop.request, progress, out); !ready)
+            out.problem = errorText(ready.error());
+    return out;
+}
+
+std::optional<Time> PreparedStop::momentOf(double value) const {
+    constexpr double kLatestGuess = 1e9;  // s
+    if (unitSeconds == 0 && choiceSeconds.empty()) return std::nullopt;
+    const double seconds = unitSeconds > 0 ? value * unitSeconds : choiceSeconds[static_cast<std::size_t>(value) - 1];
+    return Time::fromSeconds(std::clamp(seconds, 0.0, kLatestGuess));
+}
+
+Time PreparedStop::latestMoment(const StudentGuess& guess) const {
+    std::vector<double> values = guess.hands;
+    if (guess.value) values.push_back(*guess.value);
+    for (std::size_t i = 1; ask && i <= choiceSeconds.size(); ++i) values.push_back(static_cast<double>(i));
+    Time latest;
+    for (const double value : values) latest = std::max(latest, momentOf(value).value_or(latest));
+    return latest;
+}
+
+}  // namespace loom

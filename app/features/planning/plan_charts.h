@@ -1,0 +1,27 @@
+// A plan's answer as the figures and tables of the Plan page.
+#pragma once
+
+#include <QCoreApplication>
+
+#include "app/features/planning/plan_answer.h"
+#include "app/views/study/frontier_chart.h"
+#include "app/views/study/heat_map.h"
+
+namespace loom {
+
+class PlanCharts {
+    Q_DECLARE_TR_FUNCTIONS(PlanCharts)
+
+public:
+    // A row for each column of the chart.
+    static CellTable columns(const PlanAnswer& answer, std::size_t selected);
+    static BandFigure chart(const PlanAnswerPtr& answer, std::size_t selected);
+    static FrontierFigure frontier(const PlanAnswerPtr& answer, const BandFigure& chart);
+    static HeatFigure heatMap(const PlanAnswerPtr& answer);
+    // The name of a cell of the heat map: "8 nodes with heft".
+    static Message cellName(const PlanAnswer& answer, std::size_t cell);
+    static CellTable rates(const PlanAnswer& answer);
+    static CellTable links(const PlanAnswer& answer);
+};
+
+}  // namespace loom

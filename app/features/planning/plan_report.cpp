@@ -1,0 +1,88 @@
+#include "app/features/planning/plan_report.h"
+
+#include <algorithm>
+
+#include <QPainter>
+
+#include "app/features/planning/plan_charts.h"
+#include "app/features/planning/plan_labels.h"
+#include "app/features/studies/study_page.h"
+#include "app/style/theme.h"
+#include "app/text/text.h"
+
+namespace loom {
+
+namespace {
+constexpr int kPageWidth = 760, kPageHeight = 1075;  // the shape of A4
+constexpr int kPageMargin = 36, kPageGap = 14, kLeastChartHeight = 340, kLeastFrontierHeight = 200;
+constexpr double kSentenceScale = 1.7;
+}  // namespace
+
+void PlanReport::setAnswer(const PlanAnswerPtr& answer) {
+    figure_ = answer ? PlanCharts::chart(answer, answer->chosen) : BandFigure{};
+    frontier_ = answer ? PlanCharts::frontier(answer, figure_) : FrontierFigure{};
+    figure_.table.marked = figure_.answer;
+    headline_ = answer ? headlineOf(answer->describe(answer->chosen, PlanLabels::settingNames(*answer))) : Headline{};
+    weights_ = answer ? cellTableOf(planAssumptionsTable(answer->question, answer->assumptions)) : CellTable{};
+    title_ = answer ? nameOf(*answer->basis->file) : QString();
+    assumptions_ =
+        answer ? "• " + (messageTexts(answer->evidence.sentences()) + PlanLabels::assumptions(*answer)).join("\n• ") : QString();
+    setFixedSize(kPageWidth,
+                 std::max(kPageHeight, qRound(textHeight(kPageWidth - 2 * kPageMargin)) + kLeastChartHeight + 2 * kPageMargin));
+    contentChanged();
+}
+
+QString PlanReport::summary() const { return QStringList{headline_.text, headline_.detail, assumptions_}.join('\n'); }
+
+double PlanReport::tablesHeight() const {
+    const double weights = weights_.rows > 0 ? cellTableHeight(font(), weights_) + kPageGap : 0;
+    return std::max<double>(cellTableHeight(font(), figure_.table), kLeastFrontierHeight) + weights;
+}
+
+double PlanReport::textHeight(double room) const {
+    return wrappedHeight(font(), title_, room) + wrappedHeight(emphasised(font(), kSentenceScale), headline_.text, room) +
+           wrappedHeight(font(), headline_.detail, room) + tablesHeight() +
+           FigureHeading{tr("Assumptions")}.height(font(), room) + wrappedHeight(font(), assumptions_, room) + 4 * kPageGap;
+}
+
+int PlanReport::figureHeight(int room) const { return height() * room / width(); }
+
+void PlanReport::paintVector(QPainter& painter, const QRect& target) {
+    paintFitted(painter, target, font(), size(), [&](QSizeF page) {
+        if (!figure_.columns.empty())
+            paintPage(painter, QRectF({}, page).adjusted(kPageMargin, kPageMargin, -kPageMargin, -kPageMargin));
+    });
+}
+
+void PlanReport::paintPage(QPainter& painter, QRectF box) const {
+    const ThemeColors& colors = Theme::instance().colors();
+    const double chartHeight = box.height() - textHeight(box.width());
+    const auto advance = [&box](double taken) { box.setTop(box.top() + taken); };
+    advance(paintWrapped(painter, box, title_, colors.mutedText));
+    painter.setFont(emphasised(font(), kSentenceScale));
+    advance(paintWrapped(painter, box, headline_.text, colors.text));
+    painter.setFont(font());
+    advance(paintWrapped(painter, box, headline_.detail, colors.text) + kPageGap);
+    paintBandFigure(painter, {box.topLeft(), QSizeF(box.width(), chartHeight)}, figure_, figure_.answer);
+    advance(chartHeight + kPageGap);
+    const double tableWidth = std::clamp(cellTableWidth(font(), figure_.table), box.width() * 0.45, box.width() * 0.62);
+    const double beside = std::max<double>(cellTableHeight(font(), figure_.table), kLeastFrontierHeight);
+    // Further goals and ranges add columns, for which the table shrinks.
+    const QSizeF needed(cellTableWidth(font(), figure_.table), cellTableHeight(font(), figure_.table));
+    paintFitted(painter, QRectF(box.topLeft(), QSizeF(tableWidth, beside)).toRect(), font(), needed, [&](QSizeF room) {
+        paintCellTable(painter, {{}, room}, figure_.table);
+    });
+    paintFrontierFigure(painter, QRectF(box.topLeft(), QSizeF(box.width(), beside)).adjusted(tableWidth + kPageGap, 0, 0, 0),
+                        frontier_, figure_.answer);
+    advance(beside + kPageGap);
+    if (weights_.rows > 0) {
+        paintCellTable(painter, box, weights_);
+        advance(cellTableHeight(font(), weights_) + kPageGap);
+    }
+    const FigureHeading heading{tr("Assumptions")};
+    heading.paint(painter, box);
+    advance(heading.height(font(), box.width()));
+    paintWrapped(painter, box, assumptions_, colors.text);
+}
+
+}  // namespace loom

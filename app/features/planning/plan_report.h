@@ -1,0 +1,44 @@
+// The one-page summary: answer, chart, table, frontier, sensitivity and assumptions.
+#pragma once
+
+#include <QStringList>
+
+#include "app/features/planning/plan_answer.h"
+#include "app/text/headline.h"
+#include "app/views/study/frontier_chart.h"
+
+namespace loom {
+
+// As high as the page is: it belongs in a scroll area.
+class PlanReport : public Canvas {
+    Q_OBJECT
+
+public:
+    // May be null.
+    void setAnswer(const PlanAnswerPtr& answer);
+
+    void paintVector(QPainter& painter, const QRect& target) override;
+    [[nodiscard]] int figureHeight(int room) const override;
+    [[nodiscard]] bool showsSentence() const override { return true; }
+    [[nodiscard]] QString summary() const override;
+    [[nodiscard]] QList<TwinColumn> twinColumns() const override { return figure_.table.columns; }
+    [[nodiscard]] int twinRowCount() const override { return figure_.table.rows; }
+    [[nodiscard]] TwinCell twinCell(int row, int column) const override { return figure_.table.cell(row, column); }
+
+protected:
+    void paintCanvas(QPainter& painter) override { paintVector(painter, rect()); }
+
+private:
+    // The height of everything above and below the chart.
+    [[nodiscard]] double textHeight(double room) const;
+    [[nodiscard]] double tablesHeight() const;
+    void paintPage(QPainter& painter, QRectF box) const;
+
+    QString title_, assumptions_;
+    Headline headline_;
+    BandFigure figure_;
+    FrontierFigure frontier_;
+    CellTable weights_;  // the sensitivity table
+};
+
+}  // namespace loom

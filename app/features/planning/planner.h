@@ -1,0 +1,89 @@
+// The cluster planner's inputs, and an answer that follows them and the document.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include <QMap>
+
+#include "app/session/study/background_study.h"
+#include "app/features/planning/plan_answer.h"
+#include "core/base/function.h"
+
+namespace loom {
+
+// GUI thread only.
+class Planner : public BackgroundStudy {
+    Q_OBJECT
+
+public:
+    explicit Planner(Studio* studio);
+
+    void setExtras(PlanExtras extras);
+    // Null without tasks, and until the scenario has run once.
+    [[nodiscard]] const PlanBasisPtr& basis() const { return basis_; }
+    [[nodiscard]] const PlanInputs& inputs() const { return inputs_; }
+    // Both do nothing without a basis, and are undoable edits of the document's key "plan".
+    void edit(const Function<void(PlanInputs&)>& change);
+    // Puts a path on an axis. Nodes that leave the first axis stay at the selected size.
+    void vary(PlanAxis PlanInputs::*axis, const std::string& path);
+    // Gives the second axis a path if it has none, without editing the document.
+    void showHeatMap();
+    // Writes the question into the document with this sentence about the selected column, its result, the seeds and the version.
+    void keepAnswer(const QString& sentence);
+    // A member of the document's key "plan"; empty if absent.
+    [[nodiscard]] QString stored(const char* key) const;
+    // Whether the kept answer comes from other seeds than the present one, which must exist.
+    [[nodiscard]] bool keptOtherSeeds() const;
+    // The key "plan" with all current inputs and no saved answer, for use with another workload. Empty if nothing was asked.
+    [[nodiscard]] std::map<std::string, std::string> question() const;
+    // The inputs as text; those that are set wait for a basis and do not edit the document.
+    [[nodiscard]] QMap<QString, QString> options() const;
+    void setOptions(const QMap<QString, QString>& options);
+    // The answer may be null or belong to earlier inputs.
+    [[nodiscard]] const PlanAnswerPtr& answer() const { return answer_; }
+    [[nodiscard]] bool hasAnswer() const override { return answer_ != nullptr; }
+    // What a few runs of a long log suggest until there is an answer; may be empty.
+    [[nodiscard]] const Message& preliminaryAnswer() const { return preliminary_; }
+    [[nodiscard]] bool hasJob() const;
+
+    // The selected column, by default the recommended one. Requires an answer.
+    [[nodiscard]] std::size_t selected() const;
+    void select(std::optional<std::size_t> column);
+
+    [[nodiscard]] bool busy() const override { return BackgroundStudy::busy() || opening_.busy() || fitting_.busy(); }
+    // Shows that night of the answer in Watch.
+    void watch(const PlanPoint& point, std::size_t night, const QString& title);
+    // Fits speed, overheads and policy to the first half of a recorded log. Where that helps on the rest it is an undoable edit.
+    void fitToPast();
+    [[nodiscard]] bool fitting() const { return fitting_.busy(); }
+    // What the fit of this scenario has found; empty without one.
+    [[nodiscard]] QString fitVerdict() const;
+
+private:
+    using StoredPlan = std::map<std::string, std::string>;
+
+    // Both store the inputs; ask() also starts the work.
+    void take(PlanInputs inputs);
+    void ask(PlanInputs inputs);
+    void store(StoredPlan plan, const QString& what);
+    void followDocument() override;
+    [[nodiscard]] Work work() override;
+    [[nodiscard]] Work findBasis();
+
+    std::shared_ptr<const ScenarioFile> file_;
+    PlanBasisPtr basis_;
+    std::shared_ptr<RunCache> cache_;  // used by the job alone
+    PlanInputs inputs_, defaults_;
+    QMap<QString, QString> awaitedOptions_;
+    StoredPlan stored_;  // the key "plan" that `inputs_` was last synchronised with
+    PlanAnswerPtr answer_;
+    Message preliminary_;
+    std::string selected_;  // the selected column's value on the axis
+    PlanExtras extras_;
+    QString fitVerdict_;
+    std::shared_ptr<const ScenarioFile> fitted_;  // the scenario that the fit's verdict refers to
+    BackgroundJob opening_, fitting_;
+};
+
+}  // namespace loom

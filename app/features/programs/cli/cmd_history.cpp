@@ -1,0 +1,57 @@
+// history: a recorded history of client operations, checked without a run.
+#include "app/cli/commands.h"
+#include "app/cli/common/output.h"
+#include "app/cli/scenario_options.h"
+#include "core/base/file.h"
+#include "core/features/programs/protocols/checkers/history_file.h"
+#include "core/io/archive/run_file_open.h"
+#include "core/io/text/canonical_json.h"
+#include "core/io/text/place.h"
+#include "core/io/text/plain_text.h"
+#include "core/results/sections/check_sections.h"
+
+namespace loom::cli {
+
+namespace {
+
+struct HistoryOptions {
+    std::string input, workload, initial;
+    bool json = false;
+};
+
+int judgeHistoryFile(const HistoryOptions& options) {
+    constexpr std::uint64_t kMaxHistoryBytes = std::uint64_t{1} << 30;
+    const Result<const ClientWorkload*> workload = options.workload.empty() ? nullptr : findClientWorkload(options.workload);
+    if (!workload) return reportError(workload.error().in("--workload"));
+    const std::string name = options.input == "-" ? kStandardInput : options.input;
+    Result<std::string> text = readWholeFile(options.input == "-" ? "/dev/stdin" : options.input, kMaxHistoryBytes);
+    if (text) text = plainText(std::move(*text));
+    Result<HistoryFile> file = text ? parseHistory(*text, *workload) : text.error();
+    if (!file && looksLikeRun(options.input))
+        return reportError(failure("this is a saved run; 'clusterloom replay' prints its checks").in(name));
+    if (!file) return reportError(file.error().in(name));
+    if (!options.initial.empty()) {
+        const Result<std::string> value = CanonicalReader(options.initial, CanonicalReader::Syntax::json).next();
+        if (!value) return reportError(value.error().in("--initial"));
+        if (!file->workload->hasKeys)
+            reportWarning(Message("--initial has no effect: the workload %1 has no registers", {file->workload->name}));
+        file->history.initial = *value;
+    }
+    const HistoryCheck check = checkHistory(*file->workload, file->history);
+    printReport({historySection(*file, check, placeOf(*text, check.position))}, options.json);
+    return check.validity == Validity::valid ? kDone : kRunFailed;
+}
+
+}  // namespace
+
+CommandAction declareHistory(CLI::App& command) {
+    static HistoryOptions options;
+    command.add_option("FILE", options.input, "history as JSON lines, Jepsen's EDN or Jepsen's log")->required();
+    addText(command, "--workload", options.workload,
+            "see 'clusterloom protocols clients'; by default it is inferred from the operations");
+    addText(command, "--initial", options.initial, "first value of every register, such as 0; by default a key is missing");
+    addJson(command, options.json);
+    return [](const CLI::App&) { return judgeHistoryFile(options); };
+}
+
+}  // namespace loom::cli

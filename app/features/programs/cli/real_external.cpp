@@ -1,0 +1,47 @@
+#include "app/features/programs/cli/real_external.h"
+
+#include <cstdio>
+
+#include "app/cli/common/output.h"
+#include "app/cli/common/run_report.h"
+#include "app/cli/common/unused_options.h"
+#include "app/cli/common/watched.h"
+#include "core/features/programs/protocols/checkers/client_workloads.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
+#include "sim/features/programs/external/external_run.h"
+#include "sim/features/programs/external/external_scenario.h"
+
+namespace loom::cli {
+
+int realExternal(const RealOptions& options, const std::string& command, const std::string& logFolder) {
+    warnOfUnused("--workers --repeat --kernel --images --answers", "--exec runs one process for each node");
+    if (const Status alone = checkKept(options.kept, options.json); !alone) return reportError(alone.error());
+    const Result<std::vector<std::string>> words = splitCommand(command);
+    if (!words) return reportError(words.error().in("--exec"));
+    if (const std::string name = options.input.substr(0, options.input.find('['));
+        name != "-" && name.find_first_of("./") == std::string::npos && !isFile(name) && !namesProtocol(name))
+        if (const auto workload = findClientWorkload(name); !workload) return reportError(workload.error());
+    // A workload's name wins over a file's, because a student's program is often called after its workload.
+    const Result<ScenarioPtr> scenario = loadScenario(externalProtocolText(options.input), options.overrides);
+    if (!scenario) return reportError(scenario.error());
+    if (const Status free = checkKept(options.kept, options.input, **scenario); !free) return reportError(free.error());
+    RunControl control;
+    const Result<ExternalRun> result = watching(control.progress, "running for real", [&] {
+        return runExternal(**scenario, {*words, logFolder}, control);
+    });
+    if (!result) return reportError(result.error().in(options.input));
+    const Run& run = *result->run;
+    const Status kept = keep(run, options.kept);
+    const RunMeasures measures(run);
+    if (options.json || run.outcome != Outcome::failed) {
+        Report report = runReport({measures, audienceOf(options.json)});
+        report.insert(report.begin(), understoodFailuresSection(options.overrides, run.scenario->file));
+        printReport(report, options.json);
+    }
+    const int status = runStatus(run, options.input, &measures);
+    if (const std::string& errors = result->lastErrors; !errors.empty())
+        std::fprintf(stderr, "Its standard error ended with:\n%s%s", errors.c_str(), errors.ends_with('\n') ? "" : "\n");
+    return kept ? status : reportError(kept.error());
+}
+
+}  // namespace loom::cli

@@ -1,0 +1,96 @@
+#include "app/features/studies/cli/cmd_sweep.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/cli/commands.h"
+#include "app/cli/common/launched.h"
+#include "app/cli/common/output.h"
+#include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/sweep_report.h"
+#include "core/systems/system.h"
+#include "sim/features/studies/study/spec_lists.h"
+#include "sim/features/studies/study/sweep_study.h"
+#include "sim/features/studies/study/sweep_table.h"
+
+namespace loom::cli {
+
+namespace {
+
+ReportSection answeredQuestionSection(const std::optional<ScenarioQuestion>& question) {
+    ReportSection section;
+    if (!question) return section;
+    section.paragraph(Message("Question: %1", {question->text}));
+    if (!question->answer.empty()) section.line(Message("Answer for the original scenario: %1", {question->answer}));
+    if (!question->sources.empty()) section.line(Message("Sources: %1", {question->sources}));
+    return section;
+}
+
+int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
+    const Result<std::optional<DeadlineTerms>> terms = readDeadlineTerms(options.deadline, options.price, *plan.base, kCommandLine);
+    if (!terms) return reportError(terms.error());
+    CommandFarm farm(options.farm, options.input);
+    const Status opened = farm.open(options.jobs, {*plan.base, plan.axes, plan.schedulers, plan.measures});
+    if (!opened) return reportError(opened.error());
+    const Result<std::vector<SweepResult>> results = runSweeps(std::span(&plan, 1), farm.farm());
+    if (!results) return reportError(results.error().in(options.input));
+    if (!isFirstRank()) return kDone;
+    if (const std::optional<int> status = farm.reportPart(options.json)) return *status;
+    farm.reportKept();
+    const SweepResult* result = &results->front();
+    ReportSection rows = sweepSection(plan, *result, {options.times, *terms});
+    if (options.csv)
+        printCsv(rows.data["rows"]);
+    else if (options.json)
+        printData(rows.data);
+    else
+        printText({sweepHeading(plan), rows, sweptMeasuresSection({{"", &plan, result}}),
+                   answeredQuestionSection(options.vary.empty() ? plan.base->file.question : std::nullopt)});
+    const int status = std::max(sweepStatus(*result, options.input), measuresStatus({{"", &plan, &*result}}));
+    warnOfNodesThatStayDown(plan, *result, kCommandLine);
+    return status;
+}
+
+}  // namespace
+
+int sweep(const SweepOptions& options) {
+    if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
+    std::vector<Axis> axes;
+    for (const std::string& text : options.vary) {
+        Result<Axis> axis = parseAxis(text);
+        if (!axis) return reportError(failure("--vary: %1", {axis.error().message()}));
+        axes.push_back(std::move(*axis));
+    }
+    GridRequest request{options.overrides, wordsOfList(options.schedulers), wordsOfList(options.networks), options.repeat, options.measures};
+    if (const System* system =
+            options.schedulers.empty() ? systemTakenFromLog(options.input, options.overrides, options.vary) : nullptr)
+        request.overrides.system = system->entry.name;
+    const Result<SweepPlan> plan = planSweep(openInput(options.input), request, std::move(axes), kCommandLine);
+    return plan ? runAndPrint(*plan, options) : reportError(plan.error());
+}
+
+void addSweepOptions(CLI::App& command, SweepOptions& options) {
+    addInput(command, options.input);
+    addGridOptions(command, options);
+    addText(command, "--system", options.overrides.system, kSystemHelp);
+    command.add_option("--platform", options.overrides.platform, "platform file or specification, e.g. star[nodes=16]")
+        ->transform(inputFile());
+    addRepeatable(command, "--vary", options.vary, "PATH=a..b, PATH=a..b:step, PATH=a..b*factor or PATH=a,b,c; several make a grid");
+    CLI::Option* deadline = addText(command, "--deadline", options.deadline, "say how many of a point's runs end within this time, e.g. 6h");
+    command.add_option("--price", options.price, "hourly price of a node, to show what a run costs")->needs(deadline);
+    addFarmOptions(command, options.farm);
+}
+
+CommandAction declareSweep(CLI::App& command) {
+    static SweepOptions options;
+    addSweepOptions(command, options);
+    command.footer(std::string(kWhichStudy) +
+                   "PATH names a key of the scenario file or a parameter of a model in it, e.g. platform.nodes,\n"
+                   "platform.bandwidth, network.tcp, failures.random.0.mttf, retry.attempts, seed. Values may have units.\n"
+                   "cluster.nodes, .cores, .memory, .speed, .bandwidth, .mttf and .mttr fit any platform and keep its topology.\n"
+                   "Without --vary, a scenario with a \"question\", as in examples/gallery, is swept over that question's values.\n"
+                   "Ctrl+C stops and prints the points that were run; the exit status is then 1.");
+    return [](const CLI::App&) { return sweep(options); };
+}
+
+}  // namespace loom::cli

@@ -1,0 +1,387 @@
+#include "app/features/studies/tournament_study.h"
+
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QDir>
+#include <QRegularExpression>
+
+#include "app/common/paced_checkpoint.h"
+#include "app/session/studio/recent_files.h"
+#include "app/session/studio/recovery.h"
+#include "app/session/studio/studio.h"
+#include "app/text/text.h"
+#include "core/base/function.h"
+#include "core/base/hash.h"
+#include "core/base/ranges.h"
+#include "core/features/studies/tournament_file.h"
+#include "core/scenario/scenario_paths.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/scheduler.h"
+#include "sim/features/studies/sweep/axis.h"
+#include "sim/features/studies/sweep/tournament_run.h"
+
+namespace loom {
+
+namespace {
+
+QString tournamentFolder() { return QFileInfo(Recovery::root()).path() + "/tournaments"; }
+std::string runningVersion() { return QCoreApplication::applicationVersion().toStdString(); }
+
+// The path depends only on the question, the inputs and the version.
+QString automaticPath(const Tournament& tournament) {
+    Hasher hasher;
+    hasher.add(questionDigest(tournament) + tournament.version);
+    const QRegularExpression unsafe("\\W+", QRegularExpression::UseUnicodePropertiesOption);
+    return tournamentFolder() + '/' + toQString(tournament.question.name).left(40).replace(unsafe, "-") + '-' +
+           toQString(hex64(hasher.value())) + ".json";
+}
+
+// Deletes only files that automaticPath() named.
+void pruneEarlier() {
+    constexpr int kDaysKept = 30;
+    const QRegularExpression automatic("-[0-9a-f]{16}\\.json$");
+    for (const QFileInfo& file : TournamentStudy::earlier().mid(TournamentStudy::kMaxEarlier))
+        if (file.fileName().contains(automatic) && file.lastModified().daysTo(QDateTime::currentDateTime()) > kDaysKept)
+            QFile::remove(file.filePath());
+}
+
+std::optional<Error> changedInput(const Tournament& tournament) {
+    const Status inputs = tournament.runsDone() > 0 ? checkInputs(tournament) : Done{};
+    return inputs ? std::nullopt : std::optional(inputs.error());
+}
+
+Result<Spec> chosenScheduler(const std::string& word, const FilePtr& open) {
+    Result<Spec> spec = namesScript({word, {}}) ? Result<Spec>(Spec{word, {}}) : parseSpec(word);
+    if (!spec) return spec.error().in(word);
+    if (namesScript(*spec)) spec->name = absolutePath(spec->name, open ? open->baseFolder : std::string());
+    return spec;
+}
+
+// `describe` puts each entry into a scenario, which is then checked as it would be at the start of the tournament.
+Result<QStringList> checkedWords(const QString& list, const Function<Status(const std::string&, ScenarioFile&)>& describe) {
+    QStringList words;
+    for (const std::string& word : splitList(list.toStdString())) {
+        if (word.empty()) continue;
+        ScenarioFile probe;
+        if (const Status described = describe(word, probe); !described) return described.error();
+        if (const Status known = settleRegistryTexts(probe); !known) return failure(known.error().cause);
+        std::string missing;
+        forEachPath(probe, [&](const std::string& path) {
+            if (!QFileInfo::exists(toQString(path))) missing = path;
+        });
+        if (!missing.empty())
+            return Error{missing, {}, Message::verbatim(TournamentStudy::tr("there is no such file").toStdString())};
+        words << toQString(word);
+    }
+    return words;
+}
+
+Result<ScenarioFile> chosenWorkflow(const TournamentEntry& entry, const FilePtr& open) {
+    if (entry.held) return *entry.held;
+    if (entry.word.isEmpty()) return open ? Result<ScenarioFile>(asTournamentWorkflow(*open)) : failure("no scenario is open");
+    return loadTournamentWorkflow(entry.word.toStdString());
+}
+
+Result<TournamentQuestion> questionOf(const TournamentChoice& choice, const FilePtr& open) {
+    TournamentQuestion question{.seed = choice.seed, .seeds = choice.seeds};
+    for (const TournamentEntry& entry : choice.schedulers) {
+        if (!entry.chosen) continue;
+        Result<Spec> spec = chosenScheduler(entry.word.toStdString(), open);
+        if (!spec) return spec.error();
+        question.schedulers.push_back(std::move(*spec));
+    }
+    for (const TournamentEntry& entry : choice.clusters) {
+        if (!entry.chosen) continue;
+        Result<TournamentCluster> cluster =
+            entry.held ? TournamentCluster{entry.held->platform} : parseTournamentCluster(entry.word.toStdString(), {});
+        if (!cluster) return cluster.error();
+        question.clusters.push_back(std::move(*cluster));
+    }
+    for (const TournamentEntry& entry : choice.workflows) {
+        if (!entry.chosen) continue;
+        Result<ScenarioFile> workflow = chosenWorkflow(entry, open);
+        if (!workflow) return workflow.error();
+        if (!entry.held) followClusters(*workflow, question.clusters);
+        if (question.workflows.empty()) question.name = workflow->name;
+        question.workflows.push_back(std::move(*workflow));
+    }
+    return question;
+}
+
+TournamentChoice choiceOf(const std::shared_ptr<const Tournament>& tournament) {
+    const TournamentQuestion& question = tournament->question;
+    TournamentChoice choice{.seed = question.seed, .seeds = question.seeds};
+    for (const Spec& scheduler : question.schedulers) choice.schedulers.push_back({toQString(scheduler.text())});
+    for (const ScenarioFile& workflow : question.workflows)
+        choice.workflows.push_back({toQString(workflow.name), true, FilePtr(tournament, &workflow)});
+    choice.workflows.push_back({{}, false});
+    for (const TournamentCluster& cluster : question.clusters) {
+        const auto holder = cluster.platform ? std::make_shared<ScenarioFile>() : nullptr;
+        if (holder) holder->platform = *cluster.platform;
+        choice.clusters.push_back({toQString(clusterName(cluster)), true, holder});
+    }
+    return choice;
+}
+
+bool isWorkflowOf(const ScenarioFile& workflow, const ScenarioFile& open, const std::vector<TournamentCluster>& clusters) {
+    ScenarioFile same = asTournamentWorkflow(open);
+    followClusters(same, clusters);
+    same.name = workflow.name;
+    return settleRegistryTexts(same) && same == workflow;
+}
+
+TournamentChoice usualChoice() {
+    TournamentChoice choice;
+    for (const std::string& scheduler : splitList(kUsualSchedulers)) choice.schedulers.push_back({toQString(scheduler)});
+    choice.workflows = {{}, {"montage", false}, {"cholesky", false}};
+    choice.clusters = {{kOwnCluster}, {"own[nodesFactor=2]"}, {"own[bandwidthFactor=0.1]"}, {"own[nodesFactor=0.5]", false}};
+    return choice;
+}
+
+}  // namespace
+
+TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usualChoice()) {
+    connect(studio, &Studio::opened, this, [this] {
+        if (busy() || !report_ || report_->unsaved) return;
+        report_ = former_ = nullptr;  // the report is of another scenario, and is already saved
+        outdated_.reset();
+        if (choice_.workflows.front().held) {
+            choice_ = usualChoice();
+            hadTasks_ = true;
+        }
+        followDocument();
+        emit changed();
+    });
+    connect(&job_, &BackgroundJob::busyChanged, this, &TournamentStudy::changed);
+    connect(&studio->document(), &Document::modelChanged, this, &TournamentStudy::followDocument);
+    followDocument();
+    const auto showOpened = [this] {
+        if (const OpenedFilesPtr files = studio_->takeTournament()) show(files->tournament, files->path);
+    };
+    connect(studio, &Studio::tournamentOpened, this, showOpened);
+    showOpened();
+}
+
+QFileInfoList TournamentStudy::earlier() { return QDir(tournamentFolder()).entryInfoList({"*.json"}, QDir::Files, QDir::Time); }
+
+QString TournamentStudy::ownFolder() const {
+    const QString folder = report_ ? QFileInfo(report_->path).absolutePath() : QString();
+    return folder == QDir::cleanPath(tournamentFolder()) ? QString() : folder;
+}
+
+QString TournamentStudy::formerFile() const {
+    if (!former_ || !report_ || former_->digest == report_->digest) return {};
+    // Results of a different question must not overwrite runs that they do not repeat.
+    const TournamentQuestion &saved = former_->tournament.question, &now = report_->tournament.question;
+    const bool repeats = saved.schedulers == now.schedulers && saved.workflows == now.workflows &&
+                         saved.clusters == now.clusters && saved.seed == now.seed && saved.seeds <= now.seeds;
+    return repeats ? former_->path : QString();
+}
+
+Result<QStringList> TournamentStudy::typedSchedulers(const QString& list) const {
+    if (list.trimmed() == QLatin1String("all")) {
+        QStringList all;
+        for (const RegistryEntry& entry : schedulerRegistry()) all << toQString(entry.name);
+        return all;
+    }
+    return checkedWords(list, [open = studio_->original()](const std::string& word, ScenarioFile& probe) -> Status {
+        const Result<Spec> spec = chosenScheduler(word, open);
+        if (!spec) return spec.error();
+        probe.scheduler = *spec;
+        return Done{};
+    });
+}
+
+Result<QStringList> TournamentStudy::typedWorkflows(const QString& list) {
+    return checkedWords(list, [](const std::string& word, ScenarioFile& probe) -> Status {
+        if (QFileInfo::exists(toQString(word))) return Done{};
+        const Result<WorkloadSource> source = parseWorkloadSource(word);
+        if (!source) return source.error().in(word);
+        probe.workload = *source;
+        return Done{};
+    });
+}
+
+Result<QStringList> TournamentStudy::typedClusters(const QString& list) {
+    return checkedWords(list, [](const std::string& word, ScenarioFile& probe) -> Status {
+        const Result<TournamentCluster> cluster = parseTournamentCluster(word, {});
+        if (!cluster) return cluster.error();
+        if (cluster->platform) probe.platform = *cluster->platform;
+        return Done{};
+    });
+}
+
+void TournamentStudy::checkInputsAgain() {
+    if (!report_ || busy()) return;
+    checking_.start([this, report = report_](Progress&, const BackgroundJob::Post& post) {
+        post([this, report, found = changedInput(report->tournament)] {
+            if (report != report_) return;
+            outdated_ = found;
+            emit changed();
+        });
+    });
+}
+
+// Adds the document's scheduler. If the document has no tasks, the other workflows are selected.
+void TournamentStudy::followDocument() {
+    const FilePtr open = studio_->original();
+    if (choice_.workflows.front().held) return;
+    const bool hasTasks = open && !hasNoTasks(*open);
+    if (std::exchange(hadTasks_, hasTasks) != hasTasks)
+        for (TournamentEntry& entry : choice_.workflows) entry.chosen = entry.word.isEmpty() == hasTasks;
+    if (hasTasks) {
+        Spec own = schedulersInUse(*open).front();
+        if (namesScript(own)) own.name = absolutePath(own.name, open->baseFolder);
+        if (const QString word = toQString(own.text()); word != ownScheduler_) {
+            ranges::erase_if(choice_.schedulers, [&](const TournamentEntry& entry) { return entry.word == ownScheduler_; });
+            ownScheduler_ = ranges::count(choice_.schedulers, word, &TournamentEntry::word) == 0 ? word : QString();
+            if (!ownScheduler_.isEmpty()) choice_.schedulers.insert(choice_.schedulers.begin(), {word});
+        }
+    }
+    emit choiceReplaced();
+}
+
+void TournamentStudy::work(Function<Status(Progress&, const BackgroundJob::Post&)> step) {
+    error_.reset();
+    job_.start([this, step = std::move(step)](Progress& progress, const BackgroundJob::Post& post) {
+        if (const Status done = step(progress, post); !done) post([this, done] { error_ = done.error(); });
+    });
+}
+
+void TournamentStudy::publish(const Tournament& tournament, const QString& path, const Status& saved,
+                              const BackgroundJob::Post& post) {
+    TournamentReport made{tournament,
+                          rankTournament(tournament),
+                          tournament.runsDone(),
+                          toQString(tournamentCitation(tournament)),
+                          tournamentDigest(tournament),
+                          path};
+    if (!saved) made.unsaved = saved.error();
+    post([this, report = std::make_shared<const TournamentReport>(std::move(made))] {
+        if (report->unsaved && !(report_ && report_->unsaved && report_->path == report->path))
+            emit studio_->failed(tr("The tournament is not saved: %1").arg(messageText(report->unsaved->message())));
+        const bool otherFile = !report_ || report_->path != report->path;
+        if (otherFile && !ownFolder().isEmpty()) former_ = report_;
+        report_ = report;
+        if (otherFile && !ownFolder().isEmpty()) {
+            former_ = nullptr;
+            studio_->recent().add(report->path, RecentFile::Kind::tournament);
+        }
+        emit changed();
+    });
+}
+
+Status TournamentStudy::run(Tournament& tournament, const QString& path, Progress& progress, const BackgroundJob::Post& post) {
+    post([this] { outdated_.reset(); });
+    const auto keep = [&]() -> Status {
+        publish(tournament, path, saveTournament(tournament, path.toStdString()), post);
+        return Done{};  // what cannot be written here can still be saved elsewhere
+    };
+    return runTournament(tournament, 0, progress, pacedCheckpoint(keep));
+}
+
+void TournamentStudy::start() {
+    work([this, choice = choice_, open = studio_->original(), version = runningVersion()](
+             Progress& progress, const BackgroundJob::Post& post) -> Status {
+        Result<TournamentQuestion> question = questionOf(choice, open);
+        if (!question) return question.error();
+        Tournament tournament{std::move(*question)};
+        if (Status prepared = prepareTournament(tournament, version, progress); !prepared || progress.cancelled())
+            return prepared;
+        QDir().mkpath(tournamentFolder());
+        const QString path = automaticPath(tournament);
+        if (Result<Tournament> begun = loadTournament(path.toStdString());
+            begun && questionDigest(*begun) == questionDigest(tournament))
+            tournament.results = std::move(begun->results);
+        pruneEarlier();
+        return run(tournament, path, progress, post);
+    });
+}
+
+void TournamentStudy::resume() {
+    if (!report_) return;
+    work([this, report = report_, version = runningVersion()](Progress& progress, const BackgroundJob::Post& post) -> Status {
+        Tournament tournament = report->tournament;
+        if (!report->unsaved && QFileInfo::exists(report->path)) {  // the command line or an editor may have changed it
+            Result<Tournament> stored = loadTournament(report->path.toStdString());
+            if (!stored) return stored.error();
+            tournament = std::move(*stored);
+        }
+        if (Status prepared = prepareTournament(tournament, version, progress); !prepared) return prepared;
+        return run(tournament, report->path, progress, post);
+    });
+}
+
+void TournamentStudy::show(const std::shared_ptr<const Tournament>& tournament, const QString& path) {
+    choice_ = choiceOf(tournament);
+    ownScheduler_.clear();
+    emit choiceReplaced();
+    work([this, tournament, path](Progress&, const BackgroundJob::Post& post) -> Status {
+        post([this, found = changedInput(*tournament)] { outdated_ = found; });
+        publish(*tournament, path, Done{}, post);
+        post([this] { former_ = nullptr; });  // an opened tournament does not replace an earlier file
+        return Done{};
+    });
+}
+
+QMap<QString, QString> TournamentStudy::options() const {
+    if (!report_) return {};
+    return {{"tournament", report_->path}};
+}
+
+void TournamentStudy::setOptions(const QMap<QString, QString>& options) {
+    if (options.contains("tournament")) studio_->open({options.value("tournament")});
+}
+
+Status TournamentStudy::saveAndPublish(const Tournament& tournament, const QString& path, const BackgroundJob::Post& post) {
+    Status saved = checkReplacesNone(path.toStdString(), namedFiles(tournament.question));
+    if (saved) saved = saveTournament(tournament, path.toStdString());
+    if (saved) publish(tournament, path, saved, post);
+    return saved;
+}
+
+void TournamentStudy::saveAs(const QString& path) {
+    if (!report_) return;
+    work([this, report = report_, path](Progress&, const BackgroundJob::Post& post) {
+        return saveAndPublish(report->tournament, path, post);
+    });
+}
+
+void TournamentStudy::updateFormerFile() {
+    if (formerFile().isEmpty()) return;
+    work([this, report = report_, former = former_](Progress&, const BackgroundJob::Post& post) -> Status {
+        const std::string path = former->path.toStdString();
+        if (const Result<Tournament> there = loadTournament(path);
+            QFileInfo::exists(former->path) && (!there || tournamentDigest(*there) != former->digest))
+            return Error{
+                path,
+                {},
+                Message::verbatim(
+                    tr("another program has changed it; save the tournament under a name of your choice").toStdString())};
+        Tournament tournament = report->tournament;
+        tournament.question.name = former->tournament.question.name;  // the title that it is cited by
+        return saveAndPublish(tournament, former->path, post);
+    });
+}
+
+void TournamentStudy::watch(const TournamentReportPtr& report, const TournamentCell& cell) {
+    opening_.start([this, report, open = studio_->original(), cell](Progress&, const BackgroundJob::Post& post) {
+        const TournamentQuestion& question = report->tournament.question;
+        const Status inputs = report->runsDone > 0 ? checkInputs(report->tournament) : Done{};
+        Result<ScenarioFile> file = inputs ? question.scenarioOf(cell) : inputs.error();
+        if (!file) return post([this, error = file.error()] { emit studio_->failed(errorText(error)); });
+        const FilePtr of = open && isWorkflowOf(question.workflowOf(cell.caseIndex), *open, question.clusters) ? open : nullptr;
+        file->baseFolder = of ? of->baseFolder : QFileInfo(report->path).absolutePath().toStdString();
+        forEachPath(*file, [&](std::string& path) {
+            if (const std::string below = relativePath(path, file->baseFolder); !below.starts_with("..")) path = below;
+        });
+        const QString title =
+            tr("%1, seed %2").arg(toQString(question.schedulerName(cell.scheduler)), QString::number(file->seed));
+        post([this, of, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
+            studio_->showVariant(made, of, title);
+        });
+    });
+}
+
+}  // namespace loom

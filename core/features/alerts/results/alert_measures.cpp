@@ -1,0 +1,129 @@
+#include "core/features/alerts/results/alert_measures.h"
+
+#include <algorithm>
+
+#include "core/base/ranges.h"
+#include "core/features/alerts/results/alert_analysis.h"
+
+namespace loom {
+
+namespace {
+
+constexpr Text kNeedsMonitoring("the key 'monitoring' and the records that its rules read");
+constexpr Text kNeedsDetection("monitoring, and an incident for which an alert fired");
+constexpr Text kNeedsGoal("a goal under 'monitoring' that counted an event");
+
+template <auto count>
+std::optional<double> sumOverRules(const RunMeasures& of) {
+    if (of.alerts() == nullptr) return std::nullopt;
+    double sum = 0;
+    for (const RuleQuality& rule : of.alerts()->rules) sum += static_cast<double>(rule.*count);
+    return sum;
+}
+
+// Each rule counts by the incidents that it detected.
+template <auto time>
+std::optional<double> meanOverRules(const RunMeasures& of) {
+    if (of.alerts() == nullptr) return std::nullopt;
+    double sum = 0, count = 0;
+    for (const RuleQuality& rule : of.alerts()->rules) {
+        const std::optional<double>& mean = rule.*time;
+        sum += mean.value_or(0) * static_cast<double>(rule.detected);
+        count += mean ? static_cast<double>(rule.detected) : 0;
+    }
+    return count > 0 ? std::optional(sum / count) : std::nullopt;
+}
+
+std::optional<double> firstFiring(const AlertAnalysis* alerts, std::optional<std::size_t> rule) {
+    if (alerts == nullptr) return std::nullopt;
+    Time first = Time::never();
+    for (const AlertEpisode& episode : alerts->episodes)
+        if (!rule || episode.rule == *rule) first = std::min(first, episode.firing);
+    return first.isNever() ? std::nullopt : std::optional(first.seconds());
+}
+
+std::optional<double> readFirstAlert(const RunMeasures& of) { return firstFiring(of.alerts(), std::nullopt); }
+
+std::optional<double> readPagesPerWeek(const RunMeasures& of) {
+    return of.alerts() != nullptr ? pagesPerWeek(*of.alerts()) : std::nullopt;
+}
+
+std::optional<double> readWorstBurn(const RunMeasures& of) {
+    std::optional<double> worst;
+    if (of.alerts() != nullptr)
+        for (const ServiceOutcome& goal : of.alerts()->goals) worst = std::max(worst, goal.burn);
+    return worst;
+}
+
+}  // namespace
+
+std::vector<MeasureDef> alertMeasures() {
+    using enum MeasureUnit;
+    constexpr MeasureListing kAsked = MeasureListing::onRequest;
+    return {
+        {"alertsFired", "", count, "alerts that fired", sumOverRules<&RuleQuality::fired>, kAsked, kNeedsMonitoring},
+        {"firstAlert", "", seconds, "when the first alert fired", readFirstAlert, kAsked,
+         Text("monitoring, and an alert that fired")},
+        {"alertTimeToDetect", "", seconds, "mean time from the start of an incident until an alert fires for it",
+         meanOverRules<&RuleQuality::timeToDetect>, kAsked, kNeedsDetection},
+        {"alertTimeToResolve", "", seconds, "mean time from the end of an incident until its alert is resolved",
+         meanOverRules<&RuleQuality::timeToResolve>, kAsked,
+         Text("monitoring, and an alert that was resolved after its incident")},
+        {"missedIncidents", "", count, "incidents for which the rule that should have caught them did not fire",
+         sumOverRules<&RuleQuality::missed>, kAsked, kNeedsMonitoring},
+        {"falseAlerts", "", count, "alerts that fired without an incident", sumOverRules<&RuleQuality::falseAlarms>, kAsked,
+         kNeedsMonitoring},
+        {"alertFlaps", "", count, "alerts that fired again for the same incident, or within five minutes",
+         sumOverRules<&RuleQuality::flaps>, kAsked, kNeedsMonitoring},
+        {"notifications", "", count, "notifications of firing alerts", sumOverRules<&RuleQuality::notifications>, kAsked,
+         kNeedsMonitoring},
+        {"pagesPerWeek", "", number, "notifications of the severity page or critical, if the run went on so for a week",
+         readPagesPerWeek, kAsked, kNeedsMonitoring},
+        {"burnRate", "", number, "bad events over those that a service goal allows; of several goals the greatest", readWorstBurn,
+         kAsked, kNeedsGoal},
+    };
+}
+
+std::vector<AlertFigure> alertFigures(const RunMeasures& measures) {
+    std::vector<AlertFigure> all;
+    const AlertAnalysis* alerts = measures.alerts();
+    if (alerts == nullptr) return all;
+    using enum MeasureUnit;
+    for (std::size_t r = 0; r < alerts->rules.size(); ++r) {
+        const RuleQuality& rule = alerts->rules[r];
+        const std::string name = alerts->plan->rules[r].spec.name + ".";
+        for (const auto& [key, value] : {std::pair("fired", rule.fired),
+                                         {"incidents", rule.incidents.size()},
+                                         {"missed", rule.missed},
+                                         {"late", rule.late},
+                                         {"falseAlarms", rule.falseAlarms},
+                                         {"flaps", rule.flaps},
+                                         {"notifications", rule.notifications}})
+            all.push_back({name + key, static_cast<double>(value), count});
+        all.push_back({name + "firstFired", firstFiring(alerts, r), seconds});
+        all.push_back({name + "timeToDetect", rule.timeToDetect, seconds});
+        all.push_back({name + "timeToResolve", rule.timeToResolve, seconds});
+        all.push_back({name + "precision", rule.precision(), share});
+        all.push_back({name + "recall", rule.recall(), share});
+    }
+    for (std::size_t g = 0; g < alerts->goals.size(); ++g) {
+        const ServiceOutcome& goal = alerts->goals[g];
+        const std::string name = alerts->plan->goals[g].spec.name + ".";
+        all.push_back({name + "reached", goal.reached, share});
+        all.push_back({name + "badEvents", goal.bad, count});
+        all.push_back({name + "burnRate", goal.burn, number});
+        all.push_back({name + "budgetSpent", goal.spent, share});
+        for (const auto& [window, burn] : goal.largestBurns)
+            all.push_back({name + "largestBurn" + promql::durationText(window), burn, number});
+    }
+    return all;
+}
+
+bool isAlertMeasure(const Scenario& scenario, std::string_view name) {
+    if (scenario.alerting == nullptr) return false;
+    const auto owns = [name](const auto& each) { return name.starts_with(each.spec.name + "."); };
+    return ranges::any_of(scenario.alerting->rules, owns) || ranges::any_of(scenario.alerting->goals, owns) ||
+           ranges::any_of(alertMeasures(), [name](const MeasureDef& measure) { return measure.isCalled(name); });
+}
+
+}  // namespace loom

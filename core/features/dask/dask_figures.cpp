@@ -1,0 +1,93 @@
+// The metrics and tables of a run under `dask`: what its dashboard shows.
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/features/dask/dask_messages.h"
+#include "core/features/dask/dask_plan.h"
+#include "core/systems/system_figures.h"
+
+namespace loom {
+
+namespace {
+
+// Where tasks name nodes, and there are at most so many kinds, a table says where they ran.
+constexpr std::size_t kMaxDaskKindsListed = 12;
+
+double daskValue(const std::vector<double>& byGauge, DaskGauge gauge) { return byGauge[static_cast<std::size_t>(gauge)]; }
+
+double daskSum(const SystemTotals& totals, DaskGauge gauge) {
+    double sum = 0;
+    for (const NodeTotals& node : totals.nodes) sum += daskValue(node.last, gauge);
+    return sum;
+}
+
+SystemTable daskWorkerTable(const DaskPlan& plan, const SystemTotals& totals) {
+    SystemTable table{{"workers", Text("Workers")}, {"worker", Text("worker")}};
+    table.columns = {{{"tasks", Text("tasks done")}},
+                     {{"peakMemory", Text("peak memory")}, Dimension::bytes},
+                     {{"peakManaged", Text("peak managed")}, Dimension::bytes},
+                     {{"peakSpilled", Text("peak on disk")}, Dimension::bytes},
+                     {{"fetched", Text("fetched")}, Dimension::bytes},
+                     {{"paused", Text("paused")}, Dimension::time}};
+    for (std::size_t n = 0; n < totals.nodes.size(); ++n) {
+        if (!plan.platform->computes(NodeId(n))) continue;
+        const NodeTotals& node = totals.nodes[n];
+        double tasks = 0;
+        for (const auto& [kind, count] : node.commits) tasks += static_cast<double>(count);
+        table.rows.push_back(plan.platform->node(NodeId(n)).name);
+        table.cells.insert(table.cells.end(),
+                           {tasks, daskValue(node.peaks, DaskGauge::process), daskValue(node.peaks, DaskGauge::managed),
+                            daskValue(node.peaks, DaskGauge::spilled), daskValue(node.last, DaskGauge::fetched),
+                            daskValue(node.last, DaskGauge::pausedTime)});
+    }
+    return table;
+}
+
+SystemTable daskKindTable(const DaskPlan& plan, const SystemTotals& totals) {
+    SystemTable table{{"placement", Text("Where the tasks ran")}, {"workerAndGroup", Text("worker: group")}};
+    table.columns = {{{"tasks", Text("tasks done")}}};
+    for (std::size_t n = 0; n < totals.nodes.size(); ++n)
+        for (const auto& [kind, count] : totals.nodes[n].commits) {
+            table.rows.push_back(plan.platform->node(NodeId(n)).name + ": " + std::string(plan.graph->kindName(kind)));
+            table.cells.push_back(static_cast<double>(count));
+        }
+    return table;
+}
+
+SystemTable daskStealTable(const SystemTotals& totals) {
+    SystemTable table{{"steals", Text("Steals by level")}, {"level", Text("level")}};
+    table.columns = {{{"tasks", Text("tasks stolen")}}};
+    for (int level = 0; level < kDaskStealLevels; ++level) {
+        const double count = totals.timesApplied(daskStolenAt(level), daskStolenAt(level));
+        if (count == 0) continue;
+        table.rows.push_back(std::to_string(level));
+        table.cells.push_back(count);
+    }
+    return table;
+}
+
+}  // namespace
+
+std::vector<Figure> daskFigures(const DaskPlan& plan, const SystemTotals& totals) {
+    const double transfer = daskSum(totals, DaskGauge::fetchTime), compute = totals.all.seconds(AttemptPhase::computing);
+    std::vector<Figure> out{
+        {"transferBytes", daskSum(totals, DaskGauge::fetched), "B"},
+        {"transferSeconds", transfer, "s"},
+        {"transferShare", transfer > 0 ? transfer / (transfer + compute) : 0, ""},
+        {"pausedSeconds", daskSum(totals, DaskGauge::pausedTime), "s"},
+        {"schedulerSeconds", totals.timesApplied(DaskRule::onlyHolder, DaskRule::slot) * plan.settings.perTask.seconds(), "s"}};
+    if (plan.queues()) out.push_back({"slots", plan.slots(), ""});
+    return out;
+}
+
+std::vector<SystemTable> daskTables(const DaskPlan& plan, const SystemTotals& totals) {
+    std::vector<SystemTable> out{daskWorkerTable(plan, totals)};
+    if (SystemTable steals = daskStealTable(totals); !steals.rows.empty()) out.push_back(std::move(steals));
+    if (!plan.asked->distinctTerms().empty() && plan.graph->kindCount() <= kMaxDaskKindsListed)
+        out.push_back(daskKindTable(plan, totals));
+    return out;
+}
+
+}  // namespace loom

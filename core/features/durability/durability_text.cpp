@@ -1,0 +1,39 @@
+#include "core/features/durability/durability_text.h"
+
+#include <array>
+#include <charconv>
+#include <cmath>
+
+#include "core/base/units.h"
+#include "core/features/durability/durability.h"
+
+namespace loom {
+
+namespace {
+
+std::string digitsText(double value, std::chars_format format, int decimals) {
+    std::array<char, 32> text{};
+    return {text.data(), std::to_chars(text.data(), text.data() + text.size(), value, format, decimals).ptr};
+}
+
+}  // namespace
+
+std::string chanceTextBelow(double chance, double greater) {
+    if (chance == 0) return "0";
+    if (greater < 1e-4 || chance < 1e-6) return digitsText(chance, std::chars_format::scientific, 2);
+    return formatNumber(chance * 100, chance > 0.999 ? 5 : 3) + " %";
+}
+
+std::string ninesText(double chance) { return chance > 0 ? digitsText(ninesOf(chance), std::chars_format::fixed, 1) : "-"; }
+
+std::string longTimeText(double seconds) {
+    constexpr double kDay = 86400, kYear = 365.25 * kDay;
+    if (!std::isfinite(seconds)) return "never";
+    if (seconds >= 1e6 * kYear) return digitsText(seconds / kYear, std::chars_format::scientific, 2) + " y";
+    if (seconds >= kYear) return formatNumber(seconds / kYear, 3) + " y";
+    if (seconds >= 2 * kDay) return formatNumber(seconds / kDay, 3) + " d";
+    if (seconds >= 7200) return formatNumber(seconds / 3600, 3) + " h";
+    return seconds >= 120 ? formatNumber(seconds / 60, 3) + " min" : formatNumber(seconds, 3) + " s";
+}
+
+}  // namespace loom

@@ -1,0 +1,140 @@
+#include "core/features/formats/export/report_parts.h"
+
+#include <cmath>
+
+#include "core/base/units.h"
+#include "core/files/export/kind_colors.h"
+#include "core/io/report/write_html.h"
+#include "core/io/text/text_escape.h"
+
+namespace loom {
+
+namespace {
+
+// 1, 2 or 5 times a power of ten, so that about ten of them make `length`.
+double stepOf(double length) {
+    const double raw = length / 10, power = std::pow(10.0, std::floor(std::log10(raw)));
+    for (const double factor : {1.0, 2.0, 5.0})
+        if (raw <= factor * power) return factor * power;
+    return 10 * power;
+}
+
+struct TimeUnit {
+    double seconds;
+    const char* name;
+};
+
+// The unit an axis of this length is read in; below two minutes seconds and their fractions do.
+TimeUnit unitOf(double length) {
+    constexpr TimeUnit kUnits[] = {{86400, " d"}, {3600, " h"}, {60, " min"}};
+    for (const TimeUnit& unit : kUnits)
+        if (length >= 2 * unit.seconds) return unit;
+    return {1, ""};
+}
+
+template <class Label>
+std::string axis(double length, double step, double top, double height, Label label) {
+    std::string out;
+    for (int i = 0; i * step <= length * (1 + 1e-9); ++i) {
+        const double x = kPlotLeft + kPlotWidth * (i * step / length);
+        out += "<line x1=\"" + svgNumber(x) + "\" x2=\"" + svgNumber(x) + "\" y1=\"" + svgNumber(top) + "\" y2=\"" +
+               svgNumber(top + height) + "\" stroke=\"#d8d8d8\"/>\n";
+        out += svgText(x, top + height + 14, label(i * step), "text-anchor=\"middle\" fill=\"#555\"");
+    }
+    return out;
+}
+
+constexpr Text kWhereAllRowsAre("All of them: clusterloom convert RUN.loom FOLDER --to csv");
+
+}  // namespace
+
+ReportView::ReportView(const Run& ofRun, Language inLanguage)
+    : run(ofRun),
+      graph(*ofRun.scenario->graph),
+      platform(*ofRun.scenario->platform),
+      language(inLanguage),
+      measures(ofRun),
+      metrics(measures.metrics()),
+      timeline(graph, platform, *ofRun.trace, TransferBars::no),
+      bars(timeline.bars()) {
+    timeline.update();
+}
+
+std::string ReportView::percent(double share, int digits) const {
+    return say(Message("%1 %", {formatNumber(share * 100, digits)}));
+}
+
+std::string sectionHtml(const ReportView& view, const ReportSection& section, const std::string& drawings) {
+    if (section.blocks.empty()) return {};
+    return heading(view.say(section.title)) + drawings + writeHtml(section, view.language, kWhereAllRowsAre);
+}
+
+std::string heading(const std::string& text) { return "<h2>" + xmlText(text) + "</h2>\n"; }
+std::string folded(const std::string& title, const std::string& html) {
+    return "<details><summary>" + xmlText(title) + "</summary>\n" + html + "</details>\n";
+}
+std::string paragraph(const std::string& text) { return "<p>" + xmlText(text) + "</p>\n"; }
+std::string secondsText(double value) { return formatQuantity(value, Dimension::time); }
+std::string secondsText(Time value) { return secondsText(value.seconds()); }
+
+std::string leftOut(const ReportView& view, std::size_t shown, std::size_t all) {
+    return shown < all ? paragraph(view.say(joinSentences({Message("%1 of %2 rows are shown.", {shown, all}), kWhereAllRowsAre})))
+                       : "";
+}
+
+std::string colorOfKind(std::size_t kind) {
+    constexpr char kDigits[] = "0123456789abcdef";
+    std::string color = "#";
+    for (const double part : kindColor(kind)) {
+        const auto level = static_cast<unsigned>(std::lround(part * 255));
+        color += kDigits[level >> 4];
+        color += kDigits[level & 15];
+    }
+    return color;
+}
+
+std::string svgNumber(double value) {
+    const double rounded = std::round(value * 100) / 100;
+    return formatNumber(std::isfinite(rounded) ? rounded : 0, 8);
+}
+
+std::string svgOpen(double height, const std::string& label) {
+    return "<div class=\"wide\"><svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + svgNumber(kPageWidth) + " " +
+           svgNumber(height) + "\" role=\"img\" aria-label=\"" + xmlText(label) +
+           "\" font-family=\"sans-serif\" font-size=\"11\">\n";
+}
+
+std::string svgClose() { return "</svg></div>\n"; }
+
+std::string svgText(double x, double y, const std::string& text, const std::string& attributes) {
+    return "<text x=\"" + svgNumber(x) + "\" y=\"" + svgNumber(y) + "\"" + (attributes.empty() ? "" : " " + attributes) + ">" +
+           xmlText(text) + "</text>\n";
+}
+
+std::string axisLabel(double y, const std::string& text) { return svgText(kPlotLeft - 6, y, text, "text-anchor=\"end\""); }
+
+double xOf(const ReportView& view, Time time) {
+    return view.end() > 0 ? kPlotLeft + kPlotWidth * time.seconds() / view.end() : kPlotLeft;
+}
+
+std::string legendSwatch(const std::string& color, const std::string& text) {
+    return "<span><i style=\"background:" + color + "\"></i>" + xmlText(text) + "</span> ";
+}
+
+std::string timeAxis(double seconds, double top, double height) {
+    if (!(seconds > 0)) return "";
+    const TimeUnit unit = unitOf(seconds);
+    const double length = seconds / unit.seconds;
+    // Sixty and twenty-four have other round parts than ten.
+    double step = stepOf(length);
+    if (unit.seconds == 3600 && length > 12) step = length > 24 ? 6 : 3;
+    if (unit.seconds == 60 && length > 50) step = 15;
+    return axis(length, step, top, height,
+                [&](double value) { return unit.seconds == 1 ? secondsText(value) : formatNumber(value, 4) + unit.name; });
+}
+
+std::string countAxis(double count, double top, double height) {
+    return count > 0 ? axis(count, stepOf(count), top, height, [](double value) { return formatNumber(value, 6); }) : "";
+}
+
+}  // namespace loom

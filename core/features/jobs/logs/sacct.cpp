@@ -1,0 +1,364 @@
+// What Slurm's sacct prints (slurm.schedmd.com/sacct.html): a row for each job and each of its steps, in the columns that the
+// user chose; between bars (-P, -p), any other --delimiter, or at fixed widths above a line of dashes.
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cmath>
+#include <map>
+
+#include "core/base/ranges.h"
+#include "core/base/trim.h"
+#include "core/features/jobs/clusters/slurm_tables.h"
+#include "core/features/jobs/clusters/slurm_words.h"
+#include "core/import/formats.h"
+#include "core/features/jobs/logs/job_heading.h"
+#include "core/features/jobs/logs/job_log.h"
+#include "core/import/table/log_table.h"
+#include "core/io/text/lines.h"
+#include "core/io/text/recognise.h"
+#include "core/model/platform/topologies.h"
+
+namespace loom {
+namespace {
+
+constexpr double kSlurmMegabyte = 1 << 20;
+constexpr std::size_t kNamesPerListedByte = 64;  // bounds the work of writing out lists of hosts
+
+// A table of jobs may say "JobID", "Submit" and "Start" as well, in units of its own.
+bool isSacctHeading(const std::vector<std::string>& titles) {
+    const auto has = [&](std::initializer_list<std::string_view> names) {
+        return placeOfTitle(titles, names) != std::string::npos;
+    };
+    if (has({"runtime", "duration", "procs", "cores", "cpus", "depends on"})) return false;
+    if (!has({"Submit"}) && JobHeading(titles).has(JobHeading::submit)) return false;
+    if (has({"JobIDRaw", "AllocCPUS", "AllocTRES", "ElapsedRaw", "TimelimitRaw", "ReqTRES"})) return true;
+    if (has({"Elapsed"}) && has({"JobID", "NNodes", "NCPUS"})) return true;
+    return has({"JobID"}) &&
+           has({"NNodes", "NCPUS", "ReqCPUS", "NodeList", "ExitCode", "Timelimit", "Partition", "State", "JobName"}) &&
+           has({"Start", "End", "ExitCode"});
+}
+
+bool isLineOfDashes(std::string_view line) {
+    return line.starts_with("--") && line.find_first_not_of("- ") == std::string_view::npos;
+}
+
+// The same lines with tabs between the columns that the dashes mark.
+std::string fixedWidthsAsTabs(std::string_view text, std::string_view dashes) {
+    std::vector<std::string_view> columns;
+    splitWords(dashes, columns);
+    std::string table;
+    Lines lines(text);
+    for (std::string_view line; lines.next(line); table += '\n') {
+        for (const std::string_view column : columns) {
+            const auto at = static_cast<std::size_t>(column.data() - dashes.data());
+            if (at >= line.size()) break;
+            table.append(trim(line.substr(at, column.size()))) += '\t';
+        }
+    }
+    return table;
+}
+
+// What stands between "JobID" and the title beside it.
+std::string_view delimiterBesideJobId(std::string_view line) {
+    const auto isLetter = [](unsigned char c) { return std::isalnum(c) != 0; };
+    const std::size_t id = line.find("JobID");
+    if (id == std::string_view::npos) return {};
+    const auto begin = std::find_if_not(line.begin() + static_cast<std::ptrdiff_t>(id), line.end(), isLetter);
+    if (begin != line.end()) return {begin, std::find_if(begin, line.end(), isLetter)};
+    const std::string_view before = line.substr(0, id);
+    return {std::find_if(before.rbegin(), before.rend(), isLetter).base(), before.end()};
+}
+
+// Finds the heading in any of sacct's layouts. A layout that SheetRows cannot read is converted into `table`, line by line.
+std::optional<SheetRows> findSacctHeading(std::string_view text, std::string& table) {
+    constexpr auto kQuotes = SheetRows::Quotes::endWithLine;
+    if (std::optional<SheetRows> heading = findHeadingRow(text, &isSacctHeading, kQuotes)) return heading;
+    const std::vector<std::string_view> first = firstLines(text, 20);
+    if (const auto dashes = ranges::find_if(first, isLineOfDashes); dashes != first.end()) {
+        table = fixedWidthsAsTabs(text, *dashes);
+    } else {
+        const std::string_view delimiter = first.empty() ? std::string_view() : delimiterBesideJobId(first[0]);
+        if (trim(delimiter).empty()) return std::nullopt;
+        for (std::size_t at = 0; at < text.size();) {
+            const std::size_t end = std::min(text.find(delimiter, at), text.size());
+            table.append(text.substr(at, end - at)) += '\t';
+            at = end + delimiter.size();
+        }
+    }
+    return findHeadingRow(table, &isSacctHeading, kQuotes);
+}
+
+class SacctReader {
+public:
+    SacctReader(const SheetRows& heading, WorkloadDraft& draft)
+        : draft_(draft), table_(heading, draft), log_(draft, JobLog::Width::manyNodes) {}
+
+    Status read() {
+        if (!elapsed_ && !(start_ && end_) && !draft_.assume().runtime)
+            return failure(
+                "sacct was not asked how long the jobs ran; run 'sacct -a -X -P -S YYYY-MM-DD -o "
+                "JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'");
+        // sacct escapes no bar, such as that of the constraint "a|b" or a pipe of the shell.
+        std::vector<Column> texts;
+        for (const char* title : {"Constraints", "SubmitLine", "JobName", "Comment", "AdminComment", "SystemComment", "Extra",
+                                  "WorkDir", "StdOut", "StdErr", "StdIn"})
+            texts.push_back(table_.column({title}));
+        table_.allowSeparatorsIn(texts, {id_, elapsed_, limit_, cores_, nodes_, priority_}, {submit_, eligible_, start_, end_});
+        // sacct itself writes the year first; a spreadsheet in between may not.
+        if (table_.next() && table_.cell(submit_ ? submit_ : start_).find('-') != 4) {
+            table_.rewind();
+            table_.survey({}, {submit_, start_, end_});
+        }
+        CaseTally ambiguous;
+        for (table_.rewind(); table_.next(); addRow())
+            if (table_.isAmbiguous()) ambiguous.add(table_.cell(id_));
+        draft_.tellAssumed(ambiguous,
+                           Text("%1 %plural{row has|rows have}1 a separator that may belong to either of two texts, so "
+                                "these and the columns between them may be misread; give sacct another --delimiter"));
+        for (const auto& [id, job] : interrupted_) log_.add(job);
+        if (Status finished = log_.finish(); !finished) return finished;
+        table_.setClock();
+        report();
+        return Done{};
+    }
+
+private:
+    using Column = LogTable::Column;
+
+    // Steps have ids such as "4101.batch", "17_3.0". Without whole ids, steps are told by their names, or by having no user or
+    // partition.
+    [[nodiscard]] bool isStep() const {
+        if (table_.cell(id_).find('.') != std::string_view::npos) return true;
+        if (id_ && !table_.cell(id_).ends_with('+')) return false;
+        const std::string_view name = table_.cell(name_);
+        return user_        ? table_.cell(user_).empty()
+               : partition_ ? table_.cell(partition_).empty()
+                            : name == "batch" || name == "extern";
+    }
+
+    double seconds(const Column& column) {
+        if (!column) return LoggedJob::kUnstated;
+        const std::optional<double> value = slurmSeconds(table_.cell(column));
+        if (!value && table_.cell(column).ends_with('+')) return cut(column);
+        return value ? *value : table_.quantity(column, Dimension::time);
+    }
+    double amount(const Column& column) {
+        if (!column) return LoggedJob::kUnstated;
+        const std::optional<double> value = slurmAmount(table_.cell(column));
+        return value ? *value : table_.quantity(column, Dimension::number);
+    }
+    // At fixed widths sacct ends what does not fit with a plus.
+    double cut(const Column& column) {
+        cut_.add(table_.titles()[column.index]);
+        return LoggedJob::kUnstated;
+    }
+    [[nodiscard]] std::string_view resources() {
+        const std::string_view list = table_.cell(tres_);
+        if (!list.ends_with('+')) return list;
+        cut(tres_);
+        return list.substr(0, list.rfind(',') + 1);
+    }
+
+    // Slurm counts whole MB, and sacct rounds them to two decimals of a larger unit. The least amount that it writes so is taken,
+    // because the amount as written may be more than the node has.
+    static std::optional<double> writtenMemory(std::string_view text) {
+        const std::optional<double> bytes = slurmAmount(text, kSlurmMegabyte);
+        if (!bytes || text.size() < 5 || text[text.size() - 4] != '.' || (text.back() != 'G' && text.back() != 'T')) return bytes;
+        const double rounding = std::ldexp(0.005, text.back() == 'G' ? 30 : 40);
+        return std::max(0.0, std::ceil((*bytes - rounding) / kSlurmMegabyte) * kSlurmMegabyte);
+    }
+
+    // Until Slurm 21.08 a 'c' or 'n' behind ReqMem says that it counts for each core or node.
+    double memory(const LoggedJob& job, std::string_view tres) {
+        if (const std::optional<double> all = writtenMemory(trackedResource(tres, "mem"))) return *all;
+        std::string_view asked = table_.cell(memory_);
+        const double times = asked.ends_with('c') ? job.cores : asked.ends_with('n') ? job.nodes : 1;
+        if (asked.ends_with('c') || asked.ends_with('n')) asked.remove_suffix(1);
+        return writtenMemory(asked).value_or(0) * std::fmax(times, 1);
+    }
+
+    // The nodes that the row lists; none where it does not, or once the lists have been too long.
+    std::vector<std::uint32_t> listedNodes() {
+        const std::string_view list = table_.cell(nodeList_);
+        if (list.empty() || list.starts_with("None") || list.ends_with('+')) return {};
+        const std::uint32_t known = lists_.number(list);
+        if (known < nodesOfList_.size()) return nodesOfList_[known];
+        namesLeft_ += list.size() * kNamesPerListedByte;
+        const Result<std::vector<std::string>> hosts = expandHostList(list, std::min(namesLeft_, kMostNodes));
+        namesLeft_ -= hosts ? hosts->size() : std::min(namesLeft_, kMostNodes);
+        std::vector<std::uint32_t>& numbers = nodesOfList_.emplace_back();
+        if (hosts)
+            for (const std::string& host : *hosts) numbers.push_back(log_.nameNode(host));
+        return numbers;
+    }
+
+    // A field that is the same for all jobs restricts none of them.
+    void noteIfMixed(std::string_view key, std::string_view value, std::string& first) {
+        if (first.empty()) first = value;
+        if (!value.empty() && value != first) draft_.ignoreKey(key);
+    }
+
+    // Of the fields of sacct(1), those that restrict where or when a job runs.
+    void noteIgnoredNeeds(std::string_view tres) {
+        for (const Column& column : restrictions_)
+            if (const std::string_view cell = table_.cell(column); cell.find_first_not_of("0:-") != std::string_view::npos)
+                draft_.ignoreKey(table_.titles()[column.index]);
+        noteIfMixed("QOS", table_.cell(qos_), firstQos_);
+        noteIfMixed("Cluster", table_.cell(cluster_), firstCluster_);
+        if (table_.cell(submitLine_).find("--dependency") != std::string_view::npos) draft_.ignoreKey("--dependency");
+        if (tres.find('/') == std::string_view::npos) return;
+        for (const std::string_view entry : slurmList(tres))
+            if (entry.starts_with("gres/gpu:"))
+                noteIfMixed("gres/gpu:TYPE", entry.substr(0, entry.find('=')), firstGpuType_);
+            else if (entry.starts_with("license/") || entry.starts_with("bb/") ||
+                     (entry.starts_with("gres/") && !entry.starts_with("gres/gpu")))
+                draft_.ignoreKey(entry.substr(0, entry.find('=')));
+    }
+
+    void addNeeds(LoggedJob& job) {
+        const std::string_view tres = resources();
+        job.cores = amount(cores_);
+        job.nodes = amount(nodes_);
+        job.hosts = listedNodes();
+        const auto listed = static_cast<double>(job.hosts.size());
+        if (!(job.cores > 0)) job.cores = slurmAmount(trackedResource(tres, "cpu")).value_or(0);
+        if (!(job.nodes > 0)) job.nodes = slurmAmount(trackedResource(tres, "node")).value_or(listed);
+        job.gpus = std::max(slurmGpus(tres), slurmGpus(table_.cell(gres_)));
+        job.memory = memory(job, tres);
+        noteIgnoredNeeds(tres);
+        job.estimate = seconds(limit_);
+        job.priority = amount(priority_);
+        job.user = table_.cell(user_);
+        job.queue = table_.cell(partition_);
+        const std::string_view name = table_.cell(name_);
+        job.kind = !name.empty() ? kindOfName(std::string(name)) : !job.queue.empty() ? "queue " + job.queue : "job";
+    }
+
+    void addRow() {
+        if (isStep()) return steps_.add(table_.cell(id_));
+        LoggedJob job;
+        job.name = nameOfJob(id_ ? std::string(table_.cell(id_)) : std::to_string(table_.line()));
+        // States are compared by their first letters, because sacct may truncate them.
+        const auto is = [state = table_.cell(state_)](std::initializer_list<std::string_view> states) {
+            return ranges::any_of(states, [&](std::string_view each) { return state.starts_with(each); });
+        };
+        job.submit = table_.moment(submit_);
+        job.start = table_.moment(start_);
+        job.finish = table_.moment(end_);
+        job.runtime = seconds(elapsed_);
+        const bool instant = job.runtime == 0 || (std::isnan(job.runtime) && job.finish == job.start);
+        const bool nowhere =
+            table_.cell(nodeList_).starts_with("None") || (instant && (is({"CANCEL", "DEADL"}) || amount(cores_) == 0));
+        if (is({"PEND", "REVOK"}) || nowhere || (start_ && std::isnan(job.start) && !(job.runtime > 0)))
+            return unstarted_.add(job.name);
+        if (is({"RUNN", "SUSP"}) || (end_ && std::isnan(job.finish))) {
+            if (!(job.runtime > 0)) return running_.add(job.name);
+            unfinished_.add(job.name);
+            job.finish = LoggedJob::kUnstated;  // sacct may print the expected end
+        }
+        if (std::isnan(job.runtime) && job.finish < job.start)
+            return table_.refuse(end_, Message("the job ends before it starts"));
+        if (const double eligible = table_.moment(eligible_); eligible > job.submit || (!submit_ && eligible_)) {
+            if (submit_) held_.add(job.name);
+            job.submit = std::fmin(eligible, job.start);
+        }
+        addNeeds(job);
+        if (job.name.find('+') < job.name.size() - 1) components_.add(job.name);
+        if (interrupted_.erase(job.name) > 0) repeated_.add(job.name);
+        if (is({"REQUE", "RESIZ", "NODE_F", "PREEM"})) {
+            const std::string name = job.name;
+            interrupted_.emplace(name, std::move(job));
+            return;
+        }
+        if (is({"FAIL", "CANCEL", "TIMEO", "OUT_OF", "DEADL"})) ended_.add(job.name);
+        log_.add(job);
+    }
+
+    void report() {
+        draft_.tellRead(Message("left out: dependencies, reservations and limits of accounts"));
+        if (steps_.count() > 0)
+            draft_.tellRead(
+                steps_.line(Text("%1 %plural{line is a step of a job and counts|lines are steps of jobs and count}1 nothing")));
+        if (!submit_ && !eligible_ && !start_ && !end_)
+            draft_.tellAssumed(Message("no column says when the jobs were submitted: all are there from the beginning"));
+        draft_.tellDropped(unstarted_, Text("%1 %plural{job never ran and is no task|jobs never ran and are no tasks}1"));
+        draft_.tellDropped(running_,
+                           Text("%1 %plural{job was still running and is no task|jobs were still running and are no tasks}1"));
+        draft_.tellDropped(repeated_, Text("%1 %plural{attempt was interrupted and is left out; the job's last one|attempts were "
+                                           "interrupted and are left out; the last one of each job}1 counts"));
+        draft_.tellDropped(cut_, Text("%1 %plural{cell is cut off and ignored; sacct -P prints it|cells are cut off and ignored; "
+                                      "sacct -P prints them}1 whole"));
+        draft_.tellAssumed(unfinished_, Text("%1 %plural{job was still running and counts with its time|jobs were still running "
+                                             "and count with their times}1 so far"));
+        draft_.tellAssumed(
+            ended_,
+            Text("%1 %plural{job failed or was cancelled and counts|jobs failed or were cancelled and count}1 as any other"));
+        draft_.tellAssumed(held_, Text("%1 %plural{job was held or waited for another; it is submitted when it|jobs were held or "
+                                       "waited for others; they are submitted when they}1 became eligible"));
+        draft_.tellAssumed(components_, Text("%1 %plural{component of a heterogeneous job is a job of its|components of "
+                                             "heterogeneous jobs are jobs of their}1 own"));
+    }
+
+    // TimelimitRaw is in minutes.
+    [[nodiscard]] Column limitColumn() const {
+        const Column written = table_.column({"Timelimit"});
+        return written ? written : Column{table_.column({"TimelimitRaw"}).index, "min", 60};
+    }
+
+    WorkloadDraft& draft_;
+    LogTable table_;
+    JobLog log_;
+    const Column id_ = table_.column({"JobID", "JobIDRaw"}), name_ = table_.column({"JobName"}),
+                 user_ = table_.column({"User", "UID"});
+    const Column partition_ = table_.column({"Partition"}), state_ = table_.column({"State"}),
+                 priority_ = table_.column({"Priority"});
+    const Column submit_ = table_.column({"Submit"}), eligible_ = table_.column({"Eligible"});
+    const Column start_ = table_.column({"Start"}), end_ = table_.column({"End"});
+    const Column elapsed_ = table_.column({"ElapsedRaw", "Elapsed"}), limit_ = limitColumn();
+    const Column cores_ = table_.column({"AllocCPUS", "NCPUS", "ReqCPUS"}),
+                 nodes_ = table_.column({"NNodes", "AllocNodes", "ReqNodes"});
+    const Column tres_ = table_.column({"AllocTRES", "ReqTRES"}), gres_ = table_.column({"AllocGRES", "ReqGRES"});
+    const Column memory_ = table_.column({"ReqMem"}), nodeList_ = table_.column({"NodeList"});
+    const Column qos_ = table_.column({"QOS"}), cluster_ = table_.column({"Cluster"}),
+                 submitLine_ = table_.column({"SubmitLine"});
+    const std::array<Column, 4> restrictions_{table_.column({"Constraints"}), table_.column({"Reservation", "ReservationId"}),
+                                              table_.column({"Licenses"}), table_.column({"Suspended"})};
+    std::string firstQos_, firstCluster_, firstGpuType_;
+    std::map<std::string, LoggedJob> interrupted_;  // held back until it is known whether they ran again
+    TextTable lists_;
+    std::vector<std::vector<std::uint32_t>> nodesOfList_;  // by number in `lists_`
+    std::size_t namesLeft_ = 10 * kMostNodes;
+    CaseTally steps_, unstarted_, running_, unfinished_, repeated_, ended_, held_, components_, cut_;
+};
+
+bool looksLikeSacct(std::string_view content) {
+    std::string table;
+    return isSacctJson(content) || isSacctWithoutHeading(content) ||
+           findSacctHeading(content.substr(0, 1 << 16), table).has_value();
+}
+
+Status importSacct(std::string_view content, WorkloadDraft& draft) {
+    return withSheetText(content, draft, [&](std::string_view text) -> Status {
+        Result<std::string> table = isSacctJson(text) ? sacctJsonAsTable(text, draft.limits()) : std::string();
+        if (!table) return table.error();
+        const std::string_view known = knownSacctHeading(text);
+        if (!known.empty()) {
+            *table = std::string(known) + "\n" + std::string(text);
+            draft.tellAssumed(Message("the heading of sacct is missing; the columns are taken to be '%1'", {known}));
+        }
+        std::string rewritten;
+        std::optional<SheetRows> heading = findSacctHeading(table->empty() ? text : *table, rewritten);
+        if (!heading)
+            return failure(
+                "the heading of sacct is missing; run it without --noheader, or put the columns of its -o in the first line, "
+                "as in 'JobID|User|Submit|Start|End'");
+        if (!table->empty()) heading->restartLines();
+        return SacctReader(*heading, draft).read();
+    });
+}
+
+}  // namespace
+
+const WorkloadImporter kSacctImporter{"Slurm sacct", looksLikeSacct, importSacct};
+
+}  // namespace loom

@@ -1,0 +1,188 @@
+// One client. It is open-loop: its operations begin at their planned times, whether or not earlier ones were answered.
+#include <algorithm>
+#include <map>
+
+#include "core/features/programs/protocols/clients/client_plan.h"
+#include "core/model/process/json_body.h"
+#include "core/io/text/canonical_json.h"
+#include "core/io/text/text_escape.h"
+
+namespace loom {
+
+namespace {
+
+class WorkloadClient final : public Process {
+public:
+    WorkloadClient(const Population& population, const ProgramInstance& clients, std::size_t member)
+        : plan_(population, clients), params_(clients.params), member_(member) {
+        std::map<NodeId, std::size_t> clientOn;
+        for (std::size_t i = 0; i < clients.count; ++i) clientOn[population.processes[clients.process(i).index()].node] = i;
+        for (std::size_t i = 0; i < plan_.servers.count; ++i) {
+            const ProcessId server = plan_.servers.process(i);
+            const auto beside = clientOn.find(population.processes[server.index()].node);
+            if ((beside != clientOn.end() ? beside->second : i % clients.count) != member) continue;
+            ownServers_.push_back(server);
+            if (beside != clientOn.end()) localServer_ = server;
+        }
+    }
+
+    // The disk holds the seed of the times once for each start, so a restarted client continues its plan with new message ids.
+    void start(ProcessContext& context) override {
+        constexpr std::uint64_t kIdsPerStart = 10'000'000;
+        lastId_ = context.stored().size() * kIdsPerStart;
+        const std::uint64_t seed = lastId_ == 0 ? context.rng().next() : context.stored()[0][0];
+        context.disk().append({&seed, 1});
+        RandomStream draws(seed, Purpose::process, 0);
+        for (std::size_t i = member_; i < params_.count("count"); i += plan_.clients.count)
+            times_.push_back(plan_.start + Time::fromSeconds(draws.uniform() * plan_.duration));
+        std::sort(times_.begin(), times_.end());
+        while (lastId_ > 0 && next_ < times_.size() && times_[next_] <= context.now()) ++next_;
+        waitForNext(context);
+        if (plan_.workload.name != "broadcast") return;
+        for (const ProcessId server : ownServers_)
+            send({{{"topology"}, R"({"type":"topology","topology":)" + plan_.topology(), server}, kSetupRetries}, context);
+    }
+
+    void asked(Words words, ProcessContext& context) override {
+        const Result<ClientRequest> request = plan_.request(bodyText(words));
+        if (!request) return context.fail(request.error().cause);
+        invoke(*request, context);
+    }
+
+    void elapsed(WaitId wait, ProcessContext& context) override {
+        if (wait == nextWait_) return advance(context);
+        auto timer = pending_.extract(wait);
+        if (timer.empty()) return;
+        Call& call = timer.mapped();
+        waits_.erase(call.id);
+        if (call.retries-- == 0) return;
+        if (call.request.operation.isFinal) call.id = 0;  // each attempt is an operation of its own
+        send(std::move(call), context);
+    }
+
+    void hear(const ProcessMessage& message, ProcessContext& context) override {
+        if (reply_.read(bodyText(message.words), true) != JsonPicker::Outcome::whole) return;
+        const JsonValue reply = reply_.value();
+        const auto id = static_cast<std::uint64_t>(std::clamp(reply["in_reply_to"].number().value_or(0), 0.0, 0x1p53));
+        const bool isError = reply["type"].text() == "error";
+        if (auto release = isError ? decltype(releases_)::node_type() : releases_.extract(id))
+            pending_.emplace(context.after(Time::fromSeconds(params_.number("hold"))), std::move(release.mapped()));
+        const auto wait = waits_.find(id);
+        if (wait == waits_.end()) return;
+        const ClientOperation& operation = pending_.at(wait->second).request.operation;
+        if (isError && operation.isFinal) return;
+        if (const auto value = reply["value"].whole()) lastSeen_[operation.key] = *value;
+        context.cancel(wait->second);
+        pending_.erase(wait->second);
+        waits_.erase(wait);
+    }
+
+    [[nodiscard]] bool finished() const override { return nextWait_ == 0 && pending_.empty(); }
+    [[nodiscard]] bool isNeeded() const override { return false; }
+    [[nodiscard]] std::uint64_t done() const override { return lastId_; }
+
+private:
+    static constexpr std::uint32_t kSetupRetries = 3;  // of the topology and the final reads
+    struct Call {
+        ClientRequest request;
+        std::uint32_t retries = 0;  // how often it may still be sent when its timer expires
+        std::uint64_t id = 0;       // 0 before it is sent
+    };
+
+    void waitForNext(ProcessContext& context) {
+        // The extra nanosecond lets the last listed operation arrive before the client has finished.
+        const Time end = plan_.workload.hasFinalReads ? plan_.finalReads : plan_.lastOperation + Time::fromNanoseconds(1);
+        nextWait_ = context.after((next_ < times_.size() ? times_[next_] : end) - context.now());
+    }
+
+    void advance(ProcessContext& context) {
+        if (next_ < times_.size()) {
+            invoke(*plan_.request(randomOperation(next_++ * plan_.clients.count + member_ + 1, context.rng())), context);
+            return waitForNext(context);
+        }
+        nextWait_ = 0;
+        if (!plan_.workload.hasFinalReads) return;
+        for (const ProcessId server : ownServers_)
+            send({{{.function = "read", .isFinal = true}, R"({"type":"read")", server}, kSetupRetries}, context);
+    }
+
+    void invoke(ClientRequest request, ProcessContext& context) {
+        const std::string& target = params_.text("target");
+        if (!request.server.valid() && target == "local") request.server = localServer_;
+        if (!request.server.valid())
+            request.server = plan_.servers.process(target == "first" ? 0 : context.rng().below(plan_.servers.count));
+        if (request.operation.function == "acquire") {
+            Call& release =
+                releases_[lastId_ + 1] = {*plan_.request("release " + request.operation.argument), params_.count("retries") + 1};
+            release.request.server = request.server;
+        }
+        send({std::move(request), params_.count("retries")}, context);
+    }
+
+    void send(Call call, ProcessContext& context) {
+        if (call.id == 0) call.id = ++lastId_;
+        sendBody(context, call.request.server, call.request.body + ",\"msg_id\":" + std::to_string(call.id) + '}');
+        const WaitId wait = waits_[call.id] = context.after(plan_.timeout);
+        pending_.emplace(wait, std::move(call));
+    }
+
+    // `number` is unique among all clients, so a history shows which update a read saw.
+    std::string randomOperation(std::size_t number, RandomStream& rng) {
+        const RpcForm& update = plan_.workload.requests[0];
+        const std::string value = std::to_string(number);
+        const std::string key = plan_.workload.hasKeys ? std::to_string(rng.below(params_.count("keys"))) : "";
+        if (plan_.workload.requests[1].type == "read" && rng.uniform() < params_.number("reads")) return "read " + key;
+        if (update.type == "generate") return "generate";
+        if (update.type == "echo") return "echo \"Please echo " + value + '"';
+        if (update.type == "txn") return randomTransaction(number, rng);
+        if (update.type == "transact") {
+            const bool isRefused = rng.uniform() < params_.number("refusals");
+            return "transact " + value + " [" + (isRefused ? jsonText(plan_.address(rng.below(plan_.servers.count))) : "") + ']';
+        }
+        if (update.argument.members[0] == "delta") {
+            const bool subtracts = update.argument.fits("-1") && rng.below(2) == 0;
+            return (subtracts ? "add -" : "add ") + std::to_string(1 + rng.below(5));
+        }
+        if (plan_.workload.hasKeys) {
+            const std::uint64_t expected = std::exchange(lastSeen_[key], number);
+            if (rng.uniform() < params_.number("cas")) return "cas " + key + ' ' + std::to_string(expected) + ' ' + value;
+        }
+        return std::string(update.type) + ' ' + key + ' ' + value;
+    }
+
+    // The keys in use move on, so that the lists stay short.
+    std::string randomTransaction(std::size_t number, RandomStream& rng) const {
+        constexpr std::size_t kMaxSteps = 4, kOperationsPerKey = 32;
+        std::string text = "txn [";
+        for (std::size_t step = 0, steps = 1 + rng.below(kMaxSteps); step < steps; ++step) {
+            const std::string key = std::to_string(number / kOperationsPerKey + rng.below(params_.count("keys")));
+            text += rng.uniform() < params_.number("reads")
+                        ? "[r " + key + " null]"
+                        : "[append " + key + ' ' + std::to_string(number * kMaxSteps + step) + ']';
+        }
+        return text + ']';
+    }
+
+    ClientPlan plan_;
+    const Params& params_;
+    std::size_t member_;
+    ProcessId localServer_ = ProcessId::none();
+    std::vector<ProcessId> ownServers_;  // they get the topology and the final read from this client
+    std::vector<Time> times_;            // of its random operations
+    std::size_t next_ = 0;               // index into times_
+    WaitId nextWait_ = 0;
+    std::uint64_t lastId_ = 0;
+    std::map<WaitId, Call> pending_;
+    std::map<std::uint64_t, WaitId> waits_;          // by message id
+    std::map<std::uint64_t, Call> releases_;         // by the id of the acquire, which may be granted after its timeout
+    std::map<std::string, std::uint64_t> lastSeen_;  // by key; what a compare-and-set expects
+    JsonPicker reply_{{"type", "in_reply_to", "value"}, 200};
+};
+
+}  // namespace
+
+std::unique_ptr<Process> makeWorkloadClient(const Population& population, const ProgramInstance& clients, std::size_t member) {
+    return std::make_unique<WorkloadClient>(population, clients, member);
+}
+
+}  // namespace loom

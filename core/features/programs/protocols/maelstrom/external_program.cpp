@@ -1,0 +1,28 @@
+#include "core/features/programs/protocols/maelstrom/external_program.h"
+
+#include "core/base/param_defs.h"
+#include "core/model/process/json_body.h"
+
+namespace loom {
+
+Program externalProgram() {
+    const char* onlyReal = "only real runs read it";
+    return absentProgram(
+        jsonProgram({kExternalProgram,
+                     "a program in any language that speaks Maelstrom's protocol, run as real processes",
+                     "Maelstrom, doc/protocol.md",
+                     {quantityParam("initTimeout", "10 s", Dimension::time, 1e-3, 1e6,
+                                    "time for a process to start and answer init, in s")
+                          .mayHaveNoEffect(onlyReal),
+                      quantityParam("hangTimeout", "5 s", Dimension::time, 1e-3, 1e6,
+                                    "time after which a process that does not react is stopped, in s")
+                          .mayHaveNoEffect(onlyReal),
+                      integerParam("maxRate", "20000", 1, 1e9, "messages that a process may send in one second")
+                          .mayHaveNoEffect(onlyReal),
+                      quantityParam("maxOutput", "256 MB", Dimension::bytes, 1, 5e8, "output of all processes together, in bytes")
+                          .mayHaveNoEffect(onlyReal)}}),
+        Message("an external program cannot be simulated, and starts only when you name its command%hint{; use 'clusterloom "
+                "real' with --exec}"));
+}
+
+}  // namespace loom

@@ -1,0 +1,43 @@
+#include "core/features/programs/protocols/raft/words.h"
+
+namespace loom::raft {
+
+namespace {
+
+std::vector<ProgramLabel> messageWords() {
+    return {{"append", Tone::strong},   {"appended", Tone::answer},       {"request vote", Tone::trouble},
+            {"voted", Tone::active},    {"pre-vote", Tone::trouble},      {"pre-voted", Tone::active},
+            {"heartbeat", Tone::quiet}, {"heartbeat seen", Tone::answer}, {"snapshot", Tone::strong},
+            {"request", Tone::active},  {"answer", Tone::answer}};
+}
+
+}  // namespace
+
+ProgramLabels serverLabels() {
+    ProgramLabels words;
+    words.states = {{"follower", Tone::quiet},
+                    {"candidate", Tone::trouble},
+                    {"pre-candidate", Tone::active},
+                    {"leader", Tone::strong},
+                    {"learner", Tone::quiet}};
+    words.detail = "term";
+    words.figures = {"elections",          "time without a leader", "split votes",
+                     "election time",      "median commit latency", "99 % commit latency",
+                     "messages a command", "commands committed"};
+    words.values = {"commit", "vote", "first index", "leader", "voters", "outgoing voters", "learners", "last read"};
+    words.lists = {"terms", "commands"};
+    words.messages = messageWords();
+    return words;
+}
+
+ProgramLabels clientLabels() {
+    ProgramLabels words;
+    words.states = {{"busy", Tone::active}, {"done", Tone::quiet}};
+    words.detail = "answered";
+    words.figures = {"commands answered", "median latency", "99 % latency", "requests a command"};
+    words.values = {"answered after, ns"};
+    words.messages = messageWords();
+    return words;
+}
+
+}  // namespace loom::raft

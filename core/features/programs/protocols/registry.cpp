@@ -1,0 +1,56 @@
+#include "core/base/embedded_file.h"
+#include "core/features/programs/protocols/clients/clients.h"
+#include "core/features/programs/protocols/gossip/gossip.h"
+#include "core/features/programs/protocols/load/load.h"
+#include "core/features/programs/protocols/maelstrom/external_program.h"
+#include "core/features/programs/protocols/maelstrom/services.h"
+#include "core/features/programs/protocols/membership/membership.h"
+#include "core/model/process/program.h"
+#include "core/features/programs/protocols/raft_programs.h"
+
+namespace loom {
+
+std::span<const EmbeddedFile> protocolFiles();  // resources/protocols
+
+namespace {
+
+// Compiling them takes milliseconds, which runs of other programs do not pay.
+const std::vector<Program>& embeddedLuaPrograms() {
+    static const std::vector<Program> programs = [] {
+        std::vector<Program> all;
+        for (const EmbeddedFile& file : protocolFiles()) all.push_back(**loadLuaProgram(std::string(file.name), file.text));
+        return all;
+    }();
+    return programs;
+}
+
+}  // namespace
+
+const std::vector<Program>& programRegistry() {
+    static const std::vector<Program> programs{gossipProgram(),       heartbeatProgram(), swimProgram(),  raft::serverProgram(),
+                                               raft::clientProgram(), loadProgram(),      phiProgram(),   clientsProgram(),
+                                               linKvService(),        seqKvService(),     lwwKvService(), linTsoService(),
+                                               externalProgram()};
+    return programs;
+}
+
+const std::vector<RegistryEntry>& programEntries() {
+    static const std::vector<RegistryEntry> entries = [] {
+        std::vector<RegistryEntry> all;
+        for (const Program& program : programRegistry()) all.push_back(program.entry);
+        for (const Program& program : embeddedLuaPrograms()) all.push_back(program.entry);
+        return all;
+    }();
+    return entries;
+}
+
+const Program* findProgram(const std::string& name) {
+    for (const Program& program : programRegistry())
+        if (program.entry.name == name) return &program;
+    if (embeddedText(protocolFiles(), name + ".lua").empty()) return nullptr;
+    for (const Program& program : embeddedLuaPrograms())
+        if (program.entry.name == name) return &program;
+    return nullptr;
+}
+
+}  // namespace loom

@@ -1,0 +1,112 @@
+// The keys of a script's program{} declaration.
+#include <nlohmann/json.hpp>
+
+#include "core/base/nearest.h"
+#include "core/base/ranges.h"
+#include "core/features/programs/protocols/script/program_script.h"
+#include "core/features/programs/protocols/script/script_node.h"
+#include "core/io/fields/json_values.h"
+
+namespace loom {
+
+namespace {
+
+// The name must work in name[key=value] and as a key of JSON reports.
+void declareScriptName(Fields& f, std::string& name) {
+    f.key("name").required().notEmpty().text(name);
+    if (!ranges::all_of(name, [](unsigned char c) { return c < 0x80 && (std::isalnum(c) != 0 || c == '_'); }))
+        f.fail("name", Message("'%1' may contain only English letters, digits and underscores", {name}));
+}
+
+// Accepts a key whose value holds functions, which are called in Lua.
+void declareLuaOnly(FieldDef field) {
+    field.readBy([](const Json&) { return Status(Done{}); }).custom([] { return Json(); });
+}
+
+void describeScriptParam(Fields& f, ParamDef& param) {
+    const auto readDefault = [&](const Json& value) -> Status {
+        if (value.is_structured() || value.is_null()) return unexpectedValue(Message("a number, a text, true or false"), value);
+        param.defaultValue = value.is_string() ? value.get<std::string>() : value.dump();
+        param.type = value.is_string()           ? ParamType::text
+                     : value.is_boolean()        ? ParamType::boolean
+                     : value.is_number_integer() ? ParamType::integer
+                                                 : ParamType::number;
+        return Done{};
+    };
+    constexpr double kLargest = 1e18;
+    std::size_t unit = 0;
+    declareScriptName(f, param.name);
+    f.key("default").required().readBy(readDefault).custom([] { return Json(); });
+    f.key("help").text(param.help);
+    f.key("unit").choice(unit, {"s", "B"});
+    if (param.defaultValue.starts_with('-')) param.low = -kLargest;
+    f.key("min").number(param.low, -kLargest, kLargest);
+    f.key("max").number(param.high, -kLargest, kLargest);
+    f.key("choices").texts(param.choices);
+    if (!param.choices.empty()) param.type = ParamType::choice;
+    if (!f.has("unit")) return;
+    param.type = ParamType::quantity;
+    param.dimension = unit == 0 ? Dimension::time : Dimension::bytes;
+}
+
+void describeScriptMetric(Fields& f, ScriptMetric& metric) {
+    declareScriptName(f, metric.name);
+    f.key("unit").text(metric.unit);
+    f.key("of").choice(metric.of, {"sum", "mean", "min", "max", "last", "messages"});
+    f.key("types").texts(metric.types);
+    f.key("per").text(metric.per);
+    f.key("formula").text(metric.formula);
+    f.key("source").text(metric.source);
+    declareLuaOnly(f.key("expect"));
+    if (f.has("expect")) f.require("formula");
+}
+
+Status checkScriptNames(const Program& program, const ProgramScript& script) {
+    std::vector<std::string> params, metrics, services;
+    for (const ParamDef& param : program.entry.params) params.push_back(param.name);
+    for (const ScriptMetric& metric : script.metrics) metrics.push_back(metric.name);
+    for (const std::vector<std::string>* names : {&params, &metrics})
+        for (const std::string& name : *names)
+            if (ranges::count(*names, name) > 1) return failure("'%1' is declared twice", {name});
+    for (const ScriptMetric& metric : script.metrics)
+        if (!metric.per.empty() && ranges::count(metrics, metric.per) == 0)
+            return failure(unknownWord(Message("metric"), metric.per, metrics));
+    for (const Program& each : programRegistry())
+        if (each.isService) services.push_back(each.entry.name);
+    for (const std::string& name : program.defaults.services)
+        if (ranges::count(services, name) == 0) return failure(unknownWord(Message("service"), name, services));
+    const Result<Params> defaults = checkParams({}, program.entry);
+    return defaults ? Status(Done{}) : defaults.error();
+}
+
+}  // namespace
+
+Status readScriptDeclaration(std::string_view json, Program& program, ProgramScript& script) {
+    constexpr std::size_t kMaxDeclared = 100;
+    constexpr Text kTooMany("a program may declare at most %1");
+    Status read = readFields(Json::parse(json, nullptr, false), "program", [&](Fields& f) {
+        std::vector<std::string> faults;
+        f.key("description").text(program.entry.description);
+        f.key("reference").text(program.entry.reference);
+        f.key("nodes").whole(program.defaults.nodes, 1, ScriptNode::kMaxProcesses);
+        f.key("duration").time(program.defaults.duration);
+        f.key("workload").text(program.defaults.workload);
+        f.key("services").texts(program.defaults.services);
+        f.key("faults").texts(faults);
+        if (f.has("faults")) program.tolerates = faults;
+        f.key("params").atMost(kMaxDeclared, kTooMany).objects("parameter", program.entry.params, describeScriptParam);
+        f.key("metrics").atMost(kMaxDeclared, kTooMany).objects("metric", script.metrics, describeScriptMetric);
+        declareLuaOnly(f.key("invariants"));
+    });
+    if (!read) return read;
+    if (ranges::count(script.metrics, "messages", &ScriptMetric::name) == 0) {
+        script.metrics.emplace_back().name = "messages";
+        script.metrics.back().of = ScriptMetric::Of::messages;
+    }
+    for (const ScriptMetric& metric : script.metrics) program.words.figures.push_back(metric.title());
+    for (const ParamDef& param : program.entry.params)
+        if (param.name == "count" && param.type == ParamType::integer && param.low >= 0) program.sizes = {param.name};
+    return checkScriptNames(program, script);
+}
+
+}  // namespace loom

@@ -1,0 +1,15 @@
+// Programs of remote calls as jobs.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "core/workloads/system_job.h"
+#include "core/features/ray/model/remote_description.h"
+
+namespace loom {
+
+// The job has remote calls for Ray, and a task graph for all other systems.
+SystemJob jobOfRemote(const std::shared_ptr<const RemoteDescription>& description, std::uint64_t seed);
+
+}  // namespace loom

@@ -1,0 +1,60 @@
+#include "core/features/schedulers/search/search_scheduler.h"
+
+#include <algorithm>
+#include <cstdio>
+
+#include "core/schedule/planning/gang_index.h"
+#include "core/schedule/planning/plan_bounds.h"
+#include "core/schedule/planning/priority_order.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::uint64_t kPlans = 2000;              // where the user leaves it open, if they
+constexpr std::uint64_t kMostPlacements = 20'000'000;  // place no more tasks than this in all
+
+constexpr std::uint64_t kGangCost = 100;  // of a task in a plan with gangs, which looks at every node, in placements
+
+std::uint64_t plansFor(const TaskGraph& graph) {
+    return std::clamp<std::uint64_t>(kMostPlacements / (hasGangs(graph) ? kGangCost : 1) / (graph.taskCount() + 1), 1, kPlans);
+}
+
+}  // namespace
+
+Hunt::Hunt(const View& view, const SearchBudget& budget, const SearchWatch& watch, SearchReport& report)
+    : view_(view),
+      decoder_(view),
+      random_(view.seed, Purpose::scheduler, 0),
+      budget_(budget, plansFor(view.estimate.graph()), watch),
+      report_(report) {
+    report_ = {};
+    report_.bound = PlanBounds(view.estimate).least;
+    evaluate(decoder_.heft());
+}
+
+Time Hunt::evaluate(const PlanCode& code) {
+    const Time makespan = decoder_.makespan(code);
+    ++report_.evaluations;
+    if (makespan < report_.makespan()) {
+        report_.offer(makespan);
+        best_ = code;
+    }
+    return makespan;
+}
+
+void SearchScheduler::plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) {
+    Hunt hunt(view, budget_, watch_, report_);
+    if (view.cancelled()) return;
+    const Time heft = hunt.shortest();
+    if (!hunt.best().order.empty() && !hunt.isOver()) search(hunt);
+    char gained[32];
+    std::snprintf(gained, sizeof gained, "%.2f",
+                  heft == Time::zero() ? 0 : (1 - hunt.shortest().seconds() / heft.seconds()) * 100);
+    const Message rule =
+        Message("%1: part of the best of %2 plans, %3 % shorter than HEFT's", {name_, report_.evaluations, gained});
+    priorities_ = meanUpwardRanks(view.estimate, Averaging::pairs);
+    hunt.decoder().emit(hunt.best(), {rule, kEftScore}, priorities_, log, placements);
+}
+
+}  // namespace loom

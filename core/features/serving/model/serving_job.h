@@ -1,0 +1,111 @@
+// A model and the requests that it has to answer. How it is spread over GPUs is the system's business.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/base/spec.h"
+#include "core/features/training/model/training_job.h"
+
+namespace loom {
+
+inline constexpr std::uint32_t kMaxServingRequests = 4'000'000, kMaxRequestTokens = 1 << 24;
+
+// Bytes per number. Those of quantised weights include their share of the scales and zero points.
+struct ModelPrecision {
+    std::string name = "16-bit";
+    double attentionBytes = 2;      // the projections of attention
+    double feedForwardBytes = 2;    // the feed-forward blocks, with all experts
+    double embeddingBytes = 2;      // the embedding and the output layer
+    double kvBytes = 2;             // the KV cache, unless the system sets its type
+    bool eightBitProducts = false;  // activations are quantised too, so the layers' products can run at the GPU's 8-bit peak
+};
+
+// In a hybrid model, recurrent layers such as Mamba or linear attention replace most layers of attention. They keep a state of
+// fixed size for each request, and nothing for each token. All members are 0 for any other model.
+struct HybridLayers {
+    std::uint32_t attention = 0, recurrent = 0;
+    double otherWeights = 0;  // of all these layers, beyond the projections of plain attention
+    double stateBytes = 0;    // of one request in all layers
+};
+
+struct LanguageModel {
+    Transformer shape;  // `sequence` is the longest context, or 0 if that is not known
+    ModelPrecision precision = {};
+    std::uint32_t rotaryKeyWidth = 0;  // cached beside the latent vector; 0: what a key is wider than a value
+    HybridLayers hybrid = {};
+
+    [[nodiscard]] double attentionLayers() const { return hybrid.recurrent > 0 ? hybrid.attention : shape.layers; }
+    // What a hybrid model has more than its shape; may be negative.
+    [[nodiscard]] double extraWeights() const;
+    [[nodiscard]] double weightBytes() const;
+    // The numbers that one layer caches for one token, on all GPUs together. Latent attention caches only the latent vector.
+    [[nodiscard]] double kvNumbersPerLayer() const;
+};
+
+// A model that answers a whole batch in one pass, such as an image classifier.
+struct BatchedModel {
+    double batchTime = 0;    // s per batch, whatever its size
+    double requestTime = 0;  // s per request
+    double work = 0;         // flop per request, whose time is added
+    double weightBytes = 0;
+
+    // `speed` is in flop/s.
+    [[nodiscard]] double secondsFor(double requests, double speed) const {
+        return batchTime + requests * (requestTime + work / speed);
+    }
+};
+
+struct ServingRequest {
+    double arrival = 0;                                  // s
+    std::uint32_t promptTokens = 1, outputTokens = 1;    // at least 1, and both 1 for a BatchedModel
+    std::uint32_t firstPrefixId = 0, prefixIdCount = 0;  // a range of ServingJob::prefixIds
+};
+
+// What a real engine took for a request, in seconds from its arrival; 0 if that was not recorded.
+struct RecordedLatency {
+    double firstToken = 0, endToEnd = 0;
+};
+
+// What a benchmark result states about the engine that it measured.
+struct RecordedEngine {
+    std::string model = {};     // as the file names it
+    std::string gpu = {};       // a name of the catalogue, or empty
+    Spec settings = {};         // parameters of the system `serving`
+    bool hasOnlyMeans = false;  // the result is a summary, so every request has the mean latencies of the whole run
+
+    [[nodiscard]] bool appliesTo(std::string_view otherGpu) const { return gpu.empty() || gpu == otherGpu; }
+};
+
+// Immutable once it is shared.
+struct ServingJob {
+    std::string name;  // the model's name
+    std::variant<LanguageModel, BatchedModel> model;
+    std::vector<ServingRequest> requests = {};  // in order of arrival; never empty
+    // If positive, at most so many requests are outstanding: the next is sent when its time has come and another has ended, and
+    // its latencies count from then. If all arrivals are 0, this is a closed loop of so many users.
+    std::uint32_t concurrency = 0;
+
+    // A prompt begins with blocks of `prefixBlockTokens` tokens, of which the last may be cut short by the prompt's end. Two
+    // prompts with the same id are equal up to the end of that block. The ids count from 0 and are below `distinctPrefixIds`.
+    std::vector<std::uint32_t> prefixIds = {};
+    std::uint32_t prefixBlockTokens = 0, distinctPrefixIds = 0;
+
+    std::optional<double> poissonRate = {};      // requests/s, if the arrivals were drawn from a Poisson process
+    std::vector<RecordedLatency> recorded = {};  // one for each request; empty unless they are those of a measured run, unchanged
+    RecordedEngine engine = {};
+
+    [[nodiscard]] std::span<const std::uint32_t> prefixOf(const ServingRequest& request) const {
+        return std::span(prefixIds).subspan(request.firstPrefixId, request.prefixIdCount);
+    }
+    // Requests per second between the first arrival and the last; 0 if all arrive at once.
+    [[nodiscard]] double meanRate() const;
+    // Makes the same requests arrive `factor` times as fast. The recorded latencies then no longer hold and are dropped.
+    void scaleRate(double factor);
+};
+
+}  // namespace loom

@@ -1,0 +1,146 @@
+#include "core/features/serving/model/step_time.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/portable.h"
+#include "core/features/training/model/group_times.h"
+#include "core/features/training/model/roofline.h"
+#include "core/features/training/model/transformer.h"
+
+namespace loom {
+
+namespace {
+
+// These three are from the times of single kernels in profiler/perf of casys-kaist/LLMServingSim, on an RTX 4090 and an RTX PRO
+// 6000. A padded decoding request costs the attention of so many queries.
+constexpr double kPaddedDecodeQueries = 88;
+// B through memory for each logit that is sampled.
+constexpr double kBytesOfSampledLogit = 8;
+// s in a layer with experts, for the kernels that route, sort and sum its tokens.
+constexpr double kExpertKernelsTime = 30e-6;
+// s to start a collective of NCCL. nccl-tests show 14 to 24 us on two GPUs (github.com/NVIDIA/nccl/issues/340).
+constexpr double kCollectiveStart = 20e-6;
+
+// The tensor ranks among which keys and values are divided. Every rank holds the whole latent vector.
+double kvShards(const RooflineStep& step) {
+    return step.model.shape.keyValueRank > 0 ? 1 : std::min(step.tensor, step.model.shape.keyHeads);
+}
+
+double servedProductTime(const RooflineStep& step, double tokens, double inner, double outer, double weightBytes) {
+    const Gpu& gpu = step.cluster.gpu;
+    return productTime(gpu, {tokens, inner, outer, step.model.precision.eightBitProducts, weightBytes}, gpu.computeEfficiency);
+}
+
+double projectionsTime(const RooflineStep& step, double tokens) {
+    const Transformer& shape = step.model.shape;
+    const double bytes = step.model.precision.attentionBytes;
+    if (shape.keyValueRank == 0) {
+        const double queriesKeysValues = shape.queryWidth() / step.tensor + step.model.kvNumbersPerLayer() / kvShards(step);
+        return servedProductTime(step, tokens, shape.width, queriesKeysValues, bytes) +
+               servedProductTime(step, tokens, shape.valueWidth() / step.tensor, shape.width, bytes);
+    }
+    double time = 0;
+    for (const auto [inner, outer] : latentProjections(shape, step.tensor))
+        time += servedProductTime(step, tokens, inner, outer, bytes);
+    return time;
+}
+
+// The time of `blocks` feed-forward blocks with `tokens` each, which share their two kernels, and of the activation function.
+double feedForwardTime(const RooflineStep& step, double tokens, double inner, double blocks = 1) {
+    const Transformer& shape = step.model.shape;
+    const double bytes = step.model.precision.feedForwardBytes, up = (shape.gated ? 2 : 1) * inner;
+    const double one = servedProductTime(step, tokens, shape.width, up, bytes) +
+                       servedProductTime(step, tokens, inner, shape.width, bytes) +
+                       memoryPassTime(step.cluster.gpu, 2 * tokens * (up + inner));
+    return blocks * one - (blocks - 1) * 2 * step.cluster.gpu.launch;
+}
+
+// Every token chooses its experts at random, and only the chosen experts are read. `tokens` are those of all ranks.
+double expertsTime(const RooflineStep& step, double tokens) {
+    const Transformer& shape = step.model.shape;
+    const double gpus = static_cast<double>(step.tensor) * step.data,
+                 share = static_cast<double>(shape.expertsPerToken) / shape.experts;
+    const double chosen = share < 1 ? 1 - portablePow(1 - share, tokens) : 1, tokensOfExpert = tokens * share / chosen;
+    if (!step.expertParallel) return feedForwardTime(step, tokensOfExpert, shape.feedForward / gpus, chosen * shape.experts);
+    // All wait for the GPU with the most chosen experts. The largest of n normal values lies about sqrt(ln n) deviations above
+    // their mean, for the few GPUs of a replica.
+    const double held = std::ceil(shape.experts / gpus);
+    const double busiest = held * chosen + std::sqrt(held * chosen * (1 - chosen) * portableLog(gpus));
+    return feedForwardTime(step, tokensOfExpert, shape.feedForward, std::clamp(busiest, 1.0, held));
+}
+
+// The attention of all layers. Recurrent states are read and written once.
+double servedAttentionTime(const RooflineStep& step, const StepLoad& load) {
+    const Transformer& shape = step.model.shape;
+    const Gpu& gpu = step.cluster.gpu;
+    const double ofPair =
+        4 * shape.attentionWidth() * step.model.attentionLayers() / (step.tensor * gpu.attentionEfficiency * gpu.peak16);
+    const auto readTime = [&](double bytes) {
+        return gpu.memoryBandwidth > 0 ? bytes / (step.cacheEfficiency * gpu.memoryBandwidth) : 0;
+    };
+    const double read = readTime(step.kvBytesPerTokenOnGpu());
+    double pairs = gpu.padsDecodes && load.prefills > 0 ? kPaddedDecodeQueries : 1;
+    // In a decode, each head of latent attention takes the whole latent vector as its key and its value.
+    if (shape.keyValueRank > 0)
+        pairs = shape.heads * (step.model.kvNumbersPerLayer() + shape.keyValueRank) / (2 * shape.attentionWidth());
+    const double states = readTime(2 * (load.decodes + load.prefills) * step.model.hybrid.stateBytes / step.tensor);
+    return load.attentionPairs * ofPair + load.contextTokens * std::max(read, pairs * ofPair) + states;
+}
+
+// A request runs on one data-parallel rank, and the others wait for it.
+StepLoad loadOfBusiestRank(const StepLoad& load, double ranks) {
+    if (ranks == 1) return load;
+    const double decodes = load.decodes > 0 ? std::ceil(load.decodes / ranks) / load.decodes : 0;
+    const double prefills = load.prefillTokens > 0 ? std::max(1 / ranks, load.largestChunk / load.prefillTokens) : 0;
+    return {decodes * load.decodes, decodes * load.contextTokens,  prefills * load.prefills, prefills * load.prefillTokens,
+            load.largestChunk,      prefills * load.attentionPairs};
+}
+
+}  // namespace
+
+double RooflineStep::kvBytesPerTokenOnGpu() const {
+    return model.attentionLayers() * model.kvNumbersPerLayer() * model.precision.kvBytes / kvShards(*this);
+}
+
+double RooflineStep::weightBytesOnGpu() const {
+    const double routed =
+        model.shape.layers * (layerWeights(model.shape) - sharedWeights(model.shape)) * model.precision.feedForwardBytes;
+    return (model.weightBytes() - (model.shape.experts > 1 ? routed - routed / data : 0)) / tensor;
+}
+
+double RooflineStep::seconds(const StepLoad& load) const {
+    const Transformer& shape = model.shape;
+    const Gpu& gpu = cluster.gpu;
+    const StepLoad rank = loadOfBusiestRank(load, data);
+    const double tokens = rank.decodes + rank.prefillTokens, activations = 2 * tokens * shape.width, shards = tensor;
+
+    const double projections = 1 + model.extraWeights() / (shape.layers * attentionWeights(shape));
+    // Each of a layer's two norms reads and writes the activations and the residual.
+    double layer = projections * projectionsTime(*this, tokens) + memoryPassTime(gpu, 8 * activations);
+    if (tensor > 1) layer += 2 * groupAllReduceTime(cluster, {shards, 1}, activations);
+    if (shape.sharedFeedForward() > 0) layer += feedForwardTime(*this, tokens, shape.sharedFeedForward() / shards);
+    if (shape.experts == 1) {
+        layer += shape.expertShare() * feedForwardTime(*this, tokens, shape.feedForward / shards);
+    } else {
+        // By default vLLM gathers the tokens of all ranks and reduce-scatters the results, which together is an all-reduce.
+        const double exchange =
+            data == 1
+                ? 0
+                : 2 * kCollectiveStart + groupAllReduceTime(cluster, {static_cast<double>(data), shards}, data * activations);
+        layer += shape.expertShare() *
+                 (expertsTime(*this, std::max(1.0, load.decodes + load.prefillTokens)) + kExpertKernelsTime + exchange);
+    }
+
+    const double sampled = rank.decodes + rank.prefills, bytes = model.precision.embeddingBytes;
+    const double output = servedProductTime(*this, sampled, shape.width, shape.vocabulary / shards, bytes) +
+                          memoryPassTime(gpu, kBytesOfSampledLogit * sampled * shape.vocabulary);
+    return shape.layers * layer + servedAttentionTime(*this, rank) + output;
+}
+
+double StepTime::seconds(const StepLoad& load) const {
+    return slowdown * (linear.base + linear.prefillToken * load.prefillTokens + linear.decodeToken * load.decodes +
+                       linear.contextToken * load.contextTokens + (roofline ? roofline->seconds(load) : 0));
+}
+
+}  // namespace loom

@@ -1,0 +1,13 @@
+// The metrics and tables of a serving run, defined as in vLLM's benchmarks/serve.py. Percentiles are by nearest rank.
+#pragma once
+
+#include "core/features/serving/system/serving_history.h"
+#include "core/features/serving/system/serving_plan.h"
+
+namespace loom {
+
+std::vector<Figure> servingFigures(const ServingPlan& plan, const ServingHistory& history);
+std::vector<SystemTable> servingTables(const ServingPlan& plan, const ServingHistory& history);
+Message servingSummary(const ServingPlan& plan, std::span<const Figure> figures);
+
+}  // namespace loom

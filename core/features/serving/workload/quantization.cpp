@@ -1,0 +1,115 @@
+#include "core/features/serving/workload/quantization.h"
+
+#include "core/base/typed_text.h"
+#include "core/io/text/column_matcher.h"
+
+namespace loom {
+
+namespace {
+
+struct WeightFormat {
+    std::string_view name = "none";
+    double bits = 16;  // per weight, with its share of the scales
+    bool quantisesActivations = false;
+};
+
+// A group of 128 integers has a 16-bit scale and a zero point. MX formats have an 8-bit scale for 32 weights, and NVFP4 for 16.
+// Products of 4-bit activations count as 8-bit ones, because the catalogue of GPUs has no 4-bit peaks.
+constexpr double kGroupedInt4Bits = 4 + 20.0 / 128;
+constexpr WeightFormat kWeightFormats[]{{},
+                                        {"fp8", 8, true},
+                                        {"int8", 8, true},
+                                        {"int4", kGroupedInt4Bits},
+                                        {"awq", kGroupedInt4Bits},
+                                        {"gptq", kGroupedInt4Bits},
+                                        {"mxfp4", 4.25},
+                                        {"nvfp4", 4.5, true}};
+
+// Also knows names such as "fbgemm_fp8" and "W4A16_NVFP4".
+std::optional<WeightFormat> weightFormatNamed(std::string_view written) {
+    const std::string name = lowerCase(written);
+    for (WeightFormat format : kWeightFormats) {
+        if (name.find("a16") != std::string::npos) format.quantisesActivations = false;
+        if (name.find(format.name) != std::string::npos) return format;
+    }
+    return std::nullopt;
+}
+
+// `config` is a whole configuration, one of its `config_groups` or one of its `quantized_layers`.
+std::optional<WeightFormat> weightFormatOf(const JsonValue& config) {
+    // bitsandbytes: Dettmers et al., QLoRA, 2023, section 3.
+    if (config["load_in_4bit"].isTrue()) return WeightFormat{.bits = config["bnb_4bit_use_double_quant"].isTrue() ? 4.127 : 4.5};
+    if (config["load_in_8bit"].isTrue()) return WeightFormat{.bits = 8};
+    const JsonValue weights = config["weights"] ? config["weights"] : config;
+    for (const char* key : {"num_bits", "bits", "w_bit"}) {
+        const double bits = weights[key].number().value_or(0), group = weights["group_size"].number().value_or(0);
+        if (bits < 1 || bits > 16) continue;
+        const double perGroup = weights["type"].text() == "float" ? 8 : weights["symmetric"].isTrue() ? 16 : 16 + bits;
+        return WeightFormat{.bits = bits + (group >= 1 ? perGroup / group : 0),
+                            .quantisesActivations = config["input_activations"]["num_bits"].number().value_or(16) <= 8};
+    }
+    return weightFormatNamed(config[config["quant_algo"] ? "quant_algo" : "quant_method"].text());
+}
+
+// Applies a format to what a module's name or pattern covers. The middle layer stands for all, its queries for its attention, and
+// its routed experts or its last projection for its feed-forward block.
+void quantiseModule(const std::string& pattern, const WeightFormat& format, std::uint32_t layers, ModelPrecision& precision) {
+    std::string name = " ";
+    for (const std::string& word : wordsOfTitle(pattern, {"_.:*$^\\+", ""})) {
+        if (word == std::to_string(layers / 2) || isListedWord(word, " re d model language layers backbone ")) continue;
+        name += word;
+    }
+    const auto isAmong = [&](std::string_view list) { return list.find(name + " ") != std::string_view::npos; };
+    if (isAmong(" linear attn selfattn linearattn attention qproj selfattnqproj selfattnqbproj linearattninprojqkv "))
+        precision.attentionBytes = format.bits / 8;
+    const bool isQuantised = format.bits < 16;
+    if (isQuantised && (isAmong(" linear mlp downproj mlpdownproj ") ||
+                        (name.find("experts") != std::string::npos && name.find("shared") == std::string::npos))) {
+        precision.feedForwardBytes = format.bits / 8;
+        precision.eightBitProducts = format.quantisesActivations;
+    }
+}
+
+}  // namespace
+
+std::vector<std::string> quantizationNames() {
+    std::vector<std::string> names;
+    for (const WeightFormat& format : kWeightFormats) names.emplace_back(format.name);
+    return names;
+}
+
+ModelPrecision precisionOfScheme(std::string_view name) {
+    const WeightFormat format = weightFormatNamed(name).value_or(WeightFormat());
+    ModelPrecision precision;
+    if (format.bits < 16) precision.name = format.name;
+    quantiseModule("Linear", format, 0, precision);
+    return precision;
+}
+
+std::optional<ModelPrecision> precisionOfConfig(const JsonValue& config, std::uint32_t layers) {
+    ModelPrecision precision;
+    const auto quantise = [&](const std::string& modules, const JsonValue& scheme) {
+        if (const std::optional<WeightFormat> format = weightFormatOf(scheme))
+            quantiseModule(modules, *format, layers, precision);
+    };
+    quantise("Linear", config);
+    config["config_groups"].eachMember([&](const JsonValue& group) {
+        if (!group["targets"]) quantise("Linear", group);
+        group["targets"].each([&](const JsonValue& target) { quantise(target.text(), group); });
+    });
+    config["quantized_layers"].eachMember([&](const JsonValue& layer) { quantise(layer.key(), layer); });
+    for (const char* key : {"ignore", "ignored_layers", "exclude_modules", "modules_to_not_convert", "llm_int8_skip_modules"})
+        config[key].each([&](const JsonValue& modules) { quantiseModule(modules.text(), {}, layers, precision); });
+    config["dynamic"].eachMember([&](const JsonValue& rule) {  // of GPTQModel
+        if (rule.key().starts_with("-:")) quantiseModule(rule.key().substr(2), {}, layers, precision);
+    });
+    for (const char* key : {"kv_cache_scheme", "kv_cache_quant_algo"})
+        if (config[key].text() == "FP8" || config[key]["num_bits"].number() == 8.0) precision.kvBytes = 1;
+    if (precision.feedForwardBytes == 2 && precision.kvBytes == 2) return std::nullopt;
+    precision.name = lowerCase(config[config["quant_algo"] ? "quant_algo" : "quant_method"].text());
+    if (precision.name.empty() || precision.name.size() > 40)
+        precision.name = std::to_string(static_cast<int>(8 * precision.feedForwardBytes)) + "-bit";
+    return precision;
+}
+
+}  // namespace loom

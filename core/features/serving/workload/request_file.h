@@ -1,0 +1,38 @@
+// Requests to a model, from a trace or from the result of a benchmark.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+#include "core/features/serving/model/serving_job.h"
+
+namespace loom {
+
+struct RequestFileOptions {
+    bool needsLengths = true;                     // otherwise only arrivals are read
+    std::uint32_t maxRows = kMaxServingRequests;  // the rest of a longer trace is not read
+    std::optional<std::uint32_t> result = {};     // which of several benchmark results, from 1; unset: the last
+};
+
+struct RequestFile {
+    ServingJob job = {};  // without a model; the first request arrives at 0, and there is a recorded latency for each or for none
+    bool hasArrivals = true;
+    bool isCutShort = false;  // by `maxRows`
+    // What a benchmark without arrivals was asked for. A rate of 0 sends all requests at once.
+    std::optional<double> rate = {};
+    double burstiness = 1;
+    std::string gpu = {}, quantization = {};  // as the file names them
+    Messages warnings = {};
+};
+
+// Decides by the beginning of the text.
+bool isRequestFile(std::string_view beginning);
+// The place of an error is a line or a key.
+Result<RequestFile> parseRequestFile(std::string_view text, const RequestFileOptions& options);
+// Adds the engine's settings from the meta.json that LLMServingSim's benchmark writes beside its requests.
+Status readEngineFile(std::string_view text, RequestFile& file);
+
+}  // namespace loom

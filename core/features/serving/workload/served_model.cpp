@@ -1,0 +1,183 @@
+#include "core/features/serving/workload/served_model.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/base/join.h"
+#include "core/base/typed_text.h"
+#include "core/features/training/model/transformer.h"
+#include "core/io/text/column_matcher.h"
+#include "core/io/text/json_fault.h"
+#include "core/features/serving/workload/quantization.h"
+#include "core/features/serving/workload/request_formats.h"
+#include "core/features/serving/workload/served_config.h"
+
+namespace loom {
+
+namespace {
+
+constexpr const char* kDefaultServedModel = "llama3-8b";
+
+struct KnownServedModel {
+    const char* name;
+    Transformer shape;
+    const char* quantization = "none";
+};
+
+// The shapes are those of each model's config.json. The longest context differs between a model's versions, so it is left open.
+std::vector<KnownServedModel> knownServedModels() {
+    std::vector<KnownServedModel> models{
+        {"qwen3-8b", {36, 4096, 32, 8, 12288, 151936, 0, 1, 1, true, false, 128}},
+        {"qwen3-32b", {64, 5120, 64, 8, 25600, 151936, 0, 1, 1, true, false, 128}},
+        {"qwen3-30b-a3b", {48, 2048, 32, 4, 768, 151936, 0, 128, 8, true, false, 128}},
+        {"qwen3-235b-a22b", {94, 4096, 64, 4, 1536, 151936, 0, 128, 8, true, false, 128}},
+        {"deepseek-v3", {61, 7168, 128, 128, 2048, 129280, 0, 256, 8, true, false, 192, 128, 1536, 512, 1, 3, 18432}, "fp8"}};
+    for (const KnownTransformer& known : knownTransformers()) {
+        if (known.name.starts_with("gpt-")) continue;  // shapes of training benchmarks
+        models.push_back({known.name.c_str(), known.shape});
+        models.back().shape.sequence = 0;
+    }
+    return models;
+}
+
+// Finds "llama3-8b" in "meta-llama/Llama-3.1-8B-Instruct": the versions of Llama 3 have the same shapes.
+std::string knownModelIn(const std::string& written) {
+    std::string text = lowerCase(written);
+    for (const char* version : {"3.1-", "3.3-"})
+        if (const std::size_t at = text.find(version); at != std::string::npos) text.erase(at + 1, 2);
+    std::vector<std::string> names;
+    for (const KnownServedModel& known : knownServedModels()) names.emplace_back(known.name);
+    if (!text.ends_with("gpt2")) std::erase(names, "gpt2");  // gpt2-xl is another size
+    return nameSpeltIn(text, names);
+}
+
+std::string quantizationSpeltIn(std::string_view text) {
+    if (std::string name = nameSpeltIn(text, quantizationNames()); !name.empty()) return name;
+    for (const auto& [word, name] : {std::pair("w4a16", "int4"), {"4bit", "int4"}, {"w8a8", "int8"}, {"fp4", "nvfp4"}})
+        if (!nameSpeltIn(text, {word}).empty()) return name;
+    return {};
+}
+
+Error unknownServedModel(const std::string& name) {
+    return failure("parameter 'model' must be the path of a config.json or one of %1, not '%2'",
+                   {joinTexts(knownServedModels(), ", ", &KnownServedModel::name), name});
+}
+
+// Older checkpoints of NVIDIA's ModelOpt state their quantisation in a file beside the config.json.
+Result<ModelPrecision> precisionOfCheckpoint(const JsonValue& whole, const std::string& path, std::uint32_t layers,
+                                             const JobSources& sources) {
+    JsonValue config;
+    for (const JsonValue& candidate : {whole["compression_config"], whole["text_config"]["quantization_config"],
+                                       whole["llm_config"]["quantization_config"], whole["quantization_config"]})
+        if (candidate.kind() == JsonKind::object) config = candidate;
+    JsonPicker picker(64);
+    const bool looksBeside = !config && path.ends_with("config.json");
+    const Result<std::string> beside =
+        looksBeside ? sources.read(std::string(path).insert(path.rfind("config.json"), "hf_quant_")) : std::string();
+    if (beside && picker.read(*beside, true) == JsonPicker::Outcome::whole) config = picker.value()["quantization"];
+    if (!config) return ModelPrecision();
+    std::optional<ModelPrecision> precision = precisionOfConfig(config, layers);
+    if (!precision)
+        return Error{path, "quantization_config",
+                     Message("this quantisation is not known; set 'quantization' to the nearest scheme")};
+    if (whole["expert_dtype"].text() == "fp4") precision->feedForwardBytes = precisionOfScheme("mxfp4").feedForwardBytes;
+    return *precision;
+}
+
+Status readServedModel(const std::string& path, const JobSources& sources, bool readsPrecision, ServingJob& job,
+                       Messages& warnings) {
+    const Result<std::string> text = sources.read ? sources.read(path) : unknownServedModel(path);
+    if (!text) return path.find(".json") == std::string::npos ? unknownServedModel(path) : text.error();
+    const std::string valid = withoutPythonNumbers(*text);
+    if (const std::optional<Error> fault = grammarFault(valid)) return fault->in(path);
+    JsonPicker picker(64);
+    if (picker.read(valid, true) != JsonPicker::Outcome::whole) return Error{path, {}, picker.cause()};
+    const Result<ServedConfig> config = parseServedConfig(valid);
+    if (!config) return config.error().in(path);
+    const ModelConfig& plain = config->plain;
+    warnings.insert(warnings.end(), plain.warnings.begin(), plain.warnings.end());
+
+    const Result<ModelPrecision> precision =
+        readsPrecision ? precisionOfCheckpoint(picker.value(), path, plain.shape.layers, sources) : ModelPrecision();
+    if (!precision) return precision.error();
+    job.name = plain.name;
+    job.model = LanguageModel{plain.shape, *precision, config->rotaryKeyWidth, config->hybrid};
+    return Done{};
+}
+
+}  // namespace
+
+std::string nameSpeltIn(std::string_view text, const std::vector<std::string>& names) {
+    const std::vector<std::string> parts = wordsOfTitle(lowerCase(text), {"_-./\\,()", ""});
+    std::string longest;
+    for (const std::string& name : names) {
+        std::string letters = name;
+        std::erase(letters, '-');
+        for (std::size_t first = 0; first < parts.size() && name.size() > longest.size(); ++first) {
+            std::string spelt;
+            for (std::size_t i = first; i < parts.size() && spelt.size() < letters.size(); ++i) spelt += parts[i];
+            if (spelt == letters) longest = name;
+        }
+    }
+    return longest;
+}
+
+Status setServedModel(const Params& params, const JobSources& sources, const std::string& recordedQuantization, ServingJob& job,
+                      Messages& warnings) {
+    const std::string &given = params.text("model"), &recorded = job.engine.model;
+    std::string scheme = params.text("quantization");
+    if (scheme == "auto") scheme = quantizationSpeltIn(recordedQuantization);
+    if (namesJobFile(given)) {
+        if (Status read = readServedModel(given, sources, scheme.empty(), job, warnings); !read) return read;
+        if (!scheme.empty()) std::get<LanguageModel>(job.model).precision = precisionOfScheme(scheme);
+        return Done{};
+    }
+    const std::string& named = given.empty() ? recorded : given;
+    job.name = knownModelIn(named);
+    if (job.name.empty() && !given.empty()) return unknownServedModel(given);
+    if (job.name.empty()) {
+        job.name = kDefaultServedModel;
+        if (!params.text("requests").empty())
+            warnings.push_back(
+                Message("%select{the shape of '%2' is not known|the file names no model}1, so %3 is assumed; 'model' takes the "
+                        "path of a config.json",
+                        {recorded.empty(), recorded, job.name}));
+    }
+    if (scheme.empty()) scheme = quantizationSpeltIn(named);
+    for (const KnownServedModel& known : knownServedModels())
+        if (known.name == job.name)
+            job.model = LanguageModel{known.shape, precisionOfScheme(scheme.empty() ? known.quantization : scheme)};
+    return Done{};
+}
+
+bool mayBeCalled(const LanguageModel& model, const std::string& name) {
+    if (!quantizationSpeltIn(name).empty() && model.precision.feedForwardBytes == 2) return false;
+    const double total = totalWeights(model.shape) + model.extraWeights(),
+                 active = activeWeights(model.shape) + model.extraWeights();
+    const std::string knownName = knownModelIn(name);
+    for (const KnownServedModel& known : knownServedModels())
+        if (known.name == knownName) return known.shape.layers == model.shape.layers && known.shape.width == model.shape.width;
+    // A size such as "7B" is rounded, may include a vision encoder, and counts only the active weights of Llama 4.
+    constexpr double kSizeTolerance = 0.3;
+    for (const std::string& word : wordsOfTitle(lowerCase(name.substr(name.rfind('/') + 1)), {"_-:", ""}))
+        if (const Result<double> size = parseQuantity(word.substr(0, word.size() - 1), Dimension::number);
+            size && word.ends_with('b'))
+            return std::min(std::abs(total / 1e9 - *size), std::abs(active / 1e9 - *size)) < kSizeTolerance * *size;
+    return true;
+}
+
+bool servesRecordedModel(const Params& params, const ServingJob& job) {
+    const std::string name = knownModelIn(job.engine.model);
+    const LanguageModel& model = std::get<LanguageModel>(job.model);
+    const bool wasQuantised = !quantizationSpeltIn(job.engine.model).empty();
+    if (params.text("quantization") != "auto") return false;
+    if (params.text("model").empty()) return !name.empty();
+    for (const KnownServedModel& known : knownServedModels())
+        if (known.name == name)
+            return totalWeights(known.shape) == totalWeights(model.shape) &&
+                   wasQuantised == (model.precision.feedForwardBytes < 2);
+    return namesJobFile(params.text("model"));
+}
+
+}  // namespace loom

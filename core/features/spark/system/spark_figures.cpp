@@ -1,0 +1,106 @@
+// What the pages of Spark's UI show of a run.
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "core/features/spark/system/spark_messages.h"
+#include "core/features/spark/system/spark_plan.h"
+#include "core/systems/system_figures.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kSparkNoCell = std::numeric_limits<double>::quiet_NaN();
+
+// The seconds by job, from the first launch to the last end of the stages that were run for it.
+std::vector<double> sparkJobSpans(const SparkPlan& plan, const SystemTotals& totals) {
+    std::vector<Time> first(plan.jobs.size(), Time::never()), last(plan.jobs.size());
+    for (std::size_t s = 0; s < plan.stages.size(); ++s) {
+        const std::uint32_t job = plan.flow->stages[s].action;
+        if (totals.stages[s].lastCommit.isNever()) continue;
+        first[job] = std::min(first[job], totals.stages[s].firstBegin);
+        last[job] = std::max(last[job], std::min(totals.stages[s].lastCommit, totals.jobs[job].ended));
+    }
+    std::vector<double> spans;
+    for (std::size_t job = 0; job < first.size(); ++job)
+        spans.push_back(first[job] > last[job] ? kSparkNoCell : (last[job] - first[job]).seconds());
+    return spans;
+}
+
+SystemTable sparkReplayTable(const SparkPlan& plan, const SystemTotals& totals) {
+    SystemTable table{{"recordedJobs", Text("Jobs of the log, from their first task to their last")}, {"job", Text("job")}};
+    table.columns = {{{"recorded", Text("recorded")}, Dimension::time},
+                     {{"simulated", Text("simulated", "spark")}, Dimension::time},
+                     {{"error", Text("relative error")}}};
+    const std::vector<double> spans = sparkJobSpans(plan, totals);
+    for (std::size_t job = 0; job < spans.size(); ++job) {
+        const std::optional<RecordedAction>& log = plan.flow->actions[job].recorded;
+        if (!log) continue;
+        const double recorded = log->lastTask - log->firstTask;
+        table.rows.push_back(plan.jobs[job]);
+        table.cells.insert(table.cells.end(), {recorded, spans[job], recorded > 0 ? spans[job] / recorded - 1 : kSparkNoCell});
+    }
+    return table;
+}
+
+SystemTable sparkStageTable(const SparkPlan& plan, const SystemTotals& totals) {
+    SystemTable table{{"stageAttempts", Text("Attempts of stages")}, {"stage", plan.system->words.stage}};
+    table.columns = {{{"partitions", Text("partitions", "spark")}},
+                     {{"tasks", Text("tasks")}},
+                     {{"submissions", Text("submitted")}},
+                     {{"redone", Text("tasks done again")}},
+                     {{"shuffleReadBlocked", Text("shuffle read blocked")}, Dimension::time}};
+    for (std::size_t s = 0; s < plan.stages.size(); ++s) {
+        const StageTotals& stage = totals.stages[s];
+        table.rows.push_back(plan.flow->stages[s].name);
+        table.cells.insert(table.cells.end(), {static_cast<double>(plan.flow->stages[s].tasks),
+                                               static_cast<double>(plan.stages[s].tasks), static_cast<double>(stage.submissions),
+                                               static_cast<double>(stage.redone), stage.seconds(AttemptPhase::fetching)});
+    }
+    return table;
+}
+
+}  // namespace
+
+std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& totals) {
+    const auto count = [&](SparkRule rule) { return totals.timesApplied(rule, rule); };
+    const auto shuffle = static_cast<std::size_t>(FlowPurpose::shuffle);
+    const auto allSlots = static_cast<double>(plan.slots());
+    double attempts = 0, waves = 0, shuffling = 0;
+    for (const StageTotals& stage : totals.stages) {
+        attempts += stage.submissions;
+        waves += std::ceil(static_cast<double>(stage.commits) / allSlots);
+        // Waves fetch in turns, with computing between them.
+        shuffling += static_cast<double>(stage.attempts) > allSlots || stage.submissions > 1
+                         ? stage.seconds(AttemptPhase::fetching) / std::clamp(static_cast<double>(stage.attempts), 1.0, allSlots)
+                         : (stage.lastFlow[shuffle] - stage.firstFlow[shuffle]).seconds();
+    }
+    const double hits = count(SparkRule::memoryHit) + count(SparkRule::diskHit) + count(SparkRule::remoteHit);
+    const double misses = count(SparkRule::cacheMiss) + count(SparkRule::cacheRecomputed);
+    std::vector<Figure> all = {{"stageAttempts", attempts, ""},
+                               {"waves", waves, ""},
+                               {"shuffleWriteBytes", totals.all.bytesOf(FlowPurpose::mapOutput), "B"},
+                               {"shuffleReadBytes", totals.all.bytes[shuffle], "B"},
+                               {"shuffleRemoteBytes", totals.all.remoteBytes[shuffle], "B"},
+                               {"shuffleReadBlocked", totals.all.seconds(AttemptPhase::fetching), "s"},
+                               {"shuffleTime", shuffling, "s"},
+                               {"spilledBytes", totals.all.bytesOf(FlowPurpose::spill), "B"},
+                               {"cacheMisses", misses, ""},
+                               {"cacheHitRate", hits / std::max(1.0, hits + misses), ""}};
+    const SystemTable replay = sparkReplayTable(plan, totals);
+    if (replay.rows.empty()) return all;
+    double largest = 0;
+    for (std::size_t row = 1; row <= replay.rows.size(); ++row)
+        largest = std::fmax(largest, std::abs(replay.cells[row * replay.columns.size() - 1]));
+    all.push_back({"largestJobError", largest, ""});
+    return all;
+}
+
+std::vector<SystemTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals) {
+    std::vector<SystemTable> all{sparkStageTable(plan, totals), sparkReplayTable(plan, totals)};
+    if (all.back().rows.empty()) all.pop_back();
+    return all;
+}
+
+}  // namespace loom

@@ -1,0 +1,45 @@
+// The metrics of a run's object store.
+#include <functional>
+#include <optional>
+
+#include "core/features/storage/storage_history.h"
+#include "core/results/measures/measures.h"
+
+namespace loom {
+
+namespace {
+
+template <auto figure>
+std::optional<double> ofObjectStore(const RunMeasures& of) {
+    if (of.storage() == nullptr || !of.run().scenario->storage->objectStore) return std::nullopt;
+    return static_cast<double>(std::invoke(figure, of.storage()->objects));
+}
+
+template <auto figure>
+constexpr MeasureDef objectMeasure(const char* name, MeasureUnit unit, const char* description) {
+    return {name,
+            "",
+            unit,
+            description,
+            ofObjectStore<figure>,
+            MeasureListing::forStorage,
+            Text("an object store (the key 'storage') and the records of tasks")};
+}
+
+constexpr MeasureDef kObjectMeasures[] = {
+    objectMeasure<&ObjectTraffic::gets>("objectGets", MeasureUnit::count, "requests that read from the object store"),
+    objectMeasure<&ObjectTraffic::puts>("objectPuts", MeasureUnit::count, "requests that write to the object store"),
+    objectMeasure<&ObjectTraffic::throttled>("objectsThrottled", MeasureUnit::count,
+                                             "reads and writes that waited for the object store's limit of requests"),
+    objectMeasure<&ObjectTraffic::storedBytes>("objectBytes", MeasureUnit::bytes, "data in the object store, at the end"),
+    objectMeasure<&ObjectTraffic::hitRate>("cacheHitRate", MeasureUnit::share,
+                                           "of the files that nodes read, those from their own cache"),
+    objectMeasure<&ObjectTraffic::hitBytes>("cacheHitBytes", MeasureUnit::bytes, "data that nodes read from their own cache"),
+    objectMeasure<&ObjectTraffic::evictions>("cacheEvictions", MeasureUnit::count, "files that left a cache to free space"),
+};
+
+}  // namespace
+
+std::span<const MeasureDef> objectMeasures() { return kObjectMeasures; }
+
+}  // namespace loom

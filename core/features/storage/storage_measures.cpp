@@ -1,0 +1,126 @@
+// The metrics of a run's store.
+#include <type_traits>
+
+#include "core/features/storage/storage_history.h"
+#include "core/results/measures/measures.h"
+
+namespace loom {
+
+namespace {
+
+template <auto figure>
+std::optional<double> ofStore(const RunMeasures& of) {
+    const StorageHistory* history = of.storage();
+    if (history == nullptr) return std::nullopt;
+    if constexpr (std::is_member_pointer_v<decltype(figure)>)
+        return history->*figure;
+    else
+        return figure(*history);
+}
+
+template <auto figure>
+std::optional<double> ofFileSystem(const RunMeasures& of) {
+    return of.storage() != nullptr && of.run().scenario->storage->fileSystem ? ofStore<figure>(of) : std::nullopt;
+}
+
+std::optional<double> storeRatio(double part, double whole) { return whole > 0 ? std::optional(part / whole) : std::nullopt; }
+
+using Stored = StorageHistory;
+double anyDataLoss(const Stored& of) { return of.lostBlocks > 0 ? 1 : 0; }
+double lostFileCount(const Stored& of) { return static_cast<double>(of.lostFiles.size()); }
+std::optional<double> lostBlockShare(const Stored& of) { return storeRatio(of.lostBlocks, of.blocks); }
+double lastUnderReplicated(const Stored& of) { return of.series.back().underReplicated; }
+double lastMissing(const Stored& of) { return of.series.back().missing; }
+std::optional<double> nodeLocalShare(const Stored& of) {
+    return storeRatio(of.localBytes, of.localBytes + of.rackBytes + of.remoteBytes);
+}
+std::optional<double> rackLocalShare(const Stored& of) {
+    return storeRatio(of.rackBytes, of.localBytes + of.rackBytes + of.remoteBytes);
+}
+std::optional<double> meanFileRead(const Stored& of) { return storeRatio(of.readSeconds, of.reads); }
+std::optional<double> meanFileWrite(const Stored& of) { return storeRatio(of.writeSeconds, of.writes); }
+std::optional<double> lastFileWrite(const Stored& of) {
+    return of.writes > 0 ? std::optional(of.lastWrite.seconds()) : std::nullopt;
+}
+
+std::optional<double> nameServerMemory(const RunMeasures& of) {
+    const StorageLayout* layout = of.run().scenario->storage.get();
+    return layout != nullptr && layout->fileSystem ? std::optional(layout->namespaceBytes()) : std::nullopt;
+}
+
+constexpr Text kNeedsStore("the key 'storage' and the records of tasks");
+constexpr Text kNeedsBlocks("a file system (the key 'storage') and the records of tasks");
+
+constexpr MeasureDef storeMeasure(const char* name, MeasureUnit unit, const char* description,
+                                  std::optional<double> (*read)(const RunMeasures&), Text needs = kNeedsBlocks) {
+    return {name, "", unit, description, read, MeasureListing::forStorage, needs};
+}
+
+constexpr MeasureDef kStorageMeasures[] = {
+    storeMeasure("dataLoss", MeasureUnit::share, "1 if a block was lost, else 0; its mean over seeds is the chance of a loss",
+                 ofStore<anyDataLoss>, kNeedsStore),
+    storeMeasure("lostBlocks", MeasureUnit::count, "blocks of which too few good replicas or units were left",
+                 ofFileSystem<&Stored::lostBlocks>),
+    storeMeasure("lostShare", MeasureUnit::share, "lostBlocks / blocks", ofFileSystem<lostBlockShare>),
+    storeMeasure("lostFiles", MeasureUnit::count, "files with a lost block", ofFileSystem<lostFileCount>),
+    storeMeasure("lostBytes", MeasureUnit::bytes, "data in lost blocks", ofFileSystem<&Stored::lostBytes>),
+    storeMeasure("blocks", MeasureUnit::count, "blocks of written files, at the end", ofFileSystem<&Stored::blocks>),
+    storeMeasure("storedBytes", MeasureUnit::bytes, "disk space of all replicas and units, at the end",
+                 ofFileSystem<&Stored::usedBytes>),
+    storeMeasure("storageSkew", MeasureUnit::number, "data of the fullest live node / their mean, at the end",
+                 ofFileSystem<&Stored::skew>),
+    storeMeasure("underReplicated", MeasureUnit::count, "under-replicated but readable blocks, at the end",
+                 ofFileSystem<lastUnderReplicated>),
+    storeMeasure("peakUnderReplicated", MeasureUnit::count, "under-replicated but readable blocks, at most",
+                 ofFileSystem<&Stored::peakUnderReplicated>),
+    storeMeasure("missingBlocks", MeasureUnit::count, "blocks that cannot be read until a node returns, at the end",
+                 ofFileSystem<lastMissing>),
+    storeMeasure("peakMissingBlocks", MeasureUnit::count, "blocks that cannot be read until a node returns, at most",
+                 ofFileSystem<&Stored::peakMissing>),
+    storeMeasure("exposedSeconds", MeasureUnit::seconds, "time in which some block was under-replicated",
+                 ofFileSystem<&Stored::exposedSeconds>),
+    storeMeasure("unreadableSeconds", MeasureUnit::seconds, "time in which some block was missing or lost",
+                 ofFileSystem<&Stored::unavailableSeconds>),
+    storeMeasure("deadNodes", MeasureUnit::count, "times the name server declared a node dead", ofFileSystem<&Stored::deadNodes>),
+    storeMeasure("timeToDead", MeasureUnit::seconds, "from a node's silence until it is declared dead, mean",
+                 ofFileSystem<&Stored::detection>, Text("a file system whose name server declared a node dead")),
+    storeMeasure("repairedCopies", MeasureUnit::count, "replicas and units made again", ofFileSystem<&Stored::repairedCopies>),
+    storeMeasure("repairBytes", MeasureUnit::bytes, "traffic of repairs", ofFileSystem<&Stored::repairBytes>),
+    storeMeasure("repairSeconds", MeasureUnit::seconds, "from the first repair after a loss to the last, added up",
+                 ofFileSystem<&Stored::repairSeconds>),
+    storeMeasure("surplusCopies", MeasureUnit::count, "replicas and units deleted because there were too many",
+                 ofFileSystem<&Stored::surplusCopies>),
+    storeMeasure("balancedBytes", MeasureUnit::bytes, "traffic of the balancer", ofFileSystem<&Stored::balancedBytes>),
+    storeMeasure("corruptCopies", MeasureUnit::count, "replicas and units that became corrupt, or were made from such",
+                 ofFileSystem<&Stored::corruptCopies>),
+    storeMeasure("condemnedCopies", MeasureUnit::count, "corrupt replicas and units that a checksum found",
+                 ofFileSystem<&Stored::condemnedCopies>),
+    storeMeasure("nameServerDownSeconds", MeasureUnit::seconds, "time without a name server",
+                 ofFileSystem<&Stored::nameServerDownSeconds>),
+    storeMeasure("nameServerMemory", MeasureUnit::bytes, "150 B for each file and block", nameServerMemory),
+    storeMeasure("locality", MeasureUnit::share, "of the blocks' bytes that were read, those from the reader's own disk",
+                 ofFileSystem<nodeLocalShare>, Text("a read from a file system")),
+    storeMeasure("rackLocality", MeasureUnit::share,
+                 "of the blocks' bytes that were read, those from others in the reader's rack", ofFileSystem<rackLocalShare>,
+                 Text("a read from a file system")),
+    storeMeasure("degradedReads", MeasureUnit::count, "parity units read in place of data units",
+                 ofFileSystem<&Stored::degradedReads>),
+    storeMeasure("fileReads", MeasureUnit::count, "files read from the store", ofStore<&Stored::reads>, kNeedsStore),
+    storeMeasure("failedReads", MeasureUnit::count, "reads from the store that broke off", ofStore<&Stored::failedReads>,
+                 kNeedsStore),
+    storeMeasure("wrongReads", MeasureUnit::count, "reads from the store that gave corrupt data", ofStore<&Stored::wrongReads>,
+                 kNeedsStore),
+    storeMeasure("fileWrites", MeasureUnit::count, "files written to the store", ofStore<&Stored::writes>, kNeedsStore),
+    storeMeasure("meanReadTime", MeasureUnit::seconds, "of a file from the store", ofStore<meanFileRead>,
+                 Text("a read from a store")),
+    storeMeasure("meanWriteTime", MeasureUnit::seconds, "of a file to the store", ofStore<meanFileWrite>,
+                 Text("a write to a store")),
+    storeMeasure("lastWrite", MeasureUnit::seconds, "when the last file was written to the store", ofStore<lastFileWrite>,
+                 Text("a write to a store")),
+};
+
+}  // namespace
+
+std::span<const MeasureDef> storageMeasures() { return kStorageMeasures; }
+
+}  // namespace loom

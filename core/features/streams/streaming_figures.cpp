@@ -1,0 +1,119 @@
+#include "core/features/streams/streaming_figures.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace loom {
+
+namespace {
+
+constexpr double kEmptyStreamCell = std::numeric_limits<double>::quiet_NaN();
+
+SystemTable streamOperatorTable(const StreamJob& job, const StreamHistory& history) {
+    SystemTable table{{"operators", Text("Operators, as means over the run")}, {"operator", Text("operator")}};
+    table.columns = {{{"parallelism", Text("subtasks")}},
+                     {{"rate", Text("events/s")}},
+                     {{"utilisation", Text("utilisation")}, kAsNumber, kShareUnit},
+                     {{"busiest", Text("busiest subtask")}, kAsNumber, kShareUnit},
+                     {{"backpressure", Text("backpressure")}, kAsNumber, kShareUnit},
+                     {{"queued", Text("events waiting")}},
+                     {{"wait", Text("wait (Little's law)")}, kAsTime}};
+    for (std::size_t o = 0; o < job.operators.size(); ++o) {
+        const OperatorSample mean = history.meanOf(o);
+        table.rows.push_back(job.operators[o].name);
+        for (const auto member : kOperatorSampleMembers) table.cells.push_back(mean.*member);
+        table.cells.push_back(mean.rate > 0 ? mean.queued / mean.rate : kEmptyStreamCell);
+    }
+    table.rowTitles = verbatim(table.rows);
+    return table;
+}
+
+// Any job clears its lag once the input has ended, so that does not count as catching up.
+double streamCatchUpTime(const StreamJob& job, const StreamRestart& restart) {
+    return restart.caughtUp <= job.duration ? restart.caughtUp - restart.resumed : kEmptyStreamCell;
+}
+
+SystemTable streamRestartTable(const StreamJob& job, const StreamHistory& history) {
+    SystemTable table{{"restarts", Text("Restarts")}, {"restart", Text("restart")}};
+    table.columns = {{{"cause", Text("cause")}, kAsNumber, {}, {Text("rescaling"), Text("failure")}},
+                     {{"begin", Text("begin")}, kAsTime},
+                     {{"duration", Text("duration")}, kAsTime},
+                     {{"replayedEvents", Text("events replayed")}},
+                     {{"lag", Text("lag in events")}},
+                     {{"catchUpTime", Text("time to catch up")}, kAsTime},
+                     {{"formula", Text("lag / spare rate")}, kAsTime}};
+    for (const StreamRestart& each : history.restarts) {
+        const double spare = each.capacity - each.inputRate;
+        table.rows.push_back(std::to_string(table.rows.size() + 1));
+        for (const double cell :
+             {each.isFailure ? 1.0 : 0.0, each.stopped, each.resumed - each.stopped, each.replayed, each.lag,
+              streamCatchUpTime(job, each), spare > 1e-9 * each.capacity ? each.lag / spare : kEmptyStreamCell})
+            table.cells.push_back(std::isfinite(cell) ? cell : kEmptyStreamCell);
+    }
+    table.isTrivial = table.rows.empty();
+    return table;
+}
+
+SystemTable streamSampleTable(const StreamHistory& history) {
+    constexpr auto kColumns = static_cast<std::size_t>(StreamingGauge::arrived);
+    const std::vector<GaugeText> gauges = streamingTexts().gauges;
+    SystemTable table{{"samples", Text("The stream over time")}, {"sample", Text("sample")}, {{{"time", Text("time")}, kAsTime}}};
+    for (std::size_t g = 0; g < kColumns; ++g) table.columns.push_back({gauges[g].words, gauges[g].dimension});
+    for (const StreamSample& sample : history.samples) {
+        table.rows.push_back(std::to_string(table.rows.size()));
+        table.cells.push_back(sample.time);
+        for (std::size_t g = 0; g < kColumns; ++g)
+            table.cells.push_back(gauges[g].dimension == kAsTime && sample.gauges[g] == 0 ? kEmptyStreamCell : sample.gauges[g]);
+    }
+    table.onRequest = true;
+    return table;
+}
+
+}  // namespace
+
+std::vector<Figure> streamingFigures(const StreamJob& job, const StreamHistory& history) {
+    const StreamSample& last = history.latest;
+    std::vector<Figure> all{{"throughput", last.time > 0 ? last[StreamingGauge::read] / last.time : 0, "1/s"}};
+    const std::vector<GaugeText> gauges = streamingTexts().gauges;
+    for (auto g = static_cast<std::size_t>(StreamingGauge::arrived); g < kStreamingGauges; ++g)
+        all.push_back({gauges[g].words.name, last.gauges[g], gauges[g].dimension == kAsTime ? "s" : ""});
+    double backpressure = 0, subtasks = 0, replayed = 0, downtime = 0, catchUp = 0, resumed = 0;
+    for (std::size_t o = 0; o < last.operators.size(); ++o) {
+        const OperatorSample mean = history.meanOf(o);
+        backpressure = std::max(backpressure, mean.backpressure);
+        subtasks += mean.parallelism;
+    }
+    for (const StreamRestart& each : history.restarts) {
+        const double from = std::max(each.stopped, resumed);
+        resumed = std::min(each.resumed, last.time);
+        downtime += resumed - from;
+        replayed += each.replayed;
+        if (const double time = streamCatchUpTime(job, each); std::isnan(time) || time > catchUp) catchUp = time;
+    }
+    all.insert(all.end(), {{"backpressure", backpressure, kShareUnit},
+                           {"meanSubtasks", subtasks, ""},
+                           {"checkpointTime", history.longestCheckpoint, "s"},
+                           {"replayedEvents", replayed, ""},
+                           {"downtime", downtime, "s"},
+                           {"catchUpTime", catchUp, "s"}});
+    return all;
+}
+
+std::vector<SystemTable> streamingTables(const StreamJob& job, const StreamHistory& history) {
+    return {streamOperatorTable(job, history), streamRestartTable(job, history), streamSampleTable(history)};
+}
+
+Message streamingSummary(std::span<const Figure> figures) {
+    const auto valueOf = [&](const char* name) { return figureValue(figures, name).value_or(0); };
+    const auto eventsOf = [&](const char* name) { return formatQuantity(valueOf(name), Dimension::number); };
+    if (valueOf("maxLatency") == 0) return Text("No event has reached a sink.");
+    if (std::isnan(valueOf("catchUpTime")))
+        return Message("After a restart, the job has not caught up while events were arriving. Its lag peaks at %1 events.",
+                       {eventsOf("maxLag")});
+    return Message(
+        "The job processes %1 events a second, 99 % of them within %2. %select{It never lags.|Its lag peaks at %4 events.}3",
+        {eventsOf("throughput"), formatQuantity(valueOf("p99Latency"), Dimension::time), valueOf("maxLag") > 0,
+         eventsOf("maxLag")});
+}
+
+}  // namespace loom

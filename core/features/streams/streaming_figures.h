@@ -1,0 +1,14 @@
+// The metrics and tables of a stream job's run.
+#pragma once
+
+#include "core/features/streams/stream_job.h"
+#include "core/features/streams/stream_history.h"
+#include "core/systems/system.h"
+
+namespace loom {
+
+std::vector<Figure> streamingFigures(const StreamJob& job, const StreamHistory& history);
+std::vector<SystemTable> streamingTables(const StreamJob& job, const StreamHistory& history);
+Message streamingSummary(std::span<const Figure> figures);
+
+}  // namespace loom

@@ -1,0 +1,11 @@
+// The invariants of a stream job: no event is invented or lost, and a restart begins at the latest checkpoint.
+#pragma once
+
+#include "core/model/process/program.h"
+#include "core/features/streams/stream_job.h"
+
+namespace loom {
+
+std::unique_ptr<RuleFold> streamingRules(std::shared_ptr<const StreamJob> job);
+
+}  // namespace loom

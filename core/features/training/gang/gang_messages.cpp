@@ -1,0 +1,72 @@
+#include "core/features/training/gang/gang_messages.h"
+
+#include <vector>
+
+namespace loom {
+
+namespace {
+
+// In the order of GangRule.
+constexpr RuleText kGangRuleTexts[] = {
+    {Text("%task is placed on %node.")},
+    {Text("%task moves from %other to %node: its server cannot be used."), {}, Noun::node},
+    {Text("The job runs from step %1 on %2 ranks."), {kAsNumber, kAsNumber}},
+    {Text("Step %1 is simulated."), {kAsNumber}},
+    {Text("The simulated step took %1."), {kAsTime}},
+    {Text("Nothing has changed since the last simulated step, which took %1: from step %2 on it is repeated."),
+     {kAsTime, kAsNumber},
+     Noun::number,
+     {"reuses", Text("stretches of repeated steps")}},
+    {Text("Repeated steps (%1) took %2: %3 times what was simulated."), {kAsNumber, kAsTime, kAsNumber}},
+    {Text("A checkpoint begins before step %1. It blocks the ranks for %2."), {kAsNumber, kAsTime}},
+    {Text("The ranks have handed over their state and go on.")},
+    {Text("The checkpoint before step %1 is complete."), {kAsNumber}, Noun::number, {"checkpoints", Text("checkpoints")}},
+    {Text("%node has failed under %task in step %1. All ranks stop, and will go back to step %2."), {kAsNumber, kAsNumber}},
+    {Text("%task on %node has ended with an error in step %1. All ranks stop, and will go back to step %2."),
+     {kAsNumber, kAsNumber}},
+    {Text("%task on %node is cut off in step %1. All ranks stop, and will go back to step %2."), {kAsNumber, kAsNumber}},
+    {Text("%task has a node again, %node. All ranks stop in step %1 to take it in, and will go back to step %2."),
+     {kAsNumber, kAsNumber}},
+    {Text("%task is lost with %node. The others go on."),
+     {},
+     Noun::number,
+     {"lostRanks", Text("ranks lost without an interruption")}},
+    {Text("No server is free: the job waits for a place for %task (ranks without one: %1)."), {kAsNumber}},
+    {Text("The ranks start again in %1, and read the checkpoint in %2."), {kAsTime, kAsTime}},
+    {Text("The job goes on with %1 of its %2 ranks."), {kAsNumber, kAsNumber}},
+    {Text("%task has started again on %node and joins the others.")},
+    {Text("All ranks are done.")},
+};
+
+template <class Item>
+void putGangFirst(std::vector<Item>& own, const std::vector<Item>& shared) {
+    own.insert(own.begin(), shared.begin(), shared.end());
+}
+
+}  // namespace
+
+SystemTexts gangTexts(SystemTexts own) {
+    putGangFirst(own.rules, {std::begin(kGangRuleTexts), std::end(kGangRuleTexts)});
+    putGangFirst(own.gauges, {{{"progress", Text("steps done")}},
+                              {{"ranksRunning", Text("running ranks")}},
+                              {{"serversAway", Text("servers under repair")},
+                               kAsNumber,
+                               false,
+                               {"mostServersAway", Text("most servers under repair at once")}}});
+    putGangFirst(own.figures, {{"steps", Text("steps")},
+                               {"simulatedSteps", Text("steps simulated in full")},
+                               {"stepSeconds", Text("time of a step")},
+                               {"goodput", Text("goodput")},
+                               {"stops", Text("interruptions")},
+                               {"timeBetweenStops", Text("running time between interruptions")},
+                               {"checkpointInterval", Text("work between checkpoints")},
+                               {"usefulTime", Text("useful time")},
+                               {"repeatedTime", Text("time of work done again")},
+                               {"savingTime", Text("checkpoint time")},
+                               {"restartingTime", Text("restart time")},
+                               {"waitingTime", Text("time waiting for a server")},
+                               {"waitingShare", Text("share of the time waiting for a server")}});
+    return own;
+}
+
+}  // namespace loom

@@ -1,0 +1,176 @@
+#include "core/features/training/gang/gang_plan.h"
+
+#include <cmath>
+#include <limits>
+#include <utility>
+
+#include "core/features/training/model/goodput.h"
+#include "core/model/graph/graph_builder.h"
+#include "core/features/training/gang/gang_rules.h"
+#include "core/features/training/gang/gang_servers.h"
+#include "core/features/training/gang/gang_tally.h"
+
+namespace loom {
+
+namespace {
+
+SystemTable gangLedgerTable(const GangLedger& ledger) {
+    SystemTable table{{"goodput", Text("Time taken")}, {"part", Text("part", "gang")}};
+    table.columns = {{{"time", Text("time")}, Dimension::time}, {{"share", Text("share")}, Dimension::number, kShareUnit}};
+    table.rows = {"useful", "repeated", "saving", "restarting", "waiting"};
+    table.rowTitles = {Text("useful work"), Text("work done again"), Text("checkpoints", "training"), Text("restarts"),
+                       Text("waiting for a server")};
+    table.isTrivial = ledger.repeated == 0 && ledger.saving == 0 && ledger.restarting == 0 && ledger.waiting == 0;
+    for (const double part : {ledger.useful, ledger.repeated, ledger.saving, ledger.restarting, ledger.waiting})
+        table.cells.insert(table.cells.end(), {part, ledger.taken() > 0 ? part / ledger.taken() : 0});
+    return table;
+}
+
+SystemTable gangStopTable(const std::vector<GangStop>& stops, const Platform& platform) {
+    SystemTable table{{"stops", Text("Interruptions")}, {"node", Text("node")}};
+    table.columns = {{{"at", Text("at", "gang")}, Dimension::time},
+                     {{"step", Text("in step")}},
+                     {{"backTo", Text("back to")}},
+                     {{"repeated", Text("work lost")}, Dimension::time},
+                     {{"waiting", Text("waiting")}, Dimension::time},
+                     {{"restarting", Text("restarting")}, Dimension::time}};
+    for (const GangStop& stop : stops) {
+        table.rows.push_back(stop.node.index() < platform.nodeCount() ? platform.node(stop.node).name : "-");
+        table.cells.insert(table.cells.end(), {stop.at.seconds(), stop.reached, stop.saved, stop.cost.repeated, stop.cost.waiting,
+                                               stop.cost.restarting});
+    }
+    return table;
+}
+
+// The seconds of work between checkpoints. A job that writes none starts over after every interruption.
+double gangLawInterval(const GangPlan& plan, double seconds, double mtbf) {
+    if (plan.gang.saveRule != GangSaveRule::steps || plan.steps == 0) return gangSaveInterval(plan.gang, mtbf);
+    return seconds / static_cast<double>(plan.steps) * static_cast<double>(plan.gang.saveEvery);
+}
+
+// A job that continues without some ranks is not interrupted by every crash.
+bool countsGangCrashes(const GangPlan& plan) { return plan.minRanks == 0 && !plan.gang.outlivesRanks; }
+
+// The interruptions of the whole job, from `stops` and random crashes together, without checkpoint and restart times.
+InterruptionModel gangStopModel(const GangPlan& plan) {
+    const double ofStops = plan.gang.stopRate * plan.servers, ofCrashes = countsGangCrashes(plan) ? plan.gang.crashes.rate : 0;
+    const double rate = ofStops + ofCrashes;
+    InterruptionModel model{.serverMttf = rate > 0 ? 1 / rate : 0, .repair = plan.gang.repair, .spares = plan.spares};
+    if (ofCrashes > 0) model.repair = (ofStops * plan.gang.repair + ofCrashes * plan.gang.crashes.repair) / rate;
+    if (std::isinf(model.repair)) model.spares.reset();
+    return model;
+}
+
+void noteGangOmissions(const GangPlan& plan, const InterruptionModel& model, Message& note) {
+    const auto add = [&note](const Message& text) { note = joinMessages({note, text}, Text("%1; %2")); };
+    if (!countsGangCrashes(plan) && (plan.gang.crashes.rate > 0 || plan.gang.crashes.hasMore))
+        add(Message("the formula leaves out the failure plan"));
+    else if (plan.gang.crashes.hasMore)
+        add(Message("of the failure plan, the formula knows only the rate of random crashes"));
+    if (!model.spares) add(Message("nodes fail permanently, and the formula assumes that the spares last"));
+}
+
+}  // namespace
+
+Status GangPlan::addRanks(const std::string& systemName, const std::vector<GangRank>& ranks, const SystemInput& input) {
+    GraphBuilder builder;
+    builder.reserve(ranks.size(), 0);
+    TaskAttributes task;
+    for (const GangRank& rank : ranks) {
+        task.name = rank.name;
+        task.kind = rank.kind;
+        task.cores = rank.cores;
+        task.work = rank.work;
+        builder.addTask(task);
+        rankNodes.push_back(rank.node);
+    }
+    Result<TaskGraph> tasks = builder.build();
+    if (!tasks) return tasks.error();
+    graph = std::make_shared<const TaskGraph>(std::move(*tasks));
+    ofRanks = true;
+    dependsOnNetwork = dependsOnFailures = true;
+    failsNodes = gang.stopRate > 0;
+    if (input.setting.crashesOf) gang.crashes = input.setting.crashesOf(rankNodes);
+    const GangServers all(input.platform);
+    servers = all.countOf(rankNodes);
+    spares = gang.spares.value_or(all.count() - servers);
+    if (servers + spares <= all.count()) return Done{};
+    return failure("%1: the ranks take %2 servers and `spares` asks for %3 more, but the cluster has %4",
+                   {systemName, servers, spares, all.count()});
+}
+
+std::vector<Figure> GangPlan::figures(const SystemTotals& totals) const {
+    const GangTotals run = gangTotals(totals);
+    const GangLedger& ledger = run.ledger;
+    const auto share = [&](double part, double ofNothing) { return ledger.taken() > 0 ? part / ledger.taken() : ofNothing; };
+    const double stepsRun = run.simulatedSteps + run.repeatedSteps;
+    const auto stops = static_cast<double>(run.stops.size());
+    std::vector<Figure> figures;
+    if (steps > 0) figures.push_back({"steps", run.progress, ""});
+    figures.insert(figures.end(),
+                   {{"simulatedSteps", run.simulatedSteps, ""},
+                    {"stepSeconds", stepsRun > 0 ? run.stepSeconds / stepsRun : 0, "s"},
+                    {"goodput", share(ledger.useful, 1), ""},
+                    {"stops", stops, ""},
+                    {"timeBetweenStops", stops > 0 ? (ledger.useful + ledger.repeated + ledger.saving) / stops : 0, "s"},
+                    {"checkpointInterval", run.saves > 0 ? ledger.useful / run.saves : 0, "s"},
+                    {"usefulTime", ledger.useful, "s"},
+                    {"repeatedTime", ledger.repeated, "s"},
+                    {"savingTime", ledger.saving, "s"},
+                    {"restartingTime", ledger.restarting, "s"},
+                    {"waitingTime", ledger.waiting, "s"},
+                    {"waitingShare", share(ledger.waiting, 0), ""}});
+    return figures;
+}
+
+std::vector<SystemTable> GangPlan::tables(const SystemTotals& totals) const {
+    const GangTotals run = gangTotals(totals);
+    std::vector<SystemTable> tables{gangLedgerTable(run.ledger)};
+    if (!run.stops.empty()) tables.push_back(gangStopTable(run.stops, *platform));
+    return tables;
+}
+
+std::vector<ExpectedFigure> GangPlan::gangLaws(ExpectedFigure makespan, double ownSaves) const {
+    const double seconds = makespan.figure.value;
+    InterruptionModel model = gangStopModel(*this);
+    noteGangOmissions(*this, model, makespan.note);
+    const bool isStopped = model.serverMttf > 0;
+    const double mtbf = isStopped ? model.serverMttf : std::numeric_limits<double>::infinity();
+    const double interval = ownSaves > 0 ? seconds / ownSaves : gangLawInterval(*this, seconds, mtbf);
+    const bool saves = ownSaves > 0 || interval < seconds;
+    if (!(seconds > 0) || (!isStopped && !saves)) return {std::move(makespan)};
+    model.save = saves ? gang.saveBlocks : 0;
+    model.restart = gang.detection + gang.restart + (saves ? gang.load : 0);
+    model.interval = saves ? interval : seconds;
+    const Goodput goodput = goodputOf(model, 1);
+    if (!(goodput.useful > 0)) return {std::move(makespan)};
+    const char* daly = "Daly, FGCS 2006";
+    makespan.figure.value = seconds / goodput.useful;
+    makespan.formula = Message("(%1) / goodput", {makespan.formula});
+    const double stops = makespan.figure.value * goodput.interruptionsPerSecond;
+    std::vector<ExpectedFigure> laws{
+        std::move(makespan), {{"goodput", goodput.useful, ""}, Message("τ / ((M + R + W)(e^((τ+δ)/M) − 1))"), daly, Message()}};
+    if (saves && ownSaves == 0 && gang.saveRule == GangSaveRule::daly)
+        laws.push_back({{"checkpointInterval", interval, "s"}, Message("√(2δM)(1 + √(δ/2M)/3 + δ/18M) − δ"), daly, Message()});
+    if (!isStopped) return laws;
+    laws.push_back({{"stops", stops, ""}, Message("running time / M"), daly, Message()});
+    laws.push_back({{"timeBetweenStops", mtbf, "s"}, Message("M = 1 / (servers · rate)"), daly, Message()});
+    if (model.spares)
+        laws.push_back(
+            {{"waitingShare", goodput.waiting, ""}, Message("B(spares + 1, repair / (M + R))"), "Erlang 1917", Message()});
+    return laws;
+}
+
+std::unique_ptr<RuleFold> GangPlan::rules() const { return std::make_unique<GangRules>(*this); }
+std::shared_ptr<RecordSink> GangPlan::tally() const { return std::make_shared<GangTally>(*this); }
+void GangPlan::amend(SystemTotals& totals) const { static_cast<const GangTally&>(*totals.own).amend(totals); }
+
+std::vector<SystemRemedy> gangRemedies(std::vector<SystemRemedy> own) {
+    own.insert(own.end(), {{kShorterTimeout, {{"timeout", "10s"}}},
+                           {Text("Hold a server back as a spare"), {{"spares", "1"}}},
+                           {Text("Write a checkpoint after every tenth step"), {{"checkpointEvery", "10"}}},
+                           {Text("Write checkpoints asynchronously"), {{"checkpointBehind", "true"}}}});
+    return own;
+}
+
+}  // namespace loom

@@ -1,0 +1,115 @@
+#include "sim/features/planning/added_nodes.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <utility>
+
+#include "core/base/ranges.h"
+#include "core/scenario/cluster/node_kinds.h"
+#include "sim/features/planning/round_values.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kMaxTriedKinds = 8, kMaxAddingSteps = 8;
+constexpr double kMaxNodesOfStep = 10'000;
+constexpr std::uint32_t kStepsToDouble = 4;  // steps that double the nodes of one kind
+
+double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
+
+// What one step may add. An instance type joins the partitions of a kind that has GPUs if it has, and adds about as much.
+std::vector<AddedNodes> stepsOnOffer(const Scenario& scenario) {
+    std::vector<KindOfNode> kinds = nodeKindsOf(*scenario.platform);
+    kinds.resize(std::min(kinds.size(), kMaxTriedKinds));
+    const std::vector<InstanceType> types = instanceTypesOf(scenario);
+    const auto stepOf = [](const KindOfNode& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
+    std::vector<AddedNodes> steps;
+    for (const InstanceType& type : types) {
+        const auto isAlike = [&](const KindOfNode& kind) { return (kind.gpus > 0) == (type.gpus > 0); };
+        for (const KindOfNode& kind : kinds) {
+            if (!isAlike(kind) && ranges::any_of(kinds, isAlike)) continue;
+            const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
+            steps.push_back(
+                {kind.first, static_cast<std::uint32_t>(std::clamp(std::ceil(each * stepOf(kind)), 1.0, kMaxNodesOfStep)), type});
+        }
+    }
+    if (types.empty())
+        for (const KindOfNode& kind : kinds) steps.push_back({kind.first, stepOf(kind)});
+    return steps;
+}
+
+}  // namespace
+
+std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
+    const PlanQuestion& question = runner.question();
+    const PlanSubject& subject = *question.subject;
+    if (!question.choosesKinds()) return std::nullopt;
+    const std::vector<AddedNodes> offers = stepsOnOffer(*subject.scenario);
+    std::vector<AddedNodes> added;
+    std::uint32_t nodes = subject.cluster.nodes;
+    const PlanPoint last = question.pointWith(question.varied(question.cellCount() - 1));  // with the most demand, if that varies
+    const auto isSafe = [&](const PlanOutcome& cell) {
+        for (std::size_t i = 0; i < question.goals.size() && cell.enough; ++i)
+            if (const PlanGoal& goal = question.goals[i];
+                goal.measure.error.isKnown() && !goal.isMetBy(goal.measure.error.predict(cell.goals[i].simulated).high))
+                return false;
+        return cell.enough;
+    };
+    std::optional<PlanOutcome> present = runner.outcome({changedPoint(last, {{kClusterNodes, settingText(nodes)}}), 0, 1});
+    for (std::size_t step = 0; step < kMaxAddingSteps && present && present->nodes > 0 && !isSafe(*present); ++step) {
+        std::vector<std::vector<AddedNodes>> lists;
+        std::vector<RunRequest> requests;
+        for (const AddedNodes& offer : offers) {
+            std::vector<AddedNodes>& list = lists.emplace_back(added);
+            list.push_back(offer);
+            requests.push_back({changedPoint(last, {{kClusterNodes, settingText(nodes + list.back().count)},
+                                                    {kClusterAdd, addedNodesText(list)}}),
+                                0, 1});
+        }
+        const std::vector<PlanOutcome> tried = runner.outcomes(requests);
+        const auto gain = [&](const PlanOutcome& cell) {
+            const double shorter = present->observed.back().mean - cell.observed.back().mean;
+            return cell.nodes > 0 && shorter > 0 ? shorter / std::max(costRate(cell) - costRate(*present), 1e-12) : 0;
+        };
+        const auto best = std::ranges::max_element(tried, {}, gain);
+        if (best == tried.end() || !(gain(*best) > 0)) break;
+        added = lists[static_cast<std::size_t>(best - tried.begin())];
+        nodes += added.back().count;
+        present = *best;
+    }
+    if (added.empty() || runner.stopped()) return std::nullopt;
+    return Setting{kClusterAdd, addedNodesText(added)};
+}
+
+Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell) {
+    const auto setting = ranges::find(cell.point, kClusterAdd, &Setting::path);
+    const Result<std::vector<AddedNodes>> list = parseAddedNodes(setting == cell.point.end() ? "" : setting->value);
+    if (!list || cell.nodes <= subject.cluster.nodes) return {};
+    const std::vector<const AddedNodes*> originals = originalsOfAdded(*list, cell.nodes - subject.cluster.nodes);
+    const Platform& platform = *subject.scenario->platform;
+    std::map<std::pair<std::string, std::string>, std::size_t> instances;  // by type and partition
+    for (const AddedNodes* each : originals)
+        if (const NodeId like = platform.find(each->like); each->type.cores > 0)
+            ++instances[{each->type.name, like.valid() ? platform.node(like).group : std::string()}];
+    Messages sentences;
+    for (const auto& [key, count] : instances) {
+        const auto& [type, partition] = key;
+        sentences.push_back(partition.empty()
+                                ? Message("Add %1 of the instance type '%2'.", {count, type})
+                                : Message("Add %1 of the instance type '%2' to the partition '%3'.", {count, type, partition}));
+    }
+    const auto copiesOf = [&](const std::string& node) {
+        return ranges::count_if(originals, [&](const AddedNodes* each) { return each->type.cores == 0 && each->like == node; });
+    };
+    for (const KindOfNode& kind : nodeKindsOf(platform))
+        if (const auto count = copiesOf(kind.first); count > 0)
+            sentences.push_back(
+                Message("Add %1 like '%2' (cores: %3%4%5).",
+                        {count, kind.first, kind.cores, kind.gpus > 0 ? Message(", GPUs: %1", {kind.gpus}) : Message(),
+                         kind.group.empty() ? Message() : Message(", partition: '%1'", {kind.group})}));
+    return sentences;
+}
+
+}  // namespace loom

@@ -1,0 +1,19 @@
+// Which kinds of nodes a plan adds to a mixed cluster, and in what order.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/features/planning/outcome.h"
+
+namespace loom {
+
+// The value of cluster.add: step by step, the kind whose further nodes shorten the waits most for their cost, until the goals
+// are met. None where the question has nothing to choose, where no kind helps, and once the runner has stopped.
+std::optional<Setting> chooseAddedNodes(PlanRunner& runner);
+
+// A sentence for each kind of node that the configuration adds to today's cluster.
+Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell);
+
+}  // namespace loom

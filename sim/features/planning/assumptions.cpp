@@ -1,0 +1,202 @@
+#include "sim/features/planning/assumptions.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <utility>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/scenario/workload/workload_sources.h"
+#include "sim/features/planning/round_values.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kRunsOfCase = 100;
+constexpr double kMaxTimesTheSize = 4;
+
+// A number of the scenario that an assumption scales. `inverse`: twice the failure rate is half the time between failures.
+struct AssumedNumber {
+    AssumptionKind kind;
+    const char* path;
+    Dimension dimension;
+    double worse;  // factor; the better one is as far on the other side
+    bool inverse = false;
+};
+constexpr AssumedNumber kAssumedNumbers[]{
+    {AssumptionKind::failures, kClusterMttf, Dimension::time, 2, true},
+    {AssumptionKind::repair, kClusterMttr, Dimension::time, 2},
+    {AssumptionKind::speed, kClusterSpeed, Dimension::speed, 0.8},
+    {AssumptionKind::links, kClusterBandwidth, Dimension::bandwidth, 0.5},
+    {AssumptionKind::load, "workload.load", Dimension::number, 1.2},
+    {AssumptionKind::load, kPlanArrivals, Dimension::number, 1.2},
+    {AssumptionKind::spotLosses, "failures.spot.0.every", Dimension::time, 2, true},
+    {AssumptionKind::startUp, "autoscaler.startup", Dimension::time, 2},
+    {AssumptionKind::price, "", Dimension::number, 1.2},
+};
+
+// Rates and times are rarely known better than within a factor of two; speeds, loads and prices within a fifth.
+double betterFactor(double worse) { return worse == 2 || worse == 0.5 ? 1 / worse : 2 - worse; }
+
+// The value at `path` in this configuration; 0 if the scenario has no such number.
+double assumedValue(const PlanSubject& subject, const PlanPoint& point, const char* path, Dimension dimension) {
+    if (path == std::string_view(kPlanArrivals)) {
+        const TaskGraph& graph = *subject.scenario->graph;
+        const bool independent = graph.edgeCount() == 0 && graph.dataCount() == 0 && hasOneSource(*subject.file);
+        return subject.isJobQueue && independent && !std::holds_alternative<Spec>(subject.file->workload) ? 1 : 0;
+    }
+    // A speed is set relative to the largest node of the cluster as given, which a resized cluster may lack.
+    PlanPoint unresized = point;
+    if (path == std::string_view(kClusterSpeed))
+        ranges::erase_if(unresized, [](const Setting& each) {
+            return each.path == kClusterNodes || each.path == kClusterAdd || each.path == kClusterCores;
+        });
+    const Result<ScenarioFile> file = scenarioOfRun(subject, unresized, 0);
+    const Result<std::string> text = unresized.empty() ? subject.variation->valueAt(path)
+                                     : file            ? ScenarioVariation(*file).valueAt(path)
+                                                       : file.error();
+    const Result<double> value = text ? parseQuantity(*text, dimension) : text.error();
+    return value ? *value : 0;
+}
+
+double relativeChange(double value, double base) {
+    return value == base ? 0 : !std::isfinite(value) || base == 0 ? 1 : std::abs(value / base - 1);
+}
+
+class AssumptionTrial {
+public:
+    AssumptionTrial(const PlanResult& result, RunCache& cache, Progress& progress)
+        : result_(result), cache_(cache), progress_(progress), runs_(std::min(kRunsOfCase, result.question.maxRuns)) {
+        const Axis* axis = result.question.sizeAxis();
+        if (axis == nullptr) return;
+        path_ = axis->path;
+        const auto index = static_cast<std::size_t>(axis - result.question.axes.data());
+        least_ = settingNumber(result.varied(result.chosen)[index].value);
+        const double step = path_ == kClusterNodes ? result.question.subject->cluster.nodeStep : 1;
+        for (int i = 1; i * step <= kMaxTimesTheSize * least_; ++i) sizes_.push_back(settingText(i * step));
+        for (std::size_t value = 0; value < axis->values.size(); ++value)
+            if (result.outcomes[result.along(result.chosen, index, value)].enough)
+                least_ = std::min(least_, settingNumber(axis->values[value]));
+        near_ = static_cast<std::size_t>(least_ / step) - 1;
+    }
+
+    Result<std::vector<PlanAssumption>> rank() {
+        std::vector<PlanAssumption> all;
+        const std::optional<AssumptionCase> base = tryCase(result_.question, result_.answer().point);
+        for (const AssumedNumber& number : kAssumedNumbers) {
+            if (!base) break;
+            if (std::optional<PlanAssumption> assumption = weigh(number, *base)) all.push_back(std::move(*assumption));
+        }
+        if (!status_) return status_.error();
+        if (progress_.cancelled()) all.clear();
+        stableSort(all, std::greater(), &PlanAssumption::weight);
+        return all;
+    }
+
+private:
+    std::optional<AssumptionCase> tryCase(const PlanQuestion& question, const PlanPoint& point) {
+        PlanRunner runner(question, cache_, progress_);
+        const std::optional<PlanOutcome> outcome = runner.outcome({point, 0, runs_});
+        const std::optional<PlanOutcome> least =
+            sizes_.empty() ? outcome : runner.leastEnough(point, path_, sizes_, near_, runs_);
+        if (!runner.status()) status_ = runner.status();
+        if (!outcome || !least) return std::nullopt;
+        AssumptionCase tried{1, *outcome, std::nullopt, least->comparedCost};
+        if (!sizes_.empty())
+            tried.nodes = least->enough ? settingNumber(ranges::find(least->point, path_, &Setting::path)->value) : 0;
+        return tried;
+    }
+
+    // The cases have fewer runs than the answer, so they count by how they differ from `base`, which has the same runs.
+    std::optional<PlanAssumption> weigh(const AssumedNumber& number, const AssumptionCase& base) {
+        const bool ofPrice = number.kind == AssumptionKind::price;
+        const PlanPoint& point = result_.answer().point;
+        const double value = ofPrice ? 1 : assumedValue(*result_.question.subject, point, number.path, number.dimension);
+        const bool moot = number.kind == AssumptionKind::links && result_.question.subject->scenario->graph->dataCount() == 0;
+        if (moot || value <= 0 || !std::isfinite(value) || (ofPrice && result_.question.currency.empty())) return std::nullopt;
+        PlanAssumption assumption{number.kind};
+        for (const std::size_t side : {0, 1}) {
+            const double factor = side == 0 ? number.worse : betterFactor(number.worse);
+            PlanQuestion question = result_.question;
+            if (ofPrice) question.price *= factor;
+            const Setting changed{number.path, settingText(number.inverse ? value / factor : value * factor)};
+            std::optional<AssumptionCase> tried = tryCase(question, ofPrice ? point : changedPoint(point, {changed}));
+            if (!tried) return std::nullopt;
+            tried->factor = factor;
+            if (std::optional<double>& nodes = tried->nodes; nodes) {
+                if (*nodes > 0 && base.nodes.value_or(0) > 0) *nodes = std::max(1.0, *nodes + least_ - base.nodes.value_or(0));
+                assumption.weight[0] += std::abs((*nodes > 0 ? *nodes : kMaxTimesTheSize * least_) - least_);
+            }
+            assumption.weight[1] += std::abs(tried->outcome.share() - base.outcome.share());
+            assumption.weight[2] += relativeChange(tried->outcome.median(), base.outcome.median()) +
+                                    relativeChange(tried->outcome.comparedCost, base.outcome.comparedCost);
+            assumption.cases[side] = std::move(*tried);
+        }
+        return assumption;
+    }
+
+    const PlanResult& result_;
+    RunCache& cache_;
+    Progress& progress_;
+    std::size_t runs_;
+    std::string path_;                // path of the cluster's size
+    std::vector<std::string> sizes_;  // sizes to try; empty if the size is not varied
+    double least_ = 0;                // smallest sufficient size, all else as in the answer
+    std::size_t near_ = 0;
+    Status status_ = Done{};
+};
+
+bool goalsExcludeEachOther(const PlanResult& result) {
+    for (std::size_t goal = 0; goal < result.question.goals.size(); ++goal)
+        if (ranges::none_of(result.outcomes, [&](const PlanOutcome& cell) {
+                return cell.runs > 0 && reachesShare(cell.goals[goal].met, cell.runs, result.question.share);
+            }))
+            return false;
+    return result.question.goals.size() > 1;
+}
+
+}  // namespace
+
+Result<std::vector<PlanAssumption>> rankAssumptions(const PlanResult& result, RunCache& cache, Progress& progress) {
+    if (!result.answer().enough) return std::vector<PlanAssumption>();
+    return AssumptionTrial(result, cache, progress).rank();
+}
+
+PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
+    const PlanQuestion& question = result.question;
+    const PlanSubject& subject = *question.subject;
+    const PlanOutcome& nearest = result.answer();
+    if (nearest.nodes == 0) return {LimitKind::cannotRun};
+    const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr;
+    // The tasks of a what-if on a Spark log change with the size.
+    for (const PlanGoal& goal : question.goals)
+        if (onlySize && !goal.measure.error.isKnown() && goal.endsBefore(subject.longestChain) && nearest.met == 0)
+            return {LimitKind::chain};
+    if (goalsExcludeEachOther(result)) return {LimitKind::conflict};
+    const BatchRules& rules = subject.file->batch;
+    if (!rules.users.empty() || !rules.queues.empty())
+        if (std::optional<PlanOutcome> lifted = runner.outcomeUnlessShort(
+                changedPoint(nearest.point, {{"users", "[]"}, {"queues", "[]"}}), std::min(kRunsOfCase, question.maxRuns));
+            lifted && lifted->enough)
+            return {LimitKind::rules, std::move(*lifted)};
+    const auto scaled = [&](const char* path, Dimension dimension, double factor) {
+        const double value = assumedValue(subject, nearest.point, path, dimension);
+        return Setting{path, value > 0 ? settingText(value * factor) : ""};
+    };
+    const double largest = std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes;
+    for (const auto& [kind, change] :
+         {std::pair(LimitKind::nodes, Setting{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}),
+          {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
+          {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},
+          {LimitKind::speed, scaled(kClusterSpeed, Dimension::speed, 2)}}) {
+        if (change.value.empty()) continue;
+        std::optional<PlanOutcome> lifted =
+            runner.outcomeUnlessShort(changedPoint(nearest.point, {change}), std::min(kRunsOfCase, question.maxRuns));
+        if (lifted && lifted->enough) return {kind, std::move(*lifted)};
+    }
+    return {nearest.unfinished == nearest.runs ? LimitKind::cannotRun : LimitKind::unknown};
+}
+
+}  // namespace loom

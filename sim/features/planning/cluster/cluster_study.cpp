@@ -1,0 +1,251 @@
+#include "sim/features/planning/cluster/cluster_study.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "core/features/dataflow/model/dataflow_spec.h"
+#include "core/files/runfile/load_scenario.h"
+#include "core/import/importer.h"
+#include "core/io/text/shell_text.h"
+#include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/cluster/node_kinds.h"
+#include "core/scenario/workload/workload_sources.h"
+#include "core/systems/system.h"
+#include "sim/features/planning/calibrate/past_jobs.h"
+#include "sim/features/planning/log_subject.h"
+#include "sim/features/planning/plan_evidence.h"
+#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject.h"
+#include "sim/session/overrides.h"
+
+namespace loom {
+
+namespace {
+
+// The other logs know nothing of what the plan asks about, such as more data. Only the settings of the model are kept.
+Result<ScenarioPtr> firstLogOn(const std::string& path, const RecordedCluster& cluster, const Spec& asked) {
+    Spec system{asked.name, {}};
+    for (const char* key : {"partitions", "contention"})
+        if (const std::string* value = asked.find(key)) system.set(key, *value);
+    Overrides overrides;
+    overrides.system = system.text();
+    overrides.settings = {
+        std::string(kClusterNodes) + "=" + settingText(cluster.executors),
+        std::string(kClusterCores) + "=" + settingText(std::ceil(static_cast<double>(cluster.cores) / cluster.executors))};
+    std::vector<Spec> schedulers;
+    return resolveInput({path, path, loadScenarioFile(path)}, overrides, schedulers, {.warn = [](const Message&) {}});
+}
+
+// Simulates the subject on the executors of each log, and keeps how far that is from the log. Errors name the file.
+Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, Progress& progress) {
+    if (paths.empty()) return Done{};
+    const auto* own = std::get_if<FileReference>(&subject.file->workload);
+    if (own == nullptr || !subject.file->system || subject.scenario->system == nullptr ||
+        subject.scenario->system->errorFactor == 1)
+        return Error{"--also", {}, Message("is for a Spark log under the system spark")};
+    std::vector<std::string> all{(std::filesystem::path(subject.file->baseFolder) / own->path).string()};
+    all.insert(all.end(), paths.begin(), paths.end());
+    for (const std::string& path : all) {
+        const Result<ImportedWorkload> log = importWorkload(path);
+        if (!log) return log.error();
+        const bool hasExecutors = log->dataflow != nullptr && log->dataflow->recorded && log->dataflow->recorded->cluster;
+        const double recorded = log->recordedMakespan().value_or(0);
+        if (!hasExecutors || !(recorded > 0))
+            return Error{path, {}, Message("is not a Spark log of a whole application with its executors")};
+        const RecordedCluster& cluster = *log->dataflow->recorded->cluster;
+        if (&path == all.data()) {
+            subject.recordedRatios.push_back({static_cast<double>(cluster.executors), 1});
+            continue;
+        }
+        const Result<ScenarioPtr> scenario = firstLogOn(all.front(), cluster, *subject.file->system);
+        const Result<RunPtr> run = scenario ? simulatePast(*scenario, progress, false) : Result<RunPtr>(scenario.error());
+        if (!run) return run.error();
+        const double predicted = (*run)->trace->end().seconds();
+        if (!(*run)->complete() || !(predicted > 0))
+            return Error{path, {}, Message("the first log does not run to its end on the executors of this one")};
+        subject.recordedRatios.push_back({static_cast<double>(cluster.executors), recorded / predicted});
+        subject.evidence.assumptions.push_back(
+            Message("Backtest on this job (executors: %1): the first log predicts %2, and %3 were recorded. Sizes near it are "
+                    "corrected by that.",
+                    {cluster.executors, roughDuration(predicted), roughDuration(recorded)}));
+    }
+    subject.evidence.assumptions.push_back(Message("Assumed: all logs are of the same job on the same data."));
+    return Done{};
+}
+
+constexpr std::size_t kCellsOfSmallGrid = 40, kRunsOfRow = 16;  // so that a row of the table rests on more than one run
+
+Status checkSuitsCluster(const PlanRequest& request, const Scenario& scenario) {
+    if (!request.accuracy.empty())
+        return Error{"--accuracy", {}, Message("is for items that people label, such as 'digits[items=1000]'")};
+    if (Status suited = checkAsksNoTraining(request); !suited) return suited;
+    if (hasNoTasks(scenario.file)) return failure("has no tasks to plan for").in(request.input.name);
+    if (request.fit && !hasPast(scenario))
+        return Error{"--fit", {}, Message("the workload is not a log that says when its jobs ran")};
+    return Done{};
+}
+
+class ClusterSteps {
+public:
+    ClusterSteps(const PlanRequest& request, PlanHost& host, ClusterStudy& study, const PlanListener& listener)
+        : request_(request), host_(host), progress_(host.progress()), study_(study), listener_(listener) {}
+
+    Status run(const ScenarioPtr& given) {
+        Result<PlanSubject> plain = subjectOf(given);
+        if (!plain) return plain.error();
+        // A question that cannot be read is refused before the log is learnt.
+        Result<PlanQuestion> question = questionAbout(*plain, false);
+        if (!question) return question.error();
+        preview(*plain);
+        const Result<ScenarioPtr> scenario = replayAndFit(given, plain->run);
+        if (!scenario) return scenario.error();
+        if (*scenario != given) plain = subjectOf(*scenario);
+        if (!plain) return plain.error();
+        if (*scenario != given || isBatchPolicy(given->file.scheduler)) question = questionAbout(*plain, true);
+        if (!question) return question.error();
+        const Result<RunFarm*> farm = host_.openFarm(*question->subject->scenario, question->axes);
+        if (!farm) return farm.error();
+        RunCache cache(**farm);
+        const auto publish = [&](const PlanResult& better) {
+            study_.result = better;
+            listener_(PlanStage::improved);
+        };
+        if (const Status found = host_.step("planning", [&] { return searchPlan(*question, cache, progress_, publish); }); !found)
+            return found.error().in(request_.input.name);
+        return study_.result ? qualify(*study_.result, cache) : Done{};
+    }
+
+private:
+    Result<PlanSubject> subjectOf(const ScenarioPtr& scenario) {
+        const std::shared_ptr<const ScenarioFile> file(scenario, &scenario->file);
+        Result<PlanSubject> subject = host_.step("simulating", [&] { return planSubjectOf(file, progress_, imports_); });
+        if (!subject) return subject.error().in(request_.input.name);
+        return subject;
+    }
+
+    void preview(const PlanSubject& plain) {
+        if (!request_.previews) return;
+        const PlanKeys keys = keysOfRequest(request_, *plain.file);
+        study_.preliminary = host_.step("planning", [&] { return preliminaryAnswerOf(plain, keys, request_.jobs, progress_); });
+        if (!study_.preliminary.empty()) listener_(PlanStage::previewed);
+    }
+
+    // The scenario's question asks for the least value of its slider, unless the request sets that or asks for something else.
+    void settleStatedAxis(PlanSubject& subject) {
+        if (subject.statedAxis && request_.input.overrides.sets(subject.statedAxis->path)) subject.statedAxis.reset();
+        const bool namesObjective = !request_.minimise.empty() || subject.file->plan.contains("minimise");
+        if (subject.statedAxis && request_.vary.empty() && !namesObjective) study_.keys.erase("minimise");
+    }
+
+    Result<PlanQuestion> questionAbout(const PlanSubject& plain, bool learns) {
+        const bool keepsPolicy = !request_.input.overrides.scheduler.empty() || request_.input.overrides.sets("scheduler");
+        const LogSubjectOptions options{keepsPolicy, request_.jobs, ofFirstHalf_};
+        Result<PlanSubject> subject =
+            learns ? host_.step("simulating", [&] { return calibratedSubjectOf(plain, options, progress_); }) : plain;
+        if (!subject) return subject.error().in(request_.input.name);
+        const Status further = addFurtherLogs(*subject, request_.also, progress_);
+        if (!further) return further.error();
+        if (!learns && !instanceTypesOf(*subject->scenario).empty() && !(subject->isMixed && subject->isJobQueue))
+            host_.warn(
+                Message("instance types are chosen only for jobs that arrive over time, on a platform that lists its nodes"));
+        if (learns && subject->record != nullptr && request_.input.overrides.sets("cluster"))
+            host_.warn(Message("the log is taken to have run on the cluster as --set changes it; --vary asks about another one"));
+        study_.fitted = changedPoint(study_.fitted, subject->learnt);
+        study_.keys = keysOfRequest(request_, *plain.file);
+        study_.keptGoals = request_.goals.empty();
+        study_.usualGoal = !study_.keys.contains("goals") && !study_.keys.contains("deadline");
+        settleStatedAxis(*subject);
+        if (!learns && subject->priced && !request_.price.empty())
+            host_.warn(Message("--price is not used: the scenario has prices"));
+        const auto shared = std::make_shared<const PlanSubject>(std::move(*subject));
+        Result<PlanQuestion> question = host_.step("planning", [&] { return planQuestionOf(study_.keys, shared, &progress_); });
+        const bool isStated = study_.usualGoal && !statedGoal(*plain.file).empty();
+        if (!question && isStated && question.error().place == "goals")
+            return Error{request_.input.name, "question.goal", question.error().cause};
+        if (!question) return errorOfQuestion(question.error(), request_);
+        question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
+        return question;
+    }
+
+    // Compares a log with its run, fits it, and returns the scenario to plan with.
+    Result<ScenarioPtr> replayAndFit(const ScenarioPtr& scenario, const RunPtr& run) {
+        if (run == nullptr || (request_.cellsOnly && !request_.fit)) return scenario;
+        study_.past = replayOfRun(run);
+        listener_(PlanStage::replayed);
+        if (!request_.fit) return scenario;
+        PastFitOptions terms{.fixed = request_.fitFixed, .threads = request_.jobs, .run = run, .imports = imports_};
+        if (!request_.input.overrides.scheduler.empty()) terms.fixed.emplace_back("scheduler");
+        if (!request_.fitShare.empty()) {
+            const Result<double> share = parseQuantity(request_.fitShare, Dimension::number);
+            if (!share || *share <= 0 || *share >= 1)
+                return Error{"--fit-share", {}, Message("expected a share between 0 and 1, such as 50 %")};
+            terms.share = *share;
+        }
+        const Result<PastFit> fit = host_.step("fitting", [&] { return fitPast(scenario, terms, progress_); });
+        if (!fit) return fit.error().in(request_.input.name);
+        study_.fit = *fit;
+        listener_(PlanStage::fitted);
+        if (fit->ofBatchModel && request_.fitShare.empty() && !request_.input.overrides.sets("scheduler") &&
+            isAsRecorded(scenario->file))
+            ofFirstHalf_ = BatchModel{{}, fit->scenario, fit->fitted.after, fit->judged.after};
+        if (!fit->helps || fit->ofBatchModel) return scenario;
+        study_.fitted = settingsForToday(*fit, *scenario);
+        Result<ScenarioFile> file = ScenarioVariation(scenario->file).with(study_.fitted);
+        return file ? resolveScenario(std::move(*file), scenario.get(), *imports_) : file.error();
+    }
+
+    Status qualify(const PlanResult& result, RunCache& cache) {
+        PlanRunner runner(result.question, cache, progress_);
+        study_.evidence = evidenceOf(result);
+        if (result.settled && !result.answer().enough)
+            study_.limit = host_.step("looking for the limit", [&] { return findPlanLimit(result, runner); });
+        if (runner.stopped()) study_.limit.reset();
+        listener_(PlanStage::answered);
+        if (request_.check && result.settled)
+            study_.check = host_.step("checking", [&] { return checkPlan(result, kCheckingRuns, runner); });
+        listener_(PlanStage::checked);
+        if (!runner.status() || !result.settled || request_.brief || request_.cellsOnly) return runner.status();
+        Result<std::vector<PlanAssumption>> ranked =
+            host_.step("weighing the assumptions", [&] { return rankAssumptions(result, cache, progress_); });
+        if (!ranked) return ranked.error();
+        study_.assumptions = std::move(*ranked);
+        listener_(PlanStage::weighed);
+        return Done{};
+    }
+
+    const PlanRequest& request_;
+    PlanHost& host_;
+    Progress& progress_;
+    ClusterStudy& study_;
+    const PlanListener& listener_;
+    std::shared_ptr<ImportCache> imports_ = std::make_shared<ImportCache>();
+    std::optional<BatchModel> ofFirstHalf_;
+};
+
+}  // namespace
+
+Status studyCluster(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, ClusterStudy& study,
+                    const PlanListener& listener) {
+    if (Status suited = checkSuitsCluster(request, *scenario); !suited) return suited;
+    return ClusterSteps(request, host, study, listener).run(scenario);
+}
+
+std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, std::size_t run) {
+    if (!study.result) return {};
+    const PlanSubject& subject = *study.result->question.subject;
+    const PlanPoint point = changedPoint(study.fitted, cell.point);
+    std::vector<std::string> words = study.input.runWords();
+    for (std::string& word : study.input.optionWords(point)) words.push_back(std::move(word));
+    for (const Setting& setting : point) {
+        const bool ofAll = setting.path == kPlanScheduler && !subject.file->workloads.empty();
+        words.insert(words.end(), {ofAll ? "--scheduler" : "--set", ofAll ? setting.value : setting.path + "=" + setting.value});
+    }
+    if (!cell.fixed) words.insert(words.end(), {"--seed", std::to_string(subject.file->seed + run)});
+    return shellLine(words);
+}
+
+}  // namespace loom

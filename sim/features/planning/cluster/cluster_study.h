@@ -1,0 +1,43 @@
+// The plan of a cluster from beginning to end: the past, the search, the check and the assumptions.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/io/report/report.h"
+#include "sim/features/planning/calibrate/past_fit.h"
+#include "sim/features/planning/assumptions.h"
+#include "sim/features/planning/plan_request.h"
+
+namespace loom {
+
+struct ClusterStudy {
+    PlanInput input{};  // the request's, with what is assumed of a log
+    PlanKeys keys{};
+    bool usualGoal = false;  // no goal was given, so the default is used
+    bool keptGoals = false;  // the goals are those saved in the scenario
+    Message preliminary{};   // see PlanRequest::previews
+    std::optional<PastReplay> past{};
+    std::optional<PastFit> fit{};
+    PlanPoint fitted{};  // settings applied before the search
+    std::optional<PlanResult> result{};
+    std::optional<PlanLimit> limit{};
+    std::optional<PlanCheck> check{};
+    std::vector<PlanAssumption> assumptions{};
+    Evidence evidence{};
+};
+
+// Fills `study`, which has its input, and tells `listener` as it grows. After a cancel it holds what is known so far, and the
+// status may be an Error.
+Status studyCluster(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, ClusterStudy& study,
+                    const PlanListener& listener);
+
+// The command that opens one run of a configuration.
+std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, std::size_t run);
+
+// --- cluster_report.cpp
+// The sections that become known at that stage. Of a large grid, people see every configuration only with `allCells`.
+Report reportOfStage(const ClusterStudy& study, PlanStage stage, bool allCells = false);
+
+}  // namespace loom

@@ -1,0 +1,21 @@
+// What a plan for a cluster says beside its answer, a sentence each.
+#pragma once
+
+#include "core/io/report/report.h"
+#include "sim/features/planning/sentence.h"
+
+namespace loom {
+
+// Warnings that qualify the answer. Machine-readable output includes them.
+Messages notesOnAnswer(const PlanResult& result);
+// How the usual run ends, and where one value is varied, how today's cluster and the configurations beside the answer do.
+Messages remarksOnAnswer(const PlanResult& result, const SettingNames& names = {});
+// The sentence on a configuration that is called `name`; then whether it is enough, how its usual run ends, or how many do not
+// end.
+ReportSection describeCell(const PlanQuestion& question, const Message& name, const PlanOutcome& cell);
+// How many runs were simulated, and how sure that makes the answer.
+ReportSection describeRuns(const PlanResult& result, const SettingNames& names);
+// Where the model of the answer's cluster may mislead, the gravest first.
+Messages caveatsOnAnswer(const PlanResult& result);
+
+}  // namespace loom

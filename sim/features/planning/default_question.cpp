@@ -1,0 +1,46 @@
+#include "sim/features/planning/default_question.h"
+
+#include <algorithm>
+
+#include "core/scenario/sites/deployment.h"
+#include "core/systems/system.h"
+#include "sim/features/planning/deployment_choice.h"
+#include "sim/features/planning/round_values.h"
+
+namespace loom {
+
+std::string statedGoal(const ScenarioFile& file) { return file.question ? file.question->goal : std::string(); }
+
+std::string usualGoal(const PlanSubject& subject) {
+    if (std::string stated = statedGoal(*subject.file); !stated.empty()) return stated;
+    const std::string& stated = subject.defaultGoals.stated;
+    const std::optional<RelativeGoal>& goal = subject.defaultGoals.relative;
+    if (!goal) return stated;
+    return stated + (stated.empty() ? "" : "; ") + goal->wording +
+           durationPhrase(roundedUpTime(std::max(goal->today * goal->factor, goal->least)));
+}
+
+std::optional<Axis> usualSystemAxis(const PlanSubject& subject) {
+    const auto& plan = subject.scenario->system;
+    if (plan == nullptr || !plan->system->variesByDefault || subject.ofPeople) return std::nullopt;
+    return Axis{std::string("system.") + plan->system->variedParameter, plan->system->variedValues};
+}
+
+std::optional<Axis> usualAxis(const PlanSubject& subject) {
+    if (subject.statedAxis) return subject.statedAxis;
+    if (std::optional<Axis> choice = usualSystemAxis(subject)) return choice;
+    if (choosesDeploymentByDefault(subject)) return Axis{kDeploymentPath, usualDeployments(subject)};
+    return std::nullopt;
+}
+
+Message assumedGoalSentence(const PlanSubject& subject) {
+    return Message("No goal was given, so this assumes %hint{--goal }'%1'.", {usualGoal(subject)});
+}
+
+Message assumedClusterSentence(const PlanSubject& subject) {
+    if (!subject.assumesCluster) return {};
+    return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
+                   {subject.cluster.nodes, subject.cores});
+}
+
+}  // namespace loom

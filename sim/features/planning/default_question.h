@@ -1,0 +1,26 @@
+// What a plan asks, and takes for granted, where the user has not said.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "sim/features/planning/subject.h"
+#include "sim/features/studies/sweep/axis.h"
+
+namespace loom {
+
+// The goals that the scenario's key "question" states; may be empty.
+std::string statedGoal(const ScenarioFile& file);
+// The stated goals, or else those of the kind of work, separated by semicolons.
+std::string usualGoal(const PlanSubject& subject);
+// The choice that the scenario's system varies by default, such as its mode.
+std::optional<Axis> usualSystemAxis(const PlanSubject& subject);
+// What is varied if the user names nothing. None stands for the number of nodes.
+std::optional<Axis> usualAxis(const PlanSubject& subject);
+
+// Says which goals stand in for the user's.
+Message assumedGoalSentence(const PlanSubject& subject);
+// Empty unless the cluster is a default, or was inferred from a log.
+Message assumedClusterSentence(const PlanSubject& subject);
+
+}  // namespace loom

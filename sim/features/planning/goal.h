@@ -1,0 +1,77 @@
+// What a run must achieve, read from what people type.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/io/text/due_time.h"
+#include "sim/features/planning/calibrate/model_error.h"
+#include "sim/features/planning/subject.h"
+
+namespace loom {
+
+inline constexpr const char* kPlanEnd = "makespan";
+inline constexpr const char* kPlanAccuracy = "system.accuracy";
+// The cost is the run's bill. Without one, it follows from the price of a node for an hour, or else is in node-hours.
+inline constexpr const char* kPlanCost = "cost";
+// The same for a month of a steady load.
+inline constexpr const char* kPlanMonthlyCost = "monthlyCost";
+
+struct PlanMeasure {
+    std::string name{};  // as RunMeasures takes it, or kPlanCost
+    MeasureUnit unit{};
+    bool complement = false;  // 1 minus a share: minimising that raises the share
+    ModelError error{};       // goals are judged by what it predicts from the simulated value
+    [[nodiscard]] bool isMonthlyCost() const { return name == kPlanMonthlyCost; }
+    [[nodiscard]] bool isCost() const { return name == kPlanCost || isMonthlyCost(); }
+    [[nodiscard]] bool isEnd() const { return name == kPlanEnd; }
+    [[nodiscard]] bool isTime() const { return !isCost() && unit == MeasureUnit::seconds; }
+    friend bool operator==(const PlanMeasure&, const PlanMeasure&) = default;
+};
+// Finds a metric by name, in any letter case; "end" is the makespan. The error names the nearest metric.
+Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subject);
+
+enum class GoalRelation : std::uint8_t { below, atMost, equal, atLeast, above };
+
+struct PlanGoal {
+    PlanMeasure measure{};
+    GoalRelation relation = GoalRelation::atMost;
+    double limit = 0;                        // SI base unit; a time on the clock is in s from the beginning
+    std::string clock{};                     // the limit as the clock shows it, "6:00"; empty: it is no time on the clock
+    [[nodiscard]] const char* sign() const;  // of the relation, such as "<="
+    // NaN meets no goal.
+    [[nodiscard]] bool isMetBy(double value) const;
+    [[nodiscard]] bool wantsLess() const { return relation <= GoalRelation::equal; }
+    [[nodiscard]] bool isDeadline() const { return measure.isEnd() && relation <= GoalRelation::atMost; }
+    // Whether a run of this length must miss the goal.
+    [[nodiscard]] bool endsBefore(double seconds) const { return measure.isEnd() && wantsLess() && limit < seconds; }
+    friend bool operator==(const PlanGoal&, const PlanGoal&) = default;
+};
+
+// "p95(wait) < 10 min", "end before 06:00", "cost <= 50 EUR", "missedDeadlines below 1 %", "utilisation at least 80 %".
+// `currency` is that of costs; empty: they are node-hours.
+Result<PlanGoal> parsePlanGoal(std::string_view text, const PlanSubject& subject, std::optional<WallTime> begins,
+                               const std::string& currency);
+
+// The goal with that as its limit. A time on the clock needs `begins`.
+Result<PlanGoal> withDueTime(PlanGoal goal, const DueTime& due, std::optional<WallTime> begins);
+
+struct MoneyAmount {
+    double amount = 0;
+    std::string currency{};  // "EUR" also for "€"; may be empty
+    bool hourly = false;     // it was written as a rate
+    bool perGpu = false;     // the rate is per GPU
+};
+// "50", "50 EUR", "$50", "0.48 EUR/h".
+Result<MoneyAmount> parseMoneyAmount(std::string_view text);
+// The same for a budget, which refuses a rate.
+Result<MoneyAmount> parseMoneySum(std::string_view text);
+
+// "6:00", without a leading zero and without seconds.
+std::string clockFace(WallTime time);
+// The same of a deadline, in s from `begins`; empty where it is more than a day away or no whole minute.
+std::string clockOfDeadline(WallTime begins, double deadline);
+
+}  // namespace loom

@@ -1,0 +1,39 @@
+// A log of jobs as the subject of a plan: with what is learnt from it, and with its record to hold predictions against.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/features/planning/calibrate/batch_model.h"
+#include "sim/features/planning/calibrate/model_error.h"
+#include "sim/features/planning/question.h"
+
+namespace loom {
+
+struct LogRecord {
+    std::vector<JobTime> recorded, replayed;  // on today's cluster
+
+    // The model's error for a metric of waits, response times or slowdowns; unknown for any other metric.
+    [[nodiscard]] ModelError errorOf(const std::string& measure) const;
+};
+
+struct LogSubjectOptions {
+    bool keepsPolicy = false;  // else plain easy-count, which a log gets where nobody names a policy, gives way to a better one
+    unsigned threads = 0;
+    std::optional<BatchModel> ofFirstHalf = {};  // the model of the log's first half, if already learnt
+};
+
+// Whether the scenario has no failures, no autoscaler and no other demand than its log.
+bool isAsRecorded(const ScenarioFile& file);
+
+// The subject with what is learnt from its log of jobs; any other stays as it is. A log whose waits the scenario does not
+// reproduce takes some dozen simulations.
+Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubjectOptions& options, Progress& progress);
+
+// A first answer for a long log of jobs, from a few simulations and before anything is learnt. It says that it is preliminary.
+// Empty for any other subject, for a question that has no answer, and once cancelled.
+Message preliminaryAnswerOf(PlanSubject plain, const PlanKeys& keys, unsigned threads, const Progress& progress);
+
+}  // namespace loom

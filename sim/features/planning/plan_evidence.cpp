@@ -1,0 +1,81 @@
+#include "sim/features/planning/plan_evidence.h"
+
+#include <cmath>
+#include <utility>
+
+#include "core/base/ranges.h"
+#include "core/systems/system.h"
+#include "sim/features/planning/added_nodes.h"
+#include "sim/features/planning/round_values.h"
+
+namespace loom {
+namespace {
+
+std::string roughValue(double value, const PlanMeasure& measure) {
+    return measure.isTime() ? roughDuration(value) : formatNumber(value, 3);
+}
+
+Evidence evidenceOfCell(const PlanSubject& subject, const PlanOutcome& cell) {
+    Result<ScenarioFile> file = scenarioOfRun(subject, cell.point, 0);
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), nullptr, *subject.imports) : file.error();
+    return scenario && (*scenario)->system != nullptr ? (*scenario)->system->evidence : Evidence{};
+}
+
+}  // namespace
+
+Message contradictionSentence(const PlanResult& result) {
+    const std::optional<std::size_t> goal = result.contradictedGoal();
+    if (!goal) return {};
+    const PlanMeasure& measure = result.question.goals[*goal].measure;
+    return Message("Nothing can be promised: the log records %1 for '%2', and the simulation explains only %3 of that.",
+                   {roughValue(measure.error.recorded, measure), result.question.titleOf(measure),
+                    roughValue(measure.error.replayed, measure)});
+}
+
+Messages rangeSentences(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    const PlanOutcome& cell = result.answer();
+    if (cell.unfinished == cell.runs) return {};
+    Messages all = cell.enough ? addedNodesSentences(*question.subject, cell) : Messages();
+    const std::size_t added = all.size();
+    for (std::size_t i = 0; i < question.goals.size(); ++i) {
+        const PlanMeasure& measure = question.goals[i].measure;
+        const Prediction value = result.predicted(result.chosen, i);
+        if (!measure.error.isKnown() || !std::isfinite(value.high) || value.low == value.high) continue;
+        all.push_back(Message("With the model's error, %1 lies between %2 and %3.",
+                              {measure.isEnd() ? Message("the time") : Message("'%1'", {question.titleOf(measure)}),
+                               roughValue(value.low, measure), roughValue(value.high, measure)}));
+    }
+    const auto [least, most] = result.sizeRange();
+    if (all.size() == added || least == 0 || !ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
+    // Of sizes below those that were tried, nothing is known.
+    const bool bounded =
+        ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });
+    if (most == 0 && !bounded)
+        all.emplace_back("At the worse end of its range, every size that was tried misses the goal.");
+    else if (most > least && !bounded)
+        all.push_back(Message("The goal takes at most %1 nodes.", {most}));
+    else if (most == 0)
+        all.push_back(Message(
+            "The goal takes at least %1 nodes; at the worse end of its range, every size that was tried misses it.", {least}));
+    else if (most > least)
+        all.push_back(Message("The goal takes %1 to %2 nodes.", {least, most}));
+    return all;
+}
+
+Evidence evidenceOf(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    if (subject.scenario->system == nullptr || subject.scenario->system->errorFactor == 1) return subject.evidence;
+    Evidence evidence = evidenceOfCell(subject, result.answer());
+    if (const PlanOutcome& other = result.outcomes[result.chosen == 0 ? result.outcomes.size() - 1 : 0];
+        evidence.recorded.empty()) {
+        evidence = evidenceOfCell(subject, other);
+        evidence.assumptions = {
+            Message("The answer is the cluster of the log, on which it is replayed. Only the others are predictions.")};
+    }
+    evidence.assumptions.insert(evidence.assumptions.begin(), subject.evidence.assumptions.begin(),
+                                subject.evidence.assumptions.end());
+    return evidence;
+}
+
+}  // namespace loom

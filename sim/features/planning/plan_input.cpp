@@ -1,0 +1,71 @@
+#include "sim/features/planning/plan_input.h"
+
+#include <utility>
+
+#include "core/base/ranges.h"
+#include "core/files/runfile/load_scenario.h"
+#include "core/features/jobs/clusters/logged_cluster.h"
+#include "core/io/text/shell_text.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/workload/import_cache.h"
+#include "core/scenario/workload/workload_sources.h"
+#include "core/systems/system.h"
+#include "sim/features/planning/calibrate/past_replay.h"
+
+namespace loom {
+
+namespace {
+
+std::string likelyPolicyOn(const std::string& cluster, ScenarioFile log, ImportCache& imports, const Progress& progress) {
+    constexpr const char* kUsualPolicy = "easy-count";
+    log.scheduler = Spec{kUsualPolicy, {}};
+    if (const Result<PlatformSource> platform = platformSource(cluster)) log.platform = *platform;
+    const Result<ScenarioPtr> scenario = resolveScenario(std::move(log), nullptr, imports);
+    return scenario ? underPolicyOfLog(*scenario, &progress)->file.scheduler.text() : kUsualPolicy;
+}
+
+}  // namespace
+
+std::vector<std::string> PlanInput::runWords() const { return {"clusterloom", "run", name.empty() ? "SCENARIO" : name}; }
+
+std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
+    std::vector<std::string> words;
+    for (const auto& [key, word] : {std::pair("platform", &overrides.platform),
+                                    {"system", &overrides.system},
+                                    {"scheduler", &overrides.scheduler},
+                                    {"network", &overrides.network},
+                                    {"compute", &overrides.compute}})
+        if (!word->empty() && ranges::count(point, key, &Setting::path) == 0)
+            words.insert(words.end(), {std::string("--") + key, *word});
+    for (const std::string& word : overrides.assume) words.insert(words.end(), {"--assume", word});
+    for (const std::string& word : overrides.settings) words.insert(words.end(), {"--set", word});
+    return words;
+}
+
+Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress) {
+    Overrides& overrides = input.overrides;
+    if (const System* system = systemTakenFromLog(input.name, overrides, vary)) {
+        overrides.system = system->entry.name;
+        return {};
+    }
+    const bool needsPlatform = overrides.platform.empty() && !overrides.sets("platform");
+    const bool needsScheduler = overrides.scheduler.empty() && !overrides.sets("scheduler");
+    if (!needsPlatform && !needsScheduler) return {};
+    const Result<ScenarioFile> file = loadScenarioFile(input.name);
+    if (!file || !isWorkloadAlone(*file, input.name)) return {};
+    ImportCache imports;
+    const Result<ImportedWorkload> log = imports.read(input.name, {});
+    if (!log || !log->spansNodes) return {};
+    if (needsPlatform && log->report.cluster) overrides.platform = log->report.cluster->text();
+    if (needsPlatform && log->report.hasMixedNodes) overrides.platform = input.name;
+    if (needsScheduler) overrides.scheduler = likelyPolicyOn(overrides.platform, *file, imports, progress);
+    Messages assumed;
+    if (needsPlatform && !overrides.platform.empty())
+        assumed.push_back(Message("--platform %1", {shellLine({overrides.platform})}));
+    if (needsScheduler && !overrides.scheduler.empty())
+        assumed.push_back(Message("--scheduler %1", {shellLine({overrides.scheduler})}));
+    return assumed.empty() ? Message()
+                           : Message("%1: the log is taken to have run with %2", {input.name, joinSentences(assumed)});
+}
+
+}  // namespace loom

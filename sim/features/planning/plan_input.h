@@ -1,0 +1,28 @@
+// Where the scenario of a plan comes from, in the words of the command line.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/base/progress.h"
+#include "sim/features/planning/question.h"
+#include "sim/session/overrides.h"
+
+namespace loom {
+
+struct PlanInput {
+    std::string name{};  // a file or a generator's text; may be empty
+    Overrides overrides{};
+
+    // "clusterloom", "run" and the name, or else "SCENARIO".
+    [[nodiscard]] std::vector<std::string> runWords() const;
+    // The options that make the changes, but for system, seed and what `point` sets anew.
+    [[nodiscard]] std::vector<std::string> optionWords(const PlanPoint& point = {}) const;
+};
+
+// A log of jobs without a scenario would meet four nodes and a scheduler that knows the future. Where the input names none, it
+// gets the cluster that the log names or fits on, and the usual policy that explains its starts best. Gives the warning that says
+// so, or else the empty text. A Spark log gets its system.
+Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress);
+
+}  // namespace loom

@@ -1,0 +1,103 @@
+#include "sim/features/planning/round_values.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+#include "core/base/ranges.h"
+
+namespace loom {
+
+namespace {
+
+// The nearest of 1, 2 and 5 times a power of ten.
+double nearestOneTwoFive(double value) {
+    const double power = std::pow(10, std::floor(std::log10(value))), digit = value / power;
+    return power * (digit < 1.42 ? 1 : digit < 3.17 ? 2 : digit < 7.08 ? 5 : 10);
+}
+
+// Both ends and round values between: in equal ratios over a wide range, else in equal steps.
+std::set<double> spreadValues(double from, double to, std::size_t count, Dimension dimension) {
+    const bool wide = from > 0 && to >= 20 * from;
+    const double shown = dimension == Dimension::bandwidth ? 8 : 1;  // round in bit/s
+    std::set<double> values{from, to};
+    for (std::size_t i = 1; i + 1 < count; ++i) {
+        const double part = static_cast<double>(i) / static_cast<double>(count - 1);
+        double value = wide ? from * std::pow(to / from, part) : from + (to - from) * part;
+        if (wide) value = dimension == Dimension::time ? roundedUpTime(value) : nearestOneTwoFive(value * shown) / shown;
+        values.insert(std::clamp(value, from, to));
+    }
+    return values;
+}
+
+}  // namespace
+
+double roundedUpTime(double seconds) {
+    const double unit = seconds > 72'000 ? 86'400 : seconds > 3000 ? 3600 : seconds > 100 ? 60 : 1;
+    const double value = std::clamp(seconds, 1e-6, 8e8) / unit, power = std::pow(10, std::floor(std::log10(value)));
+    for (const double digits : {1.0, 1.2, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0})
+        if (digits * power >= value * (1 - 1e-9)) return settingNumber(settingText(digits * power * unit));
+    return 10 * power * unit;
+}
+
+std::string settingText(double value) { return formatNumber(value, 12); }
+
+double settingNumber(const std::string& text) {
+    const Result<double> number = parseQuantity(text, Dimension::number);
+    return number ? *number : std::nan("");
+}
+
+std::string durationPhrase(double seconds) {
+    if ((seconds < 120 && seconds != 60) || seconds >= 7200) return formatQuantity(seconds, Dimension::time);
+    return seconds == 3600 ? "1 h" : formatNumber(seconds / 60, 4) + " min";
+}
+
+std::string roughDuration(double seconds) {
+    const auto [unit, name] = seconds >= 2 * 86'400 ? std::pair(86'400, " d")
+                              : seconds >= 7200     ? std::pair(3600, " h")
+                              : seconds >= 120      ? std::pair(60, " min")
+                                                    : std::pair(1, " s");
+    return formatNumber(seconds / unit, 2) + name;
+}
+
+std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
+    const auto [from, to] = std::minmax(range.from, range.to);
+    const double step = range.step;
+    std::set<double> values;
+    if (step > 0 && (to - from) / step + 1 <= static_cast<double>(most))
+        for (int i = 0; i <= static_cast<int>((to - from) / step); ++i) values.insert(from + i * step);
+    else
+        values = spreadValues(from, to, most >= 13 ? 13 : 7, range.dimension);
+    std::vector<std::string> texts;
+    texts.reserve(values.size());
+    for (const double value : values)
+        texts.push_back(settingText(step > 0 ? std::ceil(value / step - 1e-9) * step + 0.0 : value));
+    texts.erase(std::unique(texts.begin(), texts.end()), texts.end());
+    return texts;
+}
+
+ValueRange usualSizes(const PlanSubject& subject, double cores) {
+    const double nodes = subject.cluster.nodes, step = subject.cluster.nodeStep, least = leastNodesFor(subject, cores);
+    const double most = std::max({2 * nodes, 2 * least, subject.isJobQueue ? tenNodesMore(subject) : 8.0});
+    // Where jobs wait today, the waits on fewer nodes would dwarf all others.
+    const bool waits = subject.isJobQueue && subject.defaultGoals.relative.value_or(RelativeGoal()).today > 0;
+    return {std::max(least, waits ? nodes : std::floor(nodes / step / 2) * step), most, Dimension::number, step};
+}
+
+std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject) {
+    std::vector<std::string> sizes =
+        valuesOver({from, to, Dimension::number, static_cast<double>(subject.cluster.nodeStep)}, most);
+    if (!subject.isJobQueue || most < kMaxPlanColumns) return sizes;
+    for (const double size : {static_cast<double>(subject.cluster.nodes), tenNodesMore(subject)}) {
+        const auto next = ranges::lower_bound(sizes, size, {}, settingNumber);
+        if (next != sizes.begin() && next != sizes.end() && settingNumber(*next) != size) sizes.insert(next, settingText(size));
+    }
+    return sizes;
+}
+
+double tenNodesMore(const PlanSubject& subject) {
+    const double step = subject.cluster.nodeStep;
+    return subject.cluster.nodes + std::ceil(10 / step) * step;
+}
+
+}  // namespace loom

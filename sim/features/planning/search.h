@@ -1,0 +1,61 @@
+// The search for the best configuration that meets the goals. resources/manual/explanations/capacity-planning.md explains the
+// method.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/base/function.h"
+#include "sim/features/planning/outcome.h"
+
+namespace loom {
+
+// Runs from here on take no part in the search: they give the answer its metrics, and check them.
+inline constexpr std::size_t kFirstConfirmingRun = 100'000, kFirstCheckingRun = 200'000;
+
+struct PlanResult {
+    PlanQuestion question{};  // its axis holds the sizes that were added
+    // By configuration; the last axis changes fastest. That of the answer is of fresh runs once it is settled.
+    std::vector<PlanOutcome> outcomes{};
+    std::size_t chosen = 0;              // the best configuration that is enough, or else the nearest to it
+    std::optional<std::size_t> rival{};  // the configuration one step short of the answer, if it is not enough
+    bool settled = false;
+    std::size_t runs = 0;     // number of runs that the search used
+    Messages shortcomings{};  // clauses on what goes wrong in the usual run of the answer, once it is settled
+
+    [[nodiscard]] const PlanOutcome& answer() const { return outcomes[chosen]; }
+    // Of a goal whose metric has a known error: where the real value of the configuration is expected.
+    [[nodiscard]] Prediction predicted(std::size_t cell, std::size_t goal) const;
+    // The first goal that every cluster would miss if the wait that the simulation does not explain stayed as it was recorded.
+    [[nodiscard]] std::optional<std::size_t> contradictedGoal() const;
+    [[nodiscard]] bool promises() const { return answer().enough && !contradictedGoal(); }
+    // The least sizes tried that meet all goals at the good and at the bad end of their ranges; 0: none does.
+    [[nodiscard]] std::pair<std::uint32_t, std::uint32_t> sizeRange() const;
+    // No configuration has anything random.
+    [[nodiscard]] bool steady() const;
+    [[nodiscard]] PlanPoint varied(std::size_t cell) const { return question.varied(cell); }
+    // The configuration that has the `value`-th value of an axis, and else is like `cell`.
+    [[nodiscard]] std::size_t along(std::size_t cell, std::size_t axis, std::size_t value) const;
+    // The cheapest configuration that costs less than a sufficient answer, and is better in some respect and worse in none.
+    [[nodiscard]] std::optional<std::size_t> dominating() const;
+    // The configurations that no other beats in both cost and time, cheapest first.
+    [[nodiscard]] std::vector<std::size_t> frontier() const;
+};
+
+// Blocks. `publish` gets every better result; the last depends on the question alone, and is settled unless `progress` was
+// cancelled. An Error where no run has a metric of the question, or memory or threads run out.
+Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progress,
+                  const Function<void(const PlanResult&)>& publish);
+
+struct PlanCheck {
+    PlanOutcome fresh{};
+    bool inside = false;  // its share lies in the answer's interval
+    bool holds = false;   // the two shares differ by no more than chance explains (95 %)
+};
+// Runs the answer under seeds that it has not seen. None once the runner has stopped.
+std::optional<PlanCheck> checkPlan(const PlanResult& result, std::size_t runs, PlanRunner& runner);
+
+}  // namespace loom

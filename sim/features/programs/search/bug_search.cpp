@@ -1,0 +1,51 @@
+#include "sim/features/programs/search/bug_search.h"
+
+#include "core/base/ranges.h"
+#include "sim/features/programs/search/shrink.h"
+#include "sim/features/programs/search/trials.h"
+
+namespace loom {
+
+namespace {
+
+void keepFaultKinds(std::vector<std::string>& kinds, const std::optional<std::vector<std::string>>& wanted) {
+    if (wanted) ranges::erase_if(kinds, [&](const std::string& kind) { return ranges::count(*wanted, kind) == 0; });
+}
+
+}  // namespace
+
+std::vector<std::string> faultsOfSearch(const Scenario& scenario) {
+    std::vector<std::string> kinds = faultKindNames();
+    keepFaultKinds(kinds, scenario.file.search.faults);
+    if (!scenario.file.search.faults && scenario.population != nullptr)
+        for (const ProgramInstance& each : scenario.population->programs) keepFaultKinds(kinds, each.program->tolerates);
+    return kinds;
+}
+
+Result<BugSearchResult> searchForBug(const ScenarioPtr& scenario, const BugSearchOptions& options, Progress& progress) {
+    if (scenario->file.programs.empty()) return failure("the scenario has no programs in which to search for a bug");
+    for (const ProgramInstance& each : scenario->population->programs)
+        if (!options.execute && !each.program->whyAbsent.empty()) return failure(each.program->whyAbsent);
+    if (options.trials == 0U || options.trials > kMaxSearchTrials)
+        return failure("the number of trials must be from 1 to %1", {kMaxSearchTrials});
+    if (options.faults)
+        if (const Status known = checkFaultKinds(*options.faults); !known) return known.error();
+    std::vector<std::string> kinds = options.faults ? faultKindNames() : faultsOfSearch(*scenario);
+    keepFaultKinds(kinds, options.faults);
+
+    const TrialRunner runner(options, std::move(kinds), progress);
+    const std::uint32_t trials = options.trials.value_or(scenario->file.search.trials);
+    progress.begin(trials);
+    Result<BugSearchResult> result = runner.explore(*scenario, trials);
+    if (!result) return result;
+    result->shrunk = result->found;
+    // A smaller flood would be no flood.
+    if (const std::optional<Counterexample>& found = result->found; found && options.shrinks && found->rule != kFloodRule) {
+        progress.begin(0);
+        result->shrunk = shrinkCounterexample(*found, result->trials, scenario, runner);
+    }
+    result->cancelled = runner.wasInterrupted();
+    return result;
+}
+
+}  // namespace loom

@@ -1,0 +1,84 @@
+#include "sim/features/programs/search/bug_search_report.h"
+
+#include "core/results/faults/plan_messages.h"
+#include "core/results/sections/cause_section.h"
+#include "core/scenario/failures/failure_lists.h"
+#include "core/scenario/scenario_data.h"
+
+namespace loom {
+
+namespace {
+
+ReportRow counterexampleSize(const Text& title, const Counterexample& example) {
+    const Run& run = *example.run;
+    const Scenario& scenario = *run.scenario;
+    std::size_t operations = 0, messages = 0;
+    for (std::size_t i = 0; i < scenario.file.programs.size(); ++i) {
+        const ProgramInstance& program = scenario.population->programs[i];
+        operations += scenario.file.programs[i].inputs.size();
+        const std::size_t times = program.program->countsPerProcess ? program.count : 1;
+        if (!program.program->sizes.empty()) operations += times * program.params.count(program.program->sizes.front());
+    }
+    for (std::size_t i = 0; i <= example.record; ++i) messages += (*run.trace)[i].kind == RecordKind::messageSent ? 1U : 0U;
+    return {title, scenario.platform->nodeCount(), operations, failureEntryCount(scenario.file.failures), messages};
+}
+
+}  // namespace
+
+Message bugSearchSummary(const BugSearchResult& result) {
+    if (result.shrunk) return joinSentences({Message("Trial %1 found a bug.", {result.trials}), result.shrunk->text});
+    Messages sentences{Message("No bug was found in %1 %plural{trial|trials}1.", {result.trials})};
+    if (result.undecided > 0) {
+        sentences.push_back(Message("%1 of them could not be decided.", {result.undecided}));
+        sentences.push_back(result.whyUndecided);
+    }
+    if (!result.hasChecks && result.trials > 0)
+        sentences.emplace_back(Text("The scenario checks neither clients nor invariants, so only errors could be found."));
+    return joinSentences(sentences);
+}
+
+Report bugSearchReport(const BugSearchResult& result) {
+    ReportSection section;
+    section.line(result.faults.empty() ? Message("The search varied the seed and added no faults.")
+                                       : Message("The search varied the seed and added these kinds of fault: %1.",
+                                                 {joinAsList(verbatim(result.faults))}));
+    if (result.cancelled) section.line(Message("It was stopped before its end."));
+    section.line(bugSearchSummary(result));
+    section.data = ReportValue::object({{"passed", result.passed()},
+                                        {"summary", bugSearchSummary(result)},
+                                        {"trials", result.trials},
+                                        {"undecided", result.undecided},
+                                        {"cancelled", result.cancelled},
+                                        {"faults", result.faults}});
+    if (!result.found || !result.shrunk) return {section};
+
+    const Counterexample& shrunk = *result.shrunk;
+    ReportTable sizes({{"", Message()},
+                       {"nodes", Text("nodes")},
+                       {"operations", Text("operations")},
+                       {"faults", Text("faults")},
+                       {"messages", Text("messages until the bug")}});
+    sizes.add(counterexampleSize(Text("as found"), *result.found));
+    if (shrunk.run != result.found->run) sizes.add(counterexampleSize(Text("shrunk"), shrunk));
+    section.data.merge(ReportValue::object({{"rule", shrunk.rule},
+                                            {"time", shrunk.at},
+                                            {"found", sizes.data(0)},
+                                            {"shrunk", sizes.data(sizes.size() - 1)},
+                                            {"scenario", scenarioData(scenarioOfCounterexample(shrunk))}}));
+    section.table(std::move(sizes));
+    const std::vector<std::string> faults = failurePlanSentences(shrunk.run->scenario->file.failures, false);
+    if (!faults.empty()) section.paragraph(Message("Its faults:"));
+    section.details(verbatim(faults));
+    addCauses(*shrunk.run, shrunk.record, section);
+    return {section};
+}
+
+ScenarioFile scenarioOfCounterexample(const Counterexample& example) {
+    ScenarioFile file = example.run->scenario->file;
+    file.description = example.text.english();
+    file.question.reset();
+    file.translations.clear();
+    return file;
+}
+
+}  // namespace loom

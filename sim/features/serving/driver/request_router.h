@@ -1,0 +1,30 @@
+// Chooses a replica for each request.
+#pragma once
+
+#include "sim/features/serving/driver/replica_server.h"
+
+namespace loom {
+
+// The settings and the servers must outlive it.
+class RequestRouter {
+public:
+    RequestRouter(const ServingSettings& settings, std::span<ReplicaServer> servers, const RandomStream& draws)
+        : settings_(settings), servers_(servers), draws_(draws), loads_(servers.size()) {}
+
+    // Returns null if no replica takes the request now.
+    ReplicaServer* choose(const ReplicaRequest& request, Time now);
+
+private:
+    void keepLongestPrefix(const ReplicaRequest& request);
+    std::size_t leastLoaded(Time now);
+
+    const ServingSettings& settings_;
+    std::span<ReplicaServer> servers_;
+    RandomStream draws_;
+    std::vector<std::uint64_t> loads_;  // by server, as last polled
+    Time nextPoll_;
+    std::size_t nextInTurn_ = 0;
+    std::vector<std::size_t> candidates_;  // ascending
+};
+
+}  // namespace loom

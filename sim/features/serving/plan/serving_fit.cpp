@@ -1,0 +1,212 @@
+#include "sim/features/serving/plan/serving_fit.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/portable.h"
+#include "core/features/serving/system/serving_history.h"
+#include "core/features/serving/system/serving_plan.h"
+#include "core/systems/system_figures.h"
+#include "sim/features/planning/calibrate/least_squares.h"
+#include "sim/session/session.h"
+
+namespace loom {
+
+namespace {
+
+// Single requests depend on the step that they happen to meet, so the fit compares the means of consecutive groups.
+constexpr std::size_t kFittedGroups = 10, kFewestFittedRequests = 3;
+// The first token reacts several times as strongly to an error as the others do.
+constexpr ServingLatencies kLatencyWeights{0.25, 1, 1};
+// A larger relative error counts in proportion instead of squared, so a stall of the engine does not pull the fit far.
+constexpr double kOutlierError = 0.03;
+// A constant that the benchmark says little about stays near its default, by a penalty of this weight (ridge regression).
+constexpr double kRidgeWeight = 0.05;
+// Assumed: the least error of a step at another load, with and without held-out requests.
+constexpr double kLeastFittedError = 1.04, kLeastUnjudgedError = 1.1;
+
+// Its value is start * exp(withStep * point[0] + freedom * point[own]); point[0] slows all parts of a step together.
+struct FreeConstant {
+    const char* name;
+    double given, start, withStep, freedom, most = 3600;
+};
+
+std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const ServingLatencies& recorded) {
+    const StepTime& step = plan.setup.step;
+    std::vector<FreeConstant> constants;
+    const auto addTime = [&](const char* name, double given, double guess, double withStep, double freedom) {
+        constants.push_back({name, given, given > 0 ? given : guess, withStep, freedom});
+    };
+    const double alone = std::max(1e-6, step.seconds({.decodes = 1, .prefills = 1, .prefillTokens = 1}));
+    if (step.roofline) {
+        const Gpu& gpu = step.roofline->cluster.gpu;
+        for (const auto& [name, value] : {std::pair("computeEfficiency", gpu.computeEfficiency),
+                                          {"memoryEfficiency", gpu.memoryEfficiency},
+                                          {"cacheEfficiency", step.roofline->cacheEfficiency}})
+            constants.push_back({name, value, value, -1, 1, 2});
+        addTime("stepOverhead", step.linear.base, alone / 100, 1, 4);
+    } else {
+        addTime("stepTime", step.linear.base, alone / 2, 1, 8);
+        addTime("prefillTokenTime", step.linear.prefillToken, alone / 100, 1, 8);
+        if (plan.hasTokens()) addTime("decodeTokenTime", step.linear.decodeToken, alone / 10, 1, 8);
+        if (plan.hasTokens()) addTime("contextTokenTime", step.linear.contextToken, alone / 1e5, 1, 8);
+    }
+    addTime("requestOverhead", plan.setup.requestOverhead, std::min(0.01, (recorded[0] > 0 ? recorded[0] : recorded[2]) / 10), 0,
+            8);
+    return constants;
+}
+
+class ServingFitter {
+public:
+    // The plan is the scenario's, and its job has recorded latencies. Both must outlive the fitter.
+    ServingFitter(const Scenario& scenario, const ServingPlan& plan, std::size_t fitted, const Progress& progress)
+        : scenario_(scenario), job_(*plan.job), fitted_(fitted), progress_(progress) {
+        for (const ServingRequest& request : job_.requests) meanOutput_ += request.outputTokens;
+        meanOutput_ /= static_cast<double>(job_.requests.size());
+        for (std::size_t i = 0; i < job_.requests.size(); ++i)
+            recorded_.push_back(latenciesOf(job_.recorded[i].firstToken, job_.recorded[i].endToEnd, i));
+        constants_ = freeConstantsOf(plan, meanOf(recorded_, 0, fitted));
+    }
+
+    [[nodiscard]] Result<ServingFit> fit() const {
+        const Result<Table> before = simulateWith(*scenario_.file.system);
+        if (!before) return before.error();
+        // The common factor goes first, since a queue that should not be there hides all finer differences.
+        const Residuals residuals = [this](const std::vector<double>& at) { return residualsAt(at); };
+        Result<std::vector<double>> point = minimiseSquares(residuals, {0.0});
+        if (!point) return point.error();
+        point->resize(1 + constants_.size());
+        point = minimiseSquares(residuals, *point);
+        if (!point) return point.error();
+
+        ServingFit result = constantsAt(*point);
+        const Result<Table> after = simulateWith(result.system);
+        if (!after) return after.error();
+        const auto part = [&](std::size_t first, std::size_t end) {
+            return ServingFit::Part{end - first, meanOf(recorded_, first, end), meanOf(*before, first, end),
+                                    meanOf(*after, first, end)};
+        };
+        result.fitted = part(0, fitted_);
+        result.heldOut = part(fitted_, recorded_.size());
+        result.all = part(0, recorded_.size());
+        return result;
+    }
+
+private:
+    using Table = std::vector<ServingLatencies>;  // by request
+
+    // A mean latency belongs to the mean output, whichever request holds it.
+    [[nodiscard]] ServingLatencies latenciesOf(double firstToken, double endToEnd, std::size_t request) const {
+        const double gaps = (job_.engine.hasOnlyMeans ? meanOutput_ : job_.requests[request].outputTokens) - 1;
+        return {firstToken, firstToken > 0 && endToEnd > firstToken && gaps > 0 ? (endToEnd - firstToken) / gaps : 0, endToEnd};
+    }
+
+    // Each mean is over the requests for which that latency was recorded.
+    [[nodiscard]] ServingLatencies meanOf(const Table& table, std::size_t first, std::size_t end) const {
+        ServingLatencies means{};
+        for (std::size_t metric = 0; metric < means.size(); ++metric) {
+            double count = 0;
+            for (std::size_t i = first; i < end; ++i)
+                if (recorded_[i][metric] > 0) means[metric] += (table[i][metric] - means[metric]) / ++count;
+        }
+        return means;
+    }
+
+    // Coordinates that the point lacks are 0.
+    [[nodiscard]] ServingFit constantsAt(std::vector<double> point) const {
+        point.resize(1 + constants_.size());
+        ServingFit result{.system = *scenario_.file.system, .slowdown = portableExp(point[0])};
+        for (std::size_t i = 0; i < constants_.size(); ++i) {
+            const FreeConstant& each = constants_[i];
+            const double value = each.start * portableExp(each.withStep * point[0] + each.freedom * point[i + 1]);
+            const std::string text = formatNumber(std::clamp(value, each.withStep < 0 ? 1e-3 : 0, each.most), 4);
+            result.system.set(each.name, text);
+            result.constants.push_back({each.name, each.given, *parseQuantity(text, Dimension::number)});
+        }
+        return result;
+    }
+
+    [[nodiscard]] Result<Table> simulateWith(const Spec& system) const {
+        ScenarioFile file = scenario_.file;
+        file.system = system;
+        const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), scenario_);
+        if (!scenario) return scenario.error();
+        RunControl control;
+        control.progress.isPartOf(progress_);
+        const Result<RunPtr> run = simulate(*scenario, control);
+        if (progress_.cancelled()) return failure("cancelled");
+        if (!run) return run.error();
+        const SystemTotals totals = systemTotals(*(*scenario)->system, *(*run)->trace);
+        Table table;
+        for (const RequestLife& life : static_cast<const ServingHistory&>(*totals.own).requests) {
+            if (!life.isCompleted())
+                return failure(
+                    "request %1 of the benchmark is not completed in the simulation; state the GPUs and settings with which it "
+                    "ran",
+                    {table.size() + 1});
+            table.push_back(
+                latenciesOf(std::min(life.firstToken, life.end) - life.arrival, life.end - life.arrival, table.size()));
+        }
+        return table;
+    }
+
+    [[nodiscard]] Result<std::vector<double>> residualsAt(const std::vector<double>& point) const {
+        const Result<Table> simulated = simulateWith(constantsAt(point).system);
+        if (!simulated) return simulated.error();
+        std::vector<double> residuals;
+        const std::size_t groups = job_.engine.hasOnlyMeans ? 1 : std::min(kFittedGroups, fitted_);
+        for (std::size_t group = 0; group < groups; ++group) {
+            const std::size_t first = group * fitted_ / groups, end = (group + 1) * fitted_ / groups;
+            const ServingLatencies real = meanOf(recorded_, first, end), ours = meanOf(*simulated, first, end);
+            for (std::size_t metric = 0; metric < real.size(); ++metric) {
+                const double error = ours[metric] > 0 ? kLatencyWeights[metric] * portableLog(ours[metric] / real[metric]) : 0;
+                const double excess = error / kOutlierError;
+                residuals.push_back(error / std::sqrt(static_cast<double>(groups) * std::sqrt(1 + excess * excess)));
+            }
+        }
+        for (std::size_t i = 1; i < point.size(); ++i) residuals.push_back(kRidgeWeight * point[i]);
+        return residuals;
+    }
+
+    const Scenario& scenario_;
+    const ServingJob& job_;
+    std::size_t fitted_;
+    const Progress& progress_;
+    double meanOutput_ = 0;
+    Table recorded_;
+    std::vector<FreeConstant> constants_;
+};
+
+double speedErrorOf(const ServingFit& fit) {
+    const bool isJudged = fit.heldOut.requests > 0;
+    const ServingFit::Part& part = isJudged ? fit.heldOut : fit.fitted;
+    double factor = isJudged ? kLeastFittedError : kLeastUnjudgedError;
+    for (std::size_t metric = 0; metric < part.after.size(); ++metric)
+        if (part.after[metric] > 0)
+            factor = std::max(
+                factor, portableExp(kLatencyWeights[metric] * std::abs(portableLog(part.after[metric] / part.recorded[metric]))));
+    return factor;
+}
+
+}  // namespace
+
+Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const Progress& progress) {
+    const Result<ScenarioPtr> scenario = resolveScenario(benchmark);
+    if (!scenario) return scenario.error();
+    const auto* plan = dynamic_cast<const ServingPlan*>((*scenario)->system.get());
+    if (plan == nullptr || plan->job->recorded.empty())
+        return failure(
+            "a fit needs requests with their measured latencies, such as a result of 'vllm bench serve', at their own rate");
+    const ServingJob& job = *plan->job;
+    const std::size_t count = job.requests.size();
+    const std::size_t fitted =
+        job.engine.hasOnlyMeans ? count : static_cast<std::size_t>(std::llround(share * static_cast<double>(count)));
+    if (!job.engine.hasOnlyMeans && (fitted < kFewestFittedRequests || fitted >= count))
+        return failure("a fit needs at least %1 requests and one more to hold out, but its share is %2 of %3",
+                       {kFewestFittedRequests, fitted, count});
+    Result<ServingFit> fit = ServingFitter(**scenario, *plan, fitted, progress).fit();
+    if (fit) fit->speedError = speedErrorOf(*fit);
+    return fit;
+}
+
+}  // namespace loom

@@ -1,0 +1,45 @@
+// The search for the cheapest GPU, split and number of replicas that meet the latency goals of a model server.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/features/serving/plan/load_curve.h"
+#include "sim/features/serving/plan/sizing_option.h"
+
+namespace loom {
+
+struct Sizing {
+    SizingQuestion question{};
+    // The answer, or what comes nearest, is the first. The others follow by verdict and by how far they miss the goals.
+    std::vector<SizingOption> options{};
+    bool interrupted = false;  // the options are those tried so far
+
+    // The other members are set only if hasRange().
+    PlanOutcome oneFewer{};  // of the answer with one replica less; it has no runs if there is no such fleet
+    double speedError = 1;   // real steps may be slower or faster by this factor
+    std::uint32_t fewestReplicas = 0, mostReplicas = 0;  // with the faster and the slower steps; 0: no number is enough
+    PlanOutcome slower{};                                // of the answer with the slower steps
+    LoadCurve curve{};
+
+    [[nodiscard]] const SizingOption& answer() const { return options.front(); }
+    [[nodiscard]] bool meetsGoals() const { return answer().verdict == SizingVerdict::enough; }
+    [[nodiscard]] bool hasRange() const { return meetsGoals() && !interrupted; }
+    // Whether the benchmark ran on the GPU and the split of the answer.
+    [[nodiscard]] bool isCalibrated() const {
+        return question.isFittedOn(answer().offer) && answer().tensor == question.fittedTensor;
+    }
+    // The mean load as a share of the answer's capacity; 0 if the requests have no rate.
+    [[nodiscard]] double utilisation() const;
+    [[nodiscard]] bool isNearSaturation() const;
+};
+
+// The value in the worst of the runs, or with many runs in the worst twentieth.
+inline double worstValueOf(const PlanGoal& goal, const GoalOutcome& outcome) {
+    return goal.wantsLess() ? outcome.quantiles.back() : outcome.quantiles.front();
+}
+
+// Blocks. Fails if it is cancelled before any fleet is simulated. It takes it that more replicas do no harm.
+Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& progress);
+
+}  // namespace loom

@@ -1,0 +1,135 @@
+#include "sim/features/serving/plan/sizing_option.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numeric>
+#include <utility>
+
+#include "core/features/serving/model/serving_cluster.h"
+#include "core/features/serving/model/serving_formulas.h"
+#include "core/io/report/write_data.h"
+#include "core/features/serving/system/serving_plan.h"
+#include "sim/features/serving/plan/serving_fit.h"
+#include "sim/features/planning/round_values.h"
+#include "sim/features/serving/plan/load_curve.h"
+#include "sim/features/serving/plan/serving_goal.h"
+
+namespace loom {
+
+namespace {
+
+// The overheads belong to the engine, and the other constants to the benchmark's GPU.
+std::vector<ServingFit::Constant> fittedConstantsFor(const SizingQuestion& question, const GpuOffer& offer) {
+    std::vector<ServingFit::Constant> constants;
+    if (question.fit != nullptr)
+        for (const ServingFit::Constant& constant : question.fit->constants)
+            if (question.isFittedOn(offer) || constant.name.ends_with("Overhead")) constants.push_back(constant);
+    return constants;
+}
+
+// A lower bound of a latency metric: each request is alone, finds its whole prefix cached, and decodes at the length of its
+// prompt. It is 0 for other metrics.
+double latencyOfIdleReplica(const std::string& metric, const ReplicaSetup& setup, const ServingJob& job) {
+    const bool isFirst = metric.ends_with("Ttft"), isWhole = metric.ends_with("Latency");
+    if (metric.ends_with("Itl")) return setup.step.seconds({.decodes = 1});
+    if (!isFirst && !isWhole && !metric.ends_with("Tpot")) return 0;
+    std::vector<double> times;
+    for (const ServingRequest& request : job.requests) {
+        const double prompt = request.promptTokens, context = setup.settings.cache.attended(prompt);
+        const double tokens = std::max(1.0, prompt - static_cast<double>(request.prefixIdCount) * job.prefixBlockTokens);
+        const double decode = isFirst ? 0 : setup.step.seconds({.decodes = 1, .contextTokens = context});
+        if (isFirst || isWhole)
+            times.push_back(setup.step.seconds({0, 0, 1, tokens, tokens, tokens * context / 2}) +
+                            (request.outputTokens - 1) * decode);
+        else if (request.outputTokens > 1)
+            times.push_back(decode);
+    }
+    if (metric.starts_with("system.mean")) return mean(times);
+    constexpr std::string_view kPrefix = "system.p";  // as in "system.p99Ttft"
+    const bool isPercentile = metric.starts_with(kPrefix);
+    return lowerQuantile(std::move(times), isPercentile ? settingNumber(metric.substr(kPrefix.size(), 2)) / 100 : 1);
+}
+
+Status examineSizingOption(const SizingQuestion& question, const ServingPlan& varied, const Spec& variedSystem,
+                           SizingOption& option) {
+    const ServingJob& job = *varied.job;
+    Spec system = variedSystem, platform = std::get<Spec>(question.plan.subject->file->platform);
+    platform.set("gpu", option.offer.gpu);
+    for (const ServingFit::Constant& constant : fittedConstantsFor(question, option.offer))
+        system.set(constant.name, settingText(constant.value));
+    const Result<ReplicaSetup> setup = replicaSetupFor(system, job, *gpuClusterOf(platform));
+    if (!setup)
+        return failure("the weights (%1) leave no room for the KV cache",
+                       {bytesText(varied.setup.weightBytesOnGpu * varied.setup.gpus())});
+    const ServingRequest& longest = *std::ranges::max_element(
+        job.requests, {}, [](const ServingRequest& request) { return request.promptTokens + request.outputTokens; });
+    if (!Replica(setup->settings).canServe({.prompt = longest.promptTokens, .output = longest.outputTokens}))
+        return failure("the KV cache is too small for a request of %1 tokens", {longest.promptTokens + longest.outputTokens});
+    option.gpusOfReplica = setup->gpus();
+    option.leastReplicas = varied.settings.prefillReplicas + 1;
+    option.slowdown = setup->step.slowdown;
+    for (const PlanGoal& goal : question.plan.goals) {
+        const double least = latencyOfIdleReplica(goal.measure.name, *setup, job);
+        if (least <= option.excess * goal.limit) continue;
+        option.excess = least / goal.limit;
+        if (option.excess <= 1) continue;
+        option.verdict = SizingVerdict::tooSlow;
+        option.obstacle =
+            Message("even without queueing, the %1 is at least %2", {servingMeasurePhrase(goal.measure), durationPhrase(least)});
+    }
+    // As in processor sharing, latencies grow as 1 / (1 - utilisation).
+    const ServingEstimate alone = estimateServing(*setup, job, 1);
+    const double rate = offeredRateOf(job);
+    option.estimate = (rate > 0 ? rate / alone.capacity : job.concurrency / alone.fullBatch) / std::max(0.05, 1 - option.excess);
+    return Done{};
+}
+
+}  // namespace
+
+std::vector<SizingOption> sizingOptionsOf(const SizingQuestion& question, const Progress& progress) {
+    const Scenario& roomy = *question.plan.subject->scenario;
+    const ScenarioVariation variation(roomy.file);
+    std::vector<SizingOption> options;
+    for (std::size_t cell = 0; cell < question.plan.cellCount() && !progress.cancelled(); ++cell) {
+        const PlanPoint varied = question.plan.varied(cell);
+        const Result<ScenarioFile> file = variation.with(varied);
+        const Result<ScenarioPtr> scenario = file ? resolveScenario(*file, roomy) : file.error();
+        const auto* plan = scenario ? static_cast<const ServingPlan*>((*scenario)->system.get()) : nullptr;
+        // On one GPU, expert parallelism changes nothing.
+        if (cell % 2 == 1 && varied.back().path == kSizingExpertPath && question.plan.axes.back().values.size() == 2 &&
+            plan != nullptr && plan->setup.gpus() == 1)
+            continue;
+        const auto tensor = static_cast<std::uint32_t>(quantityAt(varied, kSizingTensorPath, Dimension::number, 1));
+        for (const GpuOffer& offer : question.market.offers) {
+            SizingOption& option = options.emplace_back(SizingOption{offer, varied, tensor, tensor});
+            const Status fits = plan != nullptr ? examineSizingOption(question, *plan, *file->system, option) : scenario.error();
+            if (fits) continue;
+            option.verdict = SizingVerdict::cannotRun;
+            option.obstacle = fits.error().cause;
+        }
+    }
+    return options;
+}
+
+PlanPoint pointOfFleet(const SizingQuestion& question, const SizingOption& option, std::uint32_t replicas) {
+    const std::uint32_t gpus = option.gpusOfReplica, full = GpuCluster{}.gpus,
+                        inServer = gpus <= full ? gpus : std::gcd(gpus, full);
+    Spec platform = std::get<Spec>(question.plan.subject->file->platform);
+    platform.set("gpu", option.offer.gpu);
+    platform.set("servers", std::to_string(replicas * (gpus / inServer)));
+    platform.set("gpus", std::to_string(inServer));
+    PlanPoint point = changedPoint({{"platform", platform.text()}, {"system.replicas", std::to_string(replicas)}}, option.varied);
+    for (const ServingFit::Constant& constant : fittedConstantsFor(question, option.offer))
+        point.push_back({"system." + constant.name, settingText(constant.value)});
+    return option.slowdown == 1 ? point : changedPoint(point, {{"system.slowdown", settingText(option.slowdown)}});
+}
+
+Result<ScenarioFile> scenarioOfSizing(const SizingQuestion& question, const SizingOption& option) {
+    const PlanPoint point = pointOfFleet(question, option, std::max(option.replicas, option.leastReplicas));
+    const ReportValue row = ReportValue::object({{"on", option.offer.gpu}, {"perHour", option.offer.price}});
+    const ReportValue prices = ReportValue::object(
+        {{"currency", question.market.currency}, {"example", question.market.areAssumed}, {"nodes", ReportValue::list({row})}});
+    return scenarioOfRun(*question.plan.subject, changedPoint(point, {{"prices", writeJson(prices)}}), 0);
+}
+
+}  // namespace loom

@@ -1,0 +1,46 @@
+// Several schedulers on the same cases, from what was asked to its report.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/io/report/report.h"
+#include "sim/features/studies/study/sweep_rows.h"
+#include "sim/features/studies/study/sweep_study.h"
+#include "sim/features/studies/sweep/contest.h"
+
+namespace loom {
+
+// The default schedulers of a comparison.
+inline constexpr const char* kComparedSchedulers = "fifo,round-robin,min-min,heft,peft";
+
+struct ComparisonRequest {
+    GridRequest grid;
+    std::vector<std::string> platforms;  // empty: each input's own
+    std::vector<std::string> systems;    // see system_comparison.h
+};
+
+// A sweep for each input and platform.
+struct ComparisonPlan {
+    std::vector<SweepPlan> sweeps;
+    std::vector<std::string> inputs;  // label of each sweep's input
+};
+Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
+                                      const Caller& caller);
+
+// One scenario on one platform under every scheduler, network and seed.
+struct ComparedRound {
+    const std::string& input;
+    const SweepPlan& plan;
+    const SweepResult& result;
+};
+// The rounds up to the first cancelled one; later rounds have hardly begun.
+std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vector<SweepResult>& results);
+
+Contest contestOf(const std::vector<ComparedRound>& rounds);
+std::vector<SweptCase> sweptCases(const std::vector<ComparedRound>& rounds);
+// With contestSection(), the data of `compare --json`. Rows name their input and platform where there are several rounds, and
+// people see them only where there is one. `times` as in SweepTableOptions.
+ReportSection comparisonSection(const std::vector<ComparedRound>& rounds, bool times);
+
+}  // namespace loom

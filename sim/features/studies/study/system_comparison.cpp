@@ -1,0 +1,134 @@
+#include "sim/features/studies/study/system_comparison.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/join.h"
+#include "core/base/ranges.h"
+#include "core/io/report/write_data.h"
+#include "core/results/measures/measures.h"
+#include "core/scenario/own_system.h"
+#include "core/systems/system.h"
+#include "core/systems/system_figures.h"
+#include "sim/features/studies/study/spec_lists.h"
+#include "sim/features/studies/study/sweep_table.h"
+
+namespace loom {
+
+namespace {
+
+// Metrics that rows without key metrics have, with their headings. The parts of the path add up to the makespan.
+constexpr std::array<std::pair<const char*, const char*>, 6> kSystemColumns{{{"pathComputing", "computing"},
+                                                                             {"pathMoving", "moving"},
+                                                                             {"pathWaiting", "waiting"},
+                                                                             {"pathRecovering", "recovering"},
+                                                                             {"pathWasted", "wasted"},
+                                                                             {"bytesMoved", "over links"}}};
+
+// The system with each choice of its varied parameter.
+std::vector<std::string> everyVariant(const System& row, Spec system) {
+    std::vector<std::string> systems;
+    for (const std::string& choice : ranges::find(row.entry.params, row.variedParameter, &ParamDef::name)->choices) {
+        system.set(row.variedParameter, choice);
+        systems.push_back(system.text());
+    }
+    return systems;
+}
+
+std::vector<std::string> everySystemFor(const Result<ScenarioFile>& file) {
+    const char* own = file ? leadingSystemOf(*file) : nullptr;
+    if (const System* row = own != nullptr ? findSystem(own) : nullptr; row != nullptr && row->variesByDefault)
+        return everyVariant(*row, file->system.value_or(Spec{own, {}}));
+    std::vector<std::string> systems = systemsLike(own != nullptr ? own : "");
+    // The scenario's own keeps its parameters.
+    if (file && file->system) std::ranges::replace(systems, file->system->name, file->system->text());
+    return systems;
+}
+
+Result<std::vector<SystemEntrant>> systemEntrants(const ScenarioInput& input, const ComparisonRequest& request,
+                                                  const Caller& caller) {
+    const bool all = request.systems.empty() || request.systems == std::vector<std::string>{"all"};
+    std::vector<SystemEntrant> entrants;
+    for (const std::string& text : all ? everySystemFor(input.file) : request.systems) {
+        Result<Spec> spec = parseSpec(text);
+        if (spec) spec = asRegistered(*spec, systemEntries(), Message("system"));
+        if (!spec) return caller.blame("systems", spec.error().cause);
+        entrants.push_back({spec->text(), spec->text(), {}});
+    }
+    const Result<std::vector<Spec>> schedulers = schedulerList(request.grid.schedulers, caller);
+    if (!schedulers) return schedulers.error();
+    for (const Spec& scheduler : *schedulers) entrants.push_back({"scheduler " + scheduler.text(), {}, scheduler.text()});
+    return entrants;
+}
+
+// The key metrics of any entrant, or else the parts of the critical path; then those asked for.
+std::vector<ComparedMeasure> comparedMeasures(const std::vector<SweepPlan>& sweeps, const std::vector<std::string>& asked) {
+    std::vector<ComparedMeasure> all;
+    const auto add = [&](const std::string& name, const std::string& title) {
+        if (ranges::count(all, name, &ComparedMeasure::name) == 0) all.push_back({name, title});
+    };
+    for (const SweepPlan& each : sweeps)
+        for (const std::string& name : keyMeasures(*each.base))
+            add(name, systemFigureTitle(*each.base->system->system, name.substr(name.find('.') + 1)).english());
+    if (all.empty())
+        for (const auto& [name, title] : kSystemColumns) add(name, title);
+    for (const std::string& name : asked) add(name, name);
+    return all;
+}
+
+}  // namespace
+
+bool comparesSystems(const ScenarioInput& first, const ComparisonRequest& request) {
+    if (!request.systems.empty()) return true;
+    return request.grid.schedulers.empty() && first.file && (first.file->system || isForPeople(first.file->workload));
+}
+
+Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
+                                              const Caller& caller) {
+    if (inputs.size() > 1) return failure("systems are compared on one input; compare the inputs one after the other");
+    for (const auto& [key, values] : {std::pair("platform", &request.platforms), {"network", &request.grid.networks}})
+        if (values->size() > 1)
+            return failure("systems are compared on one %1; 'sweep' compares several with %2 '%1=%3'",
+                           {key, caller.option("vary"), joinTexts(*values, ",")});
+    const Result<std::vector<SystemEntrant>> entrants = systemEntrants(inputs.front(), request, caller);
+    if (!entrants) return entrants.error();
+    Overrides overrides = request.grid.overrides;
+    if (!request.platforms.empty()) overrides.platform = request.platforms.front();
+    if (!request.grid.networks.empty()) overrides.network = request.grid.networks.front();
+    overrides.besideSystems = true;
+    SystemComparison plan;
+    Error firstRefusal;
+    for (const SystemEntrant& entrant : *entrants) {
+        overrides.system = entrant.system;
+        overrides.scheduler = entrant.scheduler;
+        std::vector<Spec> none;
+        if (const Result<ScenarioPtr> scenario = resolveInput(inputs.front(), overrides, none, caller)) {
+            plan.entrants.push_back(entrant);
+            plan.sweeps.push_back({*scenario, {}, {}, {}, request.grid.repeat});
+        } else {
+            if (plan.refused.empty()) firstRefusal = scenario.error();
+            plan.refused.emplace_back(entrant.name, scenario.error().cause);
+        }
+    }
+    if (plan.sweeps.empty()) return firstRefusal;
+    plan.measures = comparedMeasures(plan.sweeps, request.grid.measures);
+    for (SweepPlan& each : plan.sweeps)
+        for (const ComparedMeasure& measure : plan.measures) each.measures.push_back(measure.name);
+    return plan;
+}
+
+void warnOfRefused(const SystemComparison& plan, const Caller& caller) {
+    for (const auto& [name, cause] : plan.refused) caller.warn(Message("%1 is left out: %2", {name, cause}));
+}
+
+ReportValue systemComparisonData(const SystemComparison& plan, const std::vector<SweepResult>& results, bool times) {
+    ReportValue rows = ReportValue::list(), refused = ReportValue::object();
+    for (std::size_t i = 0; i < results.size(); ++i)
+        appendTableRows(sweepTable(plan.sweeps[i], results[i], {times}),
+                        ReportValue::object({{"system", plan.entrants[i].system}}), rows);
+    for (const auto& [name, cause] : plan.refused) refused[name] = cause;
+    const ScenarioFile& file = plan.sweeps.front().base->file;
+    return ReportValue::object({{"scenario", file.name}, {"seed", file.seed}, {"rows", rows}, {"refused", refused}});
+}
+
+}  // namespace loom

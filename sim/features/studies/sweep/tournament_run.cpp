@@ -1,0 +1,140 @@
+#include "sim/features/studies/sweep/tournament_run.h"
+
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <string>
+
+#include "core/base/function.h"
+#include "core/model/platform/computing_nodes.h"
+#include "core/scenario/scenario.h"
+#include "sim/logic/script/lua_scheduler.h"
+#include "sim/parallel/farm/threads.h"
+#include "sim/session/session.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kLongestFailure = 400;  // bytes; a script's error may be of any length
+
+TournamentResult failedTournamentRun(const Message& why, const Tournament& tournament) {
+    std::string failed = why.english();
+    for (const TournamentInput& input : tournament.inputs)  // the file names no folder of this machine
+        if (const std::size_t at = failed.find(input.path); at != std::string::npos)
+            failed.replace(at, input.path.size(), std::filesystem::path(input.path).filename().string());
+    std::erase(failed, '\0');
+    return {true, 0, {}, Message::stored(failed.substr(0, kLongestFailure))};
+}
+
+// `last` is the thread's previous scenario, whose graph and platform are shared where they are the same.
+TournamentResult simulateTournamentRun(const Tournament& tournament, std::size_t number, ScenarioPtr& last, RunControl& control) {
+    Result<ScenarioFile> file = tournament.question.scenarioOf(tournament.question.cellOf(number));
+    if (!file) return failedTournamentRun(file.error().message(), tournament);
+    const Result<ScenarioPtr> scenario = last ? resolveScenario(std::move(*file), *last) : resolveScenario(std::move(*file));
+    if (!scenario) return failedTournamentRun(scenario.error().message(), tournament);
+    last = *scenario;
+    const Result<RunPtr> simulated = simulate(last, control, {}, RecordDetail::full, Baseline::skipped);
+    if (!simulated) return failedTournamentRun(simulated.error().message(), tournament);
+    const Run& run = **simulated;
+    if (run.complete()) return {true, run.totals.lastCommit.seconds(), fingerprint(*run.trace), {}};
+    return failedTournamentRun(run.failure.empty() ? Message("the run did not finish") : run.failure, tournament);
+}
+
+// Computes the runs whose `done` is as given. One thread at a time calls `take`, in any order.
+Status computeRuns(const Tournament& tournament, bool done, unsigned threads, Progress& progress,
+                   const Function<void(std::size_t, TournamentResult)>& take) {
+    std::vector<std::size_t> runs;
+    for (std::size_t run = 0; run < tournament.results.size(); ++run)
+        if (tournament.results[run].done == done) runs.push_back(run);
+    progress.begin(runs.size());
+    std::mutex taking;
+    const auto simulator = [&]() -> RunSimulator {
+        const auto control = std::make_shared<RunControl>();
+        control->progress.isPartOf(progress);
+        return [&, control, last = ScenarioPtr()](std::size_t i) mutable {
+            TournamentResult result = simulateTournamentRun(tournament, runs[i], last, *control);
+            if (progress.cancelled()) return false;  // the run may have been cut short
+            const std::lock_guard lock(taking);
+            take(runs[i], std::move(result));
+            return true;
+        };
+    };
+    return simulateOnThreads(threads, runs.size(), simulator, progress);
+}
+
+std::string outcomeText(const TournamentResult& result) {
+    return result.finished() ? exactNumber(result.makespan) + " s with fingerprint " + result.fingerprint : "a failure";
+}
+
+}  // namespace
+
+Status prepareTournament(Tournament& tournament, const std::string& version, const Progress& progress,
+                         const Function<void(const Message&)>& warn) {
+    if (tournament.runsDone() > 0) {
+        if (tournament.version != version)
+            return failureAt("version", "begun by version '%1'; this is '%2', which can only run it again",
+                             {tournament.version, version});
+        return checkInputs(tournament);
+    }
+    TournamentQuestion& question = tournament.question;
+    if (Status settled = settleQuestion(question); !settled) return settled;
+    Result<std::vector<TournamentInput>> inputs = hashInputs(question);
+    if (!inputs) return inputs.error();
+    for (const Spec& scheduler : question.schedulers)
+        if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
+            return opened.error();
+    for (std::size_t c = 0; c < question.cases() && !progress.cancelled(); ++c) {
+        const auto build = [&](std::size_t scheduler) -> Result<ScenarioPtr> {
+            Result<ScenarioFile> file = question.scenarioOf({c, scheduler});
+            return file ? resolveScenario(std::move(*file)) : file.error();
+        };
+        Result<ScenarioPtr> scenario = build(0);
+        // A case that only some schedulers refuse is a result about those.
+        for (std::size_t s = 1; !scenario && s < question.schedulers.size() && !progress.cancelled(); ++s) scenario = build(s);
+        if (!scenario) return failureAt(question.caseName(c), scenario.error().message());
+        if (warn)
+            for (const Message& warning : (*scenario)->warnings) warn(Message("%1: %2", {question.workflowOf(c).name, warning}));
+    }
+    tournament.inputs = std::move(*inputs);
+    tournament.version = version;
+    tournament.results.assign(question.runs(), {});
+    return Done{};
+}
+
+Status runTournament(Tournament& tournament, unsigned threads, Progress& progress, const Function<Status(bool)>& checkpoint) {
+    Status kept = checkpoint(true);
+    if (!kept) return kept;
+    const Status ran = computeRuns(tournament, false, threads, progress, [&](std::size_t run, TournamentResult result) {
+        tournament.results[run] = std::move(result);
+        if (kept) kept = checkpoint(false);
+        if (!kept) progress.cancel();
+    });
+    if (kept) kept = checkpoint(true);
+    if (!ran) return ran.error();
+    return kept && !progress.cancelled() ? checkInputs(tournament) : kept;  // every run reads them anew
+}
+
+Result<std::vector<Error>> verifyTournament(const Tournament& tournament, unsigned threads, Progress& progress) {
+    if (const Status inputs = checkInputs(tournament); !inputs) return inputs.error();
+    std::vector<TournamentResult> again(tournament.results.size());
+    const Status ran = computeRuns(tournament, true, threads, progress,
+                                   [&](std::size_t run, TournamentResult result) { again[run] = std::move(result); });
+    if (!ran) return ran.error();
+    if (progress.cancelled()) return failure("cancelled before every run was repeated");
+    const TournamentQuestion& question = tournament.question;
+    std::vector<Error> differences;
+    for (std::size_t run = 0; run < again.size(); ++run) {
+        const std::string recorded = outcomeText(tournament.results[run]), computed = outcomeText(again[run]);
+        if (recorded == computed) continue;
+        Message difference("recorded %1, computed %2", {recorded, computed});
+        if (!again[run].failure.empty()) difference = Message("%1: %2", {difference, again[run].failure});
+        const TournamentCell cell = question.cellOf(run);
+        differences.push_back(failureAt(question.caseName(cell.caseIndex) + ", " + question.schedulerName(cell.scheduler) +
+                                            ", seed " + std::to_string(question.seed + cell.repetition),
+                                        difference));
+    }
+    return differences;
+}
+
+}  // namespace loom
