@@ -25,6 +25,7 @@
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/views/whatif/whatif_panel.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -77,7 +78,7 @@ QWidget* makeChartsInLesson(LessonPlayer& player) {
 bool runsTasks(Studio& /*studio*/, const Scenario& scenario) { return scenario.graph->taskCount() > 0; }
 
 bool runsTasksOrStores(Studio& studio, const Scenario& scenario) {
-    return runsTasks(studio, scenario) || scenario.storage != nullptr;
+    return runsTasks(studio, scenario) || scenario.part<StorageLayout>() != nullptr;
 }
 
 bool isJudgedByTasks(Studio& studio, const Scenario& scenario) {
@@ -86,7 +87,7 @@ bool isJudgedByTasks(Studio& studio, const Scenario& scenario) {
 
 // The network view shows transfers of data. Messages of programs and answers of people load no link.
 bool movesData(Studio& /*studio*/, const Scenario& scenario) {
-    if (scenario.storage) return true;
+    if (scenario.part<StorageLayout>()) return true;
     if (scenario.system) return jobTraitsOf(scenario).movesData;
     return scenario.graph->edgeCount() > 0 || scenario.graph->dataCount() > 0;
 }
@@ -246,7 +247,7 @@ Feature generalRunPanels() {
              .make = [](Studio& studio) -> QWidget* { return new TablesPanel(&studio.view()); },
              .isRelevant =
                  [](Studio& studio, const Scenario& scenario) {
-                     return isJudgedByTasks(studio, scenario) || scenario.storage != nullptr;
+                     return isJudgedByTasks(studio, scenario) || scenario.part<StorageLayout>() != nullptr;
                  },
              .shortcut = "Alt+7",
              .offersFaults = true},

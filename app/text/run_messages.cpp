@@ -7,8 +7,11 @@
 #include <QCoreApplication>
 
 #include "app/text/text.h"
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/features/crowd/model/crowd_platform.h"
+#include "core/features/storage/storage.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {
@@ -78,10 +81,10 @@ QStringList differencePhrases(const Scenario& scenario, const Scenario& other) {
     add(RunPhrases::tr("compute model %1 instead of %2"), a.compute.text(), b.compute.text());
     add(RunPhrases::tr("information %1 instead of %2"), a.information.text(), b.information.text());
     add(RunPhrases::tr("seed %1 instead of %2"), std::to_string(a.seed), std::to_string(b.seed));
-    if (a.edgeDevices != b.edgeDevices) phrases << RunPhrases::tr("changed edge devices");
+    if (a.of<EdgeDeviceSpecs>() != b.of<EdgeDeviceSpecs>()) phrases << RunPhrases::tr("changed edge devices");
     if (a.programs != b.programs) phrases << RunPhrases::tr("changed programs");
-    if (a.storage != b.storage) phrases << RunPhrases::tr("changed storage");
-    if (a.monitoring != b.monitoring) phrases << RunPhrases::tr("changed monitoring");
+    if (a.of<Storage>() != b.of<Storage>()) phrases << RunPhrases::tr("changed storage");
+    if (a.of<MonitoringSettings>() != b.of<MonitoringSettings>()) phrases << RunPhrases::tr("changed monitoring");
     if (a.copies != b.copies || a.checksums != b.checksums || a.shedding != b.shedding || a.giveUp != b.giveUp ||
         a.detection != b.detection || a.savePoints != b.savePoints || a.lineage != b.lineage)
         phrases << RunPhrases::tr("changed fault tolerance");

@@ -5,8 +5,10 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/storage/storage.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
@@ -44,7 +46,7 @@ std::vector<bool> indispensableNodes(const Scenario& scenario) {
     keep(platform.find(scenario.file.detection.on));
     keep(platform.find(scenario.file.savePoints.save.to));
     for (const TaskTerms& terms : scenario.graph->distinctTerms()) keep(platform.find(terms.save.to));
-    const Storage& store = scenario.file.storage;
+    const Storage& store = scenario.file.of<Storage>();
     for (const std::string& name : store.nameServers) keep(platform.find(name));
     if (const Result<std::vector<NodeId>> nodes = selectNodes(store.on, platform); nodes && !store.on.empty())
         std::ranges::for_each(*nodes, keep);
@@ -123,7 +125,7 @@ std::vector<bool> clientNodes(const Platform& platform, std::span<const EdgeDevi
 }
 
 std::vector<bool> clientNodes(const Scenario& scenario) {
-    return scenario.file.modelRevision > ModelRevision::version18 ? clientNodes(*scenario.platform, scenario.file.edgeDevices)
+    return scenario.file.modelRevision > ModelRevision::version18 ? clientNodes(*scenario.platform, scenario.file.of<EdgeDeviceSpecs>())
                                                                   : std::vector<bool>(scenario.platform->nodeCount());
 }
 

@@ -3,6 +3,9 @@
 #include <utility>
 
 #include "core/base/units.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/features/storage/storage.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/features/crowd/workload/label_fields.h"
@@ -86,7 +89,7 @@ Messages modelsInUse(const Scenario& scenario) {
     if (scenario.file.system && !isForPeople(scenario.file.workload))
         out.push_back(Message("the system %1 runs the workload, in place of a scheduler", {scenario.file.system->text()}));
     addCrowdModels(*scenario.platform, scenario.job.get(), jobMayNameNodes(scenario.file), out);
-    if (const std::size_t yours = scenario.file.yourAnswers.size(); yours > 0)
+    if (const std::size_t yours = scenario.file.of<YourAnswers>().size(); yours > 0)
         out.push_back(Message("%1 %plural{answer of yours is|answers of yours are}1 recorded", {yours}));
     const std::size_t tasks = scalingTasks(*scenario.graph);
     if (tasks > 0) out.push_back(Message("%1 %plural{task scales|tasks scale}1 with the number of cores", {tasks}));
@@ -111,10 +114,10 @@ Messages modelsInUse(const Scenario& scenario) {
     if (nodes > 0) out.push_back(Message("%1 %plural{node changes|nodes change}1 over time", {nodes}));
     const std::size_t links = changingLinks(*scenario.platform);
     if (links > 0) out.push_back(Message("%1 %plural{link changes|links change}1 over time", {links}));
-    if (!scenario.file.edgeDevices.empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
+    if (!scenario.file.of<EdgeDeviceSpecs>().empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
     if (scenario.platform->hasMovingNodes()) out.emplace_back(Text("devices move from site to site"));
     const FailurePlan& failures = scenario.file.failures;
-    if (const std::optional<Spec>& store = scenario.file.storage.use)
+    if (const std::optional<Spec>& store = scenario.file.of<Storage>().use)
         out.push_back(Message("data are stored in %1", {store->text()}));
     if (const std::optional<Spec>& rule = scenario.file.autoscaling.rule)
         out.push_back(Message("the cluster grows and shrinks by %1", {rule->text()}));

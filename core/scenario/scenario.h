@@ -15,15 +15,14 @@
 #include "core/base/special_members.h"
 #include "core/base/time.h"
 #include "core/base/wall_time.h"
+#include "core/extension/typed_values.h"
 #include "core/model/cost/estimator.h"
-#include "core/features/crowd/model/given_answer.h"
 #include "core/model/graph/job_facts.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/graph/united_graph.h"
 #include "core/import/assumptions.h"
 #include "core/import/import_report.h"
 #include "core/import/recorded_run.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/platform.h"
 #include "core/model/process/program.h"
 #include "core/scenario/failures/attempts.h"
@@ -32,11 +31,7 @@
 #include "core/scenario/failures/detection.h"
 #include "core/scenario/cluster/disk_model.h"
 #include "core/scenario/failures/failure_plan.h"
-#include "core/features/programs/scenario/search_settings.h"
-#include "core/features/alerts/scenario/monitoring.h"
 #include "core/scenario/failures/checkpoint_policy.h"
-#include "core/features/storage/storage.h"
-#include "core/features/privacy/privacy.h"
 #include "core/schedule/batch/batch_rules.h"
 
 namespace loom {
@@ -279,13 +274,11 @@ struct ScenarioFile {
     bool anonymise = false;          // users are called user1, user2 ...: see pseudonyms.h
     Time until = Time::never();  // when the run ends, whatever is left to do; never(): when all is done
     FailurePlan failures;
-    SearchSettings search;
     RetryPolicy retry;
     Spec information{"exact", {}};  // informationRegistry(): what schedulers know of task times
     double viewDelay = 0;     // s
     bool fetchAhead = false;  // "fetch": "ahead": online schedulers' inputs are pulled when a task is ready
     DiskModel disks;
-    std::vector<EdgeDeviceSpec> edgeDevices;
     RealSpec real;
     Autoscaling autoscaling;
     Billing billing;
@@ -296,20 +289,22 @@ struct ScenarioFile {
     FailureDetection detection;
     CheckpointPolicy savePoints;
     bool lineage = true;  // a lost output is made again; false: its workload starts again
-    Storage storage;
-    Privacy privacy;
-    std::optional<Monitoring> monitoring;
-    std::vector<GivenAnswer> yourAnswers;  // of the person of the kind `you`, in the order they were given
     std::map<std::string, std::string> plan;  // the capacity question (deadline, price ...) by key; no run depends on it
     std::string baseFolder;  // where file references start; not saved
     std::shared_ptr<const OwnSchedulers> ownSchedulers;  // those that the calling program brings; may be null; not saved
     ModelRevision modelRevision = ModelRevision::current;  // another only of a saved run; no key of the text
+    TypedValues features;
+
+    // The settings of a feature, by their type.
+    template <class Settings>
+    [[nodiscard]] const Settings& of() const { return features.of<Settings>(); }
+    template <class Settings>
+    Settings& of() { return features.of<Settings>(); }
 
     LOOM_DECLARE_SPECIAL_MEMBERS(ScenarioFile);
     bool operator==(const ScenarioFile& other) const;
 };
 
-struct StorageLayout;
 struct SystemJob;
 class SystemPlan;
 
@@ -323,9 +318,6 @@ struct Scenario {
     std::shared_ptr<const Tariff> tariff;          // its prices and power, by node; null without both
     std::shared_ptr<const FailurePlan> loggedFailures;  // what failures.log says; null without one
     std::shared_ptr<const CheckpointPlan> savePlan;           // null where no task saves
-    std::shared_ptr<const StorageLayout> storage;       // null without a store
-    std::shared_ptr<const Residency> residency;         // null without privacy rules
-    std::shared_ptr<const AlertPlan> alerting;          // the rules of `monitoring`, parsed; null without it
     std::shared_ptr<const SystemJob> job;               // the workload as systems take it; null where it is only a task graph
     std::shared_ptr<const SystemPlan> system;           // null without a system; `graph` is its graph
     std::optional<WallTime> recordedBegin;         // of an imported log that says when it began
@@ -333,6 +325,12 @@ struct Scenario {
     std::optional<double> recordedMakespan;  // s, of an imported trace; for comparison only
     std::shared_ptr<const RecordedRun> recorded;  // when and where its tasks ran; null = not known, also in saved runs
     ImportReport report;                          // what the importer did with the workload's file
+    TypedValues features;
+    // What a feature has made of its settings, by its type; null if the scenario does not use the feature.
+    template <class Part>
+    [[nodiscard]] const std::shared_ptr<const Part>& part() const { return features.of<std::shared_ptr<const Part>>(); }
+    template <class Part>
+    std::shared_ptr<const Part>& part() { return features.of<std::shared_ptr<const Part>>(); }
     // What the clock shows at time 0; none where neither scenario nor log says it.
     [[nodiscard]] std::optional<WallTime> begins() const { return file.begins ? file.begins : recordedBegin; }
     // Estimates a scheduler may use, under the scenario's information mode and network model.

@@ -2,8 +2,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/features/privacy/privacy.h"
+#include "core/features/programs/scenario/search_settings.h"
+#include "core/features/storage/storage.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/text/due_time.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/features/edge/edge_devices_file.h"
@@ -275,7 +281,7 @@ void describeScenarioModels(Fields& f, ScenarioFile& file, const ScenarioFile& a
     f.key("deployment", "the servers that are rented, such as edge, cloud or edge+eu; the others take no tasks and cost nothing")
         .since(kWithSites)
         .text(file.deployment);
-    describeEdgeDevices(f, file.edgeDevices);
+    describeEdgeDevices(f, file.of<EdgeDeviceSpecs>());
 }
 
 // A job may have a system of its own, and a system has its own network and fits the platform to the job.
@@ -291,7 +297,7 @@ void followSystemDefaults(const Fields& f, ScenarioFile& file) {
 
 // Where this is false, a missing "workload" means the default generator, and else no tasks.
 bool worksWithoutWorkload(const ScenarioFile& file) {
-    return !file.programs.empty() || !file.workloads.empty() || !file.additions.empty() || file.storage.use.has_value();
+    return !file.programs.empty() || !file.workloads.empty() || !file.additions.empty() || file.of<Storage>().use.has_value();
 }
 
 void describeScenarioWork(Fields& f, ScenarioFile& file) {
@@ -320,8 +326,8 @@ void describeScenarioWork(Fields& f, ScenarioFile& file) {
           "how 'clusterloom search' and 'clusterloom grade' test the programs; with it, 'run' also checks Raft and the like")
         .since(kWithJsonPrograms)
         .mayHaveNoEffect("its members steer only search and grade")
-        .presentIf(file.search != SearchSettings())
-        .object("search", file.search, describeSearchSettings);
+        .presentIf(file.of<SearchSettings>() != SearchSettings())
+        .object("search", file.of<SearchSettings>(), describeSearchSettings);
 }
 
 }  // namespace
@@ -370,21 +376,21 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
         .title(Text("Real run"))
         .object("real", file.real, describeRealSpec);
     describeRecovery(f, file);
-    describeStorage(f, file.storage);
+    describeStorage(f, file.of<Storage>());
     if (f.reads() && !f.has("workload") && worksWithoutWorkload(file)) file.workload = InlineWorkload{};
-    if (f.has("workload") && hasNoTasks(file.workload) && (!file.programs.empty() || file.storage.use.has_value()))
+    if (f.has("workload") && hasNoTasks(file.workload) && (!file.programs.empty() || file.of<Storage>().use.has_value()))
         f.fail("workload.tasks", Message("names no task"));
     f.key("privacy", "data residency and trusted enclaves")
         .since(kWithSites)
-        .presentIf(file.privacy != absent.privacy)
-        .object("privacy", file.privacy, describePrivacy);
+        .presentIf(file.of<Privacy>() != absent.of<Privacy>())
+        .object("privacy", file.of<Privacy>(), describePrivacy);
     describeAutoscaling(f, file.autoscaling);
     describeBilling(f, file.billing);
     if (const NameChange* change = f.nameChange()) renameInBilling(file.billing, *change);
-    describeMonitoring(f, file.monitoring);
+    describeMonitoring(f, file.of<MonitoringSettings>());
     f.key("yourAnswers", "the answers of the person of kind 'you', in order")
         .since(kWithPeople)
-        .objects("givenAnswer", file.yourAnswers, describeGivenAnswer);
+        .objects("givenAnswer", file.of<YourAnswers>(), describeGivenAnswer);
     declareCapacityQuestion(f.key("plan").since(kWithJobs).mayHaveNoEffect("only plans read it"), file.plan);
 }
 

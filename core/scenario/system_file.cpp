@@ -5,7 +5,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/privacy/privacy.h"
 #include "core/import/importer.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/systems/system.h"
 
@@ -47,7 +49,7 @@ Status checkSystemKeys(const ScenarioFile& file) {
     const Text none("none of the systems does that");
     const auto pinsTasks = [&](const System& row) { return row.pinsTasks && sameWord(row.entry.name, file.system->name); };
     const CoordinatorFeature features[]{
-        {!file.privacy.rules.empty() && ranges::none_of(systemRegistry(), pinsTasks), "privacy",
+        {!file.of<Privacy>().rules.empty() && ranges::none_of(systemRegistry(), pinsTasks), "privacy",
          Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead")},
         {!file.workloads.empty(), "workloads", jobs},
         {!file.additions.empty(), "additions", jobs},
@@ -66,7 +68,7 @@ Status checkSystemKeys(const ScenarioFile& file) {
         {file.fetchAhead, "fetch", own},
         {file.disks != absent.disks, "disks", Text("the system uses the disks of the platform by itself")},
         {file.compute != absent.compute, "compute", Text("a system gives every task cores of its own")},
-        {!file.edgeDevices.empty(), "edgeDevices", Text("batteries and handovers need a scheduler, such as offload-fastest")},
+        {!file.of<EdgeDeviceSpecs>().empty(), "edgeDevices", Text("batteries and handovers need a scheduler, such as offload-fastest")},
         {file.copies != absent.copies, "copies", none},
         {file.checksums.has_value(), "checksums", none},
         {!file.failures.corruption.empty(), "failures.corruption", Text("'failures.taskErrors' makes attempts fail")},

@@ -7,11 +7,14 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/privacy/residency.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_measures.h"
 #include "core/features/alerts/scenario/alert_plan.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -234,18 +237,18 @@ Status checkThreadsCanRun(const Scenario& scenario) {
           {has.secondAttempts, Text("speculative execution")},
           {usesDeviceModel(*scenario.graph, *scenario.platform), Text("classes of operation, rooflines or modelled devices")},
           {has.copies, Text("task replicas")},
-          {!scenario.file.edgeDevices.empty(), Text("edge devices")},
+          {!scenario.file.of<EdgeDeviceSpecs>().empty(), Text("edge devices")},
           {has.checksums, Text("checksums")},
           {has.limitedAttempts, Text("timeouts, shedding or dropped tasks")},
           {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), Text("tasks of several parts")},
           {has.programCores, Text("programs that take cores")},
           {scenario.file.detection.use.has_value(), Text("a failure detector")},
-          {scenario.storage != nullptr, Text("a store")},
-          {scenario.residency != nullptr, Text("privacy rules")},
+          {scenario.part<StorageLayout>() != nullptr, Text("a store")},
+          {scenario.part<Residency>() != nullptr, Text("privacy rules")},
           {scenario.file.autoscaling.rule.has_value(), Text("an autoscaler")},
           {!scenario.file.failures.spot.empty(), Text("spot nodes")},
           {!scenario.file.failures.corruption.empty(), Text("silent corruption")},
-          {scenario.alerting != nullptr && scenario.alerting->changesRun(), Text("alerts that do more than notify")}})
+          {scenario.part<AlertPlan>() != nullptr && scenario.part<AlertPlan>()->changesRun(), Text("alerts that do more than notify")}})
         if (used) return failure("a real run cannot have %1; this scenario can only be simulated", {what});
     return Done{};
 }

@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/model/process/timer_log.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/failures/checkpoint_plan.h"
@@ -67,7 +69,7 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const Syst
       verdicts_(run.scenario->platform->nodeCount(), run.scenario->file.detection.use.has_value()) {
     const Scenario& scenario = *run.scenario;
     if (isShared(scenario)) share_.emplace(bookings_, scenario.file.sharing);
-    if (scenario.storage != nullptr) storage_ = std::make_unique<StorageService>(scenario);
+    if (scenario.part<StorageLayout>() != nullptr) storage_ = std::make_unique<StorageService>(scenario);
     if (scenario.system != nullptr)
         system_ = std::make_unique<SystemRuntime>(scenario, bookings_, storage_ ? &storage_->port(0) : nullptr, driver);
     for (std::size_t i = 0; i < graphs.size(); ++i) {
@@ -90,7 +92,7 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const Syst
                                *scenario.graph, *scenario.platform, verdicts_, i == 0);
     if (scenario.platform->edgeDevices() != nullptr) shutdown_ = std::make_unique<DeviceShutdown>(run, share_.has_value());
     if (Fleet::isNeeded(scenario)) fleet_ = std::make_unique<Fleet>(scenario, bookings_);
-    if (scenario.alerting != nullptr)
+    if (scenario.part<AlertPlan>() != nullptr)
         monitor_ = std::make_unique<LiveMonitor>(run, fleet_.get(), [this](NodeId node) { verdicts_.declareDead(node); });
     if (scenario.population == nullptr) return;
     if (run.detail == RecordDetail::full || scenario.population->hasJsonPrograms()) run.messages = std::make_shared<MessageLog>();

@@ -3,7 +3,10 @@
 #include <optional>
 #include <utility>
 
+#include "core/features/privacy/privacy.h"
 #include "core/features/privacy/privacy_measures.h"
+#include "core/features/privacy/residency.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "sim/loop/clocks.h"
@@ -33,7 +36,7 @@ private:
 
 DiskModel disksOf(const Scenario& scenario) {
     DiskModel disks = scenario.file.disks;
-    disks.savedStates = scenario.storage != nullptr || scenario.system != nullptr;  // blocks and flows use the disks as saved states do
+    disks.savedStates = scenario.part<StorageLayout>() != nullptr || scenario.system != nullptr;  // blocks and flows use the disks as saved states do
     for (const TaskTerms& terms : scenario.graph->distinctTerms()) disks.savedStates = disks.savedStates || terms.save.bytes > 0;
     disks.savedStates = disks.savedStates || (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
     return disks;
@@ -106,9 +109,9 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
 // second run, because it may learn from each.
 RunPtr simulateBaseline(const Scenario& scenario, RunControl& control, Baseline wanted) {
     if (wanted == Baseline::skipped) return nullptr;
-    if (scenario.residency == nullptr || scenario.file.ownSchedulers != nullptr || control.pending()) return nullptr;
+    if (scenario.part<Residency>() == nullptr || scenario.file.ownSchedulers != nullptr || control.pending()) return nullptr;
     ScenarioFile file = scenario.file;
-    file.privacy = {};
+    file.of<Privacy>() = {};
     const Result<ScenarioPtr> free = resolveScenario(std::move(file), scenario);
     if (!free) return nullptr;
     const RecordDetail detail = scenario.tariff != nullptr ? detailForBill(**free) : RecordDetail::none;

@@ -6,6 +6,7 @@
 #include "app/cli/common/output.h"
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/stage_waits.h"
@@ -23,7 +24,7 @@ constexpr std::size_t kFirstDecisions = 30, kLastDecisions = 10;  // a longer li
 // The system's time series, averaged over equal steps. A row is named by the middle of its step.
 SystemTable curvesOfSystem(const Run& run) {
     const SystemPlan& plan = *run.scenario->system;
-    const SystemSeries series = systemSeries(plan, *run.trace, kCurveSteps, run.scenario->storage.get());
+    const SystemSeries series = systemSeries(plan, *run.trace, kCurveSteps, run.scenario->part<StorageLayout>().get());
     SystemTable table{{"curves"}, {"time"}};
     std::vector<const std::vector<double>*> curves;
     const auto add = [&](const MetricText& words, const std::vector<double>& values) {

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/base/ranges.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/model/process/timer_log.h"
 #include "core/model/record/record_scan.h"
 #include "core/systems/system.h"
@@ -88,7 +89,7 @@ void ClusterHistory::read(std::uint32_t index, const Record& record) {
         if (record.extra < own.gauges.size()) own.gauges[record.extra].push_back(index);
     }
     if (kind == nodeDown) own.crashes.push_back(index);
-    if (run_.scenario->system || run_.scenario->storage) return;
+    if (run_.scenario->system || run_.scenario->part<StorageLayout>()) return;
     if (kind == dataInitial || kind == dataLost || (kind == transferEnd && record.from() != node))
         store(index, node, (kind == dataLost ? -1 : 1) * graph.dataBytes(record.data()));
     if (kind != computeEnd) return;

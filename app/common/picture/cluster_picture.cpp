@@ -5,6 +5,7 @@
 #include "app/common/picture/trouble_words.h"
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_state.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/features/privacy/residency.h"
@@ -36,7 +37,7 @@ CrossedData crossedSoFar(const ClusterFrame& frame) {
 void drawSiteCaption(const ClusterFrame& frame, std::size_t number, const MappedSite& site, Rect room) {
     Drawing& out = frame.out;
     Messages parts{site.title()};
-    const Residency* rules = frame.run.scenario->residency.get();
+    const Residency* rules = frame.run.scenario->part<Residency>().get();
     const std::vector<NodeId>& nodes = frame.layout.groups()[number].nodes;
     if (rules != nullptr && !nodes.empty() && ranges::all_of(nodes, [&](NodeId node) { return rules->excludes(node); }))
         parts.emplace_back(Text("closed to some data"));
@@ -206,11 +207,11 @@ Drawing ClusterPicture::draw(const ClusterMoment& moment, const Viewport& viewpo
     const Scenario& scenario = *run_->scenario;
     const double line = typeface.line, zoom = viewport.zoom;
     const bool hasTasks = scenario.graph->taskCount() > 0;
-    const bool isRing = !viewport.showsWiring && !hasTasks && scenario.population && !scenario.storage &&
+    const bool isRing = !viewport.showsWiring && !hasTasks && scenario.population && !scenario.part<StorageLayout>() &&
                         scenario.platform->nodeCount() <= kMaxInRing;
     Rect body = viewport.area;
     const Rect header = body.takeTop(1.8 * line);
-    const Rect footer = body.takeBottom((isRing && body.w > 20 * line) || wiring_.sites || scenario.storage ? 1.2 * line : 0);
+    const Rect footer = body.takeBottom((isRing && body.w > 20 * line) || wiring_.sites || scenario.part<StorageLayout>() ? 1.2 * line : 0);
     const Rect whole = body.inset(0.6 * line, 0.3 * line);
     const Point corner{viewport.area.x, viewport.area.y},
         origin = corner + (Point{whole.x, whole.y} - corner - viewport.pan) * zoom;

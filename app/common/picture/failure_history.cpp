@@ -5,6 +5,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/storage/storage_history.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_records.h"
 #include "core/features/storage/storage_state.h"
 #include "core/model/record/record_scan.h"
@@ -229,19 +230,19 @@ AttemptVerdict FailureHistory::verdictOf(TaskId task, std::uint16_t attempt) con
     return found == verdicts_.end() ? AttemptVerdict() : found->second;
 }
 
-bool FailureHistory::hasFileSystem() const { return run_->scenario->storage && run_->scenario->storage->fileSystem; }
+bool FailureHistory::hasFileSystem() const { return run_->scenario->part<StorageLayout>() && run_->scenario->part<StorageLayout>()->fileSystem; }
 
 const StorageHistory* FailureHistory::storage() const {
     const Trace& trace = *run_->trace;
     if (!storage_ && hasFileSystem() && !trace.empty() && trace[trace.size() - 1].kind == RecordKind::runEnd)
-        storage_ = std::make_unique<StorageHistory>(storageHistoryOf(*run_->scenario->storage, trace));
+        storage_ = std::make_unique<StorageHistory>(storageHistoryOf(*run_->scenario->part<StorageLayout>(), trace));
     return storage_.get();
 }
 
 const StorageState* FailureHistory::blocksAfter(std::size_t count) const {
     if (!hasFileSystem()) return nullptr;
     if (!blocks_ || (applied_ > 0 && storeRecords_[applied_ - 1] >= count)) {
-        blocks_ = std::make_unique<StorageState>(*run_->scenario->storage);
+        blocks_ = std::make_unique<StorageState>(*run_->scenario->part<StorageLayout>());
         applied_ = 0;
         repairs_.clear();
     }

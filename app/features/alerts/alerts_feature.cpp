@@ -9,6 +9,7 @@
 #include "app/features/editor/build/failures_page.h"
 #include "app/text/text.h"
 #include "core/features/alerts/results/alert_records.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
 #include "core/scenario/scenario.h"
 
@@ -86,7 +87,7 @@ Feature alertsFeature() {
                                 .kind = ViewKind::figure,
                                 .slot = ViewSlot::fold,
                                 .make = makeWithStudio<AlertsPanel>,
-                                .isRelevant = [](Studio&, const Scenario& scenario) { return scenario.alerting != nullptr; },
+                                .isRelevant = [](Studio&, const Scenario& scenario) { return scenario.part<AlertPlan>() != nullptr; },
                                 .manual = "how-to/test-alert-rules.md"}});
     return feature;
 }

@@ -16,6 +16,7 @@
 #include "app/features/alerts/alert_list.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/alerts/scenario/series_catalog.h"
 
 namespace loom {
@@ -37,7 +38,7 @@ QString alertsRemark(const Run& run, const AlertAnalysis& analysis) {
     if (!analysis.notes.empty()) return messageText(analysis.notes[0]);
     if (analysis.end < analysis.plan->scrape)
         return AlertsPanel::tr("The run ends before the second scrape, at %1.").arg(momentText(analysis.plan->scrape));
-    return run.scenario->alerting == nullptr ? AlertsPanel::tr("This scenario has no monitoring; these are the default rules.")
+    return run.scenario->part<AlertPlan>() == nullptr ? AlertsPanel::tr("This scenario has no monitoring; these are the default rules.")
                                              : QString();
 }
 

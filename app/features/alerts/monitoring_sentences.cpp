@@ -12,14 +12,15 @@
 #include "app/text/text.h"
 #include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
 
 namespace loom {
 
 namespace {
 
 Monitoring& monitoringWithItsDefaults(ScenarioFile& file) {
-    if (!file.monitoring) return file.monitoring.emplace();
-    Monitoring& monitoring = *file.monitoring;
+    if (!file.of<MonitoringSettings>()) return file.of<MonitoringSettings>().emplace();
+    Monitoring& monitoring = *file.of<MonitoringSettings>();
     if (!monitoring.defaults && monitoring.rules.empty() && monitoring.goals.empty()) monitoring.defaults = true;
     return monitoring;
 }
@@ -75,7 +76,7 @@ public:
 
 private:
     static void addSeries(ScenarioFile& file) {
-        Monitoring& monitoring = file.monitoring ? *file.monitoring : file.monitoring.emplace();
+        Monitoring& monitoring = file.of<MonitoringSettings>() ? *file.of<MonitoringSettings>() : file.of<MonitoringSettings>().emplace();
         NameSet taken;
         for (const DerivedSeriesSpec& each : monitoring.series) taken.insert(each.name);
         monitoring.series.push_back({FreshNames(std::move(taken)).like("busy1"), "avg_over_time(utilisation[5m])"});

@@ -8,6 +8,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/features/crowd/system/crowd_plan.h"
 
 namespace loom {
@@ -80,7 +81,7 @@ void CrowdFrontier::request() {
     const ScenarioPtr scenario = studio_->view().run()->scenario;
     ScenarioFile rest = scenario->file;
     ranges::erase_if(rest.system->arguments, [&](const auto& argument) { return argument.first == name; });
-    rest.yourAnswers.clear();
+    rest.of<YourAnswers>().clear();
     if (rest == asked_ && (busy() || frontier_ || !problem_.isEmpty())) return;
     asked_ = std::move(rest);
     frontier_.reset();

@@ -9,6 +9,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/features/crowd/system/crowd_plan.h"
 
@@ -205,7 +206,7 @@ void Participant::changeAnswer(std::size_t index, Label label) {
     const LabelJob& job = *report_->job;
     const std::string& item = job.items[report_->state.given[index].turn.item].name;
     fork(tr("your answer %1 changed").arg(index + 1), [&](ScenarioFile& file) {
-        for (GivenAnswer& given : file.yourAnswers)
+        for (GivenAnswer& given : file.of<YourAnswers>())
             if (given.item == item) given.label = job.classes[label];
     });
 }

@@ -6,6 +6,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/canvas/latest_job.h"
+#include "core/features/privacy/residency.h"
 #include "core/io/report/write_html.h"
 #include "core/features/privacy/privacy_section.h"
 
@@ -15,7 +16,7 @@ namespace {
 
 // Empty until a run with rules has ended.
 QString privacyPageOf(const RunPtr& run, Language language) {
-    if (!run || run->scenario->residency == nullptr || run->trace->empty()) return {};
+    if (!run || run->scenario->part<Residency>() == nullptr || run->trace->empty()) return {};
     if ((*run->trace)[run->trace->size() - 1].kind != RecordKind::runEnd) return {};
     const RunMeasures measures(*run);
     return toQString(writeHtml(privacySection({measures, ReportAudience::page}), language));

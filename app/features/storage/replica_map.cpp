@@ -8,6 +8,7 @@
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/views/canvas/paint_helpers.h"
+#include "core/features/storage/storage_layout.h"
 
 namespace loom {
 
@@ -31,7 +32,7 @@ ReplicaMap::ReplicaMap(ViewState* state, QWidget* parent) : RunCanvas(state, par
 void ReplicaMap::read(bool anew) {
     constexpr double kMaxRows = 18, kRowInLines = 0.95;
     const RunPtr& run = state()->run();
-    const StorageLayout* layout = run ? run->scenario->storage.get() : nullptr;
+    const StorageLayout* layout = run ? run->scenario->part<StorageLayout>().get() : nullptr;
     if (layout == nullptr || !layout->fileSystem) {
         sample_ = {};
         return contentChanged();

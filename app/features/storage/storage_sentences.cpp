@@ -8,6 +8,7 @@
 #include "app/features/editor/edits/names.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/features/storage/storage.h"
 #include "core/features/storage/storage_registry.h"
 
 namespace loom {
@@ -23,7 +24,7 @@ public:
         SentenceBlank kind = entryBlank(use, tr("Kind of store"), storageRegistry(), tr("none"));
         kind.set = [choose = kind.set](ScenarioFile& file, const QString& chosen) {
             choose(file, chosen);
-            if (!file.storage.use) file.storage = {};
+            if (!file.of<Storage>().use) file.of<Storage>() = {};
         };
         std::vector<EditableSentence> all{storage.sentence({}, tr("The store for data is %1"), {kind})};
         all.front().note =
@@ -106,7 +107,7 @@ private:
             part.choice(tr("Results in the store"), {tr("no results"), tr("its final results"), tr("all results")});
         blank.set = [choose = blank.set](ScenarioFile& file, const QString& chosen) {
             choose(file, chosen);
-            file.storage.through = file.storage.through && file.storage.outputs == StoredOutputs::all;
+            file.of<Storage>().through = file.of<Storage>().through && file.of<Storage>().outputs == StoredOutputs::all;
         };
         return blank;
     }
@@ -117,7 +118,7 @@ private:
             StoredFileSpec* renamed = find(changed);
             if (renamed == nullptr) return;
             const std::string before = std::exchange(renamed->name, typed.trimmed().toStdString());
-            for (StoredReadSpec& reading : changed.storage.reads)
+            for (StoredReadSpec& reading : changed.of<Storage>().reads)
                 if (reading.file == before) reading.file = renamed->name;
         };
         EditableSentence said =
@@ -144,7 +145,7 @@ std::vector<EditableSentence> storeSentences(const ScenarioFile& file) {
 }
 
 std::vector<EditableSentence> storedFileSentences(const ScenarioFile& file, const std::string& node) {
-    if (!file.storage.use) return {};
+    if (!file.of<Storage>().use) return {};
     return StoragePhrases::files(wholeFile(file).at("storage", &ScenarioFile::storage), node);
 }
 

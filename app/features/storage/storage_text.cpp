@@ -10,7 +10,7 @@ namespace loom {
 
 QString StorageText::subject(const Record& record, const Scenario& scenario) {
     if (record.kind == RecordKind::storeChanged) return RecordText::node(NodeId(record.subject), *scenario.platform);
-    const StorageLayout* layout = scenario.storage.get();
+    const StorageLayout* layout = scenario.part<StorageLayout>().get();
     const bool ofFile = record.kind == RecordKind::fileChanged || record.kind == RecordKind::objectRequest;
     if (layout == nullptr || record.subject >= (ofFile ? layout->files.size() : layout->blockCount()))
         return QStringLiteral("#%1").arg(record.subject);

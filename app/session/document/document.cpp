@@ -14,6 +14,7 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload/job_sources.h"
 
@@ -44,7 +45,7 @@ public:
         const auto* next = dynamic_cast<const ModelCommand*>(other);
         if (next == nullptr || next->mergeKey_ != mergeKey_) return false;
         // The runs of a participant replace each other, but each answer is undone alone.
-        if (next->after_.file->yourAnswers != after_.file->yourAnswers) return false;
+        if (next->after_.file->of<YourAnswers>() != after_.file->of<YourAnswers>()) return false;
         after_ = next->after_;
         removedSliders_.insert(removedSliders_.end(), next->removedSliders_.begin(), next->removedSliders_.end());
         setText(next->text());

@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/storage/storage.h"
 #include "core/scenario/failures/failure_lists.h"
 
 namespace loom {
@@ -59,12 +61,12 @@ std::string movedPath(const std::string& path, const ScenarioFile& before, const
     forEachFailureList([&](const std::string& key, auto list) {
         followList(moved, "failures." + key + ".", before.failures.*list, after.failures.*list);
     });
-    followList(moved, "storage.files.", before.storage.files, after.storage.files);
-    followList(moved, "storage.reads.", before.storage.reads, after.storage.reads);
-    if (before.monitoring && after.monitoring) {
-        followList(moved, "monitoring.rules.", before.monitoring->rules, after.monitoring->rules);
-        followList(moved, "monitoring.goals.", before.monitoring->goals, after.monitoring->goals);
-        followList(moved, "monitoring.notify.silences.", before.monitoring->notify.silences, after.monitoring->notify.silences);
+    followList(moved, "storage.files.", before.of<Storage>().files, after.of<Storage>().files);
+    followList(moved, "storage.reads.", before.of<Storage>().reads, after.of<Storage>().reads);
+    if (before.of<MonitoringSettings>() && after.of<MonitoringSettings>()) {
+        followList(moved, "monitoring.rules.", before.of<MonitoringSettings>()->rules, after.of<MonitoringSettings>()->rules);
+        followList(moved, "monitoring.goals.", before.of<MonitoringSettings>()->goals, after.of<MonitoringSettings>()->goals);
+        followList(moved, "monitoring.notify.silences.", before.of<MonitoringSettings>()->notify.silences, after.of<MonitoringSettings>()->notify.silences);
     }
     followList(moved, "programs.", before.programs, after.programs);
     followWorkload(moved, {}, before.workload, after.workload);

@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/cluster/adjustable_platform.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -53,7 +54,7 @@ bool listsClients(const ScenarioFile& file) {
     const auto isDevice = [](const InlineNode& node) {
         return locationOf({.name = node.id, .group = node.group, .labels = node.labels}).tier == NodeTier::device;
     };
-    return !file.edgeDevices.empty() || (listed != nullptr && ranges::any_of(listed->nodes, isDevice));
+    return !file.of<EdgeDeviceSpecs>().empty() || (listed != nullptr && ranges::any_of(listed->nodes, isDevice));
 }
 
 bool allTasksInline(const ScenarioFile& file) {

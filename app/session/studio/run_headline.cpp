@@ -21,6 +21,8 @@
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/storage/storage.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scheduler_choice.h"
@@ -110,7 +112,7 @@ public:
         const QString nodes = tr("%Ln node(s)", nullptr, computingNodeCount(*scenario_.platform)), end = briefSeconds(end_);
         const QString detail = joinedSentences({sentences(faults({})), workloads()});
         if (!hasTasks()) {
-            if (scenario_.storage && scenario_.file.programs.empty())
+            if (scenario_.part<StorageLayout>() && scenario_.file.programs.empty())
                 return {tr("The store ran for %1 on a cluster of %2.").arg(end, nodes), detail};
             const int count = scenario_.population ? static_cast<int>(scenario_.population->processes.size()) : 0;
             if (count == 0) return {tr("The scenario has no tasks yet.")};
@@ -327,7 +329,7 @@ Headline runHeadline(Studio& studio) {
     if (studio.document().empty())
         return {busy ? RunHeadline::tr("Opening…") : RunHeadline::tr("Open a scenario or an example to watch it run.")};
     if (const ScenarioFile& file = *studio.document().effective();
-        studio.document().problem() && !studio.view().run() && hasNoTasks(file) && file.programs.empty() && !file.storage.use)
+        studio.document().problem() && !studio.view().run() && hasNoTasks(file) && file.programs.empty() && !file.of<Storage>().use)
         return {RunHeadline::tr("The scenario has no tasks yet."), RunHeadline::tr("Draw them under Build › Workflow.")};
     if (const std::optional<Error>& problem = studio.document().problem())
         return {studio.view().run() ? RunHeadline::tr("This is the last valid run; it does not show the current scenario.")

@@ -11,6 +11,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/storage/storage.h"
 #include "core/features/storage/storage_registry.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/scenario/failures/failure_keys_readable.h"
@@ -166,7 +167,7 @@ std::vector<std::string> failureSliderKeys(const ScenarioFile& file) {
     std::vector<std::string> keys{file.failures.random.empty() ? "failure" : "failures.random.0.mttf"};
     if (!hasNoTasks(file) && !file.system) keys.insert(keys.end(), {"copies.count", kSaveIntervalSlider});
     if (file.savePoints.save.isOn()) keys.emplace_back("savePoints.cost");
-    if (const std::optional<Spec>& store = file.storage.use; store && store->name == kFileSystemName)
+    if (const std::optional<Spec>& store = file.of<Storage>().use; store && store->name == kFileSystemName)
         keys.emplace_back(store->find("code") != nullptr && *store->find("code") == "rs" ? "storage.parity" : "storage.replicas");
     return keys;
 }

@@ -4,7 +4,10 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/privacy/residency.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/io/fields/fields.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/managed_nodes.h"
@@ -118,7 +121,7 @@ void describeEdgeDevices(Fields& f, std::vector<EdgeDeviceSpec>& devices) {
 }
 
 Status resolveEdgeDevices(Scenario& scenario) {
-    const std::vector<EdgeDeviceSpec>& specs = scenario.file.edgeDevices;
+    const std::vector<EdgeDeviceSpec>& specs = scenario.file.of<EdgeDeviceSpecs>();
     if (specs.empty()) return Done{};
     auto platform = std::make_shared<Platform>(*scenario.platform);
     auto devices = std::make_shared<EdgeDevices>(*platform);
@@ -133,10 +136,10 @@ Status resolveEdgeDevices(Scenario& scenario) {
     }
     platform->setEdgeDevices(std::move(devices));
     scenario.platform = std::move(platform);
-    if (scenario.population != nullptr || scenario.savePlan != nullptr || scenario.storage != nullptr)
+    if (scenario.population != nullptr || scenario.savePlan != nullptr || scenario.part<StorageLayout>() != nullptr)
         scenario.warnings.emplace_back(
             Text("radios draw power only for the inputs of tasks, and not for messages, checkpoints or writes to a store"));
-    if (scenario.residency != nullptr) warnOfRoaming(scenario);
+    if (scenario.part<Residency>() != nullptr) warnOfRoaming(scenario);
     return checkHandoverCount(scenario);
 }
 

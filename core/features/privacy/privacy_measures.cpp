@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "core/base/units.h"
+#include "core/features/privacy/privacy.h"
 #include "core/features/privacy/residency_rules.h"
 #include "core/features/privacy/residency.h"
+#include "core/features/storage/storage.h"
 
 namespace loom {
 
@@ -12,7 +14,7 @@ namespace {
 
 template <auto figure>
 std::optional<double> ofPrivacyAudit(const RunMeasures& of) {
-    if (of.run().scenario->residency == nullptr || of.run().detail != RecordDetail::full) return std::nullopt;
+    if (of.run().scenario->part<Residency>() == nullptr || of.run().detail != RecordDetail::full) return std::nullopt;
     return static_cast<double>(of.privacy()->*figure);
 }
 
@@ -29,7 +31,7 @@ std::optional<double> readPrivacyCost(const RunMeasures& of) {
 
 std::optional<double> readResidencyBound(const RunMeasures& of) {
     const Scenario& scenario = *of.run().scenario;
-    if (scenario.residency == nullptr || !scenario.file.privacy.enforce) return std::nullopt;
+    if (scenario.part<Residency>() == nullptr || !scenario.file.of<Privacy>().enforce) return std::nullopt;
     return std::ranges::max(privacyRuleExtents(scenario), {}, &PrivacyRuleExtent::bound).bound;
 }
 
@@ -70,16 +72,16 @@ PrivacyAudit auditPrivacy(const Run& run) {
     for (std::size_t i = 0; i < run.trace->size(); ++i) {
         const Record& record = (*run.trace)[i];
         count(rules.violationIn(record), record.time);
-        if (record.kind == RecordKind::transferEnd && record.a != record.b && scenario.residency->isRestricted(record.data()))
+        if (record.kind == RecordKind::transferEnd && record.a != record.b && scenario.part<Residency>()->isRestricted(record.data()))
             audit.restrictedBytes += scenario.graph->dataBytes(record.data());
     }
     return audit;
 }
 
 std::vector<PrivacyRuleExtent> privacyRuleExtents(const Scenario& scenario) {
-    const Residency& residency = *scenario.residency;
+    const Residency& residency = *scenario.part<Residency>();
     const TaskGraph& graph = *scenario.graph;
-    std::vector<PrivacyRuleExtent> extents(scenario.file.privacy.rules.size());
+    std::vector<PrivacyRuleExtent> extents(scenario.file.of<Privacy>().rules.size());
     std::vector<double> speeds(extents.size());
     for (const Restriction& each : residency.restrictions) {
         for (std::size_t n = 0; each.rules.size() == 1 && n < each.nodes.size(); ++n) {
@@ -103,7 +105,7 @@ std::vector<PrivacyRuleExtent> privacyRuleExtents(const Scenario& scenario) {
         for (const std::uint32_t rule : residency.restrictionOf(data).rules) extents[rule].bytes += graph.dataBytes(data);
     for (std::size_t f = 0; f < residency.ofListedFile.size(); ++f)
         for (const std::uint32_t rule : residency.restrictions[residency.ofListedFile[f]].rules)
-            extents[rule].bytes += scenario.file.storage.files[f].bytes * scenario.file.storage.files[f].count;
+            extents[rule].bytes += scenario.file.of<Storage>().files[f].bytes * scenario.file.of<Storage>().files[f].count;
     return extents;
 }
 

@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/features/privacy/privacy.h"
 #include "core/features/privacy/privacy_measures.h"
 #include "core/features/privacy/residency.h"
 #include "core/systems/system.h"
@@ -11,7 +12,7 @@ namespace loom {
 namespace {
 
 ReportTable privacyRuleTable(const Scenario& scenario) {
-    const Privacy& privacy = scenario.file.privacy;
+    const Privacy& privacy = scenario.file.of<Privacy>();
     ReportTable table({{"regions", Text("data must stay in")},
                        {"enclave", Text("enclave")},
                        {"bytes", Text("restricted data")},
@@ -21,7 +22,7 @@ ReportTable privacyRuleTable(const Scenario& scenario) {
     table.maxPrintedRows = 20;
     std::uint32_t rule = 0;
     for (const PrivacyRuleExtent& extent : privacyRuleExtents(scenario)) {
-        table.add({scenario.residency->regionsText({{rule}, {}}), privacy.rules[rule].enclave,
+        table.add({scenario.part<Residency>()->regionsText({{rule}, {}}), privacy.rules[rule].enclave,
                    ReportCell(extent.bytes, formatMeasure({extent.bytes, MeasureUnit::bytes}, scenario)), extent.tasks,
                    extent.nodes, ReportCell(extent.bound, formatMeasure({extent.bound, MeasureUnit::seconds}, scenario))});
         ++rule;
@@ -33,7 +34,7 @@ Message privacyVerdict(const Run& run, const PrivacyAudit& audit) {
     if (audit.violations > 0)
         return Message(
             "The checker found %1 %plural{violation|violations}1 of the privacy rules%select{, which are not enforced|}2.",
-            {audit.violations, run.scenario->file.privacy.enforce});
+            {audit.violations, run.scenario->file.of<Privacy>().enforce});
     if (run.detail != RecordDetail::full) return Message("To check the privacy rules needs all records%hint{ (--record full)}.");
     return Message("The checker found no violation of the privacy rules.");
 }
@@ -52,7 +53,7 @@ Message privacyPrice(const RunSectionInput& input, const char* metric, std::opti
 
 ReportSection privacySection(const RunSectionInput& input) {
     const Run& run = input.run();
-    const bool isEnforced = input.scenario().file.privacy.enforce;
+    const bool isEnforced = input.scenario().file.of<Privacy>().enforce;
     const PrivacyAudit& audit = *input.measures.privacy();
     const ReportTable rules = privacyRuleTable(input.scenario());
     ReportSection section(Text("Privacy"));

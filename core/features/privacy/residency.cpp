@@ -9,6 +9,8 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/privacy/privacy.h"
+#include "core/features/storage/storage.h"
 #include "core/io/fields/function_ref.h"
 #include "core/model/cost/places.h"
 #include "core/scenario/check_terms.h"
@@ -27,17 +29,17 @@ public:
         out_.restrictions.push_back({{}, std::vector<bool>(platform_.nodeCount(), true)});
         out_.ofData.resize(graph_.dataCount());
         out_.ofTask.resize(graph_.taskCount());
-        out_.ofListedFile.resize(file_.storage.files.size());
+        out_.ofListedFile.resize(file_.of<Storage>().files.size());
     }
 
     Result<Residency> derive() {
-        for (std::uint32_t r = 0; r < file_.privacy.rules.size(); ++r)
+        for (std::uint32_t r = 0; r < file_.of<Privacy>().rules.size(); ++r)
             if (const Status added = addRule(r); !added) return added.error();
-        if (const Status found = findNodes(file_.privacy.enclaves.on, "privacy.enclaves.on", out_.hasEnclave); !found)
+        if (const Status found = findNodes(file_.of<Privacy>().enclaves.on, "privacy.enclaves.on", out_.hasEnclave); !found)
             return found.error();
         std::vector<bool> anonymises(graph_.taskCount());
         const auto mark = [&](TaskId task) { anonymises[task.index()] = true; };
-        if (const Status found = eachTask(file_.privacy.anonymisers, "privacy.anonymisers", mark); !found) return found.error();
+        if (const Status found = eachTask(file_.of<Privacy>().anonymisers, "privacy.anonymisers", mark); !found) return found.error();
         for (const TaskId task : graph_.topologicalOrder()) {
             std::uint32_t& own = out_.ofTask[task.index()];
             for (const DataId data : graph_.inputs(task)) narrow(own, out_.ofData[data.index()]);
@@ -52,7 +54,7 @@ public:
 
 private:
     Status addRule(std::uint32_t index) {
-        const PrivacyRule& rule = file_.privacy.rules[index];
+        const PrivacyRule& rule = file_.of<Privacy>().rules[index];
         const std::string place = "privacy.rules[" + std::to_string(index) + "].";
         const auto own = static_cast<std::uint32_t>(out_.restrictions.size());
         out_.restrictions.push_back({{index}, {}, rule.enclave});
@@ -91,7 +93,7 @@ private:
             }
         };
         for (std::size_t d = 0; d < graph_.dataCount(); ++d) offer(graph_.dataName(DataId(d)), out_.ofData[d]);
-        for (std::size_t f = 0; f < file_.storage.files.size(); ++f) offer(file_.storage.files[f].name, out_.ofListedFile[f]);
+        for (std::size_t f = 0; f < file_.of<Storage>().files.size(); ++f) offer(file_.of<Storage>().files[f].name, out_.ofListedFile[f]);
         if (found) return Done{};
         if (names.empty()) return failureAt(place, "the workload has no named files; select its data with 'tasks' or 'inputsOf'");
         return failureAt(place, "no file is called '%1'%2", {pattern, didYouMean(pattern, names)});
@@ -147,7 +149,7 @@ bool Residency::excludes(NodeId node) const {
 Message Residency::regionsText(const Restriction& restriction) const {
     Messages parts;
     for (const std::uint32_t rule : restriction.rules)
-        if (const std::vector<std::string>& regions = unrestricted->file.privacy.rules[rule].regions; !regions.empty())
+        if (const std::vector<std::string>& regions = unrestricted->file.of<Privacy>().rules[rule].regions; !regions.empty())
             addOnce(parts, joinMessages(verbatim(regions), Text("%1 or %2")));
     return parts.empty() ? Message("any region") : joinMessages(parts, Text("%1, and also %2"));
 }

@@ -2,7 +2,9 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/features/privacy/privacy.h"
 #include "core/features/storage/object_event.h"
+#include "core/features/storage/storage.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_records.h"
 #include "core/model/cost/places.h"
@@ -23,11 +25,11 @@ bool liesInAnyOf(const std::vector<std::string>& words, const Platform& platform
 
 ResidencyRules::ResidencyRules(const Scenario& scenario)
     : scenario_(scenario),
-      privacy_(scenario.file.privacy),
+      privacy_(scenario.file.of<Privacy>()),
       graph_(*scenario.graph),
       ofTask_(graph_.taskCount()),
       ofData_(graph_.dataCount()),
-      ofListedFile_(scenario.file.storage.files.size()) {
+      ofListedFile_(scenario.file.of<Storage>().files.size()) {
     for (std::uint32_t rule = 0; rule < privacy_.rules.size(); ++rule) follow(rule);
 }
 
@@ -51,7 +53,7 @@ void ResidencyRules::follow(std::uint32_t rule) {
         for (const TaskId consumer : graph_.consumers(data)) open.push_back(consumer);
     };
     for (std::size_t f = 0; f < ofListedFile_.size(); ++f)
-        if (isListed(scenario_.file.storage.files[f].name)) mark(ofListedFile_[f]);
+        if (isListed(scenario_.file.of<Storage>().files[f].name)) mark(ofListedFile_[f]);
     for (const DataId data : DataSpan::consecutive(0, graph_.dataCount()))
         if (isListed(graph_.dataName(data))) reach(data);
     for (const TaskId task : TaskSpan::consecutive(0, graph_.taskCount())) {
@@ -74,7 +76,7 @@ void ResidencyRules::follow(std::uint32_t rule) {
 
 Messages ResidencyRules::violationsAtStart() const {
     Messages found;
-    const StorageLayout* store = scenario_.storage.get();
+    const StorageLayout* store = scenario_.part<StorageLayout>().get();
     for (std::uint32_t f = 0; store != nullptr && f < store->files.size(); ++f) {
         const StoredFile& file = store->files[f];
         if (!file.initial) continue;
@@ -99,12 +101,12 @@ Message ResidencyRules::violationIn(const Record& record) const {
         case RecordKind::transferBegin:
             return judgeData(record.data(), record.to());
         default:
-            return scenario_.storage != nullptr ? judgeStore(record) : Message();
+            return scenario_.part<StorageLayout>() != nullptr ? judgeStore(record) : Message();
     }
 }
 
 Message ResidencyRules::judgeStore(const Record& record) const {
-    const StorageLayout& store = *scenario_.storage;
+    const StorageLayout& store = *scenario_.part<StorageLayout>();
     if (record.kind == RecordKind::blockFlow && record.subject < store.blockCount() && flowStepOf(record) == FlowStep::begins) {
         const Message received = judgeFile(store.fileOfBlock[record.subject], record.to());
         return received.empty() ? judgeFile(store.fileOfBlock[record.subject], record.from()) : received;
@@ -144,10 +146,10 @@ Message ResidencyRules::judgeData(DataId data, NodeId node) const {
 }
 
 Message ResidencyRules::judgeFile(std::uint32_t file, NodeId node) const {
-    const StoredFile& stored = scenario_.storage->files[file];
+    const StoredFile& stored = scenario_.part<StorageLayout>()->files[file];
     if (stored.data.valid()) return judgeData(stored.data, node);
     const auto rule = brokenRule(ofListedFile_[stored.batch], node);
-    return rule ? outside(Message("file '%1'", {scenario_.storage->fileName(file)}), node, *rule) : Message();
+    return rule ? outside(Message("file '%1'", {scenario_.part<StorageLayout>()->fileName(file)}), node, *rule) : Message();
 }
 
 Message ResidencyRules::outside(const Message& what, NodeId node, std::uint32_t rule) const {

@@ -6,6 +6,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/features/privacy/privacy.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/location.h"
 #include "core/features/privacy/privacy_file.h"
@@ -22,7 +23,7 @@ std::vector<std::string_view> wordsNamingWorker(const NodeInfo& node) {
 class TaskRestricter {
 public:
     TaskRestricter(const Scenario& scenario, const Residency& residency)
-        : privacy_(scenario.file.privacy),
+        : privacy_(scenario.file.of<Privacy>()),
           united_(*residency.unrestricted->graph),
           platform_(*scenario.platform),
           residency_(residency) {
@@ -133,7 +134,7 @@ private:
 // Some formats have dependencies but no data, and their users would expect the rules to spread along them.
 void warnOfEmptyEdges(Scenario& scenario) {
     const TaskGraph& graph = *scenario.graph;
-    const Residency& residency = *scenario.residency;
+    const Residency& residency = *scenario.part<Residency>();
     for (const TaskId task : graph.topologicalOrder()) {
         if (residency.ofTask[task.index()] == 0 || !graph.outputs(task).empty()) continue;
         for (const TaskId next : graph.successors(task))
@@ -164,11 +165,11 @@ void warnOfAmbiguousRegion(Scenario& scenario, std::size_t rule, const std::stri
 }  // namespace
 
 Status resolvePrivacy(Scenario& scenario) {
-    const Privacy& privacy = scenario.file.privacy;
+    const Privacy& privacy = scenario.file.of<Privacy>();
     if (privacy.rules.empty()) return Done{};
     Result<Residency> derived = deriveResidency(scenario);
     if (!derived) return derived.error();
-    scenario.residency = std::make_shared<const Residency>(std::move(*derived));
+    scenario.part<Residency>() = std::make_shared<const Residency>(std::move(*derived));
     if (scenario.system == nullptr) warnOfEmptyEdges(scenario);
     for (std::size_t rule = 0; rule < privacy.rules.size(); ++rule)
         for (const std::string& word : privacy.rules[rule].regions) warnOfAmbiguousRegion(scenario, rule, word);
@@ -176,7 +177,7 @@ Status resolvePrivacy(Scenario& scenario) {
         scenario.warnings.push_back(
             Message("privacy.enclaves has no effect, because no rule has \"enclave\": true").tagged(MessageTag::unusedSetting));
     if (!privacy.enforce) return Done{};
-    const TaskRestricter restricter(scenario, *scenario.residency);
+    const TaskRestricter restricter(scenario, *scenario.part<Residency>());
     if (Status agree = restricter.checkRulesAgree(); !agree) return agree;
     for (GraphMember& member : scenario.members)
         if (Status applied = restricter.apply(member.graph, member.firstTask); !applied) return applied;

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "core/features/storage/storage_history.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/measures/measures.h"
 
 namespace loom {
@@ -11,7 +12,7 @@ namespace {
 
 template <auto figure>
 std::optional<double> ofObjectStore(const RunMeasures& of) {
-    if (of.storage() == nullptr || !of.run().scenario->storage->objectStore) return std::nullopt;
+    if (of.storage() == nullptr || !of.run().scenario->part<StorageLayout>()->objectStore) return std::nullopt;
     return static_cast<double>(std::invoke(figure, of.storage()->objects));
 }
 

@@ -2,6 +2,7 @@
 #include <type_traits>
 
 #include "core/features/storage/storage_history.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/measures/measures.h"
 
 namespace loom {
@@ -20,7 +21,7 @@ std::optional<double> ofStore(const RunMeasures& of) {
 
 template <auto figure>
 std::optional<double> ofFileSystem(const RunMeasures& of) {
-    return of.storage() != nullptr && of.run().scenario->storage->fileSystem ? ofStore<figure>(of) : std::nullopt;
+    return of.storage() != nullptr && of.run().scenario->part<StorageLayout>()->fileSystem ? ofStore<figure>(of) : std::nullopt;
 }
 
 std::optional<double> storeRatio(double part, double whole) { return whole > 0 ? std::optional(part / whole) : std::nullopt; }
@@ -44,7 +45,7 @@ std::optional<double> lastFileWrite(const Stored& of) {
 }
 
 std::optional<double> nameServerMemory(const RunMeasures& of) {
-    const StorageLayout* layout = of.run().scenario->storage.get();
+    const StorageLayout* layout = of.run().scenario->part<StorageLayout>().get();
     return layout != nullptr && layout->fileSystem ? std::optional(layout->namespaceBytes()) : std::nullopt;
 }
 

@@ -8,6 +8,8 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/privacy/privacy.h"
+#include "core/features/storage/storage.h"
 #include "core/workloads/system_job.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_registry.h"
@@ -23,7 +25,7 @@ namespace {
 class StorageResolver {
 public:
     explicit StorageResolver(Scenario& scenario)
-        : scenario_(scenario), stated_(scenario.file.storage), platform_(*scenario.platform) {
+        : scenario_(scenario), stated_(scenario.file.of<Storage>()), platform_(*scenario.platform) {
         layout_->platform = scenario.platform;
         layout_->graph = scenario.graph;
         layout_->seed = scenario.file.seed;
@@ -36,7 +38,7 @@ public:
                                 &StorageResolver::addListedFiles, &StorageResolver::addReads, &StorageResolver::addWorkflowFiles,
                                 &StorageResolver::restrictFiles, &StorageResolver::layOut})
             if (Status status = (this->*step)(); !status) return status;
-        scenario_.storage = std::move(layout_);
+        scenario_.part<StorageLayout>() = std::move(layout_);
         return Done{};
     }
 
@@ -185,8 +187,8 @@ private:
 
     // Keeps each file on the nodes that its privacy rules allow.
     Status restrictFiles() {
-        const Residency* residency = scenario_.residency.get();
-        if (residency == nullptr || !scenario_.file.privacy.enforce) return Done{};
+        const Residency* residency = scenario_.part<Residency>().get();
+        if (residency == nullptr || !scenario_.file.of<Privacy>().enforce) return Done{};
         std::optional<ObjectStoreSettings>& objects = layout_->objectStore;
         std::vector<std::vector<NodeId>> holders;  // by restriction
         for (const Restriction& each : residency->restrictions) {
@@ -213,24 +215,24 @@ private:
     }
 
     [[nodiscard]] const Restriction& restrictionOf(std::uint32_t file) const {
-        return scenario_.residency->restrictions[layout_->files[file].allowed];
+        return scenario_.part<Residency>()->restrictions[layout_->files[file].allowed];
     }
 
     [[nodiscard]] Error outsideRegions(std::uint32_t file, NodeId node) const {
         return failureAt(
             "storage", "file '%1' must stay in %2, so node '%3' may not hold, read or write it",
-            {layout_->fileName(file), scenario_.residency->regionsText(restrictionOf(file)), platform_.node(node).name});
+            {layout_->fileName(file), scenario_.part<Residency>()->regionsText(restrictionOf(file)), platform_.node(node).name});
     }
 
     // `count` nodes of the store may hold the file.
     Status checkHolders(std::uint32_t file, std::size_t count) {
-        const auto isAnywhere = [this](std::uint32_t rule) { return scenario_.file.privacy.rules[rule].regions.empty(); };
+        const auto isAnywhere = [this](std::uint32_t rule) { return scenario_.file.of<Privacy>().rules[rule].regions.empty(); };
         const std::optional<FileSystemSettings>& blocks = layout_->fileSystem;
         const std::uint32_t wanted = blocks ? blocks->width : 1;
         if (count >= wanted || ranges::all_of(restrictionOf(file).rules, isAnywhere)) return Done{};
         const Message few =
             Message("file '%1' must stay in %2, where the store has %3 %plural{node|nodes}3 and needs %4",
-                    {layout_->fileName(file), scenario_.residency->regionsText(restrictionOf(file)), count, wanted});
+                    {layout_->fileName(file), scenario_.part<Residency>()->regionsText(restrictionOf(file)), count, wanted});
         if (count == 0 || (blocks && blocks->coded())) return failureAt("storage.on", few);
         scenario_.warnings.push_back(Message("%1, so it is under-replicated", {few}));
         return Done{};
@@ -256,13 +258,13 @@ private:
 
 }  // namespace
 
-Status resolveStorage(Scenario& scenario) { return scenario.file.storage.use ? StorageResolver(scenario).resolve() : Done{}; }
+Status resolveStorage(Scenario& scenario) { return scenario.file.of<Storage>().use ? StorageResolver(scenario).resolve() : Done{}; }
 
 Estimator withStoredInputs(Estimator estimate, const Scenario& scenario) {
-    if (scenario.storage == nullptr || !scenario.storage->storesInputs) return estimate;
-    if (&estimate.graph() == scenario.graph.get()) estimate.readInputsFrom(*scenario.storage, 0);
+    if (scenario.part<StorageLayout>() == nullptr || !scenario.part<StorageLayout>()->storesInputs) return estimate;
+    if (&estimate.graph() == scenario.graph.get()) estimate.readInputsFrom(*scenario.part<StorageLayout>(), 0);
     for (const GraphMember& member : scenario.members)
-        if (&estimate.graph() == member.graph.get()) estimate.readInputsFrom(*scenario.storage, member.firstData);
+        if (&estimate.graph() == member.graph.get()) estimate.readInputsFrom(*scenario.part<StorageLayout>(), member.firstData);
     return estimate;
 }
 

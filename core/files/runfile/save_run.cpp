@@ -5,6 +5,7 @@
 
 #include "core/base/stable_sort.h"
 #include "core/features/crowd/model/crowd_platform.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/files/runfile/revised_models.h"
 #include "core/io/archive/run_file_seal.h"
 #include "core/io/archive/run_schema.h"
@@ -59,7 +60,7 @@ std::uint32_t formatOfResolved(const Scenario& scenario) {
     needs(kWithShapes, shapesInUse(scenario).any());
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) needs(kWithShapes, !platform.node(NodeId(n)).labels.empty());
     needs(kWithJobs, isBilled(scenario) || statesJobFacts(graph));
-    needs(kWithFailures, scenario.storage != nullptr || hasNewerFailures(scenario.file.failures, platform));
+    needs(kWithFailures, scenario.part<StorageLayout>() != nullptr || hasNewerFailures(scenario.file.failures, platform));
     needs(kWithSystems, scenario.system != nullptr || scenario.job != nullptr);
     needs(kWithPeople, peopleCount(platform) > 0);
     needs(kWithSites, usesDeviceModel(graph, platform));

@@ -34,4 +34,6 @@ struct EdgeDeviceSpec {
     friend bool operator==(const EdgeDeviceSpec&, const EdgeDeviceSpec&) = default;
 };
 
+using EdgeDeviceSpecs = std::vector<EdgeDeviceSpec>;
+
 }  // namespace loom

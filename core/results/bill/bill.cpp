@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/base/function.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/bill/data_charges.h"
 #include "core/results/bill/node_leases.h"
 #include "core/results/bill/power_meter.h"
@@ -313,7 +314,7 @@ RecordDetail detailForBill(const Scenario& scenario) {
     if (const Tariff* tariff = scenario.tariff.get()) {
         if (tariff->prices && chargesTransfers(*tariff->prices, *scenario.platform)) return RecordDetail::full;
         if (tariff->power && tariff->power->joulesPerGigabyte > 0) return RecordDetail::full;
-        const bool stores = tariff->prices && tariff->prices->storage && (scenario.graph->dataCount() > 0 || scenario.storage);
+        const bool stores = tariff->prices && tariff->prices->storage && (scenario.graph->dataCount() > 0 || scenario.part<StorageLayout>());
         needsTasks = needsTasks || stores || tariff->power;
     }
     return needsTasks ? RecordDetail::tasks : RecordDetail::none;

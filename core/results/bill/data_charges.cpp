@@ -35,7 +35,7 @@ DataCharges::DataCharges(const Scenario& scenario, const PriceList& prices, Carr
     : scenario_(&scenario),
       prices_(&prices),
       storage_(prices.storage.value_or(StoragePrice{})),
-      objects_(scenario.storage && scenario.storage->objectStore ? scenario.storage.get() : nullptr),
+      objects_(scenario.part<StorageLayout>() && scenario.part<StorageLayout>()->objectStore ? scenario.part<StorageLayout>().get() : nullptr),
       listener_(std::move(listener)),
       traffic_(prices.traffic.size()),
       stored_(storage_.bytes) {

@@ -6,7 +6,10 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/privacy/residency.h"
 #include "core/features/storage/storage_history.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/bill/bill_text.h"
 #include "core/features/edge/edge_summary.h"
 #include "core/features/alerts/results/alert_measures.h"
@@ -167,7 +170,7 @@ const DeviceUsage* RunMeasures::devices() const {
 }
 
 const PrivacyAudit* RunMeasures::privacy() const {
-    if (!privacy_ && run_->scenario->residency != nullptr) privacy_ = std::make_shared<const PrivacyAudit>(auditPrivacy(*run_));
+    if (!privacy_ && run_->scenario->part<Residency>() != nullptr) privacy_ = std::make_shared<const PrivacyAudit>(auditPrivacy(*run_));
     return privacy_.get();
 }
 
@@ -177,15 +180,15 @@ const std::vector<ProgramCheck>& RunMeasures::checks() const {
 }
 
 const AlertAnalysis* RunMeasures::alerts() const {
-    if (alerts_ == nullptr && run_->scenario->alerting != nullptr)
-        if (Result<AlertAnalysis> analysis = analyseAlerts(*run_, run_->scenario->alerting))
+    if (alerts_ == nullptr && run_->scenario->part<AlertPlan>() != nullptr)
+        if (Result<AlertAnalysis> analysis = analyseAlerts(*run_, run_->scenario->part<AlertPlan>()))
             alerts_ = std::make_shared<const AlertAnalysis>(std::move(*analysis));
     return alerts_.get();
 }
 
 const StorageHistory* RunMeasures::storage() const {
-    if (storage_ == nullptr && run_->scenario->storage != nullptr && keeps(run_->detail, RecordKind::blockChanged))
-        storage_ = std::make_shared<const StorageHistory>(storageHistoryOf(*run_->scenario->storage, *run_->trace));
+    if (storage_ == nullptr && run_->scenario->part<StorageLayout>() != nullptr && keeps(run_->detail, RecordKind::blockChanged))
+        storage_ = std::make_shared<const StorageHistory>(storageHistoryOf(*run_->scenario->part<StorageLayout>(), *run_->trace));
     return storage_.get();
 }
 
@@ -239,7 +242,7 @@ bool recordsCriticalPath(const Run& run) {
 
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.system != nullptr && (name.starts_with("system.") || name.starts_with("formula."))) return RecordDetail::none;
-    if (isAlertMeasure(scenario, name)) return detailForAlerts(*scenario.alerting);
+    if (isAlertMeasure(scenario, name)) return detailForAlerts(*scenario.part<AlertPlan>());
     for (const MeasureDef& measure : measureTable())
         if (measure.isCalled(name)) return measure.detail(scenario);
     return RecordDetail::tasks;

@@ -3,6 +3,10 @@
 #include <optional>
 
 #include "core/base/ranges.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/privacy/residency.h"
+#include "core/features/storage/storage.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_report.h"
 #include "core/results/bill/bill_report.h"
 #include "core/features/alerts/results/alert_report.h"
@@ -60,7 +64,7 @@ ReportSection alertsOfRun(const RunSectionInput& in) {
     const auto fired = ranges::count_if(alertSpans(in.run()), [](const AlertSpan& span) { return !span.firing.isNever(); });
     ReportSection section(Text("Alerts"));
     section.line(Message("monitoring: %1 fired; to judge the rules needs --record %2",
-                         {fired, wordOf(detailForAlerts(*in.scenario().alerting))}));
+                         {fired, wordOf(detailForAlerts(*in.scenario().part<AlertPlan>()))}));
     return section;
 }
 
@@ -93,7 +97,7 @@ constexpr RunSection kRunSections[]{
      failuresSection},
     {"storage", [](const RunSectionInput& in) { return in.measures.storage() != nullptr; },
      [](const RunSectionInput& in) {
-         return storageSection(in.scenario().file.storage.use, *in.scenario().storage, *in.measures.storage());
+         return storageSection(in.scenario().file.of<Storage>().use, *in.scenario().part<StorageLayout>(), *in.measures.storage());
      }},
     {"timeSplit",
      [](const RunSectionInput& in) {
@@ -106,10 +110,10 @@ constexpr RunSection kRunSections[]{
          return in.hasRecords() && (in.scenario().file.autoscaling.rule || !in.scenario().file.failures.spot.empty());
      },
      scalingSection},
-    {"monitoring", [](const RunSectionInput& in) { return in.scenario().alerting != nullptr; }, alertsOfRun},
+    {"monitoring", [](const RunSectionInput& in) { return in.scenario().part<AlertPlan>() != nullptr; }, alertsOfRun},
     {"sites", [](const RunSectionInput& in) { return in.hasRecords() && isAboutSites(in.scenario()); }, sitesSection},
     {"bill", [](const RunSectionInput& in) { return isBilled(in.scenario()); }, billOfRun},
-    {"privacy", [](const RunSectionInput& in) { return in.scenario().residency != nullptr; }, privacySection},
+    {"privacy", [](const RunSectionInput& in) { return in.scenario().part<Residency>() != nullptr; }, privacySection},
     {"search", [](const RunSectionInput& in) { return in.run().search.has_value(); },
      [](const RunSectionInput& in) { return searchSection(in.run().search.value_or(SearchReport())); }},
     {"recorded", [](const RunSectionInput& in) { return in.scenario().recordedMakespan || in.scenario().recorded; },

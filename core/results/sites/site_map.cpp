@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/privacy/residency.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/features/edge/edge_summary.h"
 #include "core/scenario/scenario.h"
@@ -64,7 +65,7 @@ bool hasSeveralSites(const Scenario& scenario) {
     for (std::size_t n = 1; n < platform.nodeCount(); ++n) {
         const NodeInfo& node = platform.node(NodeId(n));
         if (node.group == first.group && node.labels == first.labels) continue;
-        if (locationOf(node) != locationOf(first) || (scenario.residency != nullptr && node.group != first.group)) return true;
+        if (locationOf(node) != locationOf(first) || (scenario.part<Residency>() != nullptr && node.group != first.group)) return true;
     }
     return false;
 }
@@ -75,7 +76,7 @@ bool isAboutSites(const Scenario& scenario) {
         return label.starts_with("tier=") || label.starts_with("region=");
     };
     if (!hasSeveralSites(scenario)) return false;
-    return scenario.residency != nullptr || !scenario.file.deployment.empty() ||
+    return scenario.part<Residency>() != nullptr || !scenario.file.deployment.empty() ||
            ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) || isEdgeScenario(scenario);
 }
 

@@ -19,7 +19,7 @@ CrossedData SiteRoute::until(Time time) const {
 std::vector<SiteRoute> siteRoutesOf(const Run& run, const SiteMap& map) {
     constexpr std::int64_t kSteps = 1000;
     const std::int64_t step = run.trace->end().nanoseconds() / kSteps + 1;
-    const auto& residency = run.scenario->residency;
+    const auto& residency = run.scenario->part<Residency>();
     std::vector<SiteRoute> routes;
     std::map<std::pair<std::uint32_t, std::uint32_t>, std::size_t> known;
     forEachCarriedData(run, [&](const CarriedData& data) {

@@ -54,7 +54,7 @@ Messages placeSentences(const Scenario& scenario, TaskId task) {
     Messages said;
     if (const std::vector<NodeId> nodes = onlyNodes(scenario, task); !nodes.empty())
         said.push_back(sentenceOn(*scenario.platform, terms.on, nodes));
-    if (const Residency* residency = scenario.residency.get(); residency != nullptr && terms.statedOn) {
+    if (const Residency* residency = scenario.part<Residency>().get(); residency != nullptr && terms.statedOn) {
         const Restriction& restriction = residency->restrictionOf(task);
         said.push_back(Message("The privacy rules allow its data in %1%select{|, and it runs in an enclave}2.",
                                {residency->regionsText(restriction), restriction.enclave}));

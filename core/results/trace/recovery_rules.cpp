@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/model/record/recovery_records.h"
 #include "core/scenario/task_workload.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -169,7 +170,7 @@ void RecoveryRules::failOver(const Record& record) {
     // A successor that dies sends the next one back to the election. An alert may cut the detection short.
     const std::uint16_t step = isStep ? record.extra : 3;
     const bool mirrored = standby.kind == Standby::Kind::hot && record.node() != workload.died;
-    const double least[] = {detected_ || run_.scenario->file.monitoring ? 0 : standby.detect, standby.elect,
+    const double least[] = {detected_ || run_.scenario->file.of<MonitoringSettings>() ? 0 : standby.detect, standby.elect,
                             mirrored ? 0 : standby.load + (standby.kind == Standby::Kind::cold ? standby.boot : 0),
                             standby.redirect};
     if (step > 3 || (step != workload.steps && (step != 1 || workload.steps == 0)))

@@ -11,6 +11,7 @@
 #include "core/base/ranges.h"
 #include "core/model/platform/builders/builder.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/model/platform/link_names.h"
 #include "core/model/platform/topologies.h"
@@ -44,7 +45,7 @@ std::optional<SizedBuilder> sizedBuilder(const PlatformSource& source) {
 using ClientNames = std::set<std::string>;
 
 ClientNames clientNamesOf(const ScenarioFile& file, const Platform& platform) {
-    const std::vector<bool> isClient = clientNodes(platform, file.edgeDevices);
+    const std::vector<bool> isClient = clientNodes(platform, file.of<EdgeDeviceSpecs>());
     ClientNames names;
     for (std::size_t i = 0; i < isClient.size(); ++i)
         if (isClient[i] && platform.computes(NodeId(i))) names.insert(platform.node(NodeId(i)).name);
@@ -246,7 +247,7 @@ Result<MeasuredCluster> MeasuredCluster::of(const ScenarioFile& file, Result<Pla
 
 bool haveSameCluster(const ScenarioFile& a, const ScenarioFile& b) {
     return a.platform == b.platform && a.baseFolder == b.baseFolder && a.seed == b.seed && a.failures.cuts == b.failures.cuts &&
-           a.failures.randomCuts == b.failures.randomCuts && a.edgeDevices == b.edgeDevices;
+           a.failures.randomCuts == b.failures.randomCuts && a.of<EdgeDeviceSpecs>() == b.of<EdgeDeviceSpecs>();
 }
 
 Result<ClusterMeasures> measureCluster(ScenarioFile file) {

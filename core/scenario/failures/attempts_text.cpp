@@ -1,5 +1,6 @@
 // The keys of attempts.h in words.
 #include "core/base/units.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
 
 namespace loom {
@@ -39,7 +40,7 @@ void addRetryModels(const RetryPolicy& retry, Messages& out) {
 
 bool limitsAttempts(const ScenarioFile& file) {
     return file.retry.timeout > 0 || file.retry.dropsFailed || file.shedding.queue || file.shedding.wait > 0 ||
-           file.giveUp.when != GiveUpWhen::never || !file.edgeDevices.empty();
+           file.giveUp.when != GiveUpWhen::never || !file.of<EdgeDeviceSpecs>().empty();
 }
 
 Messages attemptModels(const ScenarioFile& file) {

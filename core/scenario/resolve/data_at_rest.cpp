@@ -1,5 +1,8 @@
 #include "core/scenario/resolve/data_at_rest.h"
 
+#include "core/features/privacy/privacy.h"
+#include "core/features/storage/storage.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/features/privacy/residency.h"
 #include "core/systems/system.h"
@@ -21,7 +24,7 @@ Status checkInputsReside(const Scenario& scenario, const Residency& residency) {
     if (scenario.system && !scenario.system->inputNodes.empty()) return checkPlannedInputsReside(*scenario.system, residency);
     const ScenarioFile& file = scenario.file;
     const NodeId storage = scenario.platform->storage();
-    if (!storage.valid() || file.disks.inputsOnDisk || (file.storage.use && file.storage.inputs)) return Done{};
+    if (!storage.valid() || file.disks.inputsOnDisk || (file.of<Storage>().use && file.of<Storage>().inputs)) return Done{};
     for (const DataId data : DataSpan::consecutive(0, scenario.graph->dataCount()))
         if (!scenario.graph->producer(data).valid() && !residency.mayHold(data, storage))
             return failureAt("privacy",
@@ -53,16 +56,16 @@ Status checkCheckpointsReside(const Scenario& scenario, const Residency& residen
 }  // namespace
 
 Status checkDataAtRest(const Scenario& scenario) {
-    if (scenario.residency == nullptr || !scenario.file.privacy.enforce) return Done{};
-    if (Status inputs = checkInputsReside(scenario, *scenario.residency); !inputs) return inputs;
+    if (scenario.part<Residency>() == nullptr || !scenario.file.of<Privacy>().enforce) return Done{};
+    if (Status inputs = checkInputsReside(scenario, *scenario.part<Residency>()); !inputs) return inputs;
     for (std::size_t t = 0; scenario.savePlan != nullptr && t < scenario.graph->taskCount(); ++t)
-        if (Status kept = checkCheckpointsReside(scenario, *scenario.residency, TaskId(t)); !kept) return kept;
+        if (Status kept = checkCheckpointsReside(scenario, *scenario.part<Residency>(), TaskId(t)); !kept) return kept;
     return Done{};
 }
 
 void warnOfUnusedCipher(Scenario& scenario) {
     if (scenario.file.disks.encryption == 0) return;
-    const bool usesDisks = scenario.file.disks.takePart() || scenario.storage != nullptr ||
+    const bool usesDisks = scenario.file.disks.takePart() || scenario.part<StorageLayout>() != nullptr ||
                            (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
     for (std::size_t n = 0; usesDisks && n < scenario.platform->nodeCount(); ++n)
         if (!scenario.platform->node(NodeId(n)).disks.empty()) return;

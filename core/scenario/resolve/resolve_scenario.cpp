@@ -4,6 +4,7 @@
 
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/qpu_label.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/features/edge/edge_devices_file.h"
@@ -109,7 +110,7 @@ Status checkTasks(const TaskGraph& graph, const Platform& platform) {
 
 // Whether `like` has the platform that `file` describes. A registry's builder may draw speeds from the seed.
 bool samePlatform(const ScenarioFile& file, const ScenarioFile& like) {
-    if (!like.edgeDevices.empty()) return false;  // they have changed its platform
+    if (!like.of<EdgeDeviceSpecs>().empty()) return false;  // they have changed its platform
     if ((jobMayNameNodes(file) || jobMayNameNodes(like)) && file.workload != like.workload) return false;
     if (file.deployment != like.deployment) return false;
     return file.platform == like.platform && file.compute == like.compute && file.baseFolder == like.baseFolder &&
@@ -271,11 +272,11 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
 }
 
 Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like, ImportCache* imports) {
-    const Scenario* unrestricted = like != nullptr && like->residency != nullptr ? like->residency->unrestricted.get() : like;
+    const Scenario* unrestricted = like != nullptr && like->part<Residency>() != nullptr ? like->part<Residency>()->unrestricted.get() : like;
     Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), unrestricted, imports);
     if (!scenario) return scenario.error();
     if (const Status status = resolvePrivacy(**scenario); !status) return status.error();
-    if (const Scenario& all = **scenario; all.residency != nullptr)
+    if (const Scenario& all = **scenario; all.part<Residency>() != nullptr)
         if (const Status fit = checkTasks(*all.graph, *all.platform); !fit)
             return failureAt(fit.error().place, "under the privacy rules: %1", {fit.error().cause});
     if (const Status status = resolveFailures(**scenario, like); !status) return status.error();

@@ -4,6 +4,9 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/features/storage/storage.h"
 #include "core/workloads/system_job.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/model/platform/location.h"
@@ -39,7 +42,7 @@ GangCrashes gangCrashesOf(const Scenario& scenario, const std::vector<NodeId>& s
 SystemSetting settingOf(const Scenario& scenario) {
     return {.network = networkFactors(scenario.file.network),
             .begins = scenario.begins().value_or(WallTime{}),
-            .yourAnswers = scenario.file.yourAnswers,
+            .yourAnswers = scenario.file.of<YourAnswers>(),
             .read = [&scenario](const std::string& path) { return readJobFile(scenario.file.baseFolder, path); },
             .crashesOf = [&scenario](const std::vector<NodeId>& seats) { return gangCrashesOf(scenario, seats); },
             .modelRevision = scenario.file.modelRevision};
@@ -70,7 +73,7 @@ Status checkContinuousRun(Scenario& scenario) {
                  "cost"));
         break;
     }
-    if (file.storage != Storage())
+    if (file.of<Storage>() != Storage())
         scenario.warnings.emplace_back(
             Text("a stream job does not use 'storage'; `stateBandwidth` sets the time of its checkpoints"));
     if (file.network != Spec{"max-min", {}})
@@ -99,9 +102,9 @@ Status checkReplicatedRun(Scenario& scenario) {
         if (applies) scenario.warnings.emplace_back(warning);
     };
     warnIf(breaksNetwork(failures), Text("cuts and partitions affect only the data that moves between replicas"));
-    warnIf(file.monitoring.has_value(),
+    warnIf(file.of<MonitoringSettings>().has_value(),
            Text("alerts see requests only in queue_length; the other series of tasks describe the workers of the replicas"));
-    warnIf(file.storage != Storage(), Text("replicas do not use 'storage'; the system's parameters set the time to start one"));
+    warnIf(file.of<Storage>() != Storage(), Text("replicas do not use 'storage'; the system's parameters set the time to start one"));
     warnIf(file.billing != ScenarioFile().billing &&
                std::cmp_less(scenario.graph->taskCount(), computingNodeCount(*scenario.platform)),
            Text("the bill includes nodes that no replica uses"));
@@ -114,7 +117,7 @@ Status checkReplicatedRun(Scenario& scenario) {
 bool hasSamePlan(const Scenario& scenario, const Scenario& like) {
     const ScenarioFile& file = scenario.file;
     if (like.job != scenario.job || like.platform != scenario.platform || like.file.system != file.system) return false;
-    if (like.file.seed != file.seed || like.file.begins != file.begins || like.file.yourAnswers != file.yourAnswers) return false;
+    if (like.file.seed != file.seed || like.file.begins != file.begins || like.file.of<YourAnswers>() != file.of<YourAnswers>()) return false;
     if (!systemPathOf(file.system).empty()) return false;
     if (like.system->dependsOnNetwork && like.file.network != file.network) return false;
     return !like.system->dependsOnFailures || like.file.failures == file.failures;
@@ -153,7 +156,7 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
     scenario.warnings = scenario.platform->warnings();
     for (const Messages* more : {&scenario.job->warnings, &scenario.system->warnings})
         scenario.warnings.insert(scenario.warnings.end(), more->begin(), more->end());
-    if (scenario.system->system->pinsTasks && file.storage != Storage())
+    if (scenario.system->system->pinsTasks && file.of<Storage>() != Storage())
         scenario.warnings.push_back(
             Message("the system %1 keeps its data on the nodes, and does not use 'storage'", {file.system->name}));
     if (scenario.system->system->family == SystemFamily::people && breaksNetwork(file.failures))

@@ -2,6 +2,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/storage/storage.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/operations/billing_tariff.h"
@@ -104,7 +105,7 @@ private:
     }
 
     void checkStorage() {
-        const auto isGiven = [&](const char* name) { return file_.storage.use && file_.storage.use->find(name) != nullptr; };
+        const auto isGiven = [&](const char* name) { return file_.of<Storage>().use && file_.of<Storage>().use->find(name) != nullptr; };
         for (const char* name : {"threshold", "balanceRate"})
             warnIf(isGiven(name) && !isGiven("balancer"), name, "balancer=true");
         for (const char* name : {"cacheRate", "eviction", "cacheWrites"})

@@ -12,6 +12,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/model/record/record_kinds.h"
 #include "core/results/trace/timeline.h"
@@ -131,7 +132,7 @@ private:
 
     void addPlacement() {
         const Result<std::string> placement = variation_.valueAt("storage.placement");
-        if (scenario_.storage == nullptr || !placement) return;
+        if (scenario_.part<StorageLayout>() == nullptr || !placement) return;
         if (*placement != "rack") add({Text("Place replicas by rack"), {}}, {{"storage.placement", "rack"}});
         if (!placement->starts_with("copysets"))
             add({Text("Place replicas in copysets"), {}}, {{"storage.placement", "copysets"}});
@@ -165,7 +166,7 @@ private:
 
     void addStorage() {
         const bool lostOutput = seen_.has(Reason::outputLost);
-        if (scenario_.storage == nullptr) {
+        if (scenario_.part<StorageLayout>() == nullptr) {
             if (lostOutput)
                 add({Text("Keep two replicas of every result in a file system"), {}},
                     {{"storage", R"({"use": "hdfs[replicas=2]", "inputs": false, "outputs": "all"})"}});

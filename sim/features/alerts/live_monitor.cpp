@@ -7,6 +7,7 @@
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 
 namespace loom {
 
@@ -32,9 +33,9 @@ LiveMonitor::LiveMonitor(const Run& run, Fleet* fleet, Function<void(NodeId)> de
       trace_(*run.trace),
       fleet_(fleet),
       declareDead_(std::move(declareDead)),
-      acts_(scenario_.alerting->changesRun() && run.world == WorldKind::simulated),
-      monitor_(run, *scenario_.alerting, *this),
-      patience_(patienceForActions(*scenario_.alerting)) {}
+      acts_(scenario_.part<AlertPlan>()->changesRun() && run.world == WorldKind::simulated),
+      monitor_(run, *scenario_.part<AlertPlan>(), *this),
+      patience_(patienceForActions(*scenario_.part<AlertPlan>())) {}
 
 void LiveMonitor::read(const Record& record) {
     monitor_.read(record);

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/base/ranges.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -39,7 +40,7 @@ bool statesSitesOrDevices(const ScenarioFile& file) {
         const Spec* generator = std::get_if<Spec>(&source);
         hasRequests = hasRequests || (generator != nullptr && generator->name == "requests");
     });
-    return hasRequests || std::holds_alternative<SitePlatform>(file.platform) || !file.edgeDevices.empty() ||
+    return hasRequests || std::holds_alternative<SitePlatform>(file.platform) || !file.of<EdgeDeviceSpecs>().empty() ||
            !file.deployment.empty();
 }
 

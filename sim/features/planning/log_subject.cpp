@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/measures/task_statistic.h"
 #include "sim/features/planning/round_values.h"
@@ -23,7 +24,7 @@ constexpr std::size_t kPreliminaryRuns = 4;
 ScenarioFile asRecorded(ScenarioFile file) {
     file.failures = {};
     file.autoscaling = {};
-    file.monitoring = {};
+    file.of<MonitoringSettings>() = {};
     if (auto* log = std::get_if<FileReference>(&file.workload)) log->assume.demand = {};
     return file;
 }

@@ -20,7 +20,7 @@ constexpr Time kFleetPatience = Time::fromNanoseconds(std::int64_t{15} * 86'400 
 bool Fleet::isNeeded(const Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
     return file.autoscaling.rule || !file.failures.spot.empty() ||
-           (scenario.alerting != nullptr && scenario.alerting->movesNodes());
+           (scenario.part<AlertPlan>() != nullptr && scenario.part<AlertPlan>()->movesNodes());
 }
 
 Fleet::Fleet(const Scenario& scenario, Bookings& bookings)

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/base/stable_sort.h"
+#include "core/features/privacy/privacy.h"
 #include "core/model/cost/places.h"
 #include "core/results/bill/node_leases.h"
 #include "core/features/privacy/residency.h"
@@ -24,9 +25,9 @@ FleetKind kindShownOf(const Scenario& scenario, NodeId node) {
     kind.room.memory = info.memory > 0 ? info.memory : std::numeric_limits<double>::infinity();
     for (const AcceleratorInfo& device : info.accelerators) kind.room.devices += device.capacity();
     kind.price = rateOf(scenario, node).all;
-    if (scenario.residency != nullptr && scenario.file.privacy.enforce)
-        for (const Restriction& each : scenario.residency->restrictions)
-            kind.isRestricted |= !scenario.residency->mayProcess(each, node);
+    if (scenario.part<Residency>() != nullptr && scenario.file.of<Privacy>().enforce)
+        for (const Restriction& each : scenario.part<Residency>()->restrictions)
+            kind.isRestricted |= !scenario.part<Residency>()->mayProcess(each, node);
     return kind;
 }
 

@@ -3,6 +3,7 @@
 #include <variant>
 
 #include "core/base/ranges.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/scenario/failures/failures_file.h"
 #include "sim/features/storage/file_system.h"
 #include "sim/features/storage/object_store.h"
@@ -16,8 +17,8 @@ constexpr std::uint32_t kStoreAccessTimer = Store::kFirstForeignTimer + 1;
 constexpr std::uint32_t kStoreEndTimer = Store::kFirstForeignTimer + 2;
 
 std::unique_ptr<Store> makeStoreOf(const Scenario& scenario, StoreListener& listener) {
-    if (scenario.storage->objectStore) return std::make_unique<ObjectStore>(*scenario.storage, listener);
-    return std::make_unique<FileSystem>(*scenario.storage, settledFailures(scenario).partitions, listener);
+    if (scenario.part<StorageLayout>()->objectStore) return std::make_unique<ObjectStore>(*scenario.part<StorageLayout>(), listener);
+    return std::make_unique<FileSystem>(*scenario.part<StorageLayout>(), settledFailures(scenario).partitions, listener);
 }
 
 }  // namespace
@@ -65,7 +66,7 @@ bool StorePort::writesResults() const {
 Message StorePort::trouble() const { return service_->store_->trouble(); }
 
 StorageService::StorageService(const Scenario& scenario)
-    : layout_(*scenario.storage),
+    : layout_(*scenario.part<StorageLayout>()),
       until_(scenario.file.until),
       store_(makeStoreOf(scenario, *this)),
       down_(scenario.platform->nodeCount()) {

@@ -6,6 +6,8 @@
 #include "app/views/whatif/whatif_panel.h"
 #include "core/base/file.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/storage/storage.h"
 #include "tests/app/build/build_room.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/qt_test.h"
@@ -91,7 +93,7 @@ private slots:
     void everyKindOfFailureRunsOnRacksWithTasks() {
         document().editFile("racks", [](ScenarioFile& changed) {
             changed.platform = parseSpec("two-tier[nodes=3]").value();
-            changed.storage.use = Spec{"hdfs", {}};
+            changed.of<Storage>().use = Spec{"hdfs", {}};
         });
         int added = 0;
         for (QAction* kind : child<QAction>("addFailure")->menu()->actions()) {
@@ -147,11 +149,11 @@ private slots:
         choose("storage/1", "hdfs");
         enter("storage.replicas", "1");
         choose("storage.code/1", "a Reed–Solomon code");
-        QCOMPARE(file().storage.use->text(), "hdfs[code=rs]");
+        QCOMPARE(file().of<Storage>().use->text(), "hdfs[code=rs]");
         click("addStoredFile");
         click("addStoredRead");
         enter("storage.files.0/1", "logs");
-        QCOMPARE(file().storage.reads.at(0).file, "logs");
+        QCOMPARE(file().of<Storage>().reads.at(0).file, "logs");
         document().goBackTo(1);
         QCOMPARE(makespan(), 16.0);
     }
@@ -159,7 +161,7 @@ private slots:
     void theErrorOfARuleStandsBelowIt() {
         turnTo(3);
         enter("typedRule", "when up ==");
-        QVERIFY(child<QLabel>("understoodRule")->text().contains("column") && !file().monitoring);
+        QVERIFY(child<QLabel>("understoodRule")->text().contains("column") && !file().of<MonitoringSettings>());
         enter("typedRule", "Busy: when utilisation > 0.9 for 2 s");
         QVERIFY(settle() && !document().problem());
         enter("monitoring.rules.0/2", "utilisatoin > 0.9");
@@ -167,7 +169,7 @@ private slots:
         enter("monitoring.rules.0/2", "rate(");
         QVERIFY(child<QLabel>("monitoring.rules.0/wrong")->text().contains("column 6"));
         enter("monitoring.rules.0/2", "up == 0");
-        QCOMPARE(alertSentence(file().monitoring->rules[0]), "Busy: when up == 0 for 2 s");
+        QCOMPARE(alertSentence(file().of<MonitoringSettings>()->rules[0]), "Busy: when up == 0 for 2 s");
         click("monitoring.notify/more");
         for (const char* adder : {"addAlertRule", "addServiceGoal", "addDerivedSeries", "addInhibition", "addSilence"}) {
             click(adder);

@@ -11,6 +11,9 @@
 #include "app/session/document/scenario_text.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/features/storage/storage.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/variation.h"
 #include "tests/app/build/every_failure_key.h"
@@ -169,8 +172,8 @@ private slots:
         QString text = listScenario(base).text;
         text.replace("\"hdfs\"", "\"hdfs[replicas=1]\"").replace("\"scrape\"", "\"rules\": [\"up == 0\"], \"scrape\"");
         const ScenarioFile merged = readTypedScenario({text, base}, current).value();
-        current.storage.use = parseSpec("hdfs[replicas=1]").value();
-        current.monitoring->rules.insert(current.monitoring->rules.begin(), {.when = "up == 0"});
+        current.of<Storage>().use = parseSpec("hdfs[replicas=1]").value();
+        current.of<MonitoringSettings>()->rules.insert(current.of<MonitoringSettings>()->rules.begin(), {.when = "up == 0"});
         QCOMPARE(formatScenario(merged), formatScenario(current));
     }
 
@@ -181,7 +184,7 @@ private slots:
         QVERIFY(paths.size() > 50);
         for (const QString& path : paths) {
             ScenarioFile current = *readCompiledIn(path);
-            current.yourAnswers.push_back({"item", "label", 1});
+            current.of<YourAnswers>().push_back({"item", "label", 1});
             const ScenarioFile merged = readTypedScenario({text, base}, current).value();
             current.seed = 77;
             QCOMPARE(formatScenario(merged), formatScenario(current));
@@ -191,8 +194,8 @@ private slots:
     void aTypedObjectStaysWholeIfItWasRemovedMeanwhile() {
         const auto base = std::make_shared<const ScenarioFile>(fileWith(R"("monitoring": {"rules": ["up == 0"]})"));
         ScenarioFile typed = *base, current = *base;
-        typed.monitoring.value().scrape = 7;
-        current.monitoring.reset();
+        typed.of<MonitoringSettings>().value().scrape = 7;
+        current.of<MonitoringSettings>().reset();
         const QString text = toQString(formatScenario(typed));
         QCOMPARE(toQString(formatScenario(readTypedScenario({text, base}, current).value())), text);
     }

@@ -8,6 +8,7 @@
 #include "app/features/formats/figure_inputs.h"
 #include "app/features/formats/record_figure.h"
 #include "app/views/study/heat_map.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
@@ -47,7 +48,7 @@ class TestParticipantAndLabels : public OpeningTest {
 
     Participant& participant() { return studio().part<Participant>(); }
     LabelSetStudy& sheet() { return studio().part<LabelSetStudy>(); }
-    const std::vector<GivenAnswer>& given() { return document().model().file->yourAnswers; }
+    const std::vector<GivenAnswer>& given() { return document().model().file->of<YourAnswers>(); }
     auto fingerprint() { return loom::fingerprint(*studio().simulated()->run->trace); }
     QString text(const char* label) { return child<QLabel>(label)->text(); }
     QString cell(const char* table, int row, int column) {
@@ -107,7 +108,7 @@ private slots:
         const std::vector<GivenAnswer> twenty = given();
 
         QVERIFY(WorkspaceWriter(folder_->filePath("kept")).write(studio().workspace()));
-        QCOMPARE(readWorkspace(folder_->filePath("kept"))->document.model.file->yourAnswers, twenty);
+        QCOMPARE(readWorkspace(folder_->filePath("kept"))->document.model.file->of<YourAnswers>(), twenty);
         child<QAction>("save")->trigger();
         QVERIFY(!document().modified() && openScenario(path) && !participant().isTakingPart());
         QCOMPARE(given(), twenty);

@@ -6,6 +6,9 @@
 #include "app/features/editor/edits/cluster_edits.h"
 #include "app/features/editor/edits/references.h"
 #include "app/features/editor/edits/workflow_edits.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/privacy/privacy.h"
+#include "core/features/storage/storage.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "sim/session/session.h"
@@ -139,7 +142,7 @@ private slots:
         QCOMPARE(formatScenario(reopened(file)->file), formatScenario(renamed));
         QVERIFY(deleteFromCluster(file, {{"zed", "cage"}}).ok());
         QCOMPARE(failureEntryCount(reopened(file)->file.failures), 0u);
-        QVERIFY(file.storage.on == "n0" && file.storage.reads.empty() && file.monitoring->rules[0].actions.empty());
+        QVERIFY(file.of<Storage>().on == "n0" && file.of<Storage>().reads.empty() && file.of<MonitoringSettings>()->rules[0].actions.empty());
     }
 
     void rangesKeepTheirZeros() {
@@ -161,11 +164,11 @@ private slots:
 
     void anEditLiftsNoPrivacyRule() {
         ScenarioFile file = growing();
-        file.privacy.rules = {{.tasks = {"a*"}, .enclave = true}, {.tasks = {"c"}, .enclave = true}};
+        file.of<Privacy>().rules = {{.tasks = {"a*"}, .enclave = true}, {.tasks = {"c"}, .enclave = true}};
         WorkflowEdits edits(file, 0);
         QVERIFY(edits.rename("a", "x").ok() && edits.rename("c", "y").ok());
-        QCOMPARE(file.privacy.rules[0].tasks.back(), "x");
-        QCOMPARE(file.privacy.rules[1].tasks, NameList{"y"});
+        QCOMPARE(file.of<Privacy>().rules[0].tasks.back(), "x");
+        QCOMPARE(file.of<Privacy>().rules[1].tasks, NameList{"y"});
     }
 
     void aRateInTheTableKeepsWhatElseTheRulesSay() {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/features/crowd/model/given_answer.h"
 #include "core/scenario/scenario.h"
 #include "tests/core/scenario/any_attempts.h"
 #include "tests/core/scenario/any_billing.h"
@@ -273,7 +274,7 @@ ScenarioFile anyScenario() {
     file.autoscaling = test::anyAutoscaling();
     file.billing = test::anyBilling();
     file.anonymise = *rc::gen::arbitrary<bool>();
-    file.yourAnswers = several<GivenAnswer>([] { return GivenAnswer{anyName(), *inRange(0, 2) == 0 ? "" : anyName(), *inRange(0, 9999) / 7.0}; });
+    file.of<YourAnswers>() = several<GivenAnswer>([] { return GivenAnswer{anyName(), *inRange(0, 2) == 0 ? "" : anyName(), *inRange(0, 9999) / 7.0}; });
     if (*rc::gen::arbitrary<bool>()) file.begins = WallTime{static_cast<double>(*inRange(0, 2'000'000'000)), true};
     if (*rc::gen::arbitrary<bool>()) file.until = anyTime() + Time::fromNanoseconds(1);
     test::drawAttempts(file);

@@ -5,6 +5,8 @@
 #include <iostream>
 
 #include "core/base/rng.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/features/privacy/privacy.h"
 #include "core/features/privacy/privacy_measures.h"
 #include "sim/session/session.h"
 #include "tests/support/directed_run.h"
@@ -92,10 +94,10 @@ RunPtr runWithDrawnRules(std::uint64_t seed, bool isRegional) {
         ScenarioFile file = plain->file;
         file.scheduler = scheduler;
         // An alert can fence the only allowed node again whenever it returns.
-        if (file.monitoring) file.until = std::min(file.until, Time::fromSeconds(600));
+        if (file.of<MonitoringSettings>()) file.until = std::min(file.until, Time::fromSeconds(600));
         for (WorkloadSpec& workload : file.workloads) workload.scheduler.reset();
         for (int rules = 0; rules < 10 && plain->graph->taskCount() > 0; ++rules) {
-            file.privacy = drawPrivacy(*plain, draw);
+            file.of<Privacy>() = drawPrivacy(*plain, draw);
             RunControl control;
             if (const Result<ScenarioPtr> scenario = resolveScenario(file, *plain))
                 if (const Result<RunPtr> run = simulate(*scenario, control)) return *run;
@@ -118,8 +120,8 @@ TEST(ResidencySwarm, NoSchedulerBreaksARule) {
             << "seed " << seed << ", " << file.scheduler.text() << ": " << run->failure << "\n"
             << formatScenario(file);
         finished += run->complete() ? 1 : 0;
-        file.privacy.enforce = false;
-        for (PrivacyRule& rule : file.privacy.rules) rule.enclave = false;
+        file.of<Privacy>().enforce = false;
+        for (PrivacyRule& rule : file.of<Privacy>().rules) rule.enclave = false;
         RunControl control;
         binding += auditPrivacy(*simulate(resolveScenario(file, *run->scenario).value(), control).value()).violations > 0 ? 1 : 0;
     }

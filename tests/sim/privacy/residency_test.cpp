@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/features/privacy/privacy.h"
 #include "core/files/runfile/run_file.h"
 #include "core/results/measures/measures.h"
 #include "core/scenario/inline_form.h"
@@ -53,7 +54,7 @@ TEST(Residency, DerivedDataInheritsUntilItIsAnonymised) {
         const RunPtr run = clinicRun(privacy);
         EXPECT_NEAR(clinicMetric(run, "makespan"), makespan, 1e-6) << privacy;
         EXPECT_EQ(violations(*run), "") << privacy;
-        EXPECT_EQ(parseScenario(formatScenario(run->scenario->file), "").value().privacy, run->scenario->file.privacy);
+        EXPECT_EQ(parseScenario(formatScenario(run->scenario->file), "").value().of<Privacy>(), run->scenario->file.of<Privacy>());
     }
 }
 
@@ -94,7 +95,7 @@ TEST(Residency, AWrongSchedulerIsStoppedByTheEngineAndCaughtByTheChecker) {
     const ScenarioPtr guarded = clinicWith(kPatientsInEu).value();
     // As if the engine had forgotten to narrow the tasks' nodes.
     const auto unguarded = std::make_shared<Scenario>(*guarded);
-    unguarded->graph = guarded->residency->unrestricted->graph;
+    unguarded->graph = guarded->part<Residency>()->unrestricted->graph;
     struct AllInUs : Scheduler {
         [[nodiscard]] bool isStatic() const override { return false; }
         void react(const View& view, std::vector<Placement>& placements, DecisionLog*) override {

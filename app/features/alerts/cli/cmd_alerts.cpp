@@ -15,6 +15,8 @@
 #include "app/cli/scenario_options.h"
 #include "core/base/trim.h"
 #include "core/features/alerts/results/series_text.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/files/runfile/run_file.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/io/text/plain_text.h"
@@ -138,18 +140,18 @@ Result<AlertSubject> simulatedSubject(const AlertsOptions& options) {
         const Result<RunPtr> run = loadRun(options.input);
         if (!run) return run.error();
         const Scenario& scenario = *(*run)->scenario;
-        const auto plan = sharedAlertPlan(withAlertOptions(options, scenario.file.monitoring.value_or(Monitoring{})), &scenario);
+        const auto plan = sharedAlertPlan(withAlertOptions(options, scenario.file.of<MonitoringSettings>().value_or(Monitoring{})), &scenario);
         if (!plan) return plan.error();
-        if ((*plan)->changesRun() && (*plan)->spec != scenario.file.monitoring)
+        if ((*plan)->changesRun() && (*plan)->spec != scenario.file.of<MonitoringSettings>())
             reportWarning(Message("the run is saved, so no action of these rules changes it"));
         return AlertSubject{*run, std::nullopt, *plan};
     }
     const Result<ScenarioPtr> loaded = loadScenario(options.input, changes);
     if (!loaded) return loaded.error();
     ScenarioFile file = (*loaded)->file;
-    Result<Monitoring> monitoring = withAlertOptions(options, file.monitoring.value_or(Monitoring{}));
+    Result<Monitoring> monitoring = withAlertOptions(options, file.of<MonitoringSettings>().value_or(Monitoring{}));
     if (!monitoring) return monitoring.error();
-    file.monitoring = std::move(*monitoring);
+    file.of<MonitoringSettings>() = std::move(*monitoring);
     const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), **loaded);
     if (!scenario) return scenario.error().in(options.input);
     if (const Status free = checkReplacesNone(options.exportFile, filesRead(options.input, **scenario)); !free)
@@ -158,7 +160,7 @@ Result<AlertSubject> simulatedSubject(const AlertsOptions& options) {
     const Watched watched(control.progress, "simulating");
     const Result<RunPtr> run = simulate(*scenario, control);
     if (!run) return run.error().in(options.input);
-    return AlertSubject{*run, std::nullopt, (*scenario)->alerting};
+    return AlertSubject{*run, std::nullopt, (*scenario)->part<AlertPlan>()};
 }
 
 // `base` is the monitoring of the scenario that the recording is compared with.

@@ -19,6 +19,7 @@
 #include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/systems/system.h"
 #include "sim/session/measured_run.h"
 #include "sim/features/crowd/driver/participant.h"
@@ -128,7 +129,7 @@ Result<std::string> fileForAnswers(const AnswerOptions& options, const ScenarioF
     const std::optional<ScenarioFile> written = writtenScenario(options.input);
     std::string path = options.output;
     std::error_code unknown;
-    if (path.empty() && written == file && !file.yourAnswers.empty() && options.keep == kEveryAnswer) path = options.input;
+    if (path.empty() && written == file && !file.of<YourAnswers>().empty() && options.keep == kEveryAnswer) path = options.input;
     for (int number = 1; path.empty(); ++number)
         if (const std::string name = number == 1 ? "answers.json" : "answers-" + std::to_string(number) + ".json"; !isFile(name))
             path = name;
@@ -144,7 +145,7 @@ Result<std::string> fileForAnswers(const AnswerOptions& options, const ScenarioF
 void warnOfAnswersIn(const std::string& path, const std::string& input) {
     std::error_code unknown;
     if (std::filesystem::equivalent(path, input, unknown)) return;
-    if (const std::optional<ScenarioFile> there = writtenScenario(path); there && !there->yourAnswers.empty())
+    if (const std::optional<ScenarioFile> there = writtenScenario(path); there && !there->of<YourAnswers>().empty())
         reportWarning(Message("%1: the answers in this file will be replaced; to go on with them, give it as the input", {path}));
 }
 

@@ -6,6 +6,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/watched.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/crowd/real/real_recognition.h"
@@ -19,7 +20,7 @@ Messages recognitionNotes(const RealRecognition& recognition, const Scenario& sc
     Messages notes = recognition.notes;
     if (recognition.differing == 0) notes.push_back(Message("Every label and confidence is the same as in the simulation."));
     notes.push_back(
-        scenario.file.yourAnswers.empty()
+        scenario.file.of<YourAnswers>().empty()
             ? Message(
                   "The people are simulated, and so are accuracy, cost and finish time; 'clusterloom answer' lets you join them.")
             : Message("Your answers are real and replayed; the other people are simulated."));

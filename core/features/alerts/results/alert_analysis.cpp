@@ -10,6 +10,7 @@
 #include "core/base/trim.h"
 #include "core/base/units.h"
 #include "core/features/alerts/results/monitor.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 
 namespace loom {
 
@@ -186,7 +187,7 @@ private:
 }  // namespace
 
 Result<std::shared_ptr<const AlertPlan>> alertPlanOf(const Scenario& scenario) {
-    if (scenario.alerting != nullptr) return scenario.alerting;
+    if (scenario.part<AlertPlan>() != nullptr) return scenario.part<AlertPlan>();
     Result<AlertPlan> plan = planAlerts({}, &scenario);
     if (!plan) return plan.error();
     return std::make_shared<const AlertPlan>(std::move(*plan));

@@ -4,6 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/alerts/results/alert_analysis.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 
 namespace loom {
 
@@ -120,9 +121,9 @@ std::vector<AlertFigure> alertFigures(const RunMeasures& measures) {
 }
 
 bool isAlertMeasure(const Scenario& scenario, std::string_view name) {
-    if (scenario.alerting == nullptr) return false;
+    if (scenario.part<AlertPlan>() == nullptr) return false;
     const auto owns = [name](const auto& each) { return name.starts_with(each.spec.name + "."); };
-    return ranges::any_of(scenario.alerting->rules, owns) || ranges::any_of(scenario.alerting->goals, owns) ||
+    return ranges::any_of(scenario.part<AlertPlan>()->rules, owns) || ranges::any_of(scenario.part<AlertPlan>()->goals, owns) ||
            ranges::any_of(alertMeasures(), [name](const MeasureDef& measure) { return measure.isCalled(name); });
 }
 

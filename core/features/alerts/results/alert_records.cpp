@@ -7,6 +7,7 @@
 #include <unordered_map>
 
 #include "core/base/units.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 
 namespace loom {
 
@@ -24,7 +25,7 @@ std::uint32_t alertValueBits(double value) {
 }
 
 const PlannedRule* plannedRuleOf(const Scenario& scenario, std::uint32_t rule) {
-    return scenario.alerting != nullptr && rule < scenario.alerting->rules.size() ? &scenario.alerting->rules[rule] : nullptr;
+    return scenario.part<AlertPlan>() != nullptr && rule < scenario.part<AlertPlan>()->rules.size() ? &scenario.part<AlertPlan>()->rules[rule] : nullptr;
 }
 
 }  // namespace
@@ -88,7 +89,7 @@ AlertMark alertMarkOf(const Record& record) {
 
 std::vector<AlertSpan> alertSpans(const Run& run) {
     std::vector<AlertSpan> spans;
-    if (run.scenario->alerting == nullptr) return spans;
+    if (run.scenario->part<AlertPlan>() == nullptr) return spans;
     std::unordered_map<std::uint32_t, std::size_t> open;
     for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
         if ((*run.trace)[i].kind != RecordKind::alertChanged) continue;

@@ -7,6 +7,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/alerts/results/alert_records.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {
@@ -15,7 +16,7 @@ namespace {
 
 class AlertRuleFold final : public RuleFold {
 public:
-    explicit AlertRuleFold(const Scenario& scenario) : scenario_(scenario), plan_(scenario.alerting.get()) {}
+    explicit AlertRuleFold(const Scenario& scenario) : scenario_(scenario), plan_(scenario.part<AlertPlan>().get()) {}
 
     void read(std::size_t index, const Record& record) override {
         index_ = index;

@@ -20,7 +20,7 @@ public:
 
     bool read(const Record& record) override {
         const RecordKind kind = record.kind;
-        const StorageLayout* store = scenario_.storage.get();
+        const StorageLayout* store = scenario_.part<StorageLayout>().get();
         const bool hasBlocks = store != nullptr && store->fileSystem;
         if (const std::optional<SystemFlow> flow = flows_.read(record)) {
             move(record, kind == RecordKind::flowBegin, flow->arrived ? flow->bytes : 0);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_state.h"
 #include "core/features/alerts/results/probes.h"
 #include "core/results/trace/data_copies.h"
@@ -15,7 +16,7 @@ public:
     explicit StorageProbes(const Scenario& scenario)
         : graph_(*scenario.graph),
           platform_(*scenario.platform),
-          layout_(scenario.storage.get()),
+          layout_(scenario.part<StorageLayout>().get()),
           copies_(graph_, platform_.nodeCount()),
           dataBytes_(platform_.nodeCount()) {
         if (layout_ != nullptr && layout_->fileSystem) blocks_.emplace(*layout_);

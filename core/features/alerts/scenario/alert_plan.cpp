@@ -9,6 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
 #include "core/features/alerts/scenario/series_catalog.h"
+#include "core/features/storage/storage.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -87,7 +88,7 @@ bool mayNameNode(const promql::Expression& expression) {
 }
 
 bool hasSeriesOfDefault(const Scenario& scenario, const std::string& rule) {
-    if (rule == "DiskFull" || rule == "UnderReplicated") return scenario.file.storage != Storage{};
+    if (rule == "DiskFull" || rule == "UnderReplicated") return scenario.file.of<Storage>() != Storage{};
     if (rule == "CheckpointLate") return scenario.savePlan != nullptr;
     if (rule == "NoLeader")
         return ranges::any_of(scenario.file.programs, [](const ProgramSpec& each) { return each.run.name == "raft"; });

@@ -110,4 +110,6 @@ struct Monitoring {
     bool operator==(const Monitoring& other) const;
 };
 
+using MonitoringSettings = std::optional<Monitoring>;  // none: the scenario has no monitoring
+
 }  // namespace loom

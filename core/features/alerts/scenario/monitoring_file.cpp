@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/io/fields/field_renamer.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/fields/number_walk.h"
@@ -294,11 +295,11 @@ void describeMonitoring(Fields& f, std::optional<Monitoring>& monitoring) {
 }
 
 Status resolveMonitoring(Scenario& scenario) {
-    scenario.alerting = nullptr;
-    if (!scenario.file.monitoring) return Done{};
-    Result<AlertPlan> plan = planAlerts(*scenario.file.monitoring, &scenario);
+    scenario.part<AlertPlan>() = nullptr;
+    if (!scenario.file.of<MonitoringSettings>()) return Done{};
+    Result<AlertPlan> plan = planAlerts(*scenario.file.of<MonitoringSettings>(), &scenario);
     if (!plan) return plan.error();
-    scenario.alerting = std::make_shared<const AlertPlan>(std::move(*plan));
+    scenario.part<AlertPlan>() = std::make_shared<const AlertPlan>(std::move(*plan));
     return Done{};
 }
 

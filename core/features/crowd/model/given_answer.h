@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace loom {
 
@@ -11,5 +12,7 @@ struct GivenAnswer {
     double seconds = 0;  // time from seeing the item to answering
     friend bool operator==(const GivenAnswer&, const GivenAnswer&) = default;
 };
+
+using YourAnswers = std::vector<GivenAnswer>;  // of the person of the kind `you`, in the order they were given
 
 }  // namespace loom

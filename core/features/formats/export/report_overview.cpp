@@ -3,7 +3,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/formats/export/report_parts.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 #include "core/io/text/text_escape.h"
@@ -46,7 +48,7 @@ std::string harmParagraphs(const ReportView& view) {
     if (view.measures.storage() != nullptr) {
         const StorageHistory& history = *view.measures.storage();
         std::vector<std::string> files;
-        for (const LostFile& lost : history.lostFiles) files.push_back(scenario.storage->fileName(lost.file));
+        for (const LostFile& lost : history.lostFiles) files.push_back(scenario.part<StorageLayout>()->fileName(lost.file));
         if (!files.empty())
             out +=
                 paragraph(view.say(Message("Data was lost. Blocks: %1. Files: %2.", {history.lostBlocks, listedNames(files)})));
@@ -56,7 +58,7 @@ std::string harmParagraphs(const ReportView& view) {
         if (fates.dropped > 0) out += paragraph(view.say(Message("Tasks that were dropped: %1.", {fates.dropped})));
         if (fates.wrong > 0) out += paragraph(view.say(Message("Results that are wrong: %1.", {fates.wrong})));
     }
-    if (scenario.alerting == nullptr) return out;
+    if (scenario.part<AlertPlan>() == nullptr) return out;
     std::vector<std::string> fired;
     for (const AlertSpan& alert : alertSpans(view.run))
         if (!alert.firing.isNever()) fired.push_back(alertName(scenario, alert) + " @ " + secondsText(alert.firing));

@@ -5,6 +5,7 @@
 #include "core/base/units.h"
 #include "core/features/storage/block_sample.h"
 #include "core/features/formats/export/report_parts.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/io/report/write_html.h"
 
 namespace loom {
@@ -24,7 +25,7 @@ std::string queuePicture(const Run& run, Language language, double leastEnd, dou
 std::string replicaPicture(const Run& run, Language language, Time at) {
     constexpr std::size_t kRows = 6;
     constexpr double kLine = 18, kTop = 2 * kLine;
-    const StorageLayout* layout = run.scenario->storage.get();
+    const StorageLayout* layout = run.scenario->part<StorageLayout>().get();
     if (layout == nullptr || !layout->fileSystem) return {};
     const StorageState state = storageAt(*layout, *run.trace, at);
     const BlockSample sample = sampleBlocks(*layout, state, blocksToSample(*layout, state, kRows));

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/base/ranges.h"
+#include "core/features/programs/scenario/search_settings.h"
 #include "core/results/sections/cause_section.h"
 #include "core/results/sections/check_sections.h"
 #include "core/results/sections/run_sections.h"
@@ -92,7 +93,7 @@ ReportSection programsSection(const RunSectionInput& input) {
 }
 
 bool isAlwaysChecked(const Scenario& scenario) {
-    return scenario.population != nullptr && (scenario.population->hasJsonPrograms() || scenario.file.search != SearchSettings());
+    return scenario.population != nullptr && (scenario.population->hasJsonPrograms() || scenario.file.of<SearchSettings>() != SearchSettings());
 }
 
 ReportSection checksSection(const Run& run, const std::vector<ProgramCheck>& checks) {

@@ -4,6 +4,9 @@
 #include <utility>
 
 #include "core/base/units.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/privacy/privacy.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/trace/checker/attempt_rules.h"
 #include "core/results/trace/checker/failure_rules.h"
 #include "core/features/privacy/residency_rules.h"
@@ -57,8 +60,8 @@ Judge::Judge(CheckerState& state) : CheckerPart(state) {
     if (run_.scenario->population != nullptr)
         rules_ = rulesFor(*run_.scenario->population, run_.scenario->file.failures, nodes_.size(),
                           run_.messages != nullptr ? *run_.messages : kNothing);
-    if (run_.scenario->alerting != nullptr) rules_.push_back(alertRulesFor(*run_.scenario));
-    if (!run_.scenario->file.privacy.rules.empty())
+    if (run_.scenario->part<AlertPlan>() != nullptr) rules_.push_back(alertRulesFor(*run_.scenario));
+    if (!run_.scenario->file.of<Privacy>().rules.empty())
         for (const Message& violation : residency_.emplace(*run_.scenario).violationsAtStart()) blame("residency", violation.english());
 }
 
@@ -86,7 +89,7 @@ void Judge::read(std::size_t index, const Record& record) {
     attempts_.readRetries(record);
     recovery_.read(index, record);
     if (!recovery_.breaches.empty()) takeBreaches(recovery_);
-    if (run_.scenario->storage != nullptr) transfers_.readStorage(record);
+    if (run_.scenario->part<StorageLayout>() != nullptr) transfers_.readStorage(record);
     if (systemRules_) {
         systemRules_->read(index, record);
         takeBreaches(*systemRules_);

@@ -5,6 +5,7 @@
 
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/results/trace/task_fates.h"
 #include "core/results/trace/words.h"
 #include "core/scenario/task_workload.h"
@@ -166,7 +167,7 @@ bool RetryRules::mayDrop(const Record& record) const {
             return file_.retry.budget.has_value();
         case Reason::batteryEmpty:
         case Reason::deviceLeft:
-            return !file_.edgeDevices.empty();
+            return !file_.of<EdgeDeviceSpecs>().empty();
         case Reason::permanentError:
             return row.failures > 0;
         case Reason::parentDropped:

@@ -4,10 +4,12 @@
 #include <string>
 #include <vector>
 
+#include "core/features/storage/storage_layout.h"
+
 namespace loom {
 
 void TransferRules::readStorage(const Record& record) {
-    const StorageLayout& layout = *run_.scenario->storage;
+    const StorageLayout& layout = *run_.scenario->part<StorageLayout>();
     if (!storeRules_) {
         storeRules_.emplace(layout);
         for (const StoredFile& file : layout.files)

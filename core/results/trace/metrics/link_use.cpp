@@ -28,7 +28,7 @@ void eachCrossing(const Run& run, Take take) {
     const TaskGraph& graph = *run.scenario->graph;
     const Platform& platform = *run.scenario->platform;
     const RecordBounds bounds(graph, platform);
-    const std::size_t blocks = run.scenario->storage != nullptr ? run.scenario->storage->blockCount() : 0;
+    const std::size_t blocks = run.scenario->part<StorageLayout>() != nullptr ? run.scenario->part<StorageLayout>()->blockCount() : 0;
     std::vector<LinkId> route;
     std::map<std::array<std::uint32_t, 3>, Time> begins;  // only where nodes move: a transfer keeps its first route
     const auto beginOf = [&](const Record& record) {
@@ -54,7 +54,7 @@ void eachCrossing(const Run& run, Take take) {
                            record.kind == RecordKind::transferLost;
         const bool ofBlock = record.kind == RecordKind::blockFlow && record.subject < blocks && record.a != record.b;
         if (!(ofBlock || (moves && (blocks == 0 || record.extra != kReadFromStore))) || !bounds.fit(record)) continue;
-        const double bytes = ofBlock ? run.scenario->storage->copyBytes(record.subject) : graph.dataBytes(record.data());
+        const double bytes = ofBlock ? run.scenario->part<StorageLayout>()->copyBytes(record.subject) : graph.dataBytes(record.data());
         if (ofBlock) record.kind = transferKindOf(flowStepOf(record));
         cross(record, bytes);
     }

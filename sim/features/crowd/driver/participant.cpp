@@ -9,6 +9,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/scenario/inline_form.h"
 #include "core/features/crowd/system/crowd_ledger.h"
 #include "core/features/crowd/system/crowd_plan.h"
@@ -98,7 +99,7 @@ Result<ScenarioFile> withYou(const Scenario& scenario) {
 
 ScenarioFile withoutYou(const Scenario& scenario) {
     ScenarioFile file = scenario.file;
-    file.yourAnswers.clear();
+    file.of<YourAnswers>().clear();
     if (!yourNode(*scenario.platform)) return file;
     if (Spec* drawn = drawnCrowdOf(file); drawn != nullptr && drawn->find(kYou) != nullptr) {
         drawn->set(kYou, "false");
@@ -130,14 +131,14 @@ Result<ParticipantState> participantOf(const Run& run) {
 
 void giveAnswer(ScenarioFile& file, const LabelJob& job, const ParticipantTurn& turn, Label label, double seconds) {
     const double milliseconds = std::max(1.0, std::round(seconds * 1000));
-    file.yourAnswers.push_back({job.items[turn.item].name, label == kNoLabel ? "" : job.classes[label], milliseconds / 1000});
+    file.of<YourAnswers>().push_back({job.items[turn.item].name, label == kNoLabel ? "" : job.classes[label], milliseconds / 1000});
 }
 
 void keepAnswers(ScenarioFile& file, const LabelJob& job, const ParticipantState& participant, std::size_t count) {
     std::set<std::string_view> kept;
     for (std::size_t index = 0; index < std::min(count, participant.given.size()); ++index)
         kept.insert(job.items[participant.given[index].turn.item].name);
-    ranges::erase_if(file.yourAnswers, [&kept](const GivenAnswer& answer) { return !kept.contains(answer.item); });
+    ranges::erase_if(file.of<YourAnswers>(), [&kept](const GivenAnswer& answer) { return !kept.contains(answer.item); });
 }
 
 }  // namespace loom

@@ -1,6 +1,7 @@
 #include "sim/features/programs/search/bug_search.h"
 
 #include "core/base/ranges.h"
+#include "core/features/programs/scenario/search_settings.h"
 #include "sim/features/programs/search/shrink.h"
 #include "sim/features/programs/search/trials.h"
 
@@ -16,8 +17,8 @@ void keepFaultKinds(std::vector<std::string>& kinds, const std::optional<std::ve
 
 std::vector<std::string> faultsOfSearch(const Scenario& scenario) {
     std::vector<std::string> kinds = faultKindNames();
-    keepFaultKinds(kinds, scenario.file.search.faults);
-    if (!scenario.file.search.faults && scenario.population != nullptr)
+    keepFaultKinds(kinds, scenario.file.of<SearchSettings>().faults);
+    if (!scenario.file.of<SearchSettings>().faults && scenario.population != nullptr)
         for (const ProgramInstance& each : scenario.population->programs) keepFaultKinds(kinds, each.program->tolerates);
     return kinds;
 }
@@ -34,7 +35,7 @@ Result<BugSearchResult> searchForBug(const ScenarioPtr& scenario, const BugSearc
     keepFaultKinds(kinds, options.faults);
 
     const TrialRunner runner(options, std::move(kinds), progress);
-    const std::uint32_t trials = options.trials.value_or(scenario->file.search.trials);
+    const std::uint32_t trials = options.trials.value_or(scenario->file.of<SearchSettings>().trials);
     progress.begin(trials);
     Result<BugSearchResult> result = runner.explore(*scenario, trials);
     if (!result) return result;

@@ -5,6 +5,7 @@
 #include <cassert>
 
 #include "core/features/programs/results/program_checks.h"
+#include "core/features/programs/scenario/search_settings.h"
 
 namespace loom {
 
@@ -63,7 +64,7 @@ void RandomFaults::findPeriod() {
             end_ = std::max(end_, operation.at);
         }
     if (begin_ >= end_) end_ = Time::fromNanoseconds(run_->trace->end().nanoseconds() / 2);
-    end_ = scenario_.file.search.until.value_or(end_);
+    end_ = scenario_.file.of<SearchSettings>().until.value_or(end_);
     if (begin_ >= end_) begin_ = Time::zero();
 }
 

@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "core/base/function.h"
+#include "core/features/programs/scenario/search_settings.h"
 #include "core/io/report/number_formats.h"
 #include "sim/features/programs/search/random_faults.h"
 #include "sim/loop/clocks.h"
@@ -88,7 +89,7 @@ bool TrialRunner::mustStop() const {
 }
 
 Result<JudgedTrial> TrialRunner::run(ScenarioFile file, const Scenario& like) const {
-    const std::uint64_t maxEvents = file.search.events;
+    const std::uint64_t maxEvents = file.of<SearchSettings>().events;
     const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), like);
     if (!scenario) return scenario.error();
     RunControl control;
@@ -119,7 +120,7 @@ JudgedTrial TrialRunner::judge(const RunPtr& made) const {
     if (made->outcome == Outcome::cancelled)
         return endedEarly(Validity::invalid, kFloodRule,
                           Message("messages or timers have caused more than %1 events, the limit that search.events sets",
-                                  {scenario.file.search.events}));
+                                  {scenario.file.of<SearchSettings>().events}));
     if (made->outcome == Outcome::failed || made->outcome == Outcome::stuck) {
         if (scenario.graph->taskCount() == 0) return endedEarly(Validity::invalid, kErrorRule, made->failure);
         // The faults may have ended the tasks, which is no bug of a program.
@@ -140,7 +141,7 @@ Result<BugSearchResult> TrialRunner::explore(const Scenario& base, std::uint32_t
         for (std::size_t index = seedIndex * ofSeed; index < std::min<std::size_t>((seedIndex + 1) * ofSeed, trials); ++index) {
             ScenarioFile file = base.file;
             file.seed = seedOfTrial(file.seed, seedIndex);
-            file.search.faults = faults_;  // a scenario with this key is checked whenever it is run
+            file.of<SearchSettings>().faults = faults_;  // a scenario with this key is checked whenever it is run
             if (faults) faults->addTo(file.failures, faults_);
             const Result<JudgedTrial> trial = run(std::move(file), base);
             if (interrupted_ || tally.add(index, trial, wanted)) return true;

@@ -13,6 +13,8 @@
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/features/edge/edge_summary.h"
+#include "core/features/storage/storage_layout.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/scheduler_choice.h"
@@ -43,12 +45,12 @@ std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& 
     if (statesJobFacts(*scenario.graph) || schedulersText(scenario.file).find("preempt") != std::string::npos)
         for (const char* name : {"missedDeadlines", "killedJobs", "preemptions"}) add(name);
     if (isEdgeScenario(scenario)) add("meanRequestTime");
-    if (!scenario.file.edgeDevices.empty()) add("energyPerRequest");
+    if (!scenario.file.of<EdgeDeviceSpecs>().empty()) add("energyPerRequest");
     if (!scenario.file.failures.spot.empty()) add("spotReclaims");
     if (limitsAttempts(scenario.file))
         for (const char* name : {"successRate", "goodput", "amplification"}) add(name);
     if (!scenario.file.failures.corruption.empty()) add("wrongResults");
-    if (scenario.storage != nullptr && (!scenario.file.failures.empty() || scenario.graph->taskCount() == 0))
+    if (scenario.part<StorageLayout>() != nullptr && (!scenario.file.failures.empty() || scenario.graph->taskCount() == 0))
         for (const char* name : {"dataLoss", "lostBlocks", "repairBytes"}) add(name);
     if (scenario.system != nullptr && scenario.system->ofRanks)
         for (const char* name : {"formula.makespan", "system.exposedSeconds", "system.mfu", "system.finalLoss"}) add(name);

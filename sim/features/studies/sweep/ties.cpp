@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/rng.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/editing/reorder.h"
 #include "sim/session/session.h"
@@ -31,7 +32,7 @@ Result<TieSpread> exploreTies(const ScenarioPtr& scenario, std::uint32_t orders,
         return failure("nodes are ordered and taken back by their place in the platform: another order would be another scenario");
     if (!scenario->file.failures.random.empty() || !scenario->file.failures.randomCuts.empty())
         return failure("random failures are drawn node by node: another order would be another scenario");
-    if (!scenario->file.edgeDevices.empty())
+    if (!scenario->file.of<EdgeDeviceSpecs>().empty())
         return failure("edge devices visit the sites in the order of the platform: another order would be another scenario");
     progress.begin(orders);
     RunControl control;

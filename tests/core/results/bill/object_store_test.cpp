@@ -6,6 +6,7 @@
 
 #include "core/features/storage/object_event.h"
 #include "core/features/storage/object_rules.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/bill/bill.h"
 #include "core/results/measures/measures.h"
 #include "core/results/trace/checker/checker.h"
@@ -121,7 +122,7 @@ TEST(ObjectStore, WorkflowsFinishThroughFailuresUnderEveryKindOfScheduler) {
 TEST(ObjectStore, TheRulesNoticeForgedRecords) {
     const RunPtr run = readingInTurn("cache=100MB", "aab");
     const auto breaches = [&](const auto& forge) {
-        ObjectRules rules(*run->scenario->storage);
+        ObjectRules rules(*run->scenario->part<StorageLayout>());
         int count = 0;
         for (std::size_t i = 0; i < run->trace->size(); ++i) {
             Record record = (*run->trace)[i];

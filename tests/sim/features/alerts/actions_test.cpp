@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
 #include "tests/sim/features/alerts/watched_run.h"
 #include "tests/support/random_shapes.h"
 
@@ -84,13 +85,13 @@ TEST(AlertActions, ARunThatNoActionCanHelpEnds) {
 RunPtr runWithRules(const Scenario& scenario, double scrape, const std::vector<const char*>& rules) {
     ScenarioFile file = scenario.file;
     if (!rules.empty()) {
-        file.monitoring.emplace().scrape = scrape;
-        file.monitoring->defaults = true;
-        file.monitoring->goals = {{}};
-        file.monitoring->notify = {.wait = scrape, .interval = 3 * scrape};
+        file.of<MonitoringSettings>().emplace().scrape = scrape;
+        file.of<MonitoringSettings>()->defaults = true;
+        file.of<MonitoringSettings>()->goals = {{}};
+        file.of<MonitoringSettings>()->notify = {.wait = scrape, .interval = 3 * scrape};
     }
     for (const char* sentence : rules) {
-        AlertRuleSpec& rule = file.monitoring->rules.emplace_back(*parseAlertSentence(sentence));
+        AlertRuleSpec& rule = file.of<MonitoringSettings>()->rules.emplace_back(*parseAlertSentence(sentence));
         rule.pending *= scrape;
         // An action may undo the same work again and again.
         if (!rule.actions.empty()) file.until = std::min(file.until, Time::fromSeconds(100 * scrape));

@@ -3,6 +3,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
 #include "tests/core/scenario/any_monitoring.h"
 #include "tests/sim/features/alerts/watched_run.h"
 
@@ -15,10 +16,10 @@ using testing::IsEmpty;
 
 RC_GTEST_PROP(MonitoringKeys, ReadBackAsTheyWereWritten, ()) {
     ScenarioFile file;
-    file.monitoring = anyMonitoring();
+    file.of<MonitoringSettings>() = anyMonitoring();
     const Result<ScenarioFile> back = parseScenario(formatScenario(file), "");
     RC_ASSERT(back.ok());
-    RC_ASSERT((back->monitoring == file.monitoring));
+    RC_ASSERT((back->of<MonitoringSettings>() == file.of<MonitoringSettings>()));
 }
 
 RC_GTEST_PROP(MonitoringKeys, ASentenceReadsBackAsItsRule, ()) {

@@ -11,6 +11,7 @@
 #include "core/features/alerts/results/alert_analysis.h"
 #include "core/features/alerts/results/series_courses.h"
 #include "core/features/alerts/results/alert_records.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "tests/sim/features/scaling/scaled_run.h"
 
 namespace loom::test {
@@ -21,7 +22,7 @@ struct WatchedRun {
 };
 
 inline WatchedRun analysedRun(const RunPtr& run) {
-    WatchedRun watched{run, *analyseAlerts(*run, run->scenario->alerting)};
+    WatchedRun watched{run, *analyseAlerts(*run, run->scenario->part<AlertPlan>())};
     const std::vector<AlertSpan> spans = alertSpans(*run);
     EXPECT_EQ(spans.size(), watched.analysis.episodes.size());
     for (std::size_t i = 0; i < std::min(spans.size(), watched.analysis.episodes.size()); ++i) {

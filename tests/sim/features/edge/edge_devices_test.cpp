@@ -4,6 +4,7 @@
 #include "core/base/rng.h"
 #include "core/files/runfile/run_file.h"
 #include "core/features/edge/edge_summary.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/results/trace/metrics/link_use.h"
 #include "tests/sim/features/edge/edge_runs.h"
 #include "tests/support/environment.h"
@@ -84,7 +85,7 @@ TEST(EdgeDevices, ASavedRunOpensWithItsDevices) {
     const std::string path = folder.path() / "edge.loom";
     ASSERT_TRUE(saveRun(*run, path).ok());
     const RunPtr loaded = loadRun(path).value();
-    EXPECT_EQ(loaded->scenario->file.edgeDevices, run->scenario->file.edgeDevices);
+    EXPECT_EQ(loaded->scenario->file.of<EdgeDeviceSpecs>(), run->scenario->file.of<EdgeDeviceSpecs>());
     for (const char* name : {"edgeDeviceEnergy", "handovers", "emptyBatteries", "meanRequestTime"}) {
         EXPECT_GT(edgeMetric(run, name), 0) << name;
         EXPECT_EQ(edgeMetric(loaded, name), edgeMetric(run, name)) << name;
@@ -164,7 +165,7 @@ TEST(EdgeDevices, RandomRunsFinishAndNoBatteryGivesMoreThanItHolds) {
         SCOPED_TRACE(formatScenario((*scenario)->file));
         const RunPtr run = checkedEdgeRun(scenario);
         EXPECT_EQ(run->outcome, Outcome::finished) << run->failure.english();
-        const double capacity = (*scenario)->file.edgeDevices[1].power.wattHours * 3600;
+        const double capacity = (*scenario)->file.of<EdgeDeviceSpecs>()[1].power.wattHours * 3600;
         for (const DeviceSummary& device : edgeSummaryOf(*run).devices) {
             if (!device.charge) continue;
             EXPECT_LE(device.used.total(), capacity + 1e-7);

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/features/storage/storage_history.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/results/measures/measures.h"
 #include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
@@ -31,7 +32,7 @@ struct StoredRun {
         for (const Violation& violation : checkTrace(*run, 3)) ADD_FAILURE() << violation.rule << ": " << violation.text;
         history = storageHistoryOf(layout(), *run->trace);
     }
-    [[nodiscard]] const StorageLayout& layout() const { return *run->scenario->storage; }
+    [[nodiscard]] const StorageLayout& layout() const { return *run->scenario->part<StorageLayout>(); }
     [[nodiscard]] double measure(const char* name) const { return RunMeasures(*run).value(name)->value; }
 
     RunPtr run;

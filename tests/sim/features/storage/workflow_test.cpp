@@ -5,6 +5,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "core/features/storage/storage.h"
 #include "tests/core/scenario/any_storage.h"
 #include "tests/sim/features/storage/stored_run.h"
 #include "tests/support/random_scenario.h"
@@ -111,10 +112,10 @@ TEST(StoredWorkflow, ALostInputFailsTheRunByNameAndOneThatIsAwayIsWaitedFor) {
 
 RC_GTEST_PROP(StoredWorkflow, TheKeyIsWrittenAsItIsRead, ()) {
     ScenarioFile file;
-    file.storage = anyStorage();
+    file.of<Storage>() = anyStorage();
     const Result<ScenarioFile> back = parseScenario(formatScenario(file), "");
     RC_ASSERT(back.ok());
-    RC_ASSERT(back->storage == file.storage);
+    RC_ASSERT(back->of<Storage>() == file.of<Storage>());
 }
 
 void addRandomStore(ScenarioFile& file, const Scenario& plain, std::uint64_t seed) {
@@ -128,7 +129,7 @@ void addRandomStore(ScenarioFile& file, const Scenario& plain, std::uint64_t see
     for (std::size_t d = 0; d < plain.graph->dataCount(); ++d) largest = std::max(largest, plain.graph->dataBytes(DataId(d)));
     const std::string redundancy =
         nodes.size() >= 3 && random.below(3) == 0 ? "code=rs,data=2,parity=1" : "replicas=" + oneOf({"1", "2", "3"});
-    Storage& store = file.storage;
+    Storage& store = file.of<Storage>();
     store.use = *parseSpec("hdfs[" + redundancy + ",placement=" + oneOf({"rack", "rack", "random", "spread"}) +
                            ",dead=" + oneOf({"0", "2", "630"}) + ",interval=0.5,stale=1,retry=5,failover=2,scan=20,crash=" +
                            oneOf({"keeps", "keeps", "wipes"}) + ",balancer=" + oneOf({"true", "false"}) +

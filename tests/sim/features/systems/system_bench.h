@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/storage/storage.h"
+#include "core/features/storage/storage_layout.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/results/trace/checker/checker.h"
 #include "core/scenario/failures/failures_file.h"
@@ -42,7 +44,7 @@ inline ScenarioPtr benchScenario(const std::string& members, GraphBuilder tasks,
         R"({"clusterloom": 1, "network": "max-min", "scheduler": "fifo", "workload": {"tasks": [{"id": "t", "work": 1}]}, )" +
             members + "}",
         ""));
-    auto storage = std::exchange(file.storage, {});
+    auto storage = std::exchange(file.of<Storage>(), {});
     const auto scenario = std::make_shared<Scenario>(*benchValue(resolveScenario(std::move(file))));
     const auto plan = std::make_shared<BenchPlan>();
     plan->system = &system;
@@ -51,7 +53,7 @@ inline ScenarioPtr benchScenario(const std::string& members, GraphBuilder tasks,
     plan->facts = std::move(facts);
     scenario->system = plan;
     scenario->file.system.emplace().name = system.entry.name;
-    scenario->file.storage = std::move(storage);
+    scenario->file.of<Storage>() = std::move(storage);
     if (const Status stored = resolveStorage(*scenario); !stored) throw std::runtime_error(stored.error().text());
     return scenario;
 }
@@ -67,7 +69,7 @@ inline RunPtr benchRun(const ScenarioPtr& scenario, const SystemRuntime::DriverM
                                                SimWorld::capacitiesBeyondLinks(platform, disks, failures), batched)),
                    failures, scenario->file.seed, Disks(platform, disks, true), nullptr, scenario->graph.get());
     Bookings bookings(platform, false);
-    const auto store = scenario->storage != nullptr ? std::make_unique<StorageService>(*scenario) : nullptr;
+    const auto store = scenario->part<StorageLayout>() != nullptr ? std::make_unique<StorageService>(*scenario) : nullptr;
     SystemRuntime runtime(*scenario, bookings, store ? &store->port(0) : nullptr, maker);
     std::vector<Logic*> logics{&runtime};
     if (store) logics.push_back(store.get());

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/features/privacy/residency.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/pregel/model/vertex_job.h"
 #include "core/results/sites/site_map.h"
@@ -24,15 +25,15 @@ constexpr Text kWithoutTasks("This scenario has no tasks.");
 
 constexpr ViewNeed kNeedsTasks{hasAnyTask, Text("tasks"), kWithoutTasks};
 constexpr ViewNeed kNeedsActivity{
-    [](const Scenario& s) { return hasAnyTask(s) || s.storage != nullptr || s.population != nullptr; }, Text("tasks"),
+    [](const Scenario& s) { return hasAnyTask(s) || s.part<StorageLayout>() != nullptr || s.population != nullptr; }, Text("tasks"),
     kWithoutTasks};
 constexpr ViewNeed kNeedsTaskGraph{[](const Scenario& s) { return hasAnyTask(s) && !hasRanks(s); }, Text("tasks"),
                                    Text("This run has no task graph. Ranks and programs exchange messages instead.")};
 constexpr ViewNeed kNeedsPrograms{[](const Scenario& s) { return s.population != nullptr; }, Text("programs"),
                                   Text("This scenario has no programs: its cluster runs only tasks.")};
-constexpr ViewNeed kNeedsFileSystem{[](const Scenario& s) { return s.storage != nullptr && s.storage->fileSystem; },
+constexpr ViewNeed kNeedsFileSystem{[](const Scenario& s) { return s.part<StorageLayout>() != nullptr && s.part<StorageLayout>()->fileSystem; },
                                     Text("a file system"), Text("This scenario has no file system.")};
-constexpr ViewNeed kNeedsPrivacyRules{[](const Scenario& s) { return s.residency != nullptr; }, Text("privacy rules"),
+constexpr ViewNeed kNeedsPrivacyRules{[](const Scenario& s) { return s.part<Residency>() != nullptr; }, Text("privacy rules"),
                                       Text("This scenario has no privacy rules.")};
 constexpr ViewNeed kNeedsSystem{
     [](const Scenario& s) { return s.system != nullptr; }, Text("a system"),

@@ -7,6 +7,7 @@
 #include <numbers>
 
 #include "core/features/crowd/model/crowd_platform.h"
+#include "core/features/crowd/model/given_answer.h"
 #include "core/features/crowd/model/person_answer.h"
 #include "core/import/importer.h"
 #include "core/scenario/own_system.h"
@@ -146,7 +147,7 @@ TEST(CrowdScenario, SharesItsJobButNotItsPlanWhenAnswersOrClockChange) {
     const ScenarioPtr first = *resolveScenario(file);
     EXPECT_EQ((*resolveScenario(file, *first))->system, first->system);
     ScenarioFile answered = file, later = file;
-    answered.yourAnswers.push_back({"i1", "", 2});
+    answered.of<YourAnswers>().push_back({"i1", "", 2});
     later.begins = *parseWallTime("Fri 9:00");
     for (const ScenarioFile& changed : {answered, later}) {
         const Result<ScenarioPtr> second = resolveScenario(changed, *first);
