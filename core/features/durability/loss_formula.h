@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 
 namespace loom {
 

@@ -13,7 +13,7 @@
 #include "core/features/quantum/quantum_laws.h"
 #include "core/features/quantum/quantum_messages.h"
 #include "core/features/quantum/quantum_rules.h"
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/message.h"
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_registry.h"
 #include "core/io/fields/number_walk.h"

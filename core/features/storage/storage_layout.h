@@ -10,7 +10,7 @@
 
 #include "core/base/spec.h"
 #include "core/base/time.h"
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 #include "core/features/storage/file_system_settings.h"
 #include "core/features/storage/object_store_settings.h"
 #include "core/model/cost/estimator.h"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/param_defs.h"
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 #include "core/features/storage/object_store_settings.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 #include "sim/features/dataflow/job_files.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/param_defs.h"
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 

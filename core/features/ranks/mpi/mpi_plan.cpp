@@ -8,10 +8,10 @@
 #include "core/base/unused_params.h"
 #include "core/workloads/system_job.h"
 #include "core/io/archive/run_schema.h"
-#include "core/features/training/gang/gang_servers.h"
+#include "core/features/ranks/gang/gang_servers.h"
 #include "core/features/ranks/mpi/mpi_messages.h"
 #include "core/features/ranks/mpi/mpi_tally.h"
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/features/training/gang/gang_rules.h"
+#include "core/features/ranks/gang/gang_rules.h"
 #include "core/features/ranks/mpi/mpi_messages.h"
 #include "core/features/ranks/mpi/mpi_plan.h"
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/features/training/gang/gang_tally.h"
+#include "core/features/ranks/gang/gang_tally.h"
 
 namespace loom {
 

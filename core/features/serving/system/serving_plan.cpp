@@ -6,7 +6,7 @@
 #include "core/features/serving/system/serving_figures.h"
 #include "core/features/serving/system/serving_laws.h"
 #include "core/features/serving/system/serving_rules.h"
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

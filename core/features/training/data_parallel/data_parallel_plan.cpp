@@ -14,7 +14,7 @@
 #include "core/laws/training.h"
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/synchronous_law.h"
-#include "core/features/training/gang/gang_servers.h"
+#include "core/features/ranks/gang/gang_servers.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 
 #include "core/features/training/data_parallel/shard_layout.h"
 #include "core/features/training/data_parallel/step_program.h"
-#include "core/features/training/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_plan.h"
 
 namespace loom {
 

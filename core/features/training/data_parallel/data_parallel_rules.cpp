@@ -11,7 +11,7 @@
 
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/data_parallel_plan.h"
-#include "core/features/training/gang/gang_rules.h"
+#include "core/features/ranks/gang/gang_rules.h"
 
 namespace loom {
 

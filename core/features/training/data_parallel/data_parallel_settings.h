@@ -8,7 +8,7 @@
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/features/ranks/collectives/collective_choice.h"
-#include "core/features/training/gang/gang_settings.h"
+#include "core/features/ranks/gang/gang_settings.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include "core/base/rng.h"
 #include "core/features/training/learning/models.h"
 #include "core/model/cost/places.h"
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/features/training/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_messages.h"
 
 namespace loom {
 

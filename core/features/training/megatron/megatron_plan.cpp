@@ -16,9 +16,9 @@
 #include "core/features/training/model/split_search.h"
 #include "core/features/training/model/training_job.h"
 #include "core/io/archive/run_schema.h"
-#include "core/features/training/gang/gang_servers.h"
+#include "core/features/ranks/gang/gang_servers.h"
 #include "core/features/training/megatron/megatron_messages.h"
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 
 namespace loom {
 

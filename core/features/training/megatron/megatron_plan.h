@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/features/training/model/step_model.h"
-#include "core/features/training/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_plan.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/training/gang/gang_rules.h"
+#include "core/features/ranks/gang/gang_rules.h"
 #include "core/features/training/megatron/megatron_messages.h"
 #include "core/features/training/megatron/megatron_plan.h"
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "sim/features/ranks/collectives/collective_run.h"
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 #include "sim/features/ranks/mpi/mpi_state.h"
 
 namespace loom {

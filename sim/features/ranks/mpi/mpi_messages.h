@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 #include "sim/features/ranks/mpi/mpi_state.h"
 #include "sim/features/systems/system_runtime.h"
 

@@ -6,7 +6,7 @@
 
 #include "core/base/function.h"
 #include "core/results/trace/run.h"
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 #include "sim/features/systems/system_runtime.h"
 
 namespace loom {

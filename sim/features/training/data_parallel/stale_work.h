@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include "core/base/function.h"
 #include "core/features/training/data_parallel/step_program.h"
 #include "sim/features/ranks/collectives/collective_run.h"
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 
 namespace loom {
 

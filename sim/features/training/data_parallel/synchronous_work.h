@@ -7,7 +7,7 @@
 
 #include "core/features/training/data_parallel/synchronous_law.h"
 #include "sim/features/training/data_parallel/training_progress.h"
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 
 namespace loom {
 

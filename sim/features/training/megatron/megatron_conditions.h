@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/features/training/megatron/megatron_plan.h"
-#include "sim/features/training/gang/gang.h"
+#include "sim/features/ranks/gang/gang.h"
 #include "sim/features/systems/system_runtime.h"
 
 namespace loom {

@@ -9,7 +9,7 @@
 #include "core/base/typed_text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/job_sources.h"
-#include "core/features/training/gang/gang_settings.h"
+#include "core/features/ranks/gang/gang_settings.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/question.h"
 #include "sim/features/training/plan/training_option.h"

@@ -1,4 +1,4 @@
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

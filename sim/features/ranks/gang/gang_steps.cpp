@@ -1,11 +1,11 @@
-#include "sim/features/training/gang/gang_steps.h"
+#include "sim/features/ranks/gang/gang_steps.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
 #include "core/base/function.h"
-#include "core/features/training/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_messages.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "sim/features/training/gang/gang_faults.h"
+#include "sim/features/ranks/gang/gang_faults.h"
 
 #include <utility>
 

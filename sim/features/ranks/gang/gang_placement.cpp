@@ -1,10 +1,10 @@
-#include "sim/features/training/gang/gang_placement.h"
+#include "sim/features/ranks/gang/gang_placement.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/training/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_messages.h"
 
 namespace loom {
 

@@ -6,8 +6,8 @@
 #include <set>
 #include <vector>
 
-#include "core/features/training/gang/gang_plan.h"
-#include "core/features/training/gang/gang_servers.h"
+#include "core/features/ranks/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_servers.h"
 #include "sim/features/systems/system_runtime.h"
 
 namespace loom {

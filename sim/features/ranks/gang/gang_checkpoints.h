@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <deque>
 
-#include "sim/features/training/gang/gang_placement.h"
+#include "sim/features/ranks/gang/gang_placement.h"
 
 namespace loom {
 

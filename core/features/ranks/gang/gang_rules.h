@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/features/training/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_plan.h"
 #include "core/features/dataflow/model/shuffle_rules.h"
 
 namespace loom {

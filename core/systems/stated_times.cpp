@@ -1,4 +1,4 @@
-#include "core/features/training/model/stated_times.h"
+#include "core/systems/stated_times.h"
 
 #include "core/io/archive/run_schema.h"
 

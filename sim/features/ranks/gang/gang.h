@@ -10,7 +10,7 @@
 #include <optional>
 
 #include "core/base/function.h"
-#include "core/features/training/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_plan.h"
 #include "sim/features/systems/system_driver.h"
 
 namespace loom {

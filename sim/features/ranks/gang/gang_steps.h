@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/base/function.h"
-#include "sim/features/training/gang/gang.h"
-#include "sim/features/training/gang/gang_checkpoints.h"
+#include "sim/features/ranks/gang/gang.h"
+#include "sim/features/ranks/gang/gang_checkpoints.h"
 
 namespace loom {
 

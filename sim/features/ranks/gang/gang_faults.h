@@ -7,7 +7,7 @@
 
 #include "core/base/function.h"
 #include "core/results/faults/attempt_faults.h"
-#include "sim/features/training/gang/gang_placement.h"
+#include "sim/features/ranks/gang/gang_placement.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/features/training/gang/gang_tally.h"
+#include "core/features/ranks/gang/gang_tally.h"
 
 #include <algorithm>
 #include <cmath>

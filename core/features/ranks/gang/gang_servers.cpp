@@ -1,4 +1,4 @@
-#include "core/features/training/gang/gang_servers.h"
+#include "core/features/ranks/gang/gang_servers.h"
 
 #include <map>
 #include <string_view>

@@ -1,4 +1,4 @@
-#include "core/features/training/gang/gang_settings.h"
+#include "core/features/ranks/gang/gang_settings.h"
 
 #include <algorithm>
 #include <cmath>

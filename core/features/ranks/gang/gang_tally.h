@@ -7,8 +7,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "core/features/training/gang/gang_messages.h"
-#include "core/features/training/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_plan.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

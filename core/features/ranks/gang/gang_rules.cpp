@@ -1,8 +1,8 @@
-#include "core/features/training/gang/gang_rules.h"
+#include "core/features/ranks/gang/gang_rules.h"
 
 #include <string>
 
-#include "core/features/training/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_messages.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/features/training/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_messages.h"
 
 #include <vector>
 

@@ -1,4 +1,4 @@
-#include "core/features/durability/block_placement.h"
+#include "core/features/storage/block_placement.h"
 
 #include <algorithm>
 #include <map>

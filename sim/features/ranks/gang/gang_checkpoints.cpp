@@ -1,11 +1,11 @@
-#include "sim/features/training/gang/gang_checkpoints.h"
+#include "sim/features/ranks/gang/gang_checkpoints.h"
 
 #include <algorithm>
 #include <limits>
 #include <utility>
 
 #include "core/scenario/failures/crash_rates.h"
-#include "core/features/training/gang/gang_messages.h"
+#include "core/features/ranks/gang/gang_messages.h"
 
 namespace loom {
 

@@ -6,10 +6,10 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "core/features/training/gang/gang_messages.h"
-#include "sim/features/training/gang/gang.h"
-#include "sim/features/training/gang/gang_faults.h"
-#include "sim/features/training/gang/gang_steps.h"
+#include "core/features/ranks/gang/gang_messages.h"
+#include "sim/features/ranks/gang/gang.h"
+#include "sim/features/ranks/gang/gang_faults.h"
+#include "sim/features/ranks/gang/gang_steps.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/features/training/gang/gang_plan.h"
+#include "core/features/ranks/gang/gang_plan.h"
 
 #include <cmath>
 #include <limits>
@@ -6,9 +6,9 @@
 
 #include "core/features/training/model/goodput.h"
 #include "core/model/graph/graph_builder.h"
-#include "core/features/training/gang/gang_rules.h"
-#include "core/features/training/gang/gang_servers.h"
-#include "core/features/training/gang/gang_tally.h"
+#include "core/features/ranks/gang/gang_rules.h"
+#include "core/features/ranks/gang/gang_servers.h"
+#include "core/features/ranks/gang/gang_tally.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/features/training/gang/gang_settings.h"
+#include "core/features/ranks/gang/gang_settings.h"
 #include "core/systems/system.h"
 
 namespace loom {
