@@ -3,13 +3,14 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/features/privacy/privacy.h"
+#include "core/features/privacy/residency.h"
 #include "core/features/storage/object_event.h"
 #include "core/features/storage/storage.h"
 #include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
 #include "core/model/cost/places.h"
+#include "core/model/record/storage_records.h"
+#include "core/results/trace/checker/added_rules.h"
 #include "core/scenario/failures/checkpoint_plan.h"
-#include "core/features/privacy/residency.h"
 
 namespace loom {
 
@@ -20,6 +21,20 @@ bool liesInAnyOf(const std::vector<std::string>& words, const Platform& platform
     const auto names = [&](const std::string& word) { return answersTo(platform.node(node), word); };
     return words.empty() || (node.valid() && ranges::any_of(words, names));
 }
+
+class ResidencyCheckerPart final : public RuleFold, CheckerPart {
+public:
+    explicit ResidencyCheckerPart(CheckerState& state) : CheckerPart(state) {
+        for (const Message& violation : rules_.violationsAtStart()) blame("residency", violation.english());
+    }
+
+    void read(std::size_t, const Record& record) override {
+        if (const Message violation = rules_.violationIn(record); !violation.empty()) blame("residency", violation.english());
+    }
+
+private:
+    ResidencyRules rules_{*run_.scenario};
+};
 
 }  // namespace
 
@@ -157,6 +172,11 @@ Message ResidencyRules::outside(const Message& what, NodeId node, std::uint32_t 
         node.valid() ? Message("node '%1'", {scenario_.platform->node(node).name}) : Message("an external store");
     return Message("%1 reaches %2, outside %3 (privacy.rules[%4])",
                    {what, where, joinTexts(privacy_.rules[rule].regions, ", "), rule});
+}
+
+void addResidencyRules(AddedRules& rules) {
+    if (!rules.state.run.scenario->file.of<Privacy>().rules.empty())
+        rules.first.push_back(std::make_unique<ResidencyCheckerPart>(rules.state));
 }
 
 }  // namespace loom

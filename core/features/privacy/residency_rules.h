@@ -4,9 +4,12 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/features/privacy/privacy.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
+
+struct AddedRules;
 
 // It follows each rule of the file through the graph by itself. It reads neither Scenario::residency nor the tasks' narrowed
 // terms, so it does not repeat a mistake in them. The scenario must outlive it.
@@ -36,5 +39,7 @@ private:
     const TaskGraph& graph_;
     std::vector<RuleList> ofTask_, ofData_, ofListedFile_;
 };
+
+void addResidencyRules(AddedRules& rules);
 
 }  // namespace loom

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/features/scaling/scale_step.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {
@@ -19,14 +20,15 @@ ScalingRules::ScalingRules(CheckerState& state) : CheckerPart(state), scaled_(no
 }
 
 // Call before a nodeDown or nodeUp record changes the node's state.
-void ScalingRules::readScaling(const Record& record) {
+void ScalingRules::read(std::size_t, const Record& record) {
+    if (record.kind == RecordKind::scaleStep) return checkStep(record);
     ScaledNode& node = scaled_[record.subject];
     const bool managed = !startups_.empty() && !startups_[record.subject].isNever();
     const auto reason = static_cast<Reason>(record.a);
     if (record.kind == RecordKind::nodeCordoned) {
         if (!nodes_[record.subject].up && nodes_[record.subject].downSince < now_)
             blame("scaling", name(record.node()) + " is cordoned or opened while it is down");
-        node.cordonedSince = reason == Reason::none ? Time::never() : now_;
+        state_.nodes[record.subject].cordonedSince = reason == Reason::none ? Time::never() : now_;
     } else if (record.kind == RecordKind::nodeOrdered) {
         if (!managed || !node.off || !node.orderedAt.isNever())
             blame("scaling", name(record.node()) + " is ordered although it is not off");
@@ -37,7 +39,7 @@ void ScalingRules::readScaling(const Record& record) {
         if (reason == Reason::scaledIn && !managed)
             blame("scaling", name(record.node()) + " is given back although no autoscaler manages it");
         node.off = managed && reason == Reason::scaledIn;
-        node.orderedAt = node.cordonedSince = Time::never();
+        node.orderedAt = state_.nodes[record.subject].cordonedSince = Time::never();
     }
 }
 
@@ -46,12 +48,6 @@ void ScalingRules::checkStep(const Record& record) {
     if (step.to > maxNodes_)
         blame("scaling",
               "the autoscaler goes to " + std::to_string(step.to) + " nodes, but may have " + std::to_string(maxNodes_));
-}
-
-// In the instant of the cordon its scheduler has not heard of it yet.
-void ScalingRules::requireOpen(NodeId node, TaskId task) {
-    if (scaled_[node.index()].cordonedSince < now_)
-        blame("scaling", name(task) + " comes to " + name(node) + ", which takes no new work");
 }
 
 void ScalingRules::checkStart(const Record& record) {

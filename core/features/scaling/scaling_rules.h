@@ -5,20 +5,18 @@
 
 namespace loom {
 
-class ScalingRules : CheckerPart {
+class ScalingRules final : public RuleFold, CheckerPart {
 public:
     explicit ScalingRules(CheckerState& state);
-    void readScaling(const Record& record);
-    void checkStep(const Record& record);
-    void requireOpen(NodeId node, TaskId task);
+    void read(std::size_t index, const Record& record) override;
 
 private:
+    void checkStep(const Record& record);
     void checkStart(const Record& record);
 
     struct ScaledNode {
         bool off = false;                    // down, and must be ordered before it comes up
         Time orderedAt = Time::never();      // set while it starts
-        Time cordonedSince = Time::never();  // set only while it is up
     };
     std::vector<ScaledNode> scaled_;
     std::vector<Time> startups_;  // by node; empty without an autoscaler

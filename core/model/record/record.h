@@ -76,7 +76,7 @@ enum class RecordKind : std::uint8_t {
     attemptUnheard = 62,  // subject task, a node, b node that is down unnoticed, extra attempt: it was ordered, and never begins
     failoverStep = 63,  // subject workload, a node of the successor, extra what is over: 0 detection, 1 election, 2 loading
     groupSave = 64,  // subject workload, a running attempts, extra 0: they stop for a save point, 1: it is complete, 2: all roll back
-    blockChanged = 65,  // subject block, a node, b node it came from or none, extra: see core/features/storage/storage_records.h
+    blockChanged = 65,  // subject block, a node, b node it came from or none, extra: see storage_records.h
     blockFlow = 66,  // subject block, a from node, b to node, extra why, and whether it begins or ends: the same
     storeChanged = 67,  // subject node, a what became of it as a data node or name server: the same
     fileChanged = 68,  // subject stored file, a node or none, extra what: a write or read begins or ends, it is lost: the same

@@ -1,24 +1,22 @@
 #include "core/results/bill/bill.h"
 
 #include <algorithm>
-#include <cmath>
 #include <cstdint>
-#include <map>
 #include <memory>
 #include <utility>
 #include <vector>
 
 #include "core/base/function.h"
-#include "core/features/storage/storage_layout.h"
+#include "core/extension/core_feature.h"
 #include "core/results/bill/data_charges.h"
 #include "core/results/bill/node_leases.h"
 #include "core/results/bill/power_meter.h"
+#include "core/results/bill/system_usage.h"
 #include "core/results/bill/usage_ledger.h"
 #include "core/results/trace/metrics/device_usage.h"
 #include "core/results/trace/metrics/metrics_series.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/workload/shapes_in_use.h"
-#include "core/systems/rank_rules.h"
 #include "core/systems/system.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_flows.h"
@@ -26,63 +24,6 @@
 namespace loom {
 
 namespace {
-
-// What the ranks of a gang use. The plan must outlive it.
-class GangUsage {
-public:
-    using Load = Function<void(NodeId node, std::int64_t cores)>;
-    using Carry = Function<void(NodeId from, NodeId to, double bytes)>;
-    GangUsage(const SystemPlan& plan, Load load, Carry carry);
-
-    // Changes the number of the node's cores that ranks hold. They count as load while the gang runs.
-    void hold(NodeId node, std::int64_t cores);
-    void deliver(const SystemFlow& flow);
-    void fold(const Record& record);
-
-private:
-    Load load_;
-    Carry carry_;
-    std::vector<double> standsFor_;   // by rank
-    std::vector<std::int64_t> held_;  // by node
-    bool running_ = false, sampling_ = false;
-    double samples_ = 0;                                   // the third amount before a rule
-    std::map<std::pair<NodeId, NodeId>, double> sampled_;  // B of the last simulated step
-};
-
-GangUsage::GangUsage(const SystemPlan& plan, Load load, Carry carry)
-    : load_(std::move(load)), carry_(std::move(carry)), standsFor_(plan.graph->taskCount()), held_(plan.platform->nodeCount()) {
-    for (std::uint32_t rank = 0; rank < standsFor_.size(); ++rank) ++standsFor_[plan.simulatedFor(rank)];
-}
-
-void GangUsage::hold(NodeId node, std::int64_t cores) {
-    held_[node.index()] += cores;
-    if (running_) load_(node, cores);
-}
-
-void GangUsage::deliver(const SystemFlow& flow) {
-    const double bytes = flow.bytes * (flow.task.index() < standsFor_.size() ? standsFor_[flow.task.index()] : 1);
-    if (sampling_) sampled_[{flow.from, flow.to}] += bytes;
-    carry_(flow.from, flow.to, bytes);
-}
-
-void GangUsage::fold(const Record& record) {
-    const auto is = [&](RecordKind kind, auto which) {
-        return record.kind == kind && record.extra == static_cast<std::uint16_t>(which);
-    };
-    if (record.kind == RecordKind::amountNoted && record.subject == 2) samples_ = amountOf(record);
-    if (is(RecordKind::gaugeSet, GangGauge::ranks) && running_ != (amountOf(record) > 0)) {
-        running_ = !running_;
-        for (std::size_t node = 0; node < held_.size(); ++node)
-            if (held_[node] != 0) load_(NodeId(node), running_ ? held_[node] : -held_[node]);
-    }
-    if (is(RecordKind::ruleApplied, GangRule::sampleBegins)) {
-        sampled_.clear();
-        sampling_ = true;
-    }
-    if (is(RecordKind::ruleApplied, GangRule::sampleEnds)) sampling_ = false;
-    if (is(RecordKind::ruleApplied, GangRule::repeated) && samples_ > 0 && std::isfinite(samples_))
-        for (const auto& [way, bytes] : sampled_) carry_(way.first, way.second, bytes * samples_);
-}
 
 // None if the system pays nobody, or in another currency than that of the prices.
 std::optional<double> paidBySystem(const Run& run) {
@@ -138,8 +79,8 @@ public:
         if (busy_) followCores(record);
         if (devices_) followDevices(record);
         if (const std::optional<SystemFlow> flow = flows_.delivered(record))
-            gang_ ? gang_->deliver(*flow) : carry(record, flow->bytes);
-        if (gang_) gang_->fold(record);
+            usage_ ? usage_->deliver(*flow) : carry(record, flow->bytes);
+        if (usage_) usage_->fold(record);
         if (traffic_) traffic_->read(index, record);
         switch (record.kind) {
             case RecordKind::nodeDown:
@@ -157,7 +98,7 @@ public:
                 return;
             case RecordKind::objectRequest:
             case RecordKind::fileChanged:
-                if (data_) data_->usedObject(record);
+                if (data_) data_->usedStore(index, record);
                 return;
             default:
                 return;
@@ -198,9 +139,8 @@ private:
             carry({now_, RecordKind::flowEnd, 0, 0, Record::kNone, from.value, to.value}, bytes);
         };
         traffic_ = scenario_.system->traffic(carryNow);
-        if (scenario_.system->ofRanks)
-            gang_ = std::make_unique<GangUsage>(
-                *scenario_.system, [this](NodeId node, std::int64_t cores) { load(node, cores); }, carryNow);
+        const UsageMeters meters{[this](NodeId node, std::int64_t cores) { load(node, cores); }, carryNow};
+        usage_ = firstAnswer(coreFeatures(), &CoreFeature::systemUsage, *scenario_.system, meters);
     }
 
     void carry(const Record& arrival, double bytes) {
@@ -215,7 +155,7 @@ private:
     void followCores(const Record& record) {
         for (const BusyCores::Change& change : busy_->fold(record)) {
             ledger_->busy(change.node, change.by, record.time);
-            gang_ ? gang_->hold(change.node, change.by) : load(change.node, change.by);
+            usage_ ? usage_->hold(change.node, change.by) : load(change.node, change.by);
         }
         const TaskGraph& graph = *scenario_.graph;
         for (const BusyCores::Hold& hold : busy_->holds()) {
@@ -283,7 +223,7 @@ private:
     std::unique_ptr<BusyCores> busy_;       // only with prices or power, where attempts are recorded
     std::unique_ptr<UsageLedger> ledger_;   // only where attempts are recorded
     std::unique_ptr<DeviceTally> devices_;  // null unless the records say who has which device
-    std::unique_ptr<GangUsage> gang_;       // only under a system of ranks
+    std::unique_ptr<SystemUsage> usage_;    // null where attempts and flows tell what is used
     std::unique_ptr<RecordSink> traffic_;   // only under a system that moves data without flows
     bool hasCarbon_ = false, hasElectricity_ = false;
     std::vector<Time> wentDown_;  // by node: when it last went down
@@ -314,7 +254,7 @@ RecordDetail detailForBill(const Scenario& scenario) {
     if (const Tariff* tariff = scenario.tariff.get()) {
         if (tariff->prices && chargesTransfers(*tariff->prices, *scenario.platform)) return RecordDetail::full;
         if (tariff->power && tariff->power->joulesPerGigabyte > 0) return RecordDetail::full;
-        const bool stores = tariff->prices && tariff->prices->storage && (scenario.graph->dataCount() > 0 || scenario.part<StorageLayout>());
+        const bool stores = tariff->prices && tariff->prices->storage && (scenario.graph->dataCount() > 0 || firstAnswer(coreFeatures(), &CoreFeature::storedBlocks, scenario));
         needsTasks = needsTasks || stores || tariff->power;
     }
     return needsTasks ? RecordDetail::tasks : RecordDetail::none;

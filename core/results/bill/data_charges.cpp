@@ -3,9 +3,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/storage/object_event.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
+#include "core/extension/core_feature.h"
 #include "core/laws/economy.h"
 #include "core/scenario/operations/traffic_prices.h"
 
@@ -35,17 +33,14 @@ DataCharges::DataCharges(const Scenario& scenario, const PriceList& prices, Carr
     : scenario_(&scenario),
       prices_(&prices),
       storage_(prices.storage.value_or(StoragePrice{})),
-      objects_(scenario.part<StorageLayout>() && scenario.part<StorageLayout>()->objectStore ? scenario.part<StorageLayout>().get() : nullptr),
       listener_(std::move(listener)),
       traffic_(prices.traffic.size()),
       stored_(storage_.bytes) {
     if (namesBoundaries(prices))
         for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
             locations_.push_back(locationOf(scenario.platform->node(NodeId(n))));
-    if (objects_ != nullptr) {
-        for (const StoredFile& file : objects_->files) stored_ += file.initial ? file.bytes : 0;
-        return;
-    }
+    storeMeter_ = firstAnswer(coreFeatures(), &CoreFeature::storeMeter, scenario, *this);
+    if (storeMeter_) return;
     const TaskGraph& graph = *scenario.graph;
     if (storage_.perGigabyteMonth == 0 || graph.dataCount() == 0) return;
     unmade_.resize(graph.taskCount());
@@ -58,25 +53,9 @@ DataCharges::DataCharges(const Scenario& scenario, const PriceList& prices, Carr
 void DataCharges::arrived(const Record& record, double bytes) {
     const Platform& platform = *scenario_->platform;
     if (record.from() == record.to()) return;
-    if (objects_ == nullptr && (record.from() == platform.storage() || record.to() == platform.storage())) ++requests_;
+    if (storeMeter_ == nullptr && (record.from() == platform.storage() || record.to() == platform.storage())) ++requests_;
     carried({record.time, record.from(), record.to(), record.kind == RecordKind::transferEnd ? record.data() : DataId::none(),
              bytes});
-}
-
-// What tasks read is a transfer, and is charged as one. Other traffic with the store is charged when it is asked for.
-void DataCharges::usedObject(const Record& record) {
-    if (objects_ == nullptr || record.subject >= objects_->files.size() || record.a >= scenario_->platform->nodeCount()) return;
-    const StoredFile& file = objects_->files[record.subject];
-    if (record.kind == RecordKind::fileChanged) {
-        if (fileChangeOf(record) == FileChange::written) store(file.bytes, record.time);
-        return;
-    }
-    const bool writes = objectEventOf(record) == ObjectEvent::put;
-    if (!writes && objectEventOf(record) != ObjectEvent::get) return;
-    (writes ? puts_ : requests_) += record.b;
-    const NodeId client(record.a), server = objects_->objectStore->serverOf(record.subject);
-    if (server.valid() && server != client && (writes || !file.data.valid()))
-        carried({record.time, writes ? client : server, writes ? server : client, DataId::none(), file.bytes});
 }
 
 void DataCharges::carried(CarriedData data) {

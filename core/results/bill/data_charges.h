@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "core/model/platform/location.h"
+#include "core/model/process/program.h"
 #include "core/results/bill/bill.h"
 #include "core/results/bill/carried_data.h"
 
@@ -17,12 +19,20 @@ bool chargesTransfers(const PriceList& prices, const Platform& platform);
 class DataCharges {
 public:
     DataCharges(const Scenario& scenario, const PriceList& prices, CarriedDataListener listener = {});
+    DataCharges(DataCharges&&) = delete;  // the meter of the store refers to it
 
     // These take a valid transferEnd and a valid computeEnd record.
     void arrived(const Record& record, double bytes);
     void committed(const Record& record);
     // Takes an objectRequest or a fileChanged record.
-    void usedObject(const Record& record);
+    void usedStore(std::size_t index, const Record& record) {
+        if (storeMeter_) storeMeter_->read(index, record);
+    }
+
+    // What the meter of a store reports.
+    void carried(CarriedData data);
+    void store(double bytes, Time now);
+    void requested(std::uint32_t count, bool writes) { (writes ? puts_ : requests_) += count; }
 
     [[nodiscard]] double spentUntil(Time now) const;
     void finish(Time end, Bill& bill) const;
@@ -35,10 +45,8 @@ private:
         double gigabytes = 0;    // in this period
         std::int64_t period = 0;
     };
-    void carried(CarriedData data);
     // Returns what the data adds to the bill.
     double charge(std::size_t row, const CarriedData& data);
-    void store(double bytes, Time now);
     [[nodiscard]] double requestCost() const;
     [[nodiscard]] double trafficCost(std::size_t row) const;
     [[nodiscard]] double byteSeconds(Time now) const { return earlierByteSeconds_ + stored_ * (now - storedSince_).seconds(); }
@@ -47,7 +55,7 @@ private:
     const Scenario* scenario_;
     const PriceList* prices_;
     StoragePrice storage_;
-    const StorageLayout* objects_;  // null without an object store
+    std::unique_ptr<RecordSink> storeMeter_;  // null where the storage node is billed
     CarriedDataListener listener_;
     std::vector<NodeLocation> locations_;        // by node; empty unless a row names a boundary
     std::vector<std::vector<Traffic>> traffic_;  // by row

@@ -4,9 +4,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/privacy/residency.h"
+#include "core/extension/core_feature.h"
 #include "core/model/platform/edge_devices.h"
-#include "core/features/edge/edge_summary.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -19,6 +18,10 @@ std::vector<std::string_view> switchNamesOf(const Platform& platform) {
     for (const auto [from, to] : platform.topology().ends)
         if (from < names.size() && to >= names.size()) names[from] = platform.topology().vertices[to].name;
     return names;
+}
+
+bool hasDataRestrictions(const Scenario& scenario) {
+    return static_cast<bool>(firstAnswer(coreFeatures(), &CoreFeature::dataRestrictions, scenario));
 }
 
 }  // namespace
@@ -62,10 +65,11 @@ std::uint32_t SiteMap::siteOf(NodeId node, Time time) const {
 bool hasSeveralSites(const Scenario& scenario) {
     const Platform& platform = *scenario.platform;
     const NodeInfo& first = platform.node(NodeId(0));
+    const bool restricted = hasDataRestrictions(scenario);
     for (std::size_t n = 1; n < platform.nodeCount(); ++n) {
         const NodeInfo& node = platform.node(NodeId(n));
         if (node.group == first.group && node.labels == first.labels) continue;
-        if (locationOf(node) != locationOf(first) || (scenario.part<Residency>() != nullptr && node.group != first.group)) return true;
+        if (locationOf(node) != locationOf(first) || (restricted && node.group != first.group)) return true;
     }
     return false;
 }
@@ -76,8 +80,8 @@ bool isAboutSites(const Scenario& scenario) {
         return label.starts_with("tier=") || label.starts_with("region=");
     };
     if (!hasSeveralSites(scenario)) return false;
-    return scenario.part<Residency>() != nullptr || !scenario.file.deployment.empty() ||
-           ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) || isEdgeScenario(scenario);
+    return hasDataRestrictions(scenario) || !scenario.file.deployment.empty() ||
+           ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) || firstAnswer(coreFeatures(), &CoreFeature::isAboutSites, scenario);
 }
 
 }  // namespace loom

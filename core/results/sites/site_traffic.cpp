@@ -5,9 +5,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/extension/core_feature.h"
 #include "core/results/bill/carried_data.h"
 #include "core/results/trace/run.h"
-#include "core/features/privacy/residency.h"
 
 namespace loom {
 
@@ -19,7 +19,7 @@ CrossedData SiteRoute::until(Time time) const {
 std::vector<SiteRoute> siteRoutesOf(const Run& run, const SiteMap& map) {
     constexpr std::int64_t kSteps = 1000;
     const std::int64_t step = run.trace->end().nanoseconds() / kSteps + 1;
-    const auto& residency = run.scenario->part<Residency>();
+    const DataRestrictions restrictions = firstAnswer(coreFeatures(), &CoreFeature::dataRestrictions, *run.scenario);
     std::vector<SiteRoute> routes;
     std::map<std::pair<std::uint32_t, std::uint32_t>, std::size_t> known;
     forEachCarriedData(run, [&](const CarriedData& data) {
@@ -34,9 +34,10 @@ std::vector<SiteRoute> siteRoutesOf(const Run& run, const SiteMap& map) {
         sum.time = data.time;
         sum.bytes += data.bytes;
         sum.cost += data.cost;
-        if (residency == nullptr || !data.data.valid() || !residency->isRestricted(data.data)) return;
-        sum.restricted += data.bytes;
-        if (!residency->mayHold(data.data, data.to)) sum.forbidden += data.bytes;
+        if (!restrictions || !data.data.valid()) return;
+        const DataPermission permission = restrictions(data.data, data.to);
+        if (permission != DataPermission::unrestricted) sum.restricted += data.bytes;
+        if (permission == DataPermission::forbidden) sum.forbidden += data.bytes;
     });
     stableSort(routes, {}, [](const SiteRoute& route) { return -route.history.back().bytes; });
     return routes;

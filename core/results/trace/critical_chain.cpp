@@ -8,12 +8,12 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/model/cost/estimator.h"
-#include "core/scenario/failures/checkpoint_plan.h"
-#include "core/systems/system.h"
-#include "core/features/ranks/results/rank_chain.h"
 #include "core/results/trace/metrics/stage_waits.h"
 #include "core/results/trace/timeline.h"
+#include "core/scenario/failures/checkpoint_plan.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -332,7 +332,8 @@ private:
 }  // namespace
 
 std::vector<ChainStep> criticalChain(const Run& run) {
-    return run.scenario->system != nullptr && run.scenario->system->ofRanks ? rankChain(run) : ChainFinder(run).find();
+    std::optional<std::vector<ChainStep>> own = firstAnswer(coreFeatures(), &CoreFeature::criticalChain, run);
+    return own ? std::move(*own) : ChainFinder(run).find();
 }
 
 }  // namespace loom

@@ -4,8 +4,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/extension/core_feature.h"
 #include "core/model/cost/places.h"
-#include "core/features/privacy/residency.h"
 
 namespace loom {
 
@@ -54,11 +54,7 @@ Messages placeSentences(const Scenario& scenario, TaskId task) {
     Messages said;
     if (const std::vector<NodeId> nodes = onlyNodes(scenario, task); !nodes.empty())
         said.push_back(sentenceOn(*scenario.platform, terms.on, nodes));
-    if (const Residency* residency = scenario.part<Residency>().get(); residency != nullptr && terms.statedOn) {
-        const Restriction& restriction = residency->restrictionOf(task);
-        said.push_back(Message("The privacy rules allow its data in %1%select{|, and it runs in an enclave}2.",
-                               {residency->regionsText(restriction), restriction.enclave}));
-    }
+    if (const Message why = firstAnswer(coreFeatures(), &CoreFeature::whyConfined, scenario, task); !why.empty()) said.push_back(why);
     if (!terms.near.empty()) {
         const DataId data = nearData(graph)[graph.termsNumber(task)];
         said.push_back(

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
-#include "core/features/alerts/scenario/monitoring.h"
 #include "core/model/record/recovery_records.h"
 #include "core/scenario/task_workload.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -18,19 +17,13 @@ bool hasRecoveryRecords(const ScenarioFile& file) {
     return any;
 }
 
-RecoveryRules::RecoveryRules(const Run& run)
+RecoveryRules::RecoveryRules(const Run& run, bool detectsEarly)
     : run_(run),
       inUse_(hasRecoveryRecords(run.scenario->file)),
       detected_(run.scenario->file.detection.use.has_value()),
+      detectsEarly_(detectsEarly),
       coordinated_(run.scenario->file.savePoints.coordinated),
-      workloads_(std::max<std::size_t>(1, run.scenario->members.size())) {
-    if (!detected_ || run.detail != RecordDetail::full || run.scenario->population == nullptr) return;
-    const Population& population = *run.scenario->population;
-    const ProgramInstance& detector = population.programs.back();
-    opinions_.emplace(detector);
-    for (std::uint32_t member = 0; member < detector.count; ++member)
-        members_[population.processes[detector.process(member).index()].node] = member;
-}
+      workloads_(std::max<std::size_t>(1, run.scenario->members.size())) {}
 
 std::string RecoveryRules::name(NodeId node) const { return "node " + run_.scenario->platform->node(node).name; }
 std::string RecoveryRules::name(TaskId task) const { return "task " + std::string(run_.scenario->graph->name(task)); }
@@ -44,7 +37,6 @@ void RecoveryRules::read(std::size_t index, const Record& record) {
     index_ = index;
     now_ = record.time;
     if (!inUse_) return blame("recovery", "a record speaks of a detector, standby or checkpoint that the scenario does not have");
-    if (opinions_) opinions_->read(record);
     switch (record.kind) {
         case RecordKind::nodeDown:
             return nodeDown(record);
@@ -124,20 +116,8 @@ void RecoveryRules::suspect(const Record& record) {
     if (crashed != (cause != SuspicionCause::falseAlarm) ||
         down != (cause == SuspicionCause::silence || cause == SuspicionCause::declared))
         blame("detection", name(node) + " is suspected for a cause that is not the truth");
-    if (cause == SuspicionCause::silence || cause == SuspicionCause::falseAlarm) checkVerdict(record);
     cutOff_.clear();  // a task may have waited for this node, too
     stops_.push_back({index_, node});
-}
-
-void RecoveryRules::checkVerdict(const Record& record) {
-    if (!opinions_) return;
-    const auto watcher = members_.find(NodeId(record.a)), member = members_.find(record.node());
-    const bool swim = run_.scenario->population->programs.back().program->entry.name == "swim";
-    const membership::Verdict least =
-        swim && !run_.scenario->file.detection.hasty ? membership::Verdict::dead : membership::Verdict::suspect;
-    if (watcher == members_.end() || member == members_.end() ||
-        (opinions_->isUp(watcher->second) && opinions_->of(watcher->second, member->second).verdict < least))
-        blame("detection", name(record.node()) + " is given up although the detector that watches has not said so");
 }
 
 void RecoveryRules::clear(const Record& record) {
@@ -170,7 +150,7 @@ void RecoveryRules::failOver(const Record& record) {
     // A successor that dies sends the next one back to the election. An alert may cut the detection short.
     const std::uint16_t step = isStep ? record.extra : 3;
     const bool mirrored = standby.kind == Standby::Kind::hot && record.node() != workload.died;
-    const double least[] = {detected_ || run_.scenario->file.of<MonitoringSettings>() ? 0 : standby.detect, standby.elect,
+    const double least[] = {detected_ || detectsEarly_ ? 0 : standby.detect, standby.elect,
                             mirrored ? 0 : standby.load + (standby.kind == Standby::Kind::cold ? standby.boot : 0),
                             standby.redirect};
     if (step > 3 || (step != workload.steps && (step != 1 || workload.steps == 0)))

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/features/programs/protocols/membership/opinions.h"
+#include "core/model/process/program.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
@@ -20,7 +20,8 @@ bool hasRecoveryRecords(const ScenarioFile& file);
 // Reads records whose ids fit. Keeps a reference to the run, which must outlive it.
 class RecoveryRules final : public RuleFold {
 public:
-    explicit RecoveryRules(const Run& run);
+    // With `detectsEarly`, a standby need not wait for its own time of detection.
+    RecoveryRules(const Run& run, bool detectsEarly);
 
     void read(std::size_t index, const Record& record) override;
     void finish() override { endInstant(); }
@@ -56,7 +57,6 @@ private:
     void readTask(const Record& record);
     void nodeDown(const Record& record);
     void suspect(const Record& record);
-    void checkVerdict(const Record& record);
     void clear(const Record& record);
     void requireTrusted(NodeId node, TaskId task);
     void failOver(const Record& record);
@@ -68,9 +68,7 @@ private:
     [[nodiscard]] std::string name(TaskId task) const;
 
     const Run& run_;
-    bool inUse_, detected_, coordinated_;
-    std::optional<membership::Opinions> opinions_;  // of the detector, where the run has its records
-    std::map<NodeId, std::uint32_t> members_;       // likewise only where the run has the detector's records
+    bool inUse_, detected_, detectsEarly_, coordinated_;
     std::set<NodeId> down_, suspected_, unnoticed_;
     std::map<TaskId, std::pair<NodeId, std::uint32_t>>
         cutOff_;  // with a node, and the Reason of its crash, while that is unnoticed

@@ -1,7 +1,11 @@
-#include "core/results/trace/checker/process_rules.h"
+#include "core/features/programs/results/process_rules.h"
+
+#include <memory>
 
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/waivable_rules.h"
+#include "core/features/programs/results/verdict_rules.h"
+#include "core/results/trace/checker/added_rules.h"
 
 namespace loom {
 
@@ -123,17 +127,21 @@ void ProcessRules::finish() {
     }
 }
 
-std::vector<std::unique_ptr<RuleFold>> rulesFor(const Population& population, const FailurePlan& failures, std::size_t nodes,
-                                                const MessageLog& log) {
-    std::vector<std::unique_ptr<RuleFold>> rules;
-    rules.push_back(std::make_unique<ProcessRules>(population, failures, nodes));
+void addProgramRules(AddedRules& rules) {
+    static const MessageLog kNothing;
+    const Run& run = rules.state.run;
+    const Scenario& scenario = *run.scenario;
+    if (scenario.population == nullptr) return;
+    const Population& population = *scenario.population;
+    const MessageLog& log = run.messages != nullptr ? *run.messages : kNothing;
+    if (scenario.file.detection.use && run.detail == RecordDetail::full) rules.afterRecovery.push_back(verdictRulesFor(scenario));
+    rules.ofProcesses.push_back(std::make_unique<ProcessRules>(population, scenario.file.failures, rules.state.nodes.size()));
     for (const ProgramInstance& instance : population.programs) {
         if (instance.program->rules == nullptr) continue;
         std::unique_ptr<RuleFold> own = instance.program->rules(population, instance, log);
         const auto* waivable = dynamic_cast<const WaivableRules*>(own.get());
-        if (own != nullptr && (waivable == nullptr || !waivable->isWaived)) rules.push_back(std::move(own));
+        if (own != nullptr && (waivable == nullptr || !waivable->isWaived)) rules.ofProcesses.push_back(std::move(own));
     }
-    return rules;
 }
 
 }  // namespace loom

@@ -2,12 +2,13 @@
 #pragma once
 
 #include <cstdint>
-#include <memory>
 #include <vector>
 
 #include "core/scenario/scenario.h"
 
 namespace loom {
+
+struct AddedRules;
 
 // A process lives only while its node is up, one life after the other, and records nothing otherwise. A message arrives at most
 // as often as it was sent or, by the failure plan, duplicated, not before it was sent, and only at a process that is up.
@@ -54,9 +55,7 @@ private:
     Time now_ = Time::zero();
 };
 
-// All rules for a run of these programs. Each reads every record of processes, messages and nodes. Everything referred to
-// outlives them; `log` is empty where what messages carried was not kept.
-std::vector<std::unique_ptr<RuleFold>> rulesFor(const Population& population, const FailurePlan& failures, std::size_t nodes,
-                                                const MessageLog& log);
+// Adds these rules, those of each program and that of the failure detector, if the run has programs.
+void addProgramRules(AddedRules& rules);
 
 }  // namespace loom

@@ -125,6 +125,12 @@ void AttemptRules::requireReleased(TaskId task, const char* what) {
         blame("release", name(task) + what + " before its release at " + formatNumber(graph_.release(task), 12) + " s");
 }
 
+// In the instant of the cordon its scheduler has not heard of it yet.
+void AttemptRules::requireOpen(NodeId node, TaskId task) {
+    if (nodes_[node.index()].cordonedSince < now_)
+        blame("scaling", name(task) + " comes to " + name(node) + ", which takes no new work");
+}
+
 void AttemptRules::ready(const Record& record) {
     requireReleased(record.task(), " is ready");
     if (!checksInputs_) return;
@@ -161,7 +167,7 @@ void AttemptRules::place(const Record& record) {
     workloads_.requireScheduler(task);
     leavePlace(task);
     if (recovery_.isUnnoticed(record.node()) || !requireUp(record.node(), name(task) + " is placed")) return;
-    scaling_.requireOpen(record.node(), task);
+    requireOpen(record.node(), task);
     ledger_.tasks[record.subject].place = {record.node(), record.b, nodes_[record.a].life};
     if (record.b != Record::kNone)
         lanes_.hold({task, {}}, {record.node(), record.b, lanesTogether(graph_, platform_, task, record.node())});
@@ -226,7 +232,7 @@ void AttemptRules::beginOnNodes(const Record& record, std::span<const HeldLanes>
     for (std::size_t i = 0; i < lanes.size();) {
         const NodeId node = lanes[i].node;
         requireUp(node, name(task) + " begins");
-        scaling_.requireOpen(node, task);
+        requireOpen(node, task);
         std::uint32_t here = 0;
         for (; i < lanes.size() && lanes[i].node == node; ++i) {
             if (lanes[i].lane != Record::kNone) lanes_.hold({task, {}}, lanes[i]);

@@ -5,7 +5,6 @@
 #include "core/results/trace/checker/gang_rules.h"
 #include "core/results/trace/checker/lane_rules.h"
 #include "core/results/trace/checker/retry_rules.h"
-#include "core/features/scaling/scaling_rules.h"
 #include "core/results/trace/checker/share_rules.h"
 #include "core/results/trace/checker/workload_rules.h"
 #include "core/results/trace/data_copies.h"
@@ -17,11 +16,10 @@ class AttemptRules : CheckerPart {
 public:
     // `wiped` has the nodes whose first disk has failed so far. A system has its own rules on inputs, and needs no
     // `checksInputs`.
-    AttemptRules(CheckerState& state, DataCopies& copies, ScalingRules& scaling, const RecoveryRules& recovery,
+    AttemptRules(CheckerState& state, DataCopies& copies, const RecoveryRules& recovery,
                  const std::set<NodeId>& wiped, bool checksInputs)
         : CheckerPart(state),
           copies_(copies),
-          scaling_(scaling),
           recovery_(recovery),
           wiped_(wiped),
           checksInputs_(checksInputs) {}
@@ -38,6 +36,7 @@ public:
 
 private:
     void requireReleased(TaskId task, const char* what);
+    void requireOpen(NodeId node, TaskId task);
     void ready(const Record& record);
     void leavePlace(TaskId task);
     void leaveRun(TaskId task);
@@ -54,7 +53,6 @@ private:
     void saved(const Record& record);
 
     DataCopies& copies_;
-    ScalingRules& scaling_;
     const RecoveryRules& recovery_;
     const std::set<NodeId>& wiped_;
     bool checksInputs_;

@@ -1,22 +1,19 @@
 #include "core/results/trace/checker/checker.h"
 
 #include <algorithm>
+#include <cassert>
 #include <utility>
 
 #include "core/base/units.h"
-#include "core/features/alerts/scenario/alert_plan.h"
-#include "core/features/privacy/privacy.h"
-#include "core/features/storage/storage_layout.h"
+#include "core/extension/core_feature.h"
+#include "core/results/trace/checker/added_rules.h"
 #include "core/results/trace/checker/attempt_rules.h"
 #include "core/results/trace/checker/failure_rules.h"
-#include "core/features/privacy/residency_rules.h"
 #include "core/results/trace/checker/transfer_rules.h"
 #include "core/results/trace/metrics/device_usage.h"
+#include "core/results/trace/record_fits.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/systems/system.h"
-#include "core/features/alerts/results/alert_rules.h"
-#include "core/results/trace/checker/process_rules.h"
-#include "core/results/trace/record_fits.h"
 
 namespace loom {
 
@@ -26,47 +23,42 @@ std::size_t processesOf(const Scenario& scenario) {
     return scenario.population != nullptr ? scenario.population->processes.size() : 0;
 }
 
+AddedRules rulesOfFeatures(CheckerState& state, DataCopies& copies) {
+    AddedRules rules{state, copies};
+    callEach(coreFeatures(), &CoreFeature::addCheckerRules, rules);
+    return rules;
+}
+
 // Keeps the time and the lives of the nodes, and hands each record to the rules that it concerns. Used once: read() the records in
 // order, then finish().
 class Judge : CheckerPart {
 public:
-    explicit Judge(CheckerState& state);
+    explicit Judge(CheckerState& state) : CheckerPart(state) {}
     void read(std::size_t index, const Record& record);
     void finish();
 
 private:
     void dispatch(const Record& record);
-    void readPrograms(const Record& record);
+    void show(const RuleFolds& folds, const Record& record);
     void nodeDown(const Record& record);
     void runEnd(const Record& record);
 
     RecordBounds bounds_{graph_, platform_, processesOf(*run_.scenario)};
     DataCopies copies_{graph_, platform_.nodeCount()};
-    std::vector<std::unique_ptr<RuleFold>> rules_;  // of programs and alerts
+    AddedRules added_ = rulesOfFeatures(state_, copies_);
     std::unique_ptr<RuleFold> systemRules_ = run_.scenario->system != nullptr ? run_.scenario->system->rules() : nullptr;
-    RecoveryRules recovery_{run_};
+    RecoveryRules recovery_{run_, added_.detectsEarly};
     FailureRules failureRules_{*run_.scenario};
-    ScalingRules scaling_{state_};
     TransferRules transfers_{state_, copies_};
-    AttemptRules attempts_{state_, copies_, scaling_, recovery_, failureRules_.wiped(), systemRules_ == nullptr};
+    AttemptRules attempts_{state_, copies_, recovery_, failureRules_.wiped(), systemRules_ == nullptr};
     std::unique_ptr<DeviceTally> devices_ = recordsDevicePhases(*run_.scenario) ? std::make_unique<DeviceTally>(*run_.scenario) : nullptr;
-    std::optional<ResidencyRules> residency_;
     bool ended_ = false, finished_ = false;
     bool anyKilled_ = false;  // at its time limit, before it was done
 };
 
-Judge::Judge(CheckerState& state) : CheckerPart(state) {
-    static const MessageLog kNothing;
-    if (run_.scenario->population != nullptr)
-        rules_ = rulesFor(*run_.scenario->population, run_.scenario->file.failures, nodes_.size(),
-                          run_.messages != nullptr ? *run_.messages : kNothing);
-    if (run_.scenario->part<AlertPlan>() != nullptr) rules_.push_back(alertRulesFor(*run_.scenario));
-    if (!run_.scenario->file.of<Privacy>().rules.empty())
-        for (const Message& violation : residency_.emplace(*run_.scenario).violationsAtStart()) blame("residency", violation.english());
-}
-
-void Judge::readPrograms(const Record& record) {
-    for (const std::unique_ptr<RuleFold>& rules : rules_) {
+void Judge::show(const RuleFolds& folds, const Record& record) {
+    for (const std::unique_ptr<RuleFold>& rules : folds) {
+        assert(rules != nullptr);
         rules->read(state_.index, record);
         if (!rules->breaches.empty()) takeBreaches(*rules);
     }
@@ -84,12 +76,11 @@ void Judge::read(std::size_t index, const Record& record) {
         blame("record", "a record names a task, data object, node, link or process that does not exist");
         return;
     }
-    if (residency_)
-        if (const Message violation = residency_->violationIn(record); !violation.empty()) blame("residency", violation.english());
+    show(added_.first, record);
     attempts_.readRetries(record);
     recovery_.read(index, record);
     if (!recovery_.breaches.empty()) takeBreaches(recovery_);
-    if (run_.scenario->part<StorageLayout>() != nullptr) transfers_.readStorage(record);
+    show(added_.afterRecovery, record);
     if (systemRules_) {
         systemRules_->read(index, record);
         takeBreaches(*systemRules_);
@@ -108,7 +99,7 @@ void Judge::dispatch(const Record& record) {
         case RecordKind::workBegin:
         case RecordKind::workEnd:
             attempts_.apply(record);
-            return readPrograms(record);
+            return show(added_.ofProcesses, record);
         case RecordKind::transferBegin:
             return transfers_.transferBegin(record);
         case RecordKind::transferEnd:
@@ -120,16 +111,16 @@ void Judge::dispatch(const Record& record) {
             return copies_.remove(record.data(), record.node());
         case RecordKind::nodeOrdered:
         case RecordKind::nodeCordoned:
-            scaling_.readScaling(record);
-            return readPrograms(record);
+            show(added_.ofNodes, record);
+            return show(added_.ofProcesses, record);
         case RecordKind::scaleStep:
-            return scaling_.checkStep(record);
+            return show(added_.ofNodes, record);
         case RecordKind::nodeDown:
             return nodeDown(record);
         case RecordKind::nodeUp:
-            scaling_.readScaling(record);
+            show(added_.ofNodes, record);
             state_.nodes[record.subject].up = true;
-            return readPrograms(record);
+            return show(added_.ofProcesses, record);
         case RecordKind::limitReached:
             anyKilled_ = true;
             return;
@@ -149,15 +140,15 @@ void Judge::dispatch(const Record& record) {
         case RecordKind::messageSent:
         case RecordKind::messageArrived:
         case RecordKind::messageLost:
-            return readPrograms(record);
+            return show(added_.ofProcesses, record);
         default:
             return attempts_.apply(record);
     }
 }
 
 void Judge::nodeDown(const Record& record) {
-    scaling_.readScaling(record);
-    readPrograms(record);
+    show(added_.ofNodes, record);
+    show(added_.ofProcesses, record);
     NodeLife& node = state_.nodes[record.subject];
     if (!node.up) return;
     node.up = false;
@@ -168,7 +159,7 @@ void Judge::nodeDown(const Record& record) {
 }
 
 void Judge::runEnd(const Record& record) {
-    readPrograms(record);
+    show(added_.ofProcesses, record);
     ended_ = true;
     finished_ = record.subject == static_cast<std::uint32_t>(Outcome::finished);
     if (finished_) attempts_.checkAllCommitted();
@@ -180,11 +171,12 @@ void Judge::finish() {
     takeBreaches(recovery_);
     failureRules_.finish();
     takeBreaches(failureRules_);
-    if (systemRules_) rules_.push_back(std::move(systemRules_));
-    for (const std::unique_ptr<RuleFold>& rules : rules_) {
-        rules->finish();
-        takeBreaches(*rules);
-    }
+    if (systemRules_) added_.ofProcesses.push_back(std::move(systemRules_));
+    for (const RuleFolds* folds : {&added_.first, &added_.afterRecovery, &added_.ofNodes, &added_.ofProcesses})
+        for (const std::unique_ptr<RuleFold>& rules : *folds) {
+            rules->finish();
+            takeBreaches(*rules);
+        }
     if (!finished_) attempts_.checkNoneOutlivesNode();
     const bool drawnTimes = !run_.scenario->file.failures.stragglers.empty();  // a factor may be below 1
     if (finished_ && run_.world == WorldKind::simulated && run_.scenario->system == nullptr && !anyKilled_ && !drawnTimes)

@@ -24,7 +24,7 @@ struct Violation {
 // workload is above its limit; a state is saved before it is read;
 // where tasks share cores, an attempt commits when its shares add up to its work; a finished run
 // committed every task; makespan at least both lower bounds (simulated runs); nothing happens after the time limit; the rules of
-// programs hold (process_rules.h). Of a run recorded as `tasks` the rules about data and transfers are left out; one recorded as
+// features hold (added_rules.h). Of a run recorded as `tasks` the rules about data and transfers are left out; one recorded as
 // `none` says nothing.
 std::vector<Violation> checkTrace(const Run& run, std::size_t limit = 20);
 

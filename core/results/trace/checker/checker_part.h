@@ -12,6 +12,7 @@ struct NodeLife {
     bool up = true;
     std::uint32_t life = 0;  // how often the node has gone down
     Time downSince;
+    Time cordonedSince = Time::never();  // set only while it is up, by AddedRules::ofNodes
 };
 
 struct CheckerState {

@@ -4,23 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "core/features/storage/storage_layout.h"
+#include "core/model/record/storage_records.h"
 
 namespace loom {
-
-void TransferRules::readStorage(const Record& record) {
-    const StorageLayout& layout = *run_.scenario->part<StorageLayout>();
-    if (!storeRules_) {
-        storeRules_.emplace(layout);
-        for (const StoredFile& file : layout.files)
-            if (file.initial && file.data.valid()) copies_.store(file.data);
-    }
-    storeRules_->read(record);
-    for (const StorageBreach& breach : storeRules_->takeBreaches()) blame(breach.rule, breach.text);
-    if (record.kind != RecordKind::fileChanged || record.subject >= layout.files.size()) return;
-    const DataId data = layout.files[record.subject].data;
-    if (data.valid() && fileChangeOf(record) == FileChange::written) copies_.store(data);
-}
 
 void TransferRules::transferBegin(const Record& record) {
     if (open_.find(record) != nullptr)

@@ -1,9 +1,8 @@
-// The checker's rules for transfers and stored files: where data comes from, and which failures end a transfer.
+// The checker's rules for transfers: where data comes from, and which failures end a transfer.
 #pragma once
 
 #include <set>
 
-#include "core/features/storage/storage_rules.h"
 #include "core/results/trace/checker/checker_part.h"
 #include "core/results/trace/data_copies.h"
 #include "core/results/trace/transfer_table.h"
@@ -13,7 +12,6 @@ namespace loom {
 class TransferRules : CheckerPart {
 public:
     TransferRules(CheckerState& state, DataCopies& copies) : CheckerPart(state), copies_(copies) {}
-    void readStorage(const Record& record);
     void transferBegin(const Record& record);
     void transferEnd(const Record& record);
     void linkChanged(const Record& record);
@@ -26,7 +24,6 @@ private:
         Time began;
     };
     DataCopies& copies_;
-    std::optional<StorageRules> storeRules_;  // from the first record of a run with a store
     TransferTable open_;                      // indices into flights_
     std::vector<Flight> flights_;
     std::set<LinkId> cut_;  // links that are down

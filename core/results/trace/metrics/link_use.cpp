@@ -6,11 +6,11 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
-#include "core/systems/system_flows.h"
+#include "core/extension/core_feature.h"
+#include "core/model/record/storage_records.h"
 #include "core/results/trace/metrics/metrics_series.h"
 #include "core/results/trace/record_fits.h"
+#include "core/systems/system_flows.h"
 
 namespace loom {
 
@@ -28,7 +28,7 @@ void eachCrossing(const Run& run, Take take) {
     const TaskGraph& graph = *run.scenario->graph;
     const Platform& platform = *run.scenario->platform;
     const RecordBounds bounds(graph, platform);
-    const std::size_t blocks = run.scenario->part<StorageLayout>() != nullptr ? run.scenario->part<StorageLayout>()->blockCount() : 0;
+    const StoredBlocks blocks = firstAnswer(coreFeatures(), &CoreFeature::storedBlocks, *run.scenario).value_or(StoredBlocks());
     std::vector<LinkId> route;
     std::map<std::array<std::uint32_t, 3>, Time> begins;  // only where nodes move: a transfer keeps its first route
     const auto beginOf = [&](const Record& record) {
@@ -52,9 +52,9 @@ void eachCrossing(const Run& run, Take take) {
         }
         const bool moves = record.kind == RecordKind::transferBegin || record.kind == RecordKind::transferEnd ||
                            record.kind == RecordKind::transferLost;
-        const bool ofBlock = record.kind == RecordKind::blockFlow && record.subject < blocks && record.a != record.b;
-        if (!(ofBlock || (moves && (blocks == 0 || record.extra != kReadFromStore))) || !bounds.fit(record)) continue;
-        const double bytes = ofBlock ? run.scenario->part<StorageLayout>()->copyBytes(record.subject) : graph.dataBytes(record.data());
+        const bool ofBlock = record.kind == RecordKind::blockFlow && record.subject < blocks.count && record.a != record.b;
+        if (!(ofBlock || (moves && (blocks.count == 0 || record.extra != kReadFromStore))) || !bounds.fit(record)) continue;
+        const double bytes = ofBlock ? blocks.bytesOfCopy(record.subject) : graph.dataBytes(record.data());
         if (ofBlock) record.kind = transferKindOf(flowStepOf(record));
         cross(record, bytes);
     }

@@ -7,20 +7,20 @@
 #include <utility>
 #include <vector>
 
+#include "core/extension/core_feature.h"
 #include "core/model/graph/graph_measures.h"
+#include "core/results/trace/held_parts.h"
+#include "core/results/trace/metrics/abandoned_cores.h"
+#include "core/results/trace/metrics/core_account.h"
+#include "core/results/trace/metrics/metrics_saves.h"
+#include "core/results/trace/metrics/metrics_series.h"
+#include "core/results/trace/metrics/response_times.h"
+#include "core/results/trace/record_fits.h"
+#include "core/results/trace/task_fates.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/systems/system.h"
 #include "core/systems/system_flows.h"
 #include "core/systems/system_records.h"
-#include "core/results/trace/metrics/abandoned_cores.h"
-#include "core/results/trace/metrics/core_account.h"
-#include "core/results/trace/held_parts.h"
-#include "core/results/trace/metrics/metrics_saves.h"
-#include "core/results/trace/metrics/metrics_series.h"
-#include "core/features/ranks/results/rank_work.h"
-#include "core/results/trace/record_fits.h"
-#include "core/results/trace/metrics/response_times.h"
-#include "core/results/trace/task_fates.h"
 
 namespace loom {
 
@@ -341,7 +341,7 @@ void countWork(const Run& run, Tally& tally, Metrics& metrics) {
         metrics.transfers = static_cast<std::size_t>(run.totals.transfers);
         metrics.bytesMoved = run.totals.bytesMoved;
     }
-    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores()) countWorkOfRanks(run, metrics);
+    callEach(coreFeatures(), &CoreFeature::correctWork, run, metrics);
 }
 
 }  // namespace
