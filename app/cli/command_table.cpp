@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <sstream>
 
+#include "app/cli/cli_feature.h"
 #include "app/common/desktop_options.h"
-#include "core/files/export/exporter.h"
 #include "core/model/platform/topologies.h"
 #include "core/results/measures/measures.h"
 #include "core/scenario/cluster/compute_models.h"
@@ -31,12 +31,6 @@ std::vector<std::string> platformNames() {
     return names;
 }
 
-std::vector<std::string> exportNames() {
-    std::vector<std::string> names;
-    for (const Exporter& exporter : exporters()) names.push_back(exporter.name);
-    return names;
-}
-
 // "TEXT:{full,tasks,none}" is how the parser calls a value that must be one of these.
 std::vector<std::string> choicesOf(const std::string& type) {
     const std::size_t open = type.find('{'), close = type.find('}');
@@ -55,9 +49,8 @@ std::vector<std::string> wordsOf(const std::string& name, const std::string& com
     if (name == "--compute" || command == "compute") return namesOf(computeRegistry());
     if (name == "--kernel" || command == "kernels") return namesOf(kernelRegistry());
     if (name == "WORKLOAD" || command == "workloads") return namesOf(workloadRegistry());
-    if (name == "--metric" || name == "--minimise" || command == "metrics") return measureNames();
-    if (name == "--to") return exportNames();
-    return {};
+    if (name == "--metric" || command == "metrics") return measureNames();
+    return firstAnswer(cliFeatures(), &CliFeature::completionsOf, name);
 }
 
 // Whether the option also takes a file: a scheduler may be a script, and a platform may be a file.

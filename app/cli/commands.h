@@ -1,7 +1,9 @@
 // The commands behind `clusterloom`, and the options that several files share.
 #pragma once
 
+#include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/cli/common/arguments.h"
@@ -19,7 +21,6 @@ struct RunOptions {
     std::vector<std::string> measures{};  // printed instead of the summary
     bool steps = false;                   // list every step of the autoscaler
     bool remedies = false;                // look for them whatever the size of the run
-    std::vector<std::string> numbers{};   // for `laws`: the arguments of the one law that `input` names
     std::string table{};                  // of a system: printed instead of the summary
 };
 struct RealOptions {
@@ -34,21 +35,36 @@ struct RealOptions {
     KeptFiles kept;
 };
 
-int runAllNetworks(RunOptions options);  // run with --network all
-
 // Runs a command whose options have been parsed, and returns the exit status.
 using CommandAction = int (*)(const CLI::App& command);
 // Adds a command's options, and as its footer any notes for --help. Returns null for a command that only holds others.
 using DeclareCommand = CommandAction(CLI::App& command);
 
-DeclareCommand declareRun, declareAnswers, declareFormulas, declareReal, declareReplay, declareHistory, declareCompare, declareSweep,
-    declareMerge, declareTournament, declarePlan, declareSchedule, declareExplain, declareDiverge, declareTies,
-    declareAdversary, declareFailures, declareDurability, declareAlerts, declareLabels, declareFrontier, declareAnswer,
-    declareInfo, declareValidate, declareGenerate, declareConvert, declareRoute, declareLesson, declareLessonList,
-    declareLessonNew, declareLessonCheck, declareLessonFill, declareLessonPrint, declareLessonExport, declareLessonResults,
-    declareRegistry, declareAutoscalers, declareProtocols,
-    declareMetrics, declareCompletion, declareManual, declareSearch, declareAssignment,
-    declareGrade;
+DeclareCommand declareRun, declareAnswers, declareFormulas, declareReal, declareReplay, declareSchedule, declareExplain,
+    declareDiverge, declareFailures, declareInfo, declareValidate, declareRoute, declareMetrics, declareCompletion, declareManual;
+
+struct CommandRow {
+    const char* name;  // "lesson new" is a subcommand of "lesson", whose row comes first
+    DeclareCommand* declare;
+    const char* summary;
+    // One on each line. tests/cli/options_test.py runs them in order, but only parses those with mpirun or a PLACEHOLDER.
+    const char* examples;
+    const char* alias = nullptr;  // an earlier name
+    bool usesRanks = false;       // under mpirun; else rank 0 works alone
+    std::string_view group = {};  // its heading in --help; see inGroup()
+};
+
+inline constexpr std::string_view kRunGroup = "Run one scenario";
+inline constexpr std::string_view kStudyGroup = "Compare and plan with many runs";
+inline constexpr std::string_view kSchedulerGroup = "Understand a scheduler";
+inline constexpr std::string_view kReliabilityGroup = "Reliability and monitoring";
+inline constexpr std::string_view kFileGroup = "Files";
+inline constexpr std::string_view kTeachingGroup = "Teaching";
+inline constexpr std::string_view kReferenceGroup = "Reference";
+
+std::vector<CommandRow> inGroup(std::string_view group, std::span<const CommandRow> rows);
+// Null for an unknown name, and for an alias.
+const CommandRow* findCommand(std::string_view name);
 
 // Adds all commands. The one that runs stores its exit status in `status`.
 // Only the command that `firstWord` names gets its options where that is enough, which saves a tenth of a short run.

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <string>
 
+#include "core/base/ranges.h"
 #include "core/base/result.h"
 #include "core/io/text/text_escape.h"
 #include "core/scenario/operations/billing_examples.h"
@@ -72,13 +73,11 @@ void addOverrides(CLI::App& command, Overrides& overrides) {
 }
 
 void addKeptFiles(CLI::App& command, KeptFiles& kept) {
-    command.add_option("--trace", kept.traceFile, "write a Chrome/Perfetto trace")->transform(outputFile());
-    command.add_option("--save", kept.saveFile, "save the run (.loom); see 'clusterloom replay' and 'clusterloom convert'")
-        ->transform(outputFile());
-    command.add_option("--report", kept.reportFile, "write a self-contained HTML report")->transform(outputFile());
-    command.add_option("--player", kept.playerFile, "write an HTML page that plays and explains the run")
-        ->transform(outputFile());
-    addLanguage(command, kept.language);
+    const std::vector<KeptFormat>& formats = keptFormats();
+    kept.paths.resize(formats.size());
+    for (std::size_t i = 0; i < formats.size(); ++i)
+        command.add_option(formats[i].option, kept.paths[i], formats[i].help)->transform(outputFile());
+    if (ranges::any_of(formats, [](const KeptFormat& format) { return format.hasLanguage; })) addLanguage(command, kept.language);
     kept.command = typedCommand();
 }
 

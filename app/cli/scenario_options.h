@@ -20,23 +20,7 @@ void addSurroundings(CLI::App& command, Overrides& overrides);
 // addSurroundings(), --scheduler and --system.
 void addOverrides(CLI::App& command, Overrides& overrides);
 
-// --trace, --save, --report and --player.
+// The options of keptFormats(), such as --save.
 void addKeptFiles(CLI::App& command, KeptFiles& kept);
-
-// The options that compare and sweep share.
-template <class Options>
-void addGridOptions(CLI::App& command, Options& options) {
-    addText(command, "--schedulers,--scheduler", options.schedulers, "comma-separated schedulers, or 'all'");
-    addText(command, "--networks,--network", options.networks, "comma-separated network models, or 'all'");
-    addConditions(command, options.overrides);
-    command.add_option("--repeat,--seeds", options.repeat, "seeds per case, for a 95 % interval (default: 1)")
-        ->transform(wholeNumber(1, 100'000));
-    addRepeatable(command, "--metric,--measure", options.measures,
-                  "add this metric as a column, with its 95 % interval; repeatable; see 'clusterloom metrics'");
-    addJobs(command, options.jobs);
-    addJson(command, options.json);
-    command.add_flag("--csv", options.csv, "print CSV with a header row");
-    command.add_flag("--times", options.times, "add each row's processor time to JSON and CSV; it varies from run to run");
-}
 
 }  // namespace loom::cli

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/model/process/program.h"
 #include "core/model/platform/platform.h"
 #include "core/scenario/cluster/network_models.h"
 #include "core/schedule/scheduler.h"
@@ -136,8 +136,10 @@ std::string hintForNoFile(const std::string& word) {
     const Home home = homeOf(word);
     if (*home.noun == '\0') {
         std::vector<std::string> names;
-        for (const auto* table : {&workloadRegistry(), &programEntries()})
-            for (const RegistryEntry& entry : *table) names.push_back(entry.name);
+        for (const RegistryEntry& entry : workloadRegistry()) names.push_back(entry.name);
+        for (const CliFeature& feature : cliFeatures())
+            if (feature.namedScenarios != nullptr)
+                for (const RegistryEntry& entry : feature.namedScenarios()) names.push_back(entry.name);
         const std::string name = word.substr(0, word.find('['));
         return name.find_first_of("./") == std::string::npos ? didYouMean(name, names).english() : "";
     }

@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "core/base/function.h"
@@ -75,9 +76,7 @@ std::string adviceOnOption(const CLI::App& command, const std::string& name) {
     const auto has = [&](const char* option) { return command.get_option_no_throw(option) != nullptr; };
     if (name == "--out" && has("--save")) return "did you mean '--save'?";
     if (name == "--out" && has("--csv")) return "this command prints its table: --csv > FILE";
-    if (name == "--networks" && command.get_name() == "tournament")
-        return "a tournament has one network model: write --network MODEL, and hold one for each";
-    return {};
+    return firstAnswer(cliFeatures(), &CliFeature::adviceOnOption, command.get_name(), name);
 }
 
 }  // namespace

@@ -47,12 +47,6 @@ void addLanguage(CLI::App& command, std::string& language, const char* help = "l
 // In every command of `app` that takes lists, "--scheduler a --scheduler b" becomes "--schedulers a,b"; platforms and networks too.
 void joinRepeatedLists(CLI::App& app);
 
-inline constexpr const char* kWhichStudy =
-    "Which of the three:\n"
-    "  compare     a first look at schedulers; its tests take the cases as a sample of others like them\n"
-    "  sweep       how a result changes with a number, such as nodes or bandwidth\n"
-    "  tournament  a ranking to publish, with file, figures and citation; its tests hold for the chosen cases only\n\n";
-
 // An Error for the first option that the command does not have; it names the nearest one. Notes aliases for later errors.
 Status checkOptions(const CLI::App& command, const std::vector<std::string>& words);
 

@@ -3,8 +3,10 @@
 #include <cstdio>
 #include <filesystem>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/usage.h"
@@ -12,13 +14,11 @@
 #include "core/import/importer.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/results/faults/plan_messages.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/setting_text.h"
 #include "core/scenario/cluster/stock_platforms.h"
 #include "core/workloads/registry.h"
-#include "sim/features/planning/subject.h"
 
 namespace loom::cli {
 
@@ -55,7 +55,8 @@ Status checkNoSettings(const Overrides& overrides, const std::string& what) {
 
 Result<ScenarioFile> scenarioOfWord(const std::string& word) {
     const Result<Spec> spec = parseSpec(word);
-    if (!isFile(word) && namesProtocol(word)) return protocolScenario(word);
+    if (!isFile(word))
+        if (std::optional<Result<ScenarioFile>> named = firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, word)) return std::move(*named);
     if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, Message("workload"))) return loadScenarioFile(word);
     ScenarioFile file;
     file.name = spec->text();
@@ -66,7 +67,7 @@ Result<ScenarioFile> scenarioOfWord(const std::string& word) {
 
 ScenarioInput openInput(const std::string& path) {
     Result<ScenarioFile> file = scenarioOfWord(path);
-    if (!file && !isFile(path) && !namesProtocol(path)) return {path, path, Error{path, {}, Message("%1%2", {file.error().cause, hintForNoFile(path)})}};
+    if (!file && !isFile(path) && !firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, path)) return {path, path, Error{path, {}, Message("%1%2", {file.error().cause, hintForNoFile(path)})}};
     if (!file) return {path, path, file.error().in(path)};
     const std::string title = titleOf(path);
     if (file->name.empty() || (title != std::filesystem::path(path).stem() && isWorkloadAlone(*file, path))) file->name = title;
@@ -76,8 +77,9 @@ ScenarioInput openInput(const std::string& path) {
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides) {
     std::vector<Spec> none;
     Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, kCommandLine);
-    if (scenario && asksPeople((*scenario)->file)) warnOfUnused("--network", "items and answers take no time on a network");
-    if (scenario && (*scenario)->graph->taskCount() == 0) warnOfUnused("--scheduler", "the scenario has no tasks");
+    if (!scenario) return scenario;
+    if (const char* why = firstAnswer(cliFeatures(), &CliFeature::whyNetworkIsUnused, **scenario)) warnOfUnused("--network", why);
+    if ((*scenario)->graph->taskCount() == 0) warnOfUnused("--scheduler", "the scenario has no tasks");
     return scenario;
 }
 

@@ -2,21 +2,30 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "core/results/trace/run.h"
 
 namespace loom::cli {
 
-// What is kept of one run besides what is printed; empty = nothing.
+// What is kept of one run besides what is printed.
 struct KeptFiles {
-    std::string traceFile;    // Chrome trace
-    std::string saveFile;     // saved run (.loom)
-    std::string reportFile;   // HTML
-    std::string playerFile;   // HTML that plays
-    std::string language = "en";  // of both: en or zh
-    std::string command;      // as typed
-    [[nodiscard]] bool any() const { return !traceFile.empty() || !saveFile.empty() || !reportFile.empty() || !playerFile.empty(); }
+    std::vector<std::string> paths;  // by keptFormats(), or none at all; an empty one is not written
+    std::string language = "en";     // of pages: en or zh
+    std::string command;             // as typed
+    [[nodiscard]] bool any() const;
 };
+
+// An option that names a file to keep.
+struct KeptFormat {
+    const char* option;
+    const char* help;
+    Status (*write)(const Run&, const std::string& path, const KeptFiles&);
+    bool hasLanguage = false;
+    bool needsRegularFile = false;  // it cannot be written to a pipe or a device
+};
+// In the order in which they are written.
+const std::vector<KeptFormat>& keptFormats();
 
 // Refuses, before anything is simulated, files that cannot be written, and what could not be told apart from the JSON on standard
 // output.

@@ -1,21 +1,17 @@
 #include "app/cli/common/launched.h"
 
-#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
 #include <optional>
-#include <string_view>
 
+#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
-#include "core/base/ranges.h"
 #include "sim/parallel/processes/mpi_group.h"
 
 namespace loom::cli {
 
 namespace {
-
-constexpr std::array<std::string_view, 3> kCommandsOfRanks = {"real", "sweep", "plan"};
 
 struct LaunchedRank {
     std::optional<MpiLaunch> launch = findMpiLaunch([](const char* name) { return std::getenv(name); });
@@ -50,7 +46,8 @@ Result<ProcessGroup*> joinRanks() {
 bool beginRank(const std::string& command) {
     LaunchedRank& self = launchedRank();
     if (!self.launch) return true;
-    self.awaited = ranges::find(kCommandsOfRanks, command) != kCommandsOfRanks.end();
+    const CommandRow* row = findCommand(command);
+    self.awaited = row != nullptr && row->usesRanks;
     if (!isFirstRank()) {
         keepQuiet();
         return self.awaited;

@@ -7,10 +7,10 @@
 #include <set>
 #include <utility>
 
+#include "app/cli/cli_feature.h"
 #include "core/io/report/write_data.h"
 #include "core/io/report/write_text.h"
 #include "core/io/text/text_escape.h"
-#include "core/features/studies/tournament_file.h"
 
 namespace loom::cli {
 
@@ -39,7 +39,7 @@ std::string oneLine(const std::string& text) {
 
 Status checkOutput(const std::string& path, bool json) {
     if (json && path == "/dev/stdout") return failure("--json and the file cannot both go to standard output");
-    if (isTournamentFile(path)) return Error{path, {}, Message("is a saved tournament and would be lost; write to another file")};
+    if (const Message why = firstAnswer(cliFeatures(), &CliFeature::whyNotReplaceable, path); !why.empty()) return Error{path, {}, why};
     return Done{};
 }
 

@@ -26,7 +26,7 @@ inline const Caller kCommandLine{true, reportWarning};
 // From now on nothing is printed: another process speaks for this one.
 void keepQuiet();
 std::optional<Error> unreportedError();  // the first since then
-// Asked before any file is written. With --json nothing else may go to standard output, and nothing replaces a tournament.
+// Asked before any file is written. With --json nothing else may go to standard output, and features may protect their files.
 Status checkOutput(const std::string& path, bool json);
 // An error about the option `name` also gives the alias that the user typed: "--stops/--interruptions: ...".
 void noteTypedAlias(const std::string& name, const std::string& alias);

@@ -1,22 +1,11 @@
 #include "app/cli/common/run_report.h"
 
-#include <cstdio>
-#include <optional>
-#include <utility>
-
+#include "app/cli/cli_feature.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
-#include "core/model/process/json_body.h"
-#include "core/features/programs/protocols/script/program_script.h"
-#include "core/import/formats.h"
-#include "core/results/sections/check_sections.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
-#include "core/systems/system.h"
 #include "core/results/trace/words.h"
-#include "sim/features/planning/calibrate/past_replay.h"
-#include "sim/features/planning/round_values.h"
-#include "sim/features/planning/plan_data.h"
 
 namespace loom::cli {
 
@@ -95,51 +84,12 @@ ReportSection runHeading(const RunSectionInput& input) {
     return section;
 }
 
-// Waits and utilisation beside those of the log. Programs get them in the object "recorded".
-ReportSection recordedWaitsSection(const RunSectionInput& input) {
-    const std::optional<PastComparison> found = compareWithPast(input.run());
-    if (!found) return {};
-    const PastComparison& past = *found;
-    ReportSection section;
-    section.data = recordedSection(input.scenario().recorded.get(), {}, input.measures.metrics().makespan).data;
-    ReportTable table = ReportTable::ofFacts(Text("waits in reality"));
-    const auto add = [&](const char* key, const char* title, NumberFormat format, double recorded, double simulated) {
-        table.add({title, Message("%1 (simulated: %2)", {format(recorded), format(simulated)})});
-        section.data["recorded"][key] = ReportValue::object({{"recorded", recorded}, {"simulated", simulated}});
-    };
-    add("meanWait", "recorded mean wait", seconds, past.all.recordedWait, past.all.simulatedWait);
-    add("p95Wait", "recorded wait, 95th percentile", seconds, past.all.recordedP95Wait, past.all.simulatedP95Wait);
-    if (past.onGpus.jobs > 0)
-        add("meanWaitForGpus", "recorded mean wait of jobs with GPUs", seconds, past.onGpus.recordedWait,
-            past.onGpus.simulatedWait);
-    add("utilisation", "recorded utilisation", percentOf, past.recordedUtilisation, past.simulatedUtilisation);
-    section.table(std::move(table));
-    return section;
-}
-
-// How far the answer holds where a recorded job ran under other conditions.
-ReportSection whatIfSection(const RunSectionInput& input) {
-    const SystemPlan* plan = input.scenario().system.get();
-    if (!input.run().complete() || plan == nullptr || plan->evidence.recorded.empty()) return {};
-    const double makespan = input.measures.metrics().makespan, low = makespan / plan->errorFactor,
-                 high = makespan * plan->errorFactor;
-    const Evidence& evidence = plan->evidence;
-    ReportSection section;
-    section.line(Message("With the model's error, the time lies between %1 and %2.", {roughDuration(low), roughDuration(high)}));
-    section.details(evidence.sentences());
-    section.data["range"] = ReportValue::object({{"low", low}, {"high", high}});
-    section.data["evidence"] = planEvidenceData(evidence);
-    return section;
-}
-
 ReportSection runFooter(const RunSectionInput& input) {
     const Run& run = input.run();
     const std::string hash = fingerprint(*run.trace);
     const double memory = peakMemoryBytes();
     ReportSection section;
-    if (input.scenario().system == nullptr && input.scenario().report.importer == kSparkImporter.name)
-        section.line(
-            Text("This ran the log's tasks under a scheduler. --system spark runs them as Spark does, on the log's executors."));
+    section.line(firstAnswer(cliFeatures(), &CliFeature::closingHint, input.scenario()));
     section.paragraph(Message("fingerprint %1, %select{simulated|run for real}2 in %3, peak memory %4",
                               {hash, run.world == WorldKind::real, seconds(run.wallSeconds), bytesText(memory)}));
     section.data = ReportValue::object({{"records", run.trace->size()},
@@ -155,7 +105,7 @@ ReportSection runFooter(const RunSectionInput& input) {
 }  // namespace
 
 std::string clusterText(const Scenario& scenario) {
-    const bool sendsNothing = scenario.system != nullptr && scenario.system->system->family == SystemFamily::people;
+    const bool sendsNothing = firstAnswer(cliFeatures(), &CliFeature::whyNetworkIsUnused, scenario) != nullptr;
     return scenario.platform->description() + (sendsNothing ? "" : ", " + scenario.file.network.text() + " network");
 }
 
@@ -163,8 +113,7 @@ Report runReport(const RunSectionInput& input, const Report& advice) {
     Report report{ReportSection(), runHeading(input)};
     for (const RunSection& row : runSections())
         if (row.applies(input)) report.push_back(row.make(input));
-    report.push_back(recordedWaitsSection(input));
-    report.push_back(whatIfSection(input));
+    callEach(cliFeatures(), &CliFeature::addRunSections, input, report);
     report.insert(report.end(), advice.begin(), advice.end());
     report.push_back(runFooter(input));
     // A key keeps the place where it first appears, so the first section reserves the places.
@@ -176,29 +125,11 @@ Report runReport(const RunSectionInput& input, const Report& advice) {
 
 ReportValue runData(const RunMeasures& measures) { return dataOf(runReport({measures, ReportAudience::program})); }
 
-void printProgramOutput(const Run& run) {
-    constexpr std::size_t kMaxLines = 1000;
-    const Population* population = run.scenario->population.get();
-    if (population == nullptr || !population->hasJsonPrograms()) return;
-    for (std::size_t i = 0, lines = 0; i < run.trace->size(); ++i) {
-        const Record& record = (*run.trace)[i];
-        if (record.kind != RecordKind::valueSet) continue;
-        const Program& program = *population->programOf(record.process()).program;
-        if (program.script == nullptr || labelsOf(program, run.messages.get()).values[record.extra] != kPrintVariable) continue;
-        if (++lines > kMaxLines) return reportWarning(Message("only the first %1 printed lines are shown; the window has all", {kMaxLines}));
-        const std::string line = population->processes[record.subject].address + ": " + valueText(program, run.messages.get(), valueOf(record));
-        std::fprintf(stderr, "%s s %s\n", formatNumber(record.time.seconds(), 6).c_str(), oneLine(line).c_str());
-    }
-}
-
 int runStatus(const Run& run, const std::string& path, const RunMeasures* measures) {
-    if (run.complete() && isAlwaysChecked(*run.scenario))
-        if (const std::vector<ProgramCheck> checks = measures != nullptr ? measures->checks() : checkPrograms(run);
-            !checks.empty() && checks[0].validity != Validity::valid) {
-            const bool broke = checks[0].validity == Validity::invalid;
-            return reportError(failure("the check of '%1' %select{is undecided|failed}2", {checks[0].program, broke}).in(path), kRunFailed);
-        }
-    if (run.complete()) return kDone;
+    if (run.complete()) {
+        const Message why = firstAnswer(cliFeatures(), &CliFeature::failedCheck, run, measures);
+        return why.empty() ? kDone : reportError(failure(why).in(path), kRunFailed);
+    }
     if (run.outcome == Outcome::stopped) return reportError(Error{path, {}, run.failure}, kRunFailed);
     return reportError(Error{path,
                              {},

@@ -14,14 +14,11 @@ inline ReportAudience audienceOf(bool json) { return json ? ReportAudience::prog
 Report runReport(const RunSectionInput& input, const Report& advice = {});
 // The object of `run --json`.
 ReportValue runData(const RunMeasures& measures);
-// "8 nodes, max-min network"; of people, without the network.
+// "8 nodes, max-min network"; without the network where that is unused.
 std::string clusterText(const Scenario& scenario);
 
-// Writes what node programs gave to print() to standard error, with the time and the process.
-void printProgramOutput(const Run& run);
-
 // Prints `error: FILE: why` for a run that did not finish; the command's exit status.
-// `measures`, if given, spares checking the programs again.
+// `measures`, if given, spares checking the run again.
 int runStatus(const Run& run, const std::string& path, const RunMeasures* measures = nullptr);
 
 // The keys with which `answers --json` begins for every kind of job.

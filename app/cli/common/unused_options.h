@@ -8,6 +8,19 @@
 
 namespace loom::cli {
 
+// A rule that says when options have no effect. Its lists are separated by spaces.
+struct UnusedOptions {
+    std::string_view commands, options;
+    const char* reason;
+    std::string_view beside = {};  // warn only if one of these options is given
+    std::string_view unless = {};  // do not warn if one of these options is given
+};
+
+// The rule for commands that take --prices and --power with a scenario, and print no bill.
+constexpr UnusedOptions withoutBill(std::string_view commands) {
+    return {commands, "--prices --power", "this command shows no bill; 'run' does"};
+}
+
 // Makes every command of `app` warn, before it runs, of the options that it never uses or that others make pointless.
 // `app` must outlive all calls of warnOfUnused().
 void watchUnusedOptions(CLI::App& app);

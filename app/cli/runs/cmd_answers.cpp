@@ -1,12 +1,11 @@
 // The three answers of one scenario in one table: formula, simulation, real run.
 #include <utility>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
-#include "app/features/crowd/cli/real_crowd_report.h"
-#include "app/features/ranks/cli/real_ranks_report.h"
-#include "app/features/serving/cli/real_requests_report.h"
 #include "app/cli/common/run_report.h"
+#include "app/cli/runs/real_report.h"
 #include "app/cli/runs/steps_report.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
@@ -14,7 +13,6 @@
 #include "core/results/prediction/prediction_report.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scheduler_choice.h"
-#include "sim/features/crowd/driver/participant.h"
 #include "sim/real/real_run.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/same_job.h"
@@ -77,32 +75,6 @@ Report answersWithoutReal(const RunMeasures& simulated, const Message& why, bool
     report.back().data["notes"].add(why);
     if (json || simulated.run().scenario->system == nullptr)
         report.push_back(answerStepsSection(modelledAnswers(simulated.run()), Text("from formula to simulation")));
-    return report;
-}
-
-ReportValue realAnswerData(const RealReport& real, const Messages& notes) {
-    return ReportValue::object({{"real", real.measuredMakespan},
-                                {"predicted", real.predictedMakespan},
-                                {"error", real.relativeError},
-                                {"notes", notes}});
-}
-
-// The scenario's cluster, then the same job on this machine.
-Report answersWithRealRanks(const RunMeasures& simulated, const SameJob& job, bool json) {
-    Report report = modelledAnswersReport(simulated, json), ranks = realRanksReport(job);
-    ReportValue own = dataOf(ranks);
-    ReportValue& data = report.emplace_back().data = realAnswerData(job.real, job.notes);
-    data["sameJob"] = own["sameJob"];
-    data["ranks"] = own;
-    for (ReportSection& section : ranks) report.emplace_back().blocks = std::move(section.blocks);
-    return report;
-}
-
-Report answersWithRealRequests(const RunMeasures& simulated, const SameJob& job, bool json) {
-    Report report = modelledAnswersReport(simulated, json);
-    report.push_back(realRequestsSection(job));
-    report.back().data.merge(answerStepsSection(job.answers, {}).data);
-    report.back().data["real"] = job.real.measuredMakespan;
     return report;
 }
 
@@ -180,10 +152,14 @@ int answersOfSystem(const RunOptions& options, const RunMeasures& measures) {
         printReport(answersWithoutReal(measures, why, options.json), options.json);
         return runStatus(simulated, options.input);
     }
-    printReport((job->ranks ? answersWithRealRanks : answersWithRealRequests)(measures, *job, options.json), options.json);
+    // The scenario's cluster, then the same job on this machine.
+    Report report = modelledAnswersReport(measures, options.json);
+    const RealRunReport here = realSystemReport(*job);
+    report.emplace_back().data = here.answersData;
+    for (const ReportSection& section : here.sections) report.emplace_back().blocks = section.blocks;
+    printReport(report, options.json);
     const int status = runStatus(simulated, options.input);
-    if (status != kDone) return status;
-    return job->ranks ? realRanksStatus(*job, options.input) : runStatus(*job->real.run, options.input);
+    return status != kDone ? status : realSystemStatus(*job, here.wrong, options.input);
 }
 
 int answers(const RunOptions& options) {
@@ -194,7 +170,7 @@ int answers(const RunOptions& options) {
         watching(simulatedControl.progress, "simulating", [&] { return simulate(*scenario, simulatedControl); });
     if (!simulated) return reportError(simulated.error().in(options.input));
     if ((*simulated)->outcome == Outcome::cancelled) return runStatus(**simulated, options.input);
-    if (labelJobOf(**scenario) != nullptr) return answersOfCrowd(options, **simulated);
+    if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverAnswers, options, **simulated)) return *status;
     const RunMeasures measures(**simulated);
     if (const Status possible = checkRunsForReal(**scenario); !possible) {
         printReport(answersWithoutReal(measures, possible.error().cause, options.json), options.json);

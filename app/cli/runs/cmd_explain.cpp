@@ -3,9 +3,9 @@
 #include <cmath>
 #include <utility>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
-#include "app/cli/runs/system_report.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
 #include "core/base/ranges.h"
@@ -213,8 +213,8 @@ int explain(const ExplainOptions& options) {
         watching(control.progress, "simulating", [&] { return explainScenario(*scenario, *task, control); });
     if (!explained) return reportError(explained.error().in(options.input), kRunFailed);
     warnIfNotAsSaved(options.input, *explained->run);
-    if ((*scenario)->system != nullptr) {
-        printReport({explainUnderSystem(*explained->run, *task)}, options.json);
+    if (const Report own = firstAnswer(cliFeatures(), &CliFeature::explainTask, *explained->run, *task); !own.empty()) {
+        printReport(own, options.json);
         return kDone;
     }
     const TaskReasons& reasons = explained->reasons;

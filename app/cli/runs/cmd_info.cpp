@@ -1,27 +1,21 @@
-#include <cmath>
 #include <string_view>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/unused_options.h"
+#include "app/cli/feature_parts.h"
 #include "app/cli/scenario_options.h"
-#include "core/base/ranges.h"
-#include "core/features/crowd/model/label_job.h"
-#include "core/features/dataflow/model/dataflow.h"
 #include "core/model/graph/graph_measures.h"
 #include "core/model/graph/graph_summary.h"
 #include "core/import/importer.h"
-#include "core/features/crowd/model/crowd_platform.h"
-#include "core/features/ranks/model/rank_summary.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/models_in_use.h"
-#include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/workloads/system_job.h"
-#include "core/features/training/model/transformer.h"
 
 namespace loom::cli {
 
@@ -33,6 +27,7 @@ constexpr std::size_t kMostForAntichain = 2600;  // tasks; more take seconds
 struct WorkloadFacts {
     std::string kind, format;
     GraphSummary summary;
+    bool hasGraph = true;       // false where the tasks have neither work nor edges
     std::size_t antichain = 0;  // tasks none of which waits for another, at most; 0 = too many tasks to say
     std::uint64_t files = 0, bytes = 0;
     std::optional<double> recordedMakespan;
@@ -65,61 +60,17 @@ Result<WorkloadFacts> gatherWorkload(const std::string& path, const Assumptions&
     return facts;
 }
 
-// Of a job that is written as a dataflow.
-std::vector<std::pair<std::string, double>> dataflowFacts(const SystemJob* job) {
-    if (job == nullptr || !job->dataflow.exists() || job->vertices.exists()) return {};
-    const JobForm<Dataflow>::Made made = job->dataflow.get();
-    if (!made) return {};
-    const Dataflow& flow = **made;
-    double input = 0, shuffled = 0, stored = 0;
-    for (const Dataset& dataset : flow.datasets) input += dataset.isStored() ? dataset.totalBytes : 0;
-    for (const DataflowStage& stage : flow.stages) {
-        shuffled += stage.output == StageOutput::shuffle ? stage.outputBytes : 0;
-        stored += stage.output == StageOutput::store ? stage.outputBytes : 0;
+void gatherJob(const Scenario& scenario, bool standsAlone, WorkloadFacts& facts) {
+    JobFacts job;
+    callEach(cliFeatures(), &CliFeature::addJobFacts, scenario, job);
+    if (standsAlone && job.format) {
+        facts.kind = "workload";
+        facts.format = *job.format;
     }
-    return {{"jobs", static_cast<double>(flow.actions.size())}, {"stages", static_cast<double>(flow.stages.size())},
-            {"inputBytes", std::round(input)}, {"shuffleBytes", std::round(shuffled)}, {"outputBytes", std::round(stored)}};
+    const bool hasOwnFacts = !scenario.job->facts.empty();
+    facts.special = hasOwnFacts ? scenario.job->facts : job.figures;
+    facts.hasGraph = !hasOwnFacts && !job.items && !(scenario.system && scenario.system->ofRanks);
 }
-
-void addRankFacts(const Scenario& scenario, bool standsAlone, WorkloadFacts& facts) {
-    if (scenario.job == nullptr || !scenario.job->ranks.exists()) return;
-    // Both were made when the scenario was resolved.
-    const std::shared_ptr<const RankJob> job = *scenario.job->ranks.get();
-    const std::shared_ptr<const RankPrograms> programs = *job->programs(static_cast<std::uint32_t>(scenario.graph->taskCount()));
-    const RankSummary sum = summariseRanks(*programs);
-    if (standsAlone) facts.kind = "workload";
-    if (standsAlone) facts.format = job->format;
-    facts.special = {{"ranks", static_cast<double>(programs->ranks.size())}, {"operations", sum.operations},
-                     {"foldedOperations", sum.storedOperations}, {"messages", sum.messages}, {"messageBytes", sum.messageBytes},
-                     {"collectives", sum.collectives}, {"computeSeconds", sum.computeSeconds}, {"computeFlop", sum.computeFlop},
-                     {"savePoints", sum.savePoints}};
-}
-
-void addLabelFacts(const Scenario& scenario, bool standsAlone, WorkloadFacts& facts) {
-    if (scenario.job == nullptr || !scenario.job->labels.exists()) return;
-    const std::shared_ptr<const LabelJob> job = *scenario.job->labels.get();  // the plan was made of it
-    if (standsAlone) facts.kind = "workload";
-    if (standsAlone) facts.format = "label set";
-    const auto add = [&](const char* name, auto count) { facts.special.emplace_back(name, static_cast<double>(count)); };
-    add("items", job->items.size());
-    add("classes", job->classes.size());
-    add("itemsWithTruth", ranges::count_if(job->items, [](const LabelItem& item) { return item.truth != kNoLabel; }));
-    add("people", peopleCount(*scenario.platform));
-    add("labellingModels", job->models.size());
-    if (job->recorded != nullptr) add("recordedAnswers", job->recorded->votes.size());
-}
-
-void addModelFacts(const Scenario& scenario, WorkloadFacts& facts) {
-    if (scenario.job == nullptr || !scenario.job->training.exists()) return;
-    const std::shared_ptr<const TrainingJob> job = *scenario.job->training.get();
-    const auto* model = std::get_if<Transformer>(&job->model);
-    if (model == nullptr) return;
-    facts.special = {{"ranks", static_cast<double>(facts.summary.tasks)}, {"transformerWeights", std::round(totalWeights(*model))},
-                     {"activeWeights", std::round(activeWeights(*model))}, {"layers", model->layers}, {"width", model->width},
-                     {"heads", model->heads}, {"experts", model->experts}, {"sequence", model->sequence}};
-}
-
-bool hasOwnFacts(const Scenario& scenario) { return scenario.job != nullptr && !scenario.job->facts.empty(); }
 
 Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {
     Result<ScenarioFile> file = scenarioOfWord(path);
@@ -140,14 +91,10 @@ Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides
     facts.recordedMakespan = (*scenario)->recordedMakespan;
     facts.begins = (*scenario)->file.begins ? (*scenario)->file.begins : (*scenario)->recordedBegin;
     facts.scenario = *scenario;
-    facts.special = dataflowFacts((*scenario)->job.get());
     facts.recorded = (*scenario)->recorded;
     facts.report = (*scenario)->report;
     facts.warnings = (*scenario)->warnings;
-    addRankFacts(**scenario, isWorkloadAlone(*file, path), facts);
-    addLabelFacts(**scenario, isWorkloadAlone(*file, path), facts);
-    addModelFacts(**scenario, facts);
-    if (hasOwnFacts(**scenario)) facts.special = (*scenario)->job->facts;
+    if ((*scenario)->job != nullptr) gatherJob(**scenario, isWorkloadAlone(*file, path), facts);
     return facts;
 }
 
@@ -171,13 +118,8 @@ struct FactList {
 };
 
 void addGraphFacts(FactList& list, const WorkloadFacts& facts) {
-    const Scenario* scenario = facts.scenario.get();
-    // The tasks of ranks and of people have neither work nor edges.
-    const bool hasGraph =
-        scenario == nullptr || !((scenario->system && scenario->system->ofRanks) || isForPeople(scenario->file.workload) ||
-                                 hasOwnFacts(*scenario));
     const auto add = [&](const char* key, const char* title, const ReportCell& cell) {
-        list.add(key, hasGraph ? title : "", cell);
+        list.add(key, facts.hasGraph ? title : "", cell);
     };
     const GraphSummary& summary = facts.summary;
     add("tasks", "tasks", summary.tasks);
@@ -189,7 +131,7 @@ void addGraphFacts(FactList& list, const WorkloadFacts& facts) {
     add("levels", "levels", summary.levels);
     add("maxLevelWidth", "widest level", summary.maxLevelWidth);
     if (facts.antichain > 0) add("antichain", "tasks that can run at once", facts.antichain);
-    if (!hasGraph && facts.special.empty()) list.add("", "ranks", summary.tasks);
+    if (!facts.hasGraph && facts.special.empty()) list.add("", "ranks", summary.tasks);
 }
 
 void addScenarioFacts(FactList& list, const Scenario& scenario) {
@@ -259,10 +201,11 @@ int infoOfPlatform(const std::string& word, const std::string& format, bool json
                   ReportValue::object({{"kind", "platform"}})};
     list.add("format", "format", format);
     list.add("hosts", "computing nodes", hosts);
-    if (const std::string people = peopleByKind(*platform); !people.empty()) list.add("", "people among them", people);
+    const std::optional<NodeGroupFact> group = firstAnswer(cliFeatures(), &CliFeature::describeNodeGroup, *platform);
+    if (group) list.add("", group->title, group->text);
     list.add("cores", "cores", platform->totalCores());
     if (gpus > 0) list.add("gpus", "GPUs", gpus);
-    if (const std::size_t people = peopleCount(*platform); people > 0) list.add("people", "", people);
+    if (group) list.add(group->key, "", group->count);
     list.add("links", "links (directions)", platform->linkCount());
     list.add("speed", "speed of all cores", ReportCell(speed, formatQuantity(speed, Dimension::speed)));
     list.data["storage"] = nullptr;

@@ -1,19 +1,16 @@
 #include <optional>
 #include <utility>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/kept_files.h"
 #include "app/cli/common/launched.h"
 #include "app/cli/common/output.h"
-#include "app/features/crowd/cli/real_crowd_report.h"
-#include "app/features/programs/cli/real_external.h"
-#include "app/features/ranks/cli/real_ranks_report.h"
-#include "app/features/serving/cli/real_requests_report.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/watched.h"
+#include "app/cli/runs/real_report.h"
 #include "app/cli/scenario_options.h"
 #include "core/results/sections/run_sections.h"
-#include "sim/features/crowd/driver/participant.h"
 #include "sim/real/real_run.h"
 #include "sim/real/system_runs.h"
 #include "sim/session/measured_run.h"
@@ -139,15 +136,17 @@ int realSystem(const RealOptions& options, const Scenario& scenario, ProcessGrou
     if (!isFirstRank()) return kDone;
     if (!job->real.run) return reportError(failure("the run was cancelled").in(options.input), kRunFailed);
     const Status kept = keep(*job->real.run, options.kept);
-    Report report = job->ranks ? realRanksReport(*job) : Report{realRequestsSection(*job)};
+    RealRunReport here = realSystemReport(*job);
+    Report& report = here.sections;
     if (options.answers) report.back().data["answers"] = itemAnswersData(job->real.results);
     if (options.json) report.emplace(report.begin())->data = runData(RunMeasures(*job->real.run));
     printReport(report, options.json);
     if (!kept) return reportError(kept.error());
-    return job->ranks ? realRanksStatus(*job, options.input) : runStatus(*job->real.run, options.input);
+    return realSystemStatus(*job, here.wrong, options.input);
 }
 
-int real(const RealOptions& options) {
+int real(const RealOptions& options, const CLI::App& parsed) {
+    if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverReal, options, parsed)) return *status;
     const KeptFiles kept = isFirstRank() ? options.kept : KeptFiles{};
     if (const Status alone = checkKept(kept, options.json); !alone) return reportError(alone.error());
     const Result<ScenarioPtr> scenario = realScenario(options);
@@ -155,7 +154,7 @@ int real(const RealOptions& options) {
     if (const Status free = checkKept(kept, options.input, **scenario); !free) return reportError(free.error());
     const Result<ProcessGroup*> ranks = ranksFor(options, **scenario);
     if (!ranks) return reportError(ranks.error());
-    if (labelJobOf(**scenario) != nullptr) return isFirstRank() ? realCrowd(options, *scenario) : kDone;
+    if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverRealScenario, options, *scenario)) return *status;
     return realSystemOf(**scenario) != nullptr ? realSystem(options, **scenario, *ranks) : realTasks(options, *scenario, *ranks);
 }
 
@@ -163,7 +162,6 @@ int real(const RealOptions& options) {
 
 CommandAction declareReal(CLI::App& command) {
     static RealOptions options;
-    static std::string external, logFolder;
     addInput(command, options.input);
     addOverrides(command, options.overrides);
     command.add_option("--workers", options.workers,
@@ -173,14 +171,12 @@ CommandAction declareReal(CLI::App& command) {
     command.add_option("--kernel", options.kernel, "spin, matrix or inference[...]; see 'clusterloom kernels'");
     command.add_option("--images", options.images, "folder of images for the inference kernel");
     command.add_flag("--answers", options.answers, "with --json: every item's answer");
-    CLI::Option* exec = command.add_option("--exec", external, "start this command on each node; it speaks Maelstrom's protocol, and the "
-                                           "input may be a client workload such as echo");
-    command.add_option("--logs", logFolder, "folder for the standard error of each node")->needs(exec);
+    callEach(cliFeatures(), &CliFeature::addRealOptions, command);
     addKeptFiles(command, options.kept);
     addJson(command, options.json);
     command.footer("Running under mpirun needs MPI, which is optional: apt install openmpi-bin.\n"
                    "With more ranks than cores, give mpirun --oversubscribe.");
-    return [](const CLI::App& parsed) { return parsed.count("--exec") > 0 ? realExternal(options, external, logFolder) : real(options); };
+    return [](const CLI::App& parsed) { return real(options, parsed); };
 }
 
 }  // namespace loom::cli

@@ -3,12 +3,12 @@
 #include <utility>
 #include <vector>
 
+#include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/kept_files.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
-#include "app/cli/runs/system_report.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
 #include "core/io/report/report.h"
@@ -133,7 +133,9 @@ Status printChosen(const RunMeasures& measures, const RunOptions& options) {
 }
 
 Status printWholeRun(const RunMeasures& measures, const RunOptions& options) {
-    if (!options.table.empty()) return printSystemTable(measures.run(), options.table, options.json);
+    if (!options.table.empty())
+        return firstAnswer(cliFeatures(), &CliFeature::printTable, measures.run(), options.table, options.json)
+            .value_or(failureAt("--table", "this run has no tables"));
     const ScenarioPtr& scenario = measures.run().scenario;
     Report advice;
     if (options.remedies || (!options.json && isWorthRemedies(measures.run()))) {
@@ -187,7 +189,7 @@ int run(const RunOptions& options) {
     if (options.overrides.network == "all" && !options.measures.empty()) return reportError(failure("--metric needs one network, not all"));
     if (!options.table.empty() && (options.overrides.network == "all" || !options.measures.empty()))
         return reportError(failure("--table is printed alone, of one run; leave out --metric and --network all"));
-    if (options.overrides.network == "all") return runAllNetworks(options);
+    if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverRun, options)) return *status;
     if (options.record != "full" && options.kept.any())
         return reportError(failure("--trace, --save, --report and --player need --record full"));
     if (const Status alone = checkKept(options.kept, options.json); !alone) return reportError(alone.error());
@@ -203,7 +205,7 @@ int run(const RunOptions& options) {
     const Run& finished = *result->run;
     // First the files, as who reads may have enough early; what was simulated is said even where one could not be written.
     const Status kept = keep(finished, options.kept);
-    printProgramOutput(finished);
+    callEach(cliFeatures(), &CliFeature::printRunLog, finished);
     adviseOnSharing(options.input, finished);
     const Status printed = options.measures.empty() ? printWholeRun(result->measures, options) : printChosen(result->measures, options);
     if (!kept) return reportError(kept.error());

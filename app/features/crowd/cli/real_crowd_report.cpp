@@ -3,6 +3,7 @@
 #include "app/features/crowd/cli/real_crowd_report.h"
 
 #include "app/cli/common/kept_files.h"
+#include "app/cli/common/launched.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/watched.h"
@@ -94,8 +95,9 @@ ReportValue crowdAnswersData(const RunMeasures& simulated) {
 
 }  // namespace
 
-int answersOfCrowd(const RunOptions& options, const Run& simulated) {
+std::optional<int> answersOfCrowd(const RunOptions& options, const Run& simulated) {
     const Scenario& scenario = *simulated.scenario;
+    if (labelJobOf(scenario) == nullptr) return {};
     Progress progress;
     const Result<RealRecognition> recognition = watchedRecognition(scenario, progress);
     if (progress.cancelled()) return reportError(failure("the real run was cancelled").in(options.input), kRunFailed);
@@ -112,7 +114,9 @@ int answersOfCrowd(const RunOptions& options, const Run& simulated) {
     return recognition ? recognitionStatus(*recognition, simulated, options.input) : runStatus(simulated, options.input);
 }
 
-int realCrowd(const RealOptions& options, const ScenarioPtr& scenario) {
+std::optional<int> realCrowd(const RealOptions& options, const ScenarioPtr& scenario) {
+    if (labelJobOf(*scenario) == nullptr) return {};
+    if (!isFirstRank()) return kDone;
     if (!options.kernel.empty() || !options.images.empty())
         return reportError(failure("--kernel and --images are for tasks; items to label bring their model and pictures"));
     RunControl control;

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/features/crowd/model/crowd_formulas.h"
-#include "core/laws/redundancy.h"
+#include "core/features/crowd/model/redundancy.h"
 #include "core/laws/tails.h"
 
 namespace loom {

@@ -7,6 +7,7 @@
 #include "app/cli/scenario_options.h"
 #include "core/base/embedded_file.h"
 #include "core/base/file.h"
+#include "core/features/programs/scenario/search_settings.h"
 #include "core/io/report/write_data.h"
 #include "sim/features/programs/search/bug_search_report.h"
 #include "sim/features/programs/search/grading.h"

@@ -13,10 +13,23 @@
 
 namespace loom::cli {
 
-int realExternal(const RealOptions& options, const std::string& command, const std::string& logFolder) {
+namespace {
+
+std::string externalCommand, externalLogFolder;
+
+}  // namespace
+
+void addExternalOptions(CLI::App& command) {
+    CLI::Option* exec = command.add_option("--exec", externalCommand, "start this command on each node; it speaks Maelstrom's protocol, and the "
+                                           "input may be a client workload such as echo");
+    command.add_option("--logs", externalLogFolder, "folder for the standard error of each node")->needs(exec);
+}
+
+std::optional<int> realExternal(const RealOptions& options, const CLI::App& parsed) {
+    if (parsed.count("--exec") == 0) return {};
     warnOfUnused("--workers --repeat --kernel --images --answers", "--exec runs one process for each node");
     if (const Status alone = checkKept(options.kept, options.json); !alone) return reportError(alone.error());
-    const Result<std::vector<std::string>> words = splitCommand(command);
+    const Result<std::vector<std::string>> words = splitCommand(externalCommand);
     if (!words) return reportError(words.error().in("--exec"));
     if (const std::string name = options.input.substr(0, options.input.find('['));
         name != "-" && name.find_first_of("./") == std::string::npos && !isFile(name) && !namesProtocol(name))
@@ -27,7 +40,7 @@ int realExternal(const RealOptions& options, const std::string& command, const s
     if (const Status free = checkKept(options.kept, options.input, **scenario); !free) return reportError(free.error());
     RunControl control;
     const Result<ExternalRun> result = watching(control.progress, "running for real", [&] {
-        return runExternal(**scenario, {*words, logFolder}, control);
+        return runExternal(**scenario, {*words, externalLogFolder}, control);
     });
     if (!result) return reportError(result.error().in(options.input));
     const Run& run = *result->run;

@@ -1,13 +1,14 @@
 // The command `real` with --exec.
 #pragma once
 
-#include <string>
+#include <optional>
 
 #include "app/cli/commands.h"
 
 namespace loom::cli {
 
-// Returns the exit status. `logFolder` may be empty.
-int realExternal(const RealOptions& options, const std::string& command, const std::string& logFolder);
+void addExternalOptions(CLI::App& command);
+// Returns the exit status, or nothing without --exec.
+std::optional<int> realExternal(const RealOptions& options, const CLI::App& parsed);
 
 }  // namespace loom::cli

@@ -5,9 +5,10 @@
 #include <thread>
 
 #include "app/cli/common/output.h"
-#include "app/cli/common/run_report.h"
+#include "app/cli/runs/real_report.h"
 #include "app/cli/runs/steps_report.h"
 #include "core/base/hash.h"
+#include "sim/features/ranks/real/rank_findings.h"
 
 namespace loom::cli {
 
@@ -98,8 +99,9 @@ ReportValue realRanksData(const SameJob& job, const RankFindings& findings) {
 
 }  // namespace
 
-Report realRanksReport(const SameJob& job) {
-    const RankFindings& findings = *job.ranks;
+std::optional<RealRunReport> realRanksReport(const SameJob& job) {
+    if (rankFindingsOf(job) == nullptr) return {};
+    const RankFindings& findings = *rankFindingsOf(job);
     const ScenarioFile& file = job.real.run->scenario->file;
     ReportSection section;
     section.line(Message("%1: %2 %plural{rank|ranks}2 for real, under %3", {file.name, findings.ranks, file.system->name}));
@@ -111,13 +113,12 @@ Report realRanksReport(const SameJob& job) {
     section.table(machineCostTable(findings.costs));
     section.table(rankAnswerTable(job, findings));
     section.data = realRanksData(job, findings);
-    return {section, answerStepsSection(job.answers, Text("from each answer to the next, in the mean of the ranks")),
+    const Report sections{section, answerStepsSection(job.answers, Text("from each answer to the next, in the mean of the ranks")),
             verifiedRanksSection(findings)};
-}
-
-int realRanksStatus(const SameJob& job, const std::string& path) {
-    if (!job.ranks->wrong.empty()) return reportError(failure(job.ranks->wrong).in(path), kRunFailed);
-    return runStatus(*job.real.run, path);
+    ReportValue own = dataOf(sections), data = realAnswerData(job.real, job.notes);
+    data["sameJob"] = own["sameJob"];
+    data["ranks"] = own;
+    return RealRunReport{sections, data, findings.wrong};
 }
 
 }  // namespace loom::cli

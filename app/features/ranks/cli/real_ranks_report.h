@@ -1,16 +1,14 @@
 // What `real` and `answers` say of a program of ranks or a training job that ran for real.
 #pragma once
 
-#include <string>
+#include <optional>
 
-#include "core/io/report/report.h"
+#include "app/cli/feature_parts.h"
 #include "sim/real/same_job.h"
 
 namespace loom::cli {
 
-// `job` must have findings of ranks and a real run.
-Report realRanksReport(const SameJob& job);
-// Reports a failed verification, and returns the command's exit status.
-int realRanksStatus(const SameJob& job, const std::string& path);
+// `job` must have a real run. Returns nothing for a job without ranks.
+std::optional<RealRunReport> realRanksReport(const SameJob& job);
 
 }  // namespace loom::cli

@@ -1,13 +1,15 @@
 #include "app/features/serving/cli/real_requests_report.h"
 
+#include "app/cli/runs/steps_report.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 
 namespace loom::cli {
 
-ReportSection realRequestsSection(const SameJob& job) {
+std::optional<RealRunReport> realRequestsReport(const SameJob& job) {
     const Run& real = *job.real.run;
     const SystemPlan& plan = *real.scenario->system;
+    if (plan.replicas.empty()) return {};
     std::vector<Figure> formulas;
     const std::vector<ExpectedFigure> laws = plan.laws();
     formulas.reserve(laws.size());
@@ -41,7 +43,10 @@ ReportSection realRequestsSection(const SameJob& job) {
          {"load", job.load},
          {"summary", job.real.results.summary},
          {"notes", job.notes}}));
-    return section;
+    ReportValue data = section.data;
+    data.merge(answerStepsSection(job.answers, {}).data);
+    data["real"] = job.real.measuredMakespan;
+    return RealRunReport{{section}, data};
 }
 
 }  // namespace loom::cli

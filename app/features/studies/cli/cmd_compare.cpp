@@ -9,6 +9,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"

@@ -3,6 +3,7 @@
 
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
+#include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "app/cli/common/watched.h"
 #include "core/base/ranges.h"
@@ -57,7 +58,9 @@ ReportSection networksSection(const SweepPlan& plan, const SweepResult& result) 
 
 }  // namespace
 
-int runAllNetworks(RunOptions options) {
+std::optional<int> runAllNetworks(const RunOptions& given) {
+    if (given.overrides.network != "all") return {};
+    RunOptions options = given;
     if (options.kept.any()) return reportError(failure("--trace, --save, --report and --player keep one run; name one network"));
     options.overrides.network.clear();
     const Result<ScenarioPtr> scenario = loadScenario(options.input, options.overrides);

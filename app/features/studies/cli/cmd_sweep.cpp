@@ -7,6 +7,7 @@
 #include "app/cli/common/launched.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "core/systems/system.h"
 #include "sim/features/studies/study/spec_lists.h"

@@ -19,7 +19,7 @@
 #include "core/scenario/variation.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/named_files.h"
-#include "sim/parallel/farm/rank_dispatch.h"
+#include "sim/features/studies/farm/rank_dispatch.h"
 
 namespace loom::cli {
 

@@ -5,8 +5,8 @@
 #include <span>
 #include <string>
 
-#include "sim/parallel/farm/results_folder.h"
-#include "sim/parallel/farm/run_farm.h"
+#include "sim/features/studies/farm/results_folder.h"
+#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/studies/sweep/axis.h"
 
 namespace CLI {

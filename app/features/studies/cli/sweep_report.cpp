@@ -12,7 +12,7 @@
 #include "core/results/measures/measures.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "sim/parallel/farm/run_farm.h"
+#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/studies/study/sweep_table.h"
 
 namespace loom::cli {

@@ -8,6 +8,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "app/cli/usage.h"
 #include "app/common/paced_checkpoint.h"

@@ -1,4 +1,4 @@
-#include "app/cli/runs/system_report.h"
+#include "app/features/systems/cli/system_report.h"
 
 #include <utility>
 #include <vector>
@@ -6,7 +6,6 @@
 #include "app/cli/common/output.h"
 #include "core/base/join.h"
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/stage_waits.h"
@@ -24,7 +23,7 @@ constexpr std::size_t kFirstDecisions = 30, kLastDecisions = 10;  // a longer li
 // The system's time series, averaged over equal steps. A row is named by the middle of its step.
 SystemTable curvesOfSystem(const Run& run) {
     const SystemPlan& plan = *run.scenario->system;
-    const SystemSeries series = systemSeries(plan, *run.trace, kCurveSteps, run.scenario->part<StorageLayout>().get());
+    const SystemSeries series = systemSeries(plan, *run.trace, kCurveSteps, run.scenario.get());
     SystemTable table{{"curves"}, {"time"}};
     std::vector<const std::vector<double>*> curves;
     const auto add = [&](const MetricText& words, const std::vector<double>& values) {
@@ -68,7 +67,8 @@ ReportTable systemAttemptTable(const Run& run, TaskId task) {
 
 }  // namespace
 
-Status printSystemTable(const Run& run, const std::string& name, bool json) {
+std::optional<Status> printSystemTable(const Run& run, const std::string& name, bool json) {
+    if (run.scenario->system == nullptr) return std::nullopt;
     std::vector<SystemTable> tables = systemTablesOf(run);
     if (tables.empty()) return Error{"--table", {}, Message("needs --record full or tasks")};
     tables.push_back(curvesOfSystem(run));
@@ -85,8 +85,9 @@ Status printSystemTable(const Run& run, const std::string& name, bool json) {
     return Done{};
 }
 
-ReportSection explainUnderSystem(const Run& run, TaskId task) {
+Report explainUnderSystem(const Run& run, TaskId task) {
     const Scenario& scenario = *run.scenario;
+    if (scenario.system == nullptr) return {};
     const std::string system = scenario.file.system.value_or(Spec()).text();
     const std::vector<std::size_t> records = rulesAbout(*scenario.system, *run.trace, task);
     const std::size_t skipped =
@@ -110,7 +111,7 @@ ReportSection explainUnderSystem(const Run& run, TaskId task) {
                                         {"system", system},
                                         {"attempts", attempts.data()},
                                         {"decisions", decisions.data()}});
-    return section;
+    return {section};
 }
 
 }  // namespace loom::cli

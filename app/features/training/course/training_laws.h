@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "app/features/lessons/course/play/lesson_laws.h"
+#include "app/common/course/lesson_law.h"
 
 namespace loom {
 

@@ -10,7 +10,7 @@
 #include "app/features/lessons/course/play/expressions.h"
 #include "app/features/lessons/course/play/rehearsal.h"
 #include "app/features/lessons/course/play/translations.h"
-#include "app/features/lessons/course/play/view_needs.h"
+#include "app/common/course/view_needs.h"
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/io/text/lines.h"

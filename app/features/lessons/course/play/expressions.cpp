@@ -14,7 +14,7 @@
 #include "core/io/text/lines.h"
 #include "core/results/measures/measures.h"
 #include "core/scenario/variation.h"
-#include "sim/logic/script/lua_expression.h"
+#include "sim/features/lessons/lua_expression.h"
 
 namespace loom {
 

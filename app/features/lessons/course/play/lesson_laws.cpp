@@ -4,11 +4,11 @@
 #include <cctype>
 #include <cmath>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "app/features/crowd/course/crowd_laws.h"
+#include "app/common/course/course_feature.h"
 #include "app/features/lessons/course/play/failure_laws.h"
-#include "app/features/training/course/training_laws.h"
 #include "core/base/nearest.h"
 #include "core/base/units.h"
 #include "core/laws/checkpoint.h"
@@ -94,9 +94,7 @@ std::span<const LessonLaw> lessonLaws() {
     static const std::vector<LessonLaw> all = [] {
         std::vector<LessonLaw> rows(std::begin(kLessonLaws), std::end(kLessonLaws));
         rows.insert(rows.end(), lawsOfFailures().begin(), lawsOfFailures().end());
-        rows.insert(rows.end(), lawsOfTraining().begin(), lawsOfTraining().end());
-        rows.insert(rows.end(), lawsOfCrowds().begin(), lawsOfCrowds().end());
-        return rows;
+        return collectItems(courseFeatures(), &CourseFeature::addLaws, std::move(rows), [](const LessonLaw& law) { return law.id; });
     }();
     return all;
 }

@@ -1,0 +1,26 @@
+// What a feature tells lessons and the window, without Qt. Its row is NAMECourseFeature() in
+// app/features/NAME/course/NAME_feature.cpp. Any hook may be null, and is called from any thread.
+#pragma once
+
+#include <span>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "core/extension/rows.h"
+
+namespace loom {
+
+struct LessonLaw;
+struct ViewNeed;
+
+struct CourseFeature {
+    void (*addLaws)(Listing<LessonLaw>&) = nullptr;
+    // By the key of a view, which only one row may name. The needs have static lifetime.
+    std::vector<std::pair<std::string_view, const ViewNeed*>> viewNeeds = {};
+};
+
+RowMakers<CourseFeature> linkedCourseFeatures();
+std::span<const CourseFeature> courseFeatures();
+
+}  // namespace loom

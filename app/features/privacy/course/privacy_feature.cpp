@@ -1,0 +1,20 @@
+#include "app/common/course/course_feature.h"
+#include "app/common/course/view_needs.h"
+#include "core/features/privacy/residency.h"
+
+namespace loom {
+
+namespace {
+
+constexpr ViewNeed kNeedsPrivacyRules{[](const Scenario& s) { return s.part<Residency>() != nullptr; }, Text("privacy rules"),
+                                      Text("This scenario has no privacy rules.")};
+
+}  // namespace
+
+CourseFeature privacyCourseFeature() {
+    CourseFeature feature;
+    feature.viewNeeds = {{"privacy", &kNeedsPrivacyRules}};
+    return feature;
+}
+
+}  // namespace loom

@@ -1,0 +1,19 @@
+#include "app/common/course/course_feature.h"
+#include "app/common/course/view_needs.h"
+#include "core/systems/system.h"
+
+namespace loom {
+
+namespace {
+
+constexpr ViewNeed kNeedsRanks{[](const Scenario& s) { return s.system != nullptr && s.system->ofRanks; }, Text("ranks"), Text("This run has no ranks. MPI and training runs have these charts.")};
+
+}  // namespace
+
+CourseFeature ranksCourseFeature() {
+    CourseFeature feature;
+    feature.viewNeeds = {{"breakdown", &kNeedsRanks}, {"loss", &kNeedsRanks}};
+    return feature;
+}
+
+}  // namespace loom

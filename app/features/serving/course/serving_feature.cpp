@@ -1,0 +1,21 @@
+#include "app/common/course/course_feature.h"
+#include "app/common/course/view_needs.h"
+#include "core/systems/system.h"
+
+namespace loom {
+
+namespace {
+
+constexpr ViewNeed kNeedsRequests{
+    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == SystemFamily::serving; },
+    Text("a served model"), Text("This run serves no model. A workload such as llm has requests.")};
+
+}  // namespace
+
+CourseFeature servingCourseFeature() {
+    CourseFeature feature;
+    feature.viewNeeds = {{"requests", &kNeedsRequests}, {"batch", &kNeedsRequests}, {"load", &kNeedsRequests}};
+    return feature;
+}
+
+}  // namespace loom
