@@ -24,6 +24,7 @@ public:
     // If set before the run, the only metrics that will be read beside the makespan. A system may then leave out its others.
     const std::vector<std::string>* wantedMetrics = nullptr;
 
+    [[nodiscard]] bool wantsMetrics() const { return wantedMetrics == nullptr || !wantedMetrics->empty(); }
     void post(ControlInput input) {
         const std::lock_guard lock(mutex_);
         inputs_.push_back(input);

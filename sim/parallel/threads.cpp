@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 
 #include <algorithm>
 #include <atomic>

@@ -7,19 +7,17 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/privacy/residency.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/workload/shapes_in_use.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/parallel/processes/process_group.h"
 #include "sim/real/system_runs.h"
 
@@ -229,27 +227,27 @@ Status checkRunsForReal(const Scenario& scenario) {
 
 Status checkThreadsCanRun(const Scenario& scenario) {
     const ShapesInUse has = shapesInUse(scenario);
-    for (const auto& [used, what] :
-         {std::pair<bool, Text>(scenario.system != nullptr && realSystemOf(scenario) == nullptr, Text("a system")),
-          {has.workloads, Text("several workloads")},
-          {has.hostedScheduler, Text("a scheduler that lives on a node or takes time")},
-          {has.saves > 0 || scenario.savePlan != nullptr, Text("checkpoints")},
-          {has.secondAttempts, Text("speculative execution")},
-          {usesDeviceModel(*scenario.graph, *scenario.platform), Text("classes of operation, rooflines or modelled devices")},
-          {has.copies, Text("task replicas")},
-          {!scenario.file.of<EdgeDeviceSpecs>().empty(), Text("edge devices")},
-          {has.checksums, Text("checksums")},
-          {has.limitedAttempts, Text("timeouts, shedding or dropped tasks")},
-          {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), Text("tasks of several parts")},
-          {has.programCores, Text("programs that take cores")},
-          {scenario.file.detection.use.has_value(), Text("a failure detector")},
-          {scenario.part<StorageLayout>() != nullptr, Text("a store")},
-          {scenario.part<Residency>() != nullptr, Text("privacy rules")},
-          {scenario.file.autoscaling.rule.has_value(), Text("an autoscaler")},
-          {!scenario.file.failures.spot.empty(), Text("spot nodes")},
-          {!scenario.file.failures.corruption.empty(), Text("silent corruption")},
-          {scenario.part<AlertPlan>() != nullptr && scenario.part<AlertPlan>()->changesRun(), Text("alerts that do more than notify")}})
-        if (used) return failure("a real run cannot have %1; this scenario can only be simulated", {what});
+    Listing<RealObstacle> obstacles({
+        {scenario.system != nullptr && realSystemOf(scenario) == nullptr, Text("a system")},
+        {has.workloads, Text("several workloads")},
+        {has.hostedScheduler, Text("a scheduler that lives on a node or takes time")},
+        {has.saves > 0 || scenario.savePlan != nullptr, Text("checkpoints")},
+        {has.secondAttempts, Text("speculative execution")},
+        {usesDeviceModel(*scenario.graph, *scenario.platform), Text("classes of operation, rooflines or modelled devices")},
+        {has.copies, Text("task replicas")},
+        {!scenario.file.of<EdgeDeviceSpecs>().empty(), Text("edge devices")},
+        {has.checksums, Text("checksums")},
+        {has.limitedAttempts, Text("timeouts, shedding or dropped tasks")},
+        {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), Text("tasks of several parts")},
+        {has.programCores, Text("programs that take cores")},
+        {scenario.file.detection.use.has_value(), Text("a failure detector"), "detection"},
+        {scenario.file.autoscaling.rule.has_value(), Text("an autoscaler")},
+        {!scenario.file.failures.spot.empty(), Text("spot nodes")},
+        {!scenario.file.failures.corruption.empty(), Text("silent corruption")},
+    });
+    callEach(simFeatures(), &SimFeature::addRealObstacles, scenario, obstacles);
+    for (const RealObstacle& obstacle : obstacles.ordered([](const RealObstacle& each) { return each.name; }))
+        if (obstacle.isPresent) return failure("a real run cannot have %1; this scenario can only be simulated", {obstacle.what});
     return Done{};
 }
 

@@ -13,9 +13,9 @@
 #include "sim/real/real_world.h"
 #include "sim/real/same_job.h"
 #include "sim/real/system_runs.h"
-#include "sim/logic/script/lua_scheduler.h"
 #include "sim/session/conduct.h"
 #include "sim/session/measured_run.h"
+#include "sim/session/open_scheduler.h"
 #include "sim/session/session.h"
 #include "sim/world/virtual/sim_world.h"
 

@@ -46,7 +46,7 @@ Result<SameJob> sameJobOfSavedSystem(const RunPtr& real, const Progress& progres
 
 double expectedSeconds(const SameJob& job) {
     const std::vector<double>& tasks = job.calibration.taskSeconds;
-    const double work = job.ranks && job.answers ? job.answers->simulated.work : std::accumulate(tasks.begin(), tasks.end(), 0.0);
+    const double work = std::accumulate(tasks.begin(), tasks.end(), job.workSeconds);
     return std::max(job.simulated->trace->end().seconds(), work / std::max(1u, std::thread::hardware_concurrency()));
 }
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/function.h"
+#include "core/extension/typed_values.h"
 #include "core/results/prediction/three_answers.h"
 #include "sim/real/kernels/kernel.h"
-#include "sim/features/ranks/real/rank_findings.h"
 #include "sim/real/real_run.h"
 #include "sim/session/session.h"
 
@@ -24,7 +24,8 @@ struct SameJob {
     std::vector<std::string> labelNames{};
     Messages notes{};                     // how kernel and workers differ from the scenario, whole sentences
     double load = 0;                      // threads that wanted a core, averaged over the minute before the run; 0: not known
-    std::optional<RankFindings> ranks{};  // of a job of ranks or of training, in place of the calibration
+    double workSeconds = 0;               // the processor time of a job whose tasks are not calibrated one by one
+    TypedValues findings{};               // what a RealSystem has measured beside the run
 };
 
 struct SameJobOptions {

@@ -1,17 +1,15 @@
 #include "sim/real/system_runs.h"
 
-#include "sim/features/ranks/real/machine_scenario.h"
-#include "sim/features/ranks/real/real_ranks.h"
-#include "sim/features/serving/real/real_serving.h"
+#include <span>
+#include <vector>
+
+#include "sim/extension/real_feature.h"
 
 namespace loom {
 
 const RealSystem* realSystemOf(const Scenario& scenario) {
-    static constexpr RealSystem kRanks{
-        checkRanksRunForReal, [](const Scenario& given, const ProcessGroup* ranks) { return machineScenario(given, ranks); },
-        measureRanks};
-    static constexpr RealSystem kServing{checkServesForReal, servingOnThreads, measureServing};
-    return isOfRanks(scenario) ? &kRanks : isOfRequests(scenario) ? &kServing : nullptr;
+    static const std::vector<RealFeature> rows = makeRows(linkedRealFeatures());
+    return scenario.system != nullptr ? firstAnswer(std::span(rows), &RealFeature::system, scenario) : nullptr;
 }
 
 }  // namespace loom

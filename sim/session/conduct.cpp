@@ -1,19 +1,14 @@
 #include "sim/session/conduct.h"
 
+#include <cassert>
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/alerts/scenario/alert_plan.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/model/process/timer_log.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/workload/shapes_in_use.h"
-#include "sim/features/edge/device_shutdown.h"
-#include "sim/features/alerts/live_monitor.h"
-#include "sim/features/storage/storage_service.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/loop/run_loop.h"
-#include "sim/features/systems/system_runtime.h"
 
 namespace loom {
 
@@ -61,21 +56,40 @@ CoordinatorOptions coordinatorOptions(const Scenario& scenario, std::size_t work
     return options;
 }
 
-Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs) : Conduct(run, graphs, makeSystemDriver) {}
-
-Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const SystemRuntime::DriverMaker& driver)
+Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const PartMaker* own)
     : run_(run),
       bookings_(*run.scenario->platform, isShared(*run.scenario)),
       verdicts_(run.scenario->platform->nodeCount(), run.scenario->file.detection.use.has_value()) {
-    const Scenario& scenario = *run.scenario;
-    if (isShared(scenario)) share_.emplace(bookings_, scenario.file.sharing);
-    if (scenario.part<StorageLayout>() != nullptr) storage_ = std::make_unique<StorageService>(scenario);
-    if (scenario.system != nullptr)
-        system_ = std::make_unique<SystemRuntime>(scenario, bookings_, storage_ ? &storage_->port(0) : nullptr, driver);
+    if (bookings_.isShared()) share_.emplace(bookings_, run.scenario->file.sharing);
+    RunAssembly assembly{run, bookings_, verdicts_};
+    for (const PartRole role : {PartRole::data, PartRole::tasks}) addParts(role, assembly, own);
+    assert(ranges::count(parts_, PartRole::tasks, &Part::role) == (graphs.empty() ? 1 : 0));
+    addCoordinators(graphs, assembly.stores);
+    for (const PartRole role : {PartRole::power, PartRole::nodes, PartRole::observer, PartRole::processes})
+        addParts(role, assembly, own);
+}
+
+Conduct::~Conduct() {
+    while (!parts_.empty()) parts_.pop_back();
+}
+
+void Conduct::addParts(PartRole role, RunAssembly& assembly, const PartMaker* own) {
+    const auto add = [&](const PartMaker& maker) {
+        if (RunPart part = maker.make(assembly); part.logic) parts_.push_back({std::move(part), role});
+    };
+    if (own != nullptr && own->role == role) return add(*own);
+    for (const SimFeature& feature : simFeatures())
+        for (const PartMaker& maker : feature.parts)
+            if (maker.role == role) add(maker);
+}
+
+void Conduct::addCoordinators(const std::vector<ScheduledGraph>& graphs, std::span<StorePort* const> stores) {
+    assert(stores.empty() || stores.size() >= graphs.size());
+    const Scenario& scenario = *run_.scenario;
     for (std::size_t i = 0; i < graphs.size(); ++i) {
         ScheduledGraph graph = graphs[i];
         graph.options.host.verdicts = &verdicts_;
-        if (storage_) graph.options.store = &storage_->port(i);
+        if (!stores.empty()) graph.options.store = stores[i];
         coordinators_.push_back(std::make_unique<Coordinator>(graph.estimate, graph.scheduler, graph.plan, bookings_,
                                                               graph.options, share_ ? &*share_ : nullptr));
         ShareTerms terms;
@@ -90,54 +104,39 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const Syst
     for (std::size_t i = 0; verdicts_.hasDetector() && i < graphs.size(); ++i)
         lateNews_.emplace_back(members_.empty() ? static_cast<Logic&>(*coordinators_[i]) : members_[i], *coordinators_[i],
                                *scenario.graph, *scenario.platform, verdicts_, i == 0);
-    if (scenario.platform->edgeDevices() != nullptr) shutdown_ = std::make_unique<DeviceShutdown>(run, share_.has_value());
-    if (Fleet::isNeeded(scenario)) fleet_ = std::make_unique<Fleet>(scenario, bookings_);
-    if (scenario.part<AlertPlan>() != nullptr)
-        monitor_ = std::make_unique<LiveMonitor>(run, fleet_.get(), [this](NodeId node) { verdicts_.declareDead(node); });
-    if (scenario.population == nullptr) return;
-    if (run.detail == RecordDetail::full || scenario.population->hasJsonPrograms()) run.messages = std::make_shared<MessageLog>();
-    if (run.detail == RecordDetail::full)
-        run.messages->timers = std::make_shared<TimerLog>(scenario.population->processes.size());
-    programs_ = std::make_unique<ProgramHost>(scenario, bookings_, run.messages.get(), &verdicts_);
 }
 
-Conduct::~Conduct() = default;
+bool Conduct::tasksAreFinished() const {
+    for (const Part& part : parts_)
+        if (part.role == PartRole::tasks) return part.logic->finished();
+    return ranges::all_of(coordinators_, [](const std::unique_ptr<Coordinator>& coordinator) { return coordinator->finished(); });
+}
 
 void Conduct::play(World& world, RunControl& control, ResponseTally* responses) {
     const ScenarioFile& file = run_.scenario->file;
     std::vector<Logic*> logics;
     for (MemberLogic& member : members_) logics.push_back(&member);
-    if (members_.empty()) logics.push_back(system_ ? static_cast<Logic*>(system_.get()) : coordinators_.front().get());
+    if (members_.empty() && !coordinators_.empty()) logics.push_back(coordinators_.front().get());
     for (std::size_t i = 0; i < lateNews_.size(); ++i) logics[i] = &lateNews_[i];
-    if (programs_) logics.push_back(programs_.get());
-    if (storage_) logics.push_back(storage_.get());
+    LoopOptions options{file.seed, run_.detail, file.until, !file.programs.empty(), share_ ? &*share_ : nullptr, responses};
     std::vector<RecordReader*> readers;
-    const bool tallies = system_ && (control.wantedMetrics == nullptr || !control.wantedMetrics->empty());
-    if (tallies) readers.push_back(system_.get());
-    if (shutdown_) {
-        logics.push_back(shutdown_.get());
-        readers.push_back(shutdown_.get());
+    for (int role = 0; role <= static_cast<int>(PartRole::observer); ++role) {
+        for (const Part& part : parts_) {
+            if (static_cast<int>(part.role) != role) continue;
+            if (!part.onlyReads) logics.push_back(part.logic.get());
+            if (part.reader != nullptr && (!part.readsForMetrics || control.wantsMetrics())) readers.push_back(part.reader);
+            options.lasting |= part.lasting;
+            options.hearsFirst |= part.hearsFirst;
+        }
     }
-    if (fleet_) {
-        logics.push_back(fleet_.get());
-        readers.push_back(fleet_.get());
-    }
-    if (monitor_) readers.push_back(monitor_.get());
-    if (monitor_ && monitor_->acts()) logics.push_back(monitor_.get());
-    const LoopResult result =
-        runLoop(world, logics, *run_.trace, control,
-                LoopOptions{file.seed, run_.detail, file.until, !file.programs.empty() || storage_ != nullptr,
-                            share_ ? &*share_ : nullptr, responses, readers, fleet_ != nullptr});
+    options.readers = readers;
+    const LoopResult result = runLoop(world, logics, *run_.trace, control, options);
     run_.outcome = result.outcome;
     run_.failure = result.failure;
-    const auto finished = [](const std::unique_ptr<Coordinator>& coordinator) { return coordinator->finished(); };
-    if (result.outcome == Outcome::timeUp && (system_ ? system_->finished() : ranges::all_of(coordinators_, finished)))
-        run_.failure = {};  // programs may well go on for ever
+    if (result.outcome == Outcome::timeUp && tasksAreFinished()) run_.failure = {};  // programs may well go on for ever
     run_.totals = result.totals;
-    if (storage_) storage_->addReadsTo(run_.totals);
-    if (system_) system_->waits().addFlowsTo(run_.totals);
-    if (tallies) run_.systemFigures = system_->figures(control.wantedMetrics);
-    if (programs_) run_.figures = programs_->figures(run_.trace->end());
+    for (const Part& part : parts_)
+        if (part.finish) part.finish(control);
 }
 
 }  // namespace loom

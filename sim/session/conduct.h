@@ -1,4 +1,4 @@
-// One run put together: the coordinators of its task graphs and the host of its programs, under the one loop. Simulations, real
+// One run put together: the coordinators of its task graphs and the parts of features, under the one loop. Simulations, real
 // runs and tests differ in the world and in nothing else.
 #pragma once
 
@@ -7,24 +7,17 @@
 #include <span>
 #include <vector>
 
-#include "core/base/function.h"
 #include "core/results/trace/run.h"
+#include "sim/extension/run_part.h"
 #include "sim/logic/coordinator/coordinator.h"
 #include "sim/logic/coordinator/late_news.h"
 #include "sim/logic/coordinator/member_logic.h"
-#include "sim/features/scaling/fleet.h"
-#include "sim/features/programs/host/program_host.h"
 #include "sim/loop/control.h"
 #include "sim/loop/world.h"
 
 namespace loom {
 
-class DeviceShutdown;
-class LiveMonitor;
 class ResponseTally;
-class StorageService;
-class SystemDriver;
-class SystemRuntime;
 
 // What the scenario says of how its tasks are coordinated, those of workloads[workload] where it has several graphs.
 CoordinatorOptions coordinatorOptions(const Scenario& scenario, std::size_t workload = 0);
@@ -40,30 +33,30 @@ struct ScheduledGraph {
 class Conduct {
 public:
     // Fills `run`, whose scenario, trace, plan and detail are set. All of it must outlive the conduct. `graphs` are the
-    // scenario's members, or its one graph; none under a system.
-    Conduct(Run& run, const std::vector<ScheduledGraph>& graphs);
-    // Under a system, with another driver than its own.
-    Conduct(Run& run, const std::vector<ScheduledGraph>& graphs,
-            const Function<std::unique_ptr<SystemDriver>(SystemRuntime&)>& driver);
+    // scenario's members, or its one graph; none under a system. `own`, if given, replaces the features' parts of its role.
+    Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const PartMaker* own = nullptr);
     ~Conduct();
 
     // Runs from the first event to the last. Call it once. `responses`, if given, is told every commit.
     void play(World& world, RunControl& control, ResponseTally* responses = nullptr);
 
 private:
+    struct Part : RunPart {
+        PartRole role;
+    };
+
+    void addParts(PartRole role, RunAssembly& assembly, const PartMaker* own);
+    void addCoordinators(const std::vector<ScheduledGraph>& graphs, std::span<StorePort* const> stores);
+    [[nodiscard]] bool tasksAreFinished() const;
+
     Run& run_;
     Bookings bookings_;
     NodeVerdicts verdicts_;
-    std::optional<FairShare> share_;           // only if several parties take cores
-    std::unique_ptr<StorageService> storage_;  // null without a store
+    std::optional<FairShare> share_;  // only if several parties take cores
+    std::vector<Part> parts_;         // in the order of their making; each may refer to those before it
     std::vector<std::unique_ptr<Coordinator>> coordinators_;
-    std::unique_ptr<SystemRuntime> system_;     // replaces the coordinators; null without a system
-    std::vector<MemberLogic> members_;          // only with several coordinators
-    std::vector<LateNews> lateNews_;            // with a detector, one wraps each coordinator
-    std::unique_ptr<ProgramHost> programs_;     // null without programs
-    std::unique_ptr<DeviceShutdown> shutdown_;  // null without edge devices
-    std::unique_ptr<Fleet> fleet_;              // null without autoscaler and spot nodes
-    std::unique_ptr<LiveMonitor> monitor_;      // null without monitoring
+    std::vector<MemberLogic> members_;  // only with several coordinators
+    std::vector<LateNews> lateNews_;    // with a detector, one wraps each coordinator
 };
 
 }  // namespace loom

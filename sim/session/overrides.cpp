@@ -18,8 +18,7 @@
 #include "core/scenario/workload/named_files.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
-#include "sim/logic/script/lua_scheduler.h"
-#include "sim/features/studies/study/spec_lists.h"
+#include "sim/session/open_scheduler.h"
 
 namespace loom {
 
@@ -169,6 +168,13 @@ const System* systemTakenFromLog(const std::string& input, const Overrides& over
     const bool isOpen = overrides.system.empty() && overrides.scheduler.empty() && !overrides.sets("scheduler") &&
                         ranges::none_of(overrides.settings, namesDecider) && ranges::none_of(vary, namesDecider);
     return isOpen && isFile(input) ? systemOfLog(input) : nullptr;
+}
+
+Status checkIsNoSystem(const std::string& option, const Spec& scheduler, const Caller& caller) {
+    const bool isSystem = findEntry(systemEntries(), scheduler.name, Message("system")).ok();
+    if (!isSystem || findEntry(schedulerRegistry(), scheduler.name, Message("scheduler"))) return Done{};
+    return caller.blame(option,
+                        Message("%1 is a system, not a scheduler; give %2 %1", {scheduler.name, caller.option("system")}));
 }
 
 bool isFile(const std::string& word) {

@@ -37,6 +37,9 @@ struct Overrides {
     [[nodiscard]] bool changesScenario() const;
 };
 
+// Refuses the name of a system that no scheduler shares.
+Status checkIsNoSystem(const std::string& option, const Spec& scheduler, const Caller& caller);
+
 // A link that leads nowhere counts: it is a file that cannot be opened.
 bool isFile(const std::string& word);
 

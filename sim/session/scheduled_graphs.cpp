@@ -7,8 +7,8 @@
 #include "core/schedule/group_rule.h"
 #include "core/schedule/planning/piece_plans.h"
 #include "core/schedule/search_budget.h"
-#include "sim/logic/script/lua_scheduler.h"
 #include "sim/loop/clocks.h"
+#include "sim/session/open_scheduler.h"
 
 namespace loom {
 

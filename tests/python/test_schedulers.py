@@ -19,12 +19,10 @@ GROWING: dict[str, Any] = {**SMALL, "additions": [{"name": "more", "at": "1 s", 
 SLOW_NODE = {"workload": {"tasks": [{"id": "a", "work": 1e9}]}, "platform": "star[nodes=4]", "secondAttempts": {"after": 1.5},
              "failures": {"slowdowns": [{"node": "n0", "at": 0, "factor": 20}]}}
 
-
 @clusterloom.static
 def all_on_the_first(view: View) -> None:
     for task in view.tasks.topological():
         view.schedule.place(task, 0)
-
 
 class Drawing:
     """A policy with state, which keeps its environment."""
@@ -35,12 +33,10 @@ class Drawing:
     def __call__(self, observation: object, mask: Any) -> int:
         return int(self.random.choice(list(mask.nonzero()[0])))
 
-
 def in_lua(test: unittest.TestCase, scenario: Any, script: str) -> str:
     path = scratch(test) / "twin.lua"
     path.write_text(script)
     return clusterloom.run(scenario, path).fingerprint
-
 
 class EqualRules(unittest.TestCase):
     def test_the_examples_equal_their_twins_in_lua(self) -> None:
@@ -115,7 +111,7 @@ class EqualRules(unittest.TestCase):
         self.assertEqual(clusterloom.run(SMALL, clusterloom.static(fold)).fingerprint, in_lua(self, SMALL, script))
 
     def test_the_view_has_every_name_of_lua(self) -> None:
-        sources = "".join((ROOT / "sim/logic/script" / name).read_text()
+        sources = "".join((ROOT / "sim/features/schedulers" / name).read_text()
                           for name in ("world_functions.cpp", "placing_functions.cpp"))
         tables = re.findall(r"luaL_Reg (\w+)\[\] = (.*?);", sources, re.S)
         self.assertEqual(len(tables), 5)
@@ -138,7 +134,6 @@ class EqualRules(unittest.TestCase):
         fingerprint = clusterloom.run(SLOW_NODE, Last).fingerprint
         self.assertEqual(fingerprint, in_lua(self, SLOW_NODE, script))
         self.assertNotEqual(fingerprint, clusterloom.run(SLOW_NODE, fifo).fingerprint)
-
 
 class Forms(unittest.TestCase):
     def test_an_online_class_prepares_in_plan_and_hears_of_growth(self) -> None:
@@ -202,7 +197,6 @@ class Forms(unittest.TestCase):
             fifo(view)
 
         self.assertEqual(clusterloom.run(SMALL, looks_ahead).fingerprint, clusterloom.run(SMALL, "fifo").fingerprint)
-
 
 class Mistakes(unittest.TestCase):
     def test_its_own_exception_comes_back_with_its_line(self) -> None:

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/model/graph/graph_builder.h"
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/session/open_scheduler.h"
 #include "tests/support/paths.h"
 #include "tests/support/shared_data.h"
 

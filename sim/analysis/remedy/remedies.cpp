@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <bitset>
 #include <limits>
 #include <string>
 #include <tuple>
@@ -12,42 +11,15 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/model/platform/computing_nodes.h"
-#include "core/model/record/record_kinds.h"
-#include "core/results/trace/timeline.h"
 #include "core/systems/system.h"
+#include "sim/analysis/remedy/run_symptoms.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/session/measured_run.h"
 
 namespace loom {
 
 namespace {
-
-// What went wrong in a run.
-class RunSymptoms {
-public:
-    explicit RunSymptoms(const Run& run) : length(run.trace->end().seconds()) {
-        for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
-            const Record& record = (*run.trace)[i];
-            kinds_.set(static_cast<std::size_t>(record.kind));
-            const bool hasReason = record.kind == RecordKind::taskRetry || record.kind == RecordKind::taskDropped;
-            if (hasReason && record.a < reasons_.size()) reasons_.set(record.a);
-        }
-        Timeline timeline(*run.scenario->graph, *run.scenario->platform, *run.trace, TransferBars::no);
-        timeline.update();
-        for (const Bar& bar : timeline.bars())
-            if (isAttempt(bar)) longestAttempt = std::max(longestAttempt, (bar.end - bar.begin).seconds());
-    }
-    [[nodiscard]] bool has(RecordKind kind) const { return kinds_[static_cast<std::size_t>(kind)]; }
-    [[nodiscard]] bool has(Reason reason) const { return reasons_[static_cast<std::size_t>(reason)]; }
-
-    double length;              // s
-    double longestAttempt = 0;  // s
-
-private:
-    std::bitset<kRecordKinds> kinds_;
-    std::bitset<static_cast<std::size_t>(kLastReason) + 1> reasons_;
-};
 
 // Rounds, so that the sentence and the setting name the same value.
 double inTwoDigits(double value) {
@@ -65,15 +37,15 @@ public:
     std::vector<Remedy> all() && {
         if (file_.system) {
             addOfSystem();
-            addPlacement();
+            callEach(simFeatures(), &SimFeature::addFreeRemedies, scenario_, remedies_);
             return std::move(remedies_);
         }
         addRetries();
         addDetection();
-        addPlacement();
+        callEach(simFeatures(), &SimFeature::addFreeRemedies, scenario_, remedies_);
         addSavePoints();
         addCopies();
-        addStorage();
+        callEach(simFeatures(), &SimFeature::addCostlyRemedies, scenario_, seen_, remedies_);
         return std::move(remedies_);
     }
 
@@ -130,14 +102,6 @@ private:
                 {{"scheduler.takeover", "null"}, {"scheduler.standby", "hot"}});
     }
 
-    void addPlacement() {
-        const Result<std::string> placement = variation_.valueAt("storage.placement");
-        if (scenario_.part<StorageLayout>() == nullptr || !placement) return;
-        if (*placement != "rack") add({Text("Place replicas by rack"), {}}, {{"storage.placement", "rack"}});
-        if (!placement->starts_with("copysets"))
-            add({Text("Place replicas in copysets"), {}}, {{"storage.placement", "copysets"}});
-    }
-
     void addSavePoints() {
         if (!seen_.has(RecordKind::computeFailed) || seen_.longestAttempt < 0.001) return;
         if (file_.savePoints.save.isOn()) {
@@ -162,21 +126,6 @@ private:
             add({Text("Start a speculative attempt after %1 times the expected time"), {"1.5"}},
                 {{"secondAttempts.after", "1.5"}});
         if (file_.copies.count == 1) add({Text("Run two replicas of every task"), {}}, {{"copies", "2"}});
-    }
-
-    void addStorage() {
-        const bool lostOutput = seen_.has(Reason::outputLost);
-        if (scenario_.part<StorageLayout>() == nullptr) {
-            if (lostOutput)
-                add({Text("Keep two replicas of every result in a file system"), {}},
-                    {{"storage", R"({"use": "hdfs[replicas=2]", "inputs": false, "outputs": "all"})"}});
-            return;
-        }
-        if (lostOutput) add({Text("Store every result"), {}}, {{"storage.outputs", "all"}});
-        const Result<std::string> replicas = variation_.valueAt("storage.replicas");
-        if (const Result<double> count = parseQuantity(replicas ? *replicas : "", Dimension::number))
-            add({Text("Keep %1 replicas of every block"), {formatNumber(*count + 1)}},
-                {{"storage.replicas", formatNumber(*count + 1)}});
     }
 
     const Scenario& scenario_;

@@ -10,8 +10,8 @@
 #include "core/base/units.h"
 #include "core/model/record/recovery_records.h"
 #include "sim/features/dask/dask_balancer.h"
+#include "sim/features/dask/dask_driver.h"
 #include "sim/features/dask/dask_replicas.h"
-#include "sim/features/systems/drivers.h"
 
 namespace loom {
 

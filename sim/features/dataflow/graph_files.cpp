@@ -1,6 +1,6 @@
 #include "sim/features/dataflow/graph_files.h"
 
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

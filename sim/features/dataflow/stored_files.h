@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/features/storage/storage_service.h"
 #include "sim/features/dataflow/job_files.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "sim/logic/script/lua_expression.h"
+#include "sim/features/lessons/lua_expression.h"
 
 #include <string_view>
 #include <utility>

@@ -4,7 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/mapreduce/mapreduce_messages.h"
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 
@@ -84,7 +84,7 @@ void MapReduceFiles::localize(AttemptId attempt, Then then) {
     if (cache.there) return then(Reason::none);
     const MapReduceJob& job = board_.chain.jobs[key.second];
     if (const StorePort* store = board_.runtime.store();
-        store != nullptr && store->layout().objectStore && store->keeps(DataId(job.cacheFile))) {
+        store != nullptr && store->traits().objectStore && store->keeps(DataId(job.cacheFile))) {
         const auto [files, isNew] = cacheFiles_.try_emplace(key.second);
         if (isNew) files->second = distributedCacheOf(board_.chain, job);
         return readCache(attempt, key, 0, std::move(then));

@@ -8,7 +8,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/pregel/system/pregel_messages.h"
-#include "sim/features/systems/drivers.h"
+#include "sim/features/pregel/pregel_driver.h"
 #include "sim/features/pregel/pregel_superstep.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include "core/model/cost/estimator.h"
 #include "core/features/quantum/quantum_messages.h"
 #include "core/features/quantum/quantum_plan.h"
-#include "sim/features/systems/drivers.h"
+#include "sim/features/quantum/quantum_driver.h"
 #include "sim/features/quantum/qpu_access.h"
 
 namespace loom {

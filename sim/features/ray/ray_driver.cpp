@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/features/systems/drivers.h"
+#include "sim/features/ray/ray_driver.h"
 #include "sim/features/ray/ray_executor.h"
 #include "sim/features/ray/ray_groups.h"
 #include "sim/features/ray/ray_raylets.h"

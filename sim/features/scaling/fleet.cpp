@@ -4,8 +4,8 @@
 #include <utility>
 #include <variant>
 
+#include "core/features/scaling/managed_pools.h"
 #include "core/model/record/record_kinds.h"
-#include "core/features/alerts/scenario/alert_plan.h"
 
 namespace loom {
 
@@ -16,12 +16,6 @@ namespace {
 constexpr Time kFleetPatience = Time::fromNanoseconds(std::int64_t{15} * 86'400 * 1'000'000'000);
 
 }  // namespace
-
-bool Fleet::isNeeded(const Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    return file.autoscaling.rule || !file.failures.spot.empty() ||
-           (scenario.part<AlertPlan>() != nullptr && scenario.part<AlertPlan>()->movesNodes());
-}
 
 Fleet::Fleet(const Scenario& scenario, Bookings& bookings)
     : provider_(scenario, [this](NodeId node, Provider::State from, Provider::State to) {

@@ -13,8 +13,6 @@ namespace loom {
 // Must be the last of the logics but for a monitor, and a reader of the loop's records. Scenario and bookings must outlive it.
 class Fleet final : public Logic, public RecordReader {
 public:
-    [[nodiscard]] static bool isNeeded(const Scenario& scenario);
-
     // The scenario must be resolved.
     Fleet(const Scenario& scenario, Bookings& bookings);
     Fleet(const Fleet&) = delete;

@@ -9,10 +9,10 @@
 #include <utility>
 
 #include "core/base/stable_sort.h"
-#include "core/features/privacy/privacy.h"
+#include "core/features/scaling/managed_pools.h"
 #include "core/model/cost/places.h"
 #include "core/results/bill/node_leases.h"
-#include "core/features/privacy/residency.h"
+#include "sim/extension/sim_feature.h"
 
 namespace loom {
 
@@ -25,9 +25,7 @@ FleetKind kindShownOf(const Scenario& scenario, NodeId node) {
     kind.room.memory = info.memory > 0 ? info.memory : std::numeric_limits<double>::infinity();
     for (const AcceleratorInfo& device : info.accelerators) kind.room.devices += device.capacity();
     kind.price = rateOf(scenario, node).all;
-    if (scenario.part<Residency>() != nullptr && scenario.file.of<Privacy>().enforce)
-        for (const Restriction& each : scenario.part<Residency>()->restrictions)
-            kind.isRestricted |= !scenario.part<Residency>()->mayProcess(each, node);
+    kind.isRestricted = firstAnswer(simFeatures(), &SimFeature::restrictsNode, scenario, node);
     return kind;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/features/scaling/fleet_view.h"
+#include "core/features/scaling/managed_pools.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/ranges.h"
+#include "core/features/scaling/managed_pools.h"
 #include "sim/features/scaling/fleet_load.h"
 
 namespace loom {

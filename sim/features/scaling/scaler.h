@@ -6,6 +6,7 @@
 #include <set>
 #include <vector>
 
+#include "core/features/scaling/managed_pools.h"
 #include "sim/features/scaling/fleet_load.h"
 #include "sim/features/scaling/provider.h"
 

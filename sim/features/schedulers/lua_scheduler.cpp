@@ -1,4 +1,4 @@
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 #include <filesystem>
 #include <optional>
@@ -6,9 +6,8 @@
 
 #include "core/io/archive/input_file.h"
 #include "core/io/lua/lua_sandbox.h"
-#include "core/schedule/own_schedulers.h"
-#include "sim/logic/script/script_advice.h"
-#include "sim/logic/script/script_values.h"
+#include "sim/features/schedulers/script_advice.h"
+#include "sim/features/schedulers/script_values.h"
 
 namespace loom {
 
@@ -198,9 +197,7 @@ Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std
     return std::unique_ptr<Scheduler>(std::move(scheduler));
 }
 
-Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder, const OwnSchedulers* own) {
-    if (namesOwnScheduler(spec)) return makeOwnScheduler(spec, own);
-    if (!namesScript(spec)) return makeScheduler(spec);
+Result<std::unique_ptr<Scheduler>> openLuaScheduler(const Spec& spec, const std::string& baseFolder) {
     if (!spec.arguments.empty())
         return failureAt("scheduler", "a script has no parameters: %1; keep each variant in a file of its own", {spec.text()});
     const std::filesystem::path path = std::filesystem::path(baseFolder) / spec.name;

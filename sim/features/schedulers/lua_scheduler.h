@@ -14,10 +14,7 @@ namespace loom {
 // What a script may call is described in resources/manual/how-to/write-a-scheduler.md.
 Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text);
 
-struct OwnSchedulers;
-
-// The scheduler a scenario names: of the registry, a script (namesScript) whose path starts at `baseFolder`, or one of `own`.
-Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder,
-                                                 const OwnSchedulers* own = nullptr);
+// The same for the file that `spec` names, whose path starts at `baseFolder`.
+Result<std::unique_ptr<Scheduler>> openLuaScheduler(const Spec& spec, const std::string& baseFolder);
 
 }  // namespace loom

@@ -3,8 +3,8 @@
 #include <limits>
 #include <utility>
 
-#include "sim/logic/script/script_advice.h"
-#include "sim/logic/script/script_values.h"
+#include "sim/features/schedulers/script_advice.h"
+#include "sim/features/schedulers/script_values.h"
 
 namespace loom::script {
 

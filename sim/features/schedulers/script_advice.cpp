@@ -1,4 +1,4 @@
-#include "sim/logic/script/script_advice.h"
+#include "sim/features/schedulers/script_advice.h"
 
 #include <charconv>
 #include <memory>
@@ -7,7 +7,7 @@
 
 #include "core/base/nearest.h"
 #include "core/base/stable_sort.h"
-#include "sim/logic/script/script_values.h"
+#include "sim/features/schedulers/script_values.h"
 
 namespace loom::script {
 

@@ -1,9 +1,9 @@
-#include "sim/logic/script/script_values.h"
+#include "sim/features/schedulers/script_values.h"
 
 #include <cstdlib>
 #include <limits>
 
-#include "sim/logic/script/script_advice.h"
+#include "sim/features/schedulers/script_advice.h"
 
 namespace loom::script {
 

@@ -5,7 +5,7 @@
 
 #include "core/model/graph/task_graph.h"
 #include "core/io/lua/lua_sandbox.h"
-#include "sim/logic/script/script_context.h"
+#include "sim/features/schedulers/script_context.h"
 
 namespace loom::script {
 

@@ -2,7 +2,7 @@
 #include <limits>
 
 #include "core/schedule/planning/priority_order.h"
-#include "sim/logic/script/script_values.h"
+#include "sim/features/schedulers/script_values.h"
 
 namespace loom::script {
 

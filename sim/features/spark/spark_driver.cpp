@@ -4,7 +4,7 @@
 
 #include "core/model/record/recovery_records.h"
 #include "core/scenario/operations/recorded_stays.h"
-#include "sim/features/systems/drivers.h"
+#include "sim/features/spark/spark_driver.h"
 #include "sim/features/spark/spark_scheduler.h"
 
 namespace loom {

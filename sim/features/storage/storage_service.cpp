@@ -23,39 +23,44 @@ std::unique_ptr<Store> makeStoreOf(const Scenario& scenario, StoreListener& list
 
 }  // namespace
 
-const StorageLayout& StorePort::layout() const { return service_->layout_; }
+ServicePort::ServicePort(StorageService& service, std::uint32_t firstData)
+    : StorePort({service.layout_.storesInputs, service.layout_.through, service.layout_.objectStore.has_value()}),
+      service_(&service),
+      firstData_(firstData) {}
 
-FileState StorePort::state(DataId data) const {
+const StorageLayout& ServicePort::layout() const { return service_->layout_; }
+
+FileState ServicePort::state(DataId data) const {
     return writer(data).valid() ? FileState::absent : service_->store_->state(fileOf(data));
 }
 
-NodeId StorePort::writer(DataId data) const {
+NodeId ServicePort::writer(DataId data) const {
     const auto found = service_->writers_.find(fileOf(data));
     return found == service_->writers_.end() ? NodeId::none() : service_->requests_[found->second].client;
 }
 
-NodeId StorePort::nearest(DataId data, NodeId reader) const { return service_->store_->nearest(fileOf(data), reader); }
+NodeId ServicePort::nearest(DataId data, NodeId reader) const { return service_->store_->nearest(fileOf(data), reader); }
 
-void StorePort::read(DataId data, NodeId node) {
+void ServicePort::read(DataId data, NodeId node) {
     if (!service_->readers_.contains({fileOf(data), node})) service_->ask({fileOf(data), node, false});
 }
 
-void StorePort::write(DataId data, NodeId node) {
+void ServicePort::write(DataId data, NodeId node) {
     if (!writer(data).valid() && state(data) != FileState::readable) service_->ask({fileOf(data), node, true});
 }
 
-std::vector<NodeId> StorePort::holders(DataId data) const { return service_->store_->holders(fileOf(data)); }
+std::vector<NodeId> ServicePort::holders(DataId data) const { return service_->store_->holders(fileOf(data)); }
 
-void StorePort::cancelRead(DataId data, NodeId node) {
+void ServicePort::cancelRead(DataId data, NodeId node) {
     ranges::erase_if(news_, [&](const StoreNews& news) { return news.data == data && news.node == node; });
     if (const auto read = service_->readers_.extract({fileOf(data), node})) service_->cancel(read.mapped());
 }
 
-void StorePort::cancelWrite(DataId data) {
+void ServicePort::cancelWrite(DataId data) {
     if (const auto write = service_->writers_.extract(fileOf(data))) service_->cancel(write.mapped());
 }
 
-bool StorePort::writesResults() const {
+bool ServicePort::writesResults() const {
     const auto isResult = [this](const auto& write) {
         const DataId data = layout().files[write.first].data;
         return data.valid() && &service_->ports_[service_->portOf(data)] == this && layout().graph->consumers(data).empty();
@@ -63,7 +68,7 @@ bool StorePort::writesResults() const {
     return ranges::any_of(service_->writers_, isResult) || ranges::count(news_, StoreNews::What::unwritten, &StoreNews::what) > 0;
 }
 
-Message StorePort::trouble() const { return service_->store_->trouble(); }
+Message ServicePort::trouble() const { return service_->store_->trouble(); }
 
 StorageService::StorageService(const Scenario& scenario)
     : layout_(*scenario.part<StorageLayout>()),
@@ -125,7 +130,7 @@ void StorageService::settle(Context& context) {
         store_->settle(context);
     } while (!asked_.empty() && failure_.empty());
     requests_.recycle();
-    if (ranges::any_of(ports_, &StorePort::hasNews) && !std::exchange(wakes_, true))
+    if (ranges::any_of(ports_, &ServicePort::hasNews) && !std::exchange(wakes_, true))
         context.request(Timer{kStoreNewsTimer, Time::zero()});
 }
 
@@ -219,13 +224,13 @@ void StorageService::end(std::uint32_t request, bool success, Context& context) 
 }
 
 std::size_t StorageService::portOf(DataId data) const {
-    return ranges::upper_bound(ports_, data.value, {}, &StorePort::firstData_) - ports_.begin() - 1;
+    return ranges::upper_bound(ports_, data.value, {}, &ServicePort::firstData_) - ports_.begin() - 1;
 }
 
 void StorageService::tell(std::uint32_t file, StoreNews::What what, NodeId node, bool wrong) {
     const DataId data = layout_.files[file].data;
     if (!data.valid()) return;
-    StorePort& port = ports_[portOf(data)];
+    ServicePort& port = ports_[portOf(data)];
     port.news_.push_back({what, DataId(data.value - port.firstData_), node, wrong});
 }
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "core/results/trace/metrics/totals.h"
 #include "core/scenario/scenario.h"
 #include "sim/features/storage/store.h"
@@ -19,59 +19,32 @@
 
 namespace loom {
 
-struct StoreNews {
-    enum class What : std::uint8_t {
-        arrived,    // the object has arrived on `node`
-        broke,      // it will not arrive on `node`
-        changed,    // it may have become readable, or ceased to be
-        unwritten,  // its write has ended with its writer
-    };
-    What what = What::changed;
-    DataId data;
-    NodeId node = {};
-    bool wrong = false;  // what has arrived is corrupt
-};
-
 class StorageService;
 
-// The store as the coordinator of one graph sees it, with that graph's numbers of objects. What it is asked for begins when the
-// service settles, later in the same instant.
-class StorePort {
+class ServicePort final : public StorePort {
 public:
-    StorePort(StorageService& service, std::uint32_t firstData) : service_(&service), firstData_(firstData) {}
+    ServicePort(StorageService& service, std::uint32_t firstData);
 
-    [[nodiscard]] const StorageLayout& layout() const;
-    [[nodiscard]] bool keeps(DataId data) const { return fileOf(data) != StorageLayout::kNoFile; }
-    // The following functions are only for objects that the store keeps.
-    [[nodiscard]] FileState state(DataId data) const;
-    // The node that is writing the object, or none().
-    [[nodiscard]] NodeId writer(DataId data) const;
-    [[nodiscard]] NodeId nearest(DataId data, NodeId reader) const;
-    // Nodes that serve its first block; none of an object store.
-    [[nodiscard]] std::vector<NodeId> holders(DataId data) const;
-    [[nodiscard]] std::string name(DataId data) const { return layout().fileName(fileOf(data)); }
-    void read(DataId data, NodeId node);
-    // Does nothing while it is readable or being written.
-    void write(DataId data, NodeId node);
-    // Cancels the read or write, if there is one. No more news of it follows, and another may be requested at once.
-    void cancelRead(DataId data, NodeId node);
-    void cancelWrite(DataId data);
-
-    // Whether an output that no task reads is still being written, so that its task may have to run again although all have
-    // committed.
-    [[nodiscard]] bool writesResults() const;
-    // Why requests wait, as a clause; may be empty.
-    [[nodiscard]] Message trouble() const;
-    [[nodiscard]] bool hasNews() const { return !news_.empty(); }
-    std::vector<StoreNews> takeNews() { return std::exchange(news_, {}); }
+    [[nodiscard]] bool keeps(DataId data) const override { return fileOf(data) != StorageLayout::kNoFile; }
+    [[nodiscard]] FileState state(DataId data) const override;
+    [[nodiscard]] NodeId writer(DataId data) const override;
+    [[nodiscard]] NodeId nearest(DataId data, NodeId reader) const override;
+    [[nodiscard]] std::vector<NodeId> holders(DataId data) const override;
+    [[nodiscard]] std::string name(DataId data) const override { return layout().fileName(fileOf(data)); }
+    void read(DataId data, NodeId node) override;
+    void write(DataId data, NodeId node) override;
+    void cancelRead(DataId data, NodeId node) override;
+    void cancelWrite(DataId data) override;
+    [[nodiscard]] bool writesResults() const override;
+    [[nodiscard]] Message trouble() const override;
 
 private:
     friend class StorageService;
+    [[nodiscard]] const StorageLayout& layout() const;
     [[nodiscard]] std::uint32_t fileOf(DataId data) const { return layout().fileOfData[data.index() + firstData_]; }
 
     StorageService* service_;
     std::uint32_t firstData_;
-    std::vector<StoreNews> news_;
 };
 
 // It must come after the coordinators among the logics. Refers to the scenario, which has a store and must outlive it.
@@ -83,6 +56,7 @@ public:
 
     // The port of workloads[workload], or of the one graph.
     StorePort& port(std::size_t workload) { return ports_[workload]; }
+    [[nodiscard]] std::size_t portCount() const { return ports_.size(); }
     // Counts what tasks have read, which is no transfer of their coordinators.
     void addReadsTo(RunTotals& totals) const;
 
@@ -96,7 +70,7 @@ public:
     [[nodiscard]] Message failure() const override;
 
 private:
-    friend class StorePort;
+    friend class ServicePort;
     static constexpr std::uint32_t kNoAccess = 0xFFFFFFFFU;
     struct Request {
         std::uint32_t file = 0;
@@ -128,7 +102,7 @@ private:
     const StorageLayout& layout_;
     Time until_;
     std::unique_ptr<Store> store_;
-    std::deque<StorePort> ports_;  // ascending by their first objects
+    std::deque<ServicePort> ports_;  // ascending by their first objects
     SlotList<Request> requests_;
     std::vector<std::uint32_t> asked_;                                   // requests not begun
     std::vector<std::uint32_t> cancelled_;                               // requests cancelled since the last settling

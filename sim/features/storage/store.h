@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/logic/hosting/store_port.h"
 #include "sim/loop/logic.h"
 
 namespace loom {
@@ -13,13 +14,6 @@ struct StoreRequest {
     std::uint32_t id = 0;    // small; used again once the request has ended or was cancelled
     std::uint32_t file = 0;  // index in StorageLayout::files
     NodeId client;
-};
-
-enum class FileState : std::uint8_t {
-    absent,  // not written yet, or not to its end
-    readable,
-    away,  // it cannot be read now, but may come back
-    lost,  // until it is written again
 };
 
 // Receives the results of requests. The store may call it from any function that has a context, including read() and write().

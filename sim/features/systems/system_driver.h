@@ -1,8 +1,6 @@
 // The master of a system: it decides what runs where, and what becomes of it when something fails.
 #pragma once
 
-#include <memory>
-
 #include "core/base/id.h"
 #include "core/base/message.h"
 #include "core/base/time.h"
@@ -37,8 +35,5 @@ public:
     // Who waits for what, as a sentence: asked when nothing can happen any more.
     [[nodiscard]] virtual Message waitsFor() const = 0;
 };
-
-// The driver of the system of the runtime's scenario. The runtime must outlive it.
-std::unique_ptr<SystemDriver> makeSystemDriver(SystemRuntime& runtime);
 
 }  // namespace loom

@@ -9,7 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/model/record/recovery_records.h"
 #include "core/scenario/failures/failures_file.h"
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

@@ -36,7 +36,7 @@ public:
     using DriverMaker = Function<std::unique_ptr<SystemDriver>(SystemRuntime&)>;
 
     // `store` is null without one.
-    SystemRuntime(const Scenario& scenario, Bookings& bookings, StorePort* store, const DriverMaker& maker = makeSystemDriver);
+    SystemRuntime(const Scenario& scenario, Bookings& bookings, StorePort* store, const DriverMaker& maker);
     SystemRuntime(const SystemRuntime&) = delete;
     SystemRuntime& operator=(const SystemRuntime&) = delete;
     ~SystemRuntime() override { over_ = true; }  // what the driver cancels as it goes reaches no world

@@ -7,7 +7,7 @@
 #include "sim/logic/coordinator/share_demand.h"
 #include "sim/logic/coordinator/stall_diagnosis.h"
 #include "sim/logic/coordinator/tables/connection_table.h"
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

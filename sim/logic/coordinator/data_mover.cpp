@@ -4,7 +4,7 @@
 #include <cassert>
 #include <iterator>
 
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 
@@ -183,7 +183,7 @@ bool DataMover::writeStored(DataId data, NodeId from, Context& context) {
     StorePort& store = *setup_.store;
     if (!store.keeps(data)) return false;
     store.write(data, from);
-    if (!store.layout().through && !setup_.graph.consumers(data).empty()) return false;
+    if (!store.traits().through && !setup_.graph.consumers(data).empty()) return false;
     offerStored(data, context);
     return true;
 }
@@ -202,7 +202,7 @@ Message DataMover::storeTrouble(TaskId task) const {
 // A node holds what it reads from an object store only while its tasks need it. Keeping more is the business of its cache.
 bool DataMover::isBorrowed(DataId data) const {
     const StorePort& store = *setup_.store;
-    return store.layout().objectStore && store.keeps(data) && (store.layout().through || !setup_.graph.producer(data).valid());
+    return store.traits().objectStore && store.keeps(data) && (store.traits().through || !setup_.graph.producer(data).valid());
 }
 
 void DataMover::returnBorrowed(TaskId committed) {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

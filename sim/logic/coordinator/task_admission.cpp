@@ -3,7 +3,7 @@
 #include <cassert>
 
 #include "core/base/ranges.h"
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 
@@ -36,7 +36,7 @@ bool TaskAdmission::isStuck() const {
 void TaskAdmission::admit(std::size_t tasks, std::size_t objects, Context& context) {
     const TaskGraph& graph = setup_.graph;
     const NodeId storage = setup_.platform.storage();
-    const bool stored = setup_.store != nullptr && setup_.store->layout().storesInputs;
+    const bool stored = setup_.store != nullptr && setup_.store->traits().storesInputs;
     if (storage.valid() && !setup_.options.inputsOnDisk && !stored) {
         for (std::size_t d = knownObjects_; d < objects; ++d)
             if (!graph.producer(DataId(d)).valid())

@@ -8,7 +8,8 @@
 #include "core/features/training/learning/learner.h"
 #include "core/results/trace/checker/checker.h"
 #include "core/features/training/data_parallel/data_parallel_plan.h"
-#include "sim/parallel/processes/thread_group.h"
+#include "sim/features/ranks/real/rank_findings.h"
+#include "sim/features/ranks/real/thread_group.h"
 #include "sim/features/ranks/real/buffer_collective.h"
 #include "sim/features/ranks/real/collective_proof.h"
 #include "sim/features/ranks/real/matched_logs.h"
@@ -45,7 +46,7 @@ SameJob verifiedOnThreads(const std::string& workload, const std::string& system
     Result<SameJob> job = onRealThreads(workload, system, workers);
     if (!job) throw std::runtime_error(job.error().text());
     expectSoundRealRun(*job->real.run);
-    EXPECT_EQ(job->ranks->wrong, "");
+    EXPECT_EQ(rankFindingsOf(*job)->wrong, "");
     return std::move(*job);
 }
 
@@ -104,11 +105,11 @@ TEST(RealRanks, AWaitIsLaidAtTheDoorOfWhoBeganLate) {
 
 TEST(RealRanks, ARingSendsWhatItsFormulaCounts) {
     const SameJob job = verifiedOnThreads("collective[kind=all-reduce,bytes=24kB,algorithm=ring,repeat=2]", "mpi", 3);
-    EXPECT_THAT(job.ranks->verified, ElementsAre("all-reduce of 24 kB by ring"));
+    EXPECT_THAT(rankFindingsOf(job)->verified, ElementsAre("all-reduce of 24 kB by ring"));
     EXPECT_EQ(job.real.run->totals.transfers, 2U * 3 * 2 * (3 - 1));
     EXPECT_EQ(job.real.run->totals.bytesMoved, 2 * 2 * (3 - 1) * 24e3);
     EXPECT_EQ(test::systemFigure(*job.real.run, "collectives"), 2);
-    EXPECT_GT(job.ranks->costs.alpha, 0);
+    EXPECT_GT(rankFindingsOf(job)->costs.alpha, 0);
 
     const ShownAnswers shown = roundAnswers(job.answers.value());
     std::int64_t level = shown.formula;
@@ -129,7 +130,7 @@ TEST(RealRanks, AProgramMovesWhatItsSimulationMoves) {
         "  waitall; barrier",
         "end"]})json";
     const SameJob job = verifiedOnThreads(program, "mpi[reuse=false]", 4);
-    EXPECT_EQ(job.ranks->verified.size(), 3U);
+    EXPECT_EQ(rankFindingsOf(job)->verified.size(), 3U);
     EXPECT_EQ(job.real.run->totals.bytesMoved, job.simulated->totals.bytesMoved);
     for (const char* figure : {"messages", "rendezvousMessages", "collectives"})
         EXPECT_EQ(test::systemFigure(*job.real.run, figure), test::systemFigure(*job.simulated, figure)) << figure;
@@ -158,7 +159,7 @@ TEST(RealTraining, AnyNumberOfWorkersLearnsWhatOneDoesAlone) {
             const auto learner = makeLearner(learning);
             alone = learner->assess(trainAlone(*learner, 3, 7, learning.rate)).loss;
         }
-        EXPECT_EQ(job.ranks->learnt->loss, *alone) << system << workers;
+        EXPECT_EQ(rankFindingsOf(job)->learnt->loss, *alone) << system << workers;
         EXPECT_EQ(test::systemFigure(*job.simulated, "finalLoss"), *alone);
     }
 }

@@ -2,10 +2,10 @@
 #include <limits>
 #include <utility>
 
+#include "sim/features/crowd/driver/crowd_driver.h"
 #include "sim/features/crowd/driver/dispatch.h"
 #include "sim/features/crowd/driver/lua_policy.h"
 #include "sim/features/crowd/driver/model_pass.h"
-#include "sim/features/systems/drivers.h"
 
 namespace loom {
 

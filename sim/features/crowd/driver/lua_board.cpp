@@ -7,7 +7,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
-#include "sim/logic/script/script_values.h"
+#include "sim/features/schedulers/script_values.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "core/features/crowd/system/crowd_plan.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 #include "sim/real/real_scenario.h"
 
 namespace loom {

@@ -8,7 +8,7 @@
 #include "core/io/report/number_formats.h"
 #include "sim/features/programs/search/random_faults.h"
 #include "sim/loop/clocks.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 #include "sim/session/session.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "sim/features/systems/drivers.h"
+#include "sim/features/ranks/mpi/mpi_driver.h"
 #include "sim/features/ranks/mpi/mpi_mistakes.h"
 #include "sim/features/ranks/mpi/mpi_ranks.h"
 

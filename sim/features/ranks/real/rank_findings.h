@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "core/base/message.h"
+#include "sim/real/same_job.h"
 
 namespace loom {
 
@@ -37,5 +39,8 @@ struct RankFindings {
     std::optional<LearntForReal> learnt = {};
     Message wrong = {};  // what failed verification; empty if everything passed
 };
+
+// Null unless the job is one of ranks or of training, and has been simulated.
+inline const RankFindings* rankFindingsOf(const SameJob& job) { return job.findings.of<std::shared_ptr<RankFindings>>().get(); }
 
 }  // namespace loom

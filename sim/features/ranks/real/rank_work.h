@@ -48,12 +48,10 @@ public:
                        RankFindings& findings) const = 0;
 };
 
-class DataParallelPlan;
 class MpiPlan;
 
-// They refuse what real ranks cannot do. `memory` is the B that each rank may take.
+// Refuses what real ranks cannot do. `memory` is the B that each rank may take.
 Result<std::unique_ptr<RankWork>> programWork(const MpiPlan& plan, double memory);
-Result<std::unique_ptr<RankWork>> trainingWork(const DataParallelPlan& plan);
 
 // Keeps the calling thread busy for so much processor time, and calls `meanwhile` all along until it returns false.
 template <class Meanwhile>

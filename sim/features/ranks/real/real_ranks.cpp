@@ -10,10 +10,9 @@
 
 #include "core/base/function.h"
 #include "core/base/packed_fields.h"
-#include "core/features/training/data_parallel/data_parallel_plan.h"
-#include "core/features/ranks/mpi/mpi_plan.h"
+#include "core/systems/system.h"
 #include "sim/parallel/processes/process_group.h"
-#include "sim/parallel/processes/thread_group.h"
+#include "sim/features/ranks/real/thread_group.h"
 #include "sim/features/ranks/real/machine_costs.h"
 #include "sim/features/ranks/real/machine_scenario.h"
 #include "sim/features/ranks/real/rank_work.h"
@@ -62,17 +61,15 @@ struct MachineJob {
     [[nodiscard]] std::uint32_t ranks() const { return static_cast<std::uint32_t>(real.scenario->graph->taskCount()); }
 };
 
-Result<MachineJob> machineJobOf(const Scenario& scenario, const SameJobOptions& options, const MachineCosts& costs) {
-    Result<RealScenario> real = machineScenario(scenario, options.processes, costs, options.oneIn);
+Result<MachineJob> machineJobOf(const RealRankJob& kind, const Scenario& scenario, const SameJobOptions& options,
+                                const MachineCosts& costs) {
+    Result<RealScenario> real = machineScenario(kind, scenario, options.processes, costs, options.oneIn);
     if (!real) return real.error();
     const SystemPlan& plan = *real->scenario->system;
     const double here =
         options.processes != nullptr ? options.processes->ranksHere() : static_cast<double>(plan.graph->taskCount());
     const double memory = static_cast<double>(sysconf(_SC_PHYS_PAGES)) * static_cast<double>(sysconf(_SC_PAGESIZE)) / 2 / here;
-    const auto [program, training] = RealRankPlan(*real->scenario);
-    if (program != nullptr && options.oneIn > 1)
-        return failure("a program of ranks cannot be shortened; give it fewer iterations");
-    Result<std::unique_ptr<RankWork>> work = program != nullptr ? programWork(*program, memory) : trainingWork(*training);
+    Result<std::unique_ptr<RankWork>> work = kind.work(plan, memory, options.oneIn);
     if (!work) return work.error();
     if ((*work)->events() > kMaxRankEvents)
         return failure(
@@ -113,6 +110,7 @@ Result<RepeatPlan> simulateFirst(const MachineJob& machine, const RankTeam& team
         return failure("not run for real, as its simulation does not finish: %1", {(*simulated)->failure});
     job.simulated = *simulated;
     job.answers = modelledAnswers(**simulated);
+    if (job.answers) job.workSeconds = job.answers->simulated.work;
     job.notes = job.real.notes = machine.real.notes;
     job.real.shareOfWork = 1.0 / options.oneIn;
     const double crowding =
@@ -169,7 +167,7 @@ Status runRepeats(const MachineJob& machine, const RankTeam& team, const RepeatP
     if (progress.cancelled() || !team.leads()) return Done{};
     if (!ran) return ran;
 
-    RankFindings& findings = *job.ranks;
+    RankFindings& findings = *job.findings.of<std::shared_ptr<RankFindings>>();
     for (const RealRepeat& repeat : own) findings.seconds.push_back(repeat.seconds);
     if (hasReference) findings.librarySeconds = library[(library.size() - 1) / 2].seconds;
     const RealRepeat& median = own[(own.size() - 1) / 2];
@@ -191,19 +189,21 @@ Status statusOfRank(const Result<Value>& result) {
 
 }  // namespace
 
-Result<SameJob> measureRanks(const Scenario& scenario, RunControl& control, const SameJobOptions& options) {
-    const Result<MachineJob> draft = machineJobOf(scenario, options, {});
+Result<SameJob> measureRanks(const RealRankJob& kind, const Scenario& scenario, RunControl& control,
+                             const SameJobOptions& options) {
+    const Result<MachineJob> draft = machineJobOf(kind, scenario, options, {});
     const RankTeam team(draft ? draft->ranks() : 0, options.processes);
     if (const Status all = team.agree(statusOfRank(draft)); !all) return all.error();
     const Result<MachineCosts> costs = measureMachine(team, *draft->work);
-    const Result<MachineJob> machine = costs ? machineJobOf(scenario, options, *costs) : costs.error();
+    const Result<MachineJob> machine = costs ? machineJobOf(kind, scenario, options, *costs) : costs.error();
     SameJob job;
     Result<RepeatPlan> plan = machine ? Result(RepeatPlan{}) : machine.error();
     if (plan && team.leads()) plan = simulateFirst(*machine, team, options, control, job);
     if (const Status all = team.agree(statusOfRank(plan)); !all) return all.error();
     if (!unpackFields(team.share(packFields(plan->repeats, plan->expected)), plan->repeats, plan->expected))
         return failure("rank 0 has not said how often to run");
-    if (job.simulated) job.ranks = RankFindings{.ranks = team.size(), .costs = *costs};
+    if (job.simulated)
+        job.findings.of<std::shared_ptr<RankFindings>>() = std::make_shared<RankFindings>(RankFindings{team.size(), *costs});
     if (plan->repeats == 0) return job;
     if (getloadavg(&job.load, 1) != 1) job.load = 0;
     if (const Status ran = runRepeats(*machine, team, *plan, control.progress, job); !ran) return ran.error();

@@ -1,4 +1,4 @@
-#include "sim/parallel/processes/thread_group.h"
+#include "sim/features/ranks/real/thread_group.h"
 
 #include <algorithm>
 #include <atomic>

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "core/base/stable_sort.h"
+#include "sim/features/systems/system_part.h"
 #include "sim/real/event_queue.h"
 #include "sim/session/conduct.h"
 
@@ -109,9 +110,10 @@ RunPtr TraceScript::record(ScenarioPtr scenario) {
     run->world = WorldKind::real;
     ScriptedWorld world;
     RunControl control;
-    Conduct(*run, {}, [&](SystemRuntime& runtime) {
+    const PartMaker scripted = systemPart(run->scenario->system->system->entry.name, [&](SystemRuntime& runtime) {
         return makeGangDriver(runtime, [&](Gang& gang) { return std::make_unique<ScriptedWork>(lines_, world, runtime, gang); });
-    }).play(world, control);
+    });
+    Conduct(*run, {}, &scripted).play(world, control);
     run->wallSeconds = run->trace->end().seconds();
     return run;
 }

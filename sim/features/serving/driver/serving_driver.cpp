@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "sim/features/systems/drivers.h"
+#include "sim/features/serving/driver/serving_driver.h"
 #include "sim/features/serving/driver/request_router.h"
 
 namespace loom {

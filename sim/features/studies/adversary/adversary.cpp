@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/scenario/cluster/network_options.h"
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/session/open_scheduler.h"
 #include "sim/session/session.h"
 
 namespace loom {

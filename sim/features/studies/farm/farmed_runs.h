@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "core/base/function.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/rank_dispatch.h"
+#include "sim/features/studies/farm/rank_dispatch.h"
 
 #include <algorithm>
 #include <iterator>

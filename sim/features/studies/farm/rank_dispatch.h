@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/progress.h"
-#include "sim/parallel/farm/run_pool.h"
+#include "sim/features/studies/farm/run_pool.h"
 #include "sim/parallel/processes/process_group.h"
 
 namespace loom {

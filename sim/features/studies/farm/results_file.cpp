@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/results_file.h"
+#include "sim/features/studies/farm/results_file.h"
 
 #include <utility>
 

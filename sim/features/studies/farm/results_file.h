@@ -8,8 +8,8 @@
 
 #include "core/base/function.h"
 #include "core/io/archive/sqlite_file.h"
-#include "sim/parallel/farm/farmed_runs.h"
-#include "sim/parallel/farm/study.h"
+#include "sim/features/studies/farm/farmed_runs.h"
+#include "sim/features/studies/farm/study.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/results_folder.h"
+#include "sim/features/studies/farm/results_folder.h"
 
 #include <filesystem>
 #include <system_error>

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/parallel/farm/results_file.h"
+#include "sim/features/studies/farm/results_file.h"
 
 namespace loom {
 

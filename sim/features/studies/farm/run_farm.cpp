@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/run_farm.h"
+#include "sim/features/studies/farm/run_farm.h"
 
 #include <algorithm>
 #include <chrono>
@@ -10,9 +10,9 @@
 
 #include "core/base/ranges.h"
 #include "sim/loop/clocks.h"
-#include "sim/parallel/farm/rank_dispatch.h"
-#include "sim/parallel/farm/results_folder.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/features/studies/farm/rank_dispatch.h"
+#include "sim/features/studies/farm/results_folder.h"
+#include "sim/parallel/threads.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 
 #include "core/base/progress.h"
 #include "core/base/result.h"
-#include "sim/parallel/farm/farmed_runs.h"
+#include "sim/features/studies/farm/farmed_runs.h"
 
 namespace loom {
 

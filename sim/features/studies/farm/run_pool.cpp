@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/run_pool.h"
+#include "sim/features/studies/farm/run_pool.h"
 
 #include <algorithm>
 #include <chrono>
@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 
 namespace loom {
 

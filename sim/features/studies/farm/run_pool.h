@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "sim/parallel/farm/farmed_runs.h"
+#include "sim/features/studies/farm/farmed_runs.h"
 
 namespace loom {
 

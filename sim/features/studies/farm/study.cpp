@@ -1,4 +1,4 @@
-#include "sim/parallel/farm/study.h"
+#include "sim/features/studies/farm/study.h"
 
 #include <filesystem>
 #include <fstream>

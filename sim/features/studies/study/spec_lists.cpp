@@ -2,8 +2,8 @@
 
 #include "core/scenario/cluster/network_models.h"
 #include "core/schedule/own_schedulers.h"
-#include "core/systems/system.h"
 #include "sim/features/studies/sweep/axis.h"
+#include "sim/session/overrides.h"
 
 namespace loom {
 
@@ -24,14 +24,6 @@ std::vector<std::string> withAllAs(const std::vector<std::string>& words, const 
 
 std::vector<std::string> wordsOfList(const std::string& text) {
     return text.empty() ? std::vector<std::string>() : splitList(text);
-}
-
-bool isSystemName(const std::string& name) { return findEntry(systemEntries(), name, Message("system")).ok(); }
-
-Status checkIsNoSystem(const std::string& option, const Spec& scheduler, const Caller& caller) {
-    if (!isSystemName(scheduler.name) || findEntry(schedulerRegistry(), scheduler.name, Message("scheduler"))) return Done{};
-    return caller.blame(option,
-                        Message("%1 is a system, not a scheduler; give %2 %1", {scheduler.name, caller.option("system")}));
 }
 
 Result<std::vector<Spec>> schedulerList(const std::vector<std::string>& words, const Caller& caller) {

@@ -11,10 +11,6 @@ namespace loom {
 // Like splitList(), but the empty text gives no word.
 std::vector<std::string> wordsOfList(const std::string& text);
 
-bool isSystemName(const std::string& name);
-// Refuses the name of a system that no scheduler shares.
-Status checkIsNoSystem(const std::string& option, const Spec& scheduler, const Caller& caller);
-
 // Text forms as their registry spells them. "all" stands for every scheduler that is built in.
 Result<std::vector<Spec>> schedulerList(const std::vector<std::string>& words, const Caller& caller);
 // "all" stands for the four that differ most.

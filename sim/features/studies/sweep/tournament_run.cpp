@@ -8,8 +8,8 @@
 #include "core/base/function.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
-#include "sim/logic/script/lua_scheduler.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
+#include "sim/session/open_scheduler.h"
 #include "sim/session/session.h"
 
 namespace loom {

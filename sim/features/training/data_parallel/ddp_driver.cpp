@@ -5,7 +5,7 @@
 
 #include "sim/features/training/data_parallel/step_run.h"
 #include "sim/features/training/data_parallel/synchronous_work.h"
-#include "sim/features/systems/drivers.h"
+#include "sim/features/training/training_drivers.h"
 
 namespace loom {
 

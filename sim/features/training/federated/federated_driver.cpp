@@ -6,8 +6,8 @@
 
 #include "core/base/ranges.h"
 #include "core/features/training/federated/federated_plan.h"
-#include "sim/features/systems/drivers.h"
 #include "sim/features/systems/system_runtime.h"
+#include "sim/features/training/training_drivers.h"
 
 namespace loom {
 

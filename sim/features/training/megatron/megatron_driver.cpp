@@ -2,8 +2,8 @@
 #include <optional>
 #include <utility>
 
-#include "sim/features/systems/drivers.h"
 #include "sim/features/training/megatron/megatron_step.h"
+#include "sim/features/training/training_drivers.h"
 
 namespace loom {
 

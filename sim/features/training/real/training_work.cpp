@@ -16,6 +16,7 @@
 #include "sim/features/ranks/real/matched_logs.h"
 #include "sim/features/training/real/training_parts.h"
 #include "sim/features/training/data_parallel/training_progress.h"
+#include "sim/features/training/real/training_work.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <queue>
 #include <set>
 
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

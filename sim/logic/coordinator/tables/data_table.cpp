@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/features/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 
@@ -34,7 +34,7 @@ DataTable::DataTable(const TaskGraph& graph, const Platform& platform, bool inpu
       rows_(graph.dataCount()) {
     for (const DataId data : nearData(graph))
         if (data.valid()) origins_[data] = NodeId::none();
-    if (store != nullptr && store->layout().storesInputs) isInput_.clear();
+    if (store != nullptr && store->traits().storesInputs) isInput_.clear();
     if (!storage_.valid() || inputsOnDisk) return;
     for (std::size_t d = 0; d < isInput_.size(); ++d)
         if (isInput_[d]) insert(DataId(d), Place(storage_, true));
@@ -64,12 +64,12 @@ bool DataTable::exists(DataId data) const {
     if (store_ == nullptr || !store_->keeps(data)) return false;
     // Nobody could make an input again: tasks wait for it, or the run fails.
     return !graph_->producer(data).valid() || store_->state(data) == FileState::readable ||
-           (store_->layout().through && store_->writer(data).valid());
+           (store_->traits().through && store_->writer(data).valid());
 }
 
 bool DataTable::comesFromStore(DataId data, NodeId destination) const {
     if (!store_->keeps(data) || store_->state(data) != FileState::readable) return false;
-    return store_->layout().through || !graph_->producer(data).valid() || !sender(data, destination).valid();
+    return store_->traits().through || !graph_->producer(data).valid() || !sender(data, destination).valid();
 }
 
 // none() unless the object would be read from a node of the store.
@@ -111,7 +111,7 @@ NodeId DataTable::sender(DataId data, NodeId destination) const {
 NodeId DataTable::origin(DataId data) const {
     const auto found = origins_.find(data);
     if (found == origins_.end() || !found->second.valid()) return NodeId::none();
-    if (store_ != nullptr && store_->layout().through) return found->second;
+    if (store_ != nullptr && store_->traits().through) return found->second;
     return presence(data, found->second) == Presence::here && (storageUp_ || found->second != storage_) ? found->second : NodeId::none();
 }
 
@@ -187,7 +187,7 @@ void DataTable::forgetNode(NodeId node, std::vector<DataId>& lost) {
             store_->cancelRead(read->second, node);
         }
         for (auto& [data, origin] : origins_)
-            if (origin == node && store_->layout().through) origin = NodeId::none();
+            if (origin == node && store_->traits().through) origin = NodeId::none();
     }
     if (node == storage_) return;
     if (onNode_.empty()) listByNode();

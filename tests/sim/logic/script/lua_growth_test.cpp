@@ -3,7 +3,7 @@
 
 #include "core/files/runfile/load_scenario.h"
 #include "core/schedule/planning/piece_plans.h"
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 namespace loom::test {
 namespace {

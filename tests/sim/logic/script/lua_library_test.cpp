@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 #include "tests/support/paths.h"
 
 namespace loom::test {

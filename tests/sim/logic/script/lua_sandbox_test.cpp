@@ -1,5 +1,5 @@
 // What a script can do to the program and to determinism: nothing.
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 #include <gtest/gtest.h>
 

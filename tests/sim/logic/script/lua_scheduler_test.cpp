@@ -1,5 +1,5 @@
 // Scripts against the built-in schedulers they describe, and what happens when they err.
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>

@@ -6,7 +6,7 @@
 #include <stdexcept>
 
 #include "sim/parallel/processes/mpi_group.h"
-#include "sim/parallel/processes/thread_group.h"
+#include "sim/features/ranks/real/thread_group.h"
 
 namespace loom {
 namespace {

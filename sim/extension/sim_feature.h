@@ -1,0 +1,57 @@
+// What a feature adds to sim. Its row is NAMESimFeature() in sim/features/NAME/NAME_feature.cpp. Any hook may be null, and is
+// called from any thread.
+#pragma once
+
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/id.h"
+#include "core/base/result.h"
+#include "core/extension/rows.h"
+#include "sim/extension/plan_hooks.h"
+#include "sim/extension/run_part.h"
+
+namespace loom {
+
+struct Remedy;
+class RunSymptoms;
+struct Scenario;
+class Scheduler;
+struct Spec;
+
+// Something that can be simulated, but that worker threads cannot do.
+struct RealObstacle {
+    bool isPresent;
+    Text what;                   // completes "a real run cannot have"
+    std::string_view name = {};  // needed only if others are listed after it
+};
+
+struct SimFeature : PlanHooks {
+    std::vector<PartMaker> parts;
+    // Opens a scheduler for which namesScript() holds. Its path starts at `baseFolder`.
+    Result<std::unique_ptr<Scheduler>> (*openScript)(const Spec& scheduler, const std::string& baseFolder) = nullptr;
+    // Finds what keeps a run from beginning and what resolution cannot see.
+    Status (*checkRun)(const Scenario&) = nullptr;
+    // Whether the feature has nodes started, drained or released during the run.
+    bool (*movesNodes)(const Scenario&) = nullptr;
+    // Whether its transfers read and write the disks of nodes.
+    bool (*usesDisks)(const Scenario&) = nullptr;
+    // Whether it keeps some work off the node.
+    bool (*restrictsNode)(const Scenario&, NodeId) = nullptr;
+    // A real run is refused for the first obstacle that is present.
+    void (*addRealObstacles)(const Scenario&, Listing<RealObstacle>&) = nullptr;
+    // Remedies that cost nothing to own are tried first. The others are not tried under a system.
+    void (*addFreeRemedies)(const Scenario&, std::vector<Remedy>&) = nullptr;
+    void (*addCostlyRemedies)(const Scenario&, const RunSymptoms&, std::vector<Remedy>&) = nullptr;
+};
+
+RowMakers<SimFeature> linkedSimFeatures();
+std::span<const SimFeature> simFeatures();
+
+// The first error of a feature's checkRun.
+Status checkFeaturesCanRun(const Scenario& scenario);
+
+}  // namespace loom

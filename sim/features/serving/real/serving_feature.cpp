@@ -1,0 +1,13 @@
+#include "core/scenario/managed_nodes.h"
+#include "sim/extension/real_feature.h"
+#include "sim/features/serving/real/real_serving.h"
+#include "sim/real/system_runs.h"
+
+namespace loom {
+
+RealFeature servingRealFeature() {
+    static constexpr RealSystem kServing{checkServesForReal, servingOnThreads, measureServing};
+    return {[](const Scenario& scenario) { return replicasOf(scenario).empty() ? nullptr : &kServing; }};
+}
+
+}  // namespace loom
