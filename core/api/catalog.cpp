@@ -1,3 +1,4 @@
+#include "core/features/programs/protocols/registry.h"
 #include "core/include/clusterloom/catalog.h"
 
 #include <array>

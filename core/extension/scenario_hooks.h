@@ -1,9 +1,51 @@
+// What a feature adds to scenarios: keys, checks and steps of resolution.
 #pragma once
 
+#include <vector>
+
+#include "core/base/result.h"
 #include "core/extension/rows.h"
 
 namespace loom {
 
-struct ScenarioHooks {};
+class Fields;
+struct FailurePlan;
+struct FileCheck;
+struct InlineNode;
+template <class Object>
+struct KeyGroup;
+struct ResolveStep;
+struct Scenario;
+struct ScenarioFile;
+
+struct ScenarioHooks {
+    // Keys of the top level, of "failures" and of a listed node. See core/scenario/key_group.h.
+    void (*addScenarioKeys)(Listing<KeyGroup<ScenarioFile>>&) = nullptr;
+    void (*addFailureKeys)(Listing<KeyGroup<FailurePlan>>&) = nullptr;
+    void (*describeNodeKeys)(Fields&, InlineNode&) = nullptr;
+    // Checks those keys of a node, which an editor may have set without a file. The place of an error is the key.
+    Status (*checkNodeKeys)(const InlineNode&) = nullptr;
+    // Refuses the feature's keys if the file's system cannot honour them.
+    Status (*checkKeysUnderSystem)(const ScenarioFile&) = nullptr;
+    // Whether the feature gives a run something to do, so that the file needs no workload.
+    bool (*runsWithoutTasks)(const ScenarioFile&) = nullptr;
+
+    // See core/scenario/resolve/resolve_steps.h.
+    void (*addFileChecks)(Listing<FileCheck>&) = nullptr;
+    void (*addResolveSteps)(Listing<ResolveStep>&) = nullptr;
+    // If a step has changed the graph, the scenario before it, whose graph a similar scenario may share. The argument owns it.
+    const Scenario* (*withStatedGraph)(const Scenario&) = nullptr;
+    // Sets, by node, those that must stay in the cluster throughout. Only the file, the graph and the platform are resolved.
+    void (*markPinnedNodes)(const Scenario&, std::vector<bool>&) = nullptr;
+};
+
+// The first error that a feature's check gives.
+template <class Row, class Subject>
+Status checkEach(std::span<const Row> rows, Status (*ScenarioHooks::*check)(const Subject&), const Subject& subject) {
+    for (const Row& row : rows)
+        if (row.*check != nullptr)
+            if (Status status = (row.*check)(subject); !status) return status;
+    return Done{};
+}
 
 }  // namespace loom

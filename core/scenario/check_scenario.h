@@ -9,6 +9,8 @@ namespace loom {
 
 // Whether its failures name nodes and links that exist, and some node can run each task.
 Status checkScenario(const Scenario& scenario);
+// Whether some node can run each task.
+Status checkTasks(const TaskGraph& graph, const Platform& platform);
 
 // Whether the platform has a node of this name; the error names `place` in the file and the nearest name.
 Status checkNodeName(const std::string& name, const Platform& platform, const std::string& place);

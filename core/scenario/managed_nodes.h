@@ -1,12 +1,11 @@
-// Which nodes an autoscaler manages, and which are spot nodes.
+// Selections of nodes, and which nodes count as servers when a cluster is resized.
 #pragma once
 
 #include <span>
 #include <string>
 #include <vector>
 
-#include "core/features/scaling/autoscaler.h"
-#include "core/model/platform/node_set.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -26,25 +25,5 @@ std::uint32_t serverCount(const Scenario& scenario);
 std::span<const std::vector<NodeId>> replicasOf(const Scenario& scenario);
 // By node, whether autoscalers ignore it, because there are replicas and it is not the first node of one.
 std::vector<bool> nodesHiddenByReplicas(const Scenario& scenario);
-
-struct ManagedPool {
-    std::vector<NodeId> nodes;  // ascending
-    std::uint32_t least = 0, most = 0;
-    Time startup;
-    double priority = 0;
-};
-
-// An autoscaler on its platform, before its first evaluation.
-struct ManagedNodes {
-    AutoscalerSetup setup;
-    std::vector<ManagedPool> pools;
-    std::uint32_t least = 0, most = 0, initial = 0;  // node counts over all pools
-};
-
-// The scenario must have an autoscaler. It never manages clients, the storage node, or nodes that hold a scheduler, checkpoints
-// or data.
-Result<ManagedNodes> manageNodes(const Scenario& scenario);
-// The nodes of all pools; empty if the scenario has no valid autoscaler.
-NodeSet autoscaledNodes(const Scenario& scenario);
 
 }  // namespace loom

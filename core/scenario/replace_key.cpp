@@ -1,6 +1,5 @@
 #include "core/scenario/replace_key.h"
 #include "core/scenario/cluster/default_network.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/json_paths.h"
 
 #include <nlohmann/json.hpp>

@@ -295,7 +295,7 @@ struct ScenarioFile {
     ModelRevision modelRevision = ModelRevision::current;  // another only of a saved run; no key of the text
     TypedValues features;
 
-    // The settings of a feature, by their type.
+    // The settings of a feature, by their type. Keep no reference across an assignment to the file, and no const one across a write.
     template <class Settings>
     [[nodiscard]] const Settings& of() const { return features.of<Settings>(); }
     template <class Settings>
@@ -324,6 +324,8 @@ struct Scenario {
     Messages warnings;       // from importers
     std::optional<double> recordedMakespan;  // s, of an imported trace; for comparison only
     std::shared_ptr<const RecordedRun> recorded;  // when and where its tasks ran; null = not known, also in saved runs
+    bool hasStore = false;                        // a file system or an object store keeps data
+    std::shared_ptr<const StoredInputs> storedInputs;  // null unless the workflow's inputs lie in that store
     ImportReport report;                          // what the importer did with the workload's file
     TypedValues features;
     // What a feature has made of its settings, by its type; null if the scenario does not use the feature.
@@ -344,6 +346,11 @@ using ScenarioPtr = std::shared_ptr<const Scenario>;
 
 // Name, description and question for readers of the language ("zh", "zh_CN").
 ScenarioWords wordsIn(const ScenarioFile& file, const std::string& language);
+
+// Whether a run has something to do beside tasks, such as programs.
+bool runsWithoutTasks(const ScenarioFile& file);
+// Gives a file that was remade from the text of `from` the schedulers and programs that no text holds.
+void keepOwnCode(const ScenarioFile& from, ScenarioFile& to);
 
 // Reads scenario JSON text; `fileName` is only for errors. Unknown keys are errors that name the nearest known key.
 Result<ScenarioFile> parseScenario(std::string_view json, const std::string& fileName);

@@ -2,29 +2,20 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/features/alerts/scenario/monitoring.h"
-#include "core/features/crowd/model/given_answer.h"
-#include "core/features/privacy/privacy.h"
-#include "core/features/programs/scenario/search_settings.h"
-#include "core/features/storage/storage.h"
+#include "core/extension/core_feature.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/text/due_time.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/default_network.h"
-#include "core/features/edge/edge_devices_file.h"
 #include "core/scenario/cluster/network_models.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/information_modes.h"
-#include "core/features/scaling/autoscaling_file.h"
+#include "core/scenario/key_group.h"
 #include "core/scenario/operations/billing_file.h"
 #include "core/scenario/operations/billing_renaming.h"
-#include "core/features/alerts/scenario/monitoring_file.h"
-#include "core/features/storage/storage_file.h"
 #include "core/scenario/own_system.h"
-#include "core/features/privacy/privacy_file.h"
 #include "core/scenario/scenario_parts.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/system_file.h"
@@ -77,47 +68,6 @@ void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
         .text(question.sources);
 }
 
-void describeProgramInput(Fields& f, ProgramInput& input) {
-    const auto readWord = [&](const Json& value) -> Status {
-        if (value.is_string()) return readText(value, input.word);
-        if (!value.is_number_unsigned())
-            return failure("expected a whole number from 0 on or text such as \"x=7\", got %1", {kindOf(value)});
-        input.word = value.dump();
-        return Done{};
-    };
-    f.key("at").required().slider(Text("time of input %1")).time(input.at);
-    f.key("to", "the process that receives the input").names(Referent::process, IfDeleted::dropEntry).required().text(input.to);
-    f.key("word", "a number, or text that the program understands: x=7")
-        .required()
-        .readBy(readWord)
-        .schema(R"({"anyOf": [{"type": "integer", "minimum": 0}, {"type": "string"}]})")
-        .custom([&] { return numberOrTextJson(input.word); });
-}
-
-void describeProgramSpec(Fields& f, ProgramSpec& program) {
-    f.title(Text("Program %1"), {program.name});
-    f.key("name", "name of the program; its processes are called name.node").required().text(program.name);
-    f.key("run", "see 'clusterloom protocols'; or a Lua file, such as my.lua[retry=1s]")
-        .required()
-        .registry(programEntries)
-        .slider()
-        .spec(program.run);
-    f.key("on", "nodes, one process each; absent: every node that computes").names(Referent::place).texts(program.on);
-    if (f.lostTarget()) f.refuseChange(Message("The program %1 would have no node left.", {program.name}));
-    f.key("cores", "cores that a process occupies while it computes; default: the program's choice")
-        .since(kWithShapes)
-        .slider(Text("cores", "slider"))
-        .whole(program.cores, 1, kMostTaskCores);
-    f.key("inputs").objects("input", program.inputs, describeProgramInput);
-    f.key("source", "lines of Lua that are used in place of what 'run' names").since(kWithJsonPrograms).lines(program.source);
-    f.key("invariants", "a Lua file that returns invariants over the program's shown variables")
-        .since(kWithJsonPrograms)
-        .text(program.invariants);
-    f.key("invariantSource", "lines of Lua that are used in place of that file")
-        .since(kWithJsonPrograms)
-        .lines(program.invariantSource);
-}
-
 void declareWallTime(FieldDef field, std::optional<WallTime>& time) {
     std::string text = time.has_value() ? formatWallTime(*time) : std::string();
     field.text(text);
@@ -150,12 +100,6 @@ void describeRealSpec(Fields& f, RealSpec& real) {
         .whole(real.workers, 0, kMaxRealWorkers);
     f.key("images", "folder or list of images, relative to the scenario file; absent: generated").text(real.images);
     f.key("shaped", "transfers are delayed by the modelled network").boolean(real.shaped);
-}
-
-void describeGivenAnswer(Fields& f, GivenAnswer& answer) {
-    f.key("item", "name of the item").required().orWholeNumber().text(answer.item);
-    f.key("label", "the chosen class; absent: the item was skipped").orWholeNumber().text(answer.label);
-    f.key("seconds", "time from seeing the item to answering").required().seconds(answer.seconds);
 }
 
 // A key of "plan". Its value is kept as written, and is checked if it has a dimension.
@@ -250,8 +194,19 @@ void describeScenarioTexts(Fields& f, ScenarioFile& file) {
              [](FieldDef& each, ScenarioWords& words) { each.object("translation", words, describeScenarioWords); });
 }
 
+void describeScenarioHead(Fields& f, ScenarioFile& file) {
+    declareScenarioVersion(f.key("clusterloom", "version of the format"));
+    describeScenarioTexts(f, file);
+    f.key("seed", "seed of all random streams; default 1")
+        .alwaysWritten()
+        .schemaPatch(R"({"maximum": 18446744073709551615})")
+        .slider(Text("Seed", "slider"), {Dimension::number, 0, 9e15, true})
+        .whole(file.seed);
+}
+
 // The system, the scheduler, the network and the platform.
-void describeScenarioModels(Fields& f, ScenarioFile& file, const ScenarioFile& absent) {
+void describeScenarioModels(Fields& f, ScenarioFile& file) {
+    static const ScenarioFile absent;
     const bool hasSystem = file.system.has_value();
     f.key(
          "system",
@@ -281,7 +236,6 @@ void describeScenarioModels(Fields& f, ScenarioFile& file, const ScenarioFile& a
     f.key("deployment", "the servers that are rented, such as edge, cloud or edge+eu; the others take no tasks and cost nothing")
         .since(kWithSites)
         .text(file.deployment);
-    describeEdgeDevices(f, file.of<EdgeDeviceSpecs>());
 }
 
 // A job may have a system of its own, and a system has its own network and fits the platform to the job.
@@ -297,7 +251,7 @@ void followSystemDefaults(const Fields& f, ScenarioFile& file) {
 
 // Where this is false, a missing "workload" means the default generator, and else no tasks.
 bool worksWithoutWorkload(const ScenarioFile& file) {
-    return !file.programs.empty() || !file.workloads.empty() || !file.additions.empty() || file.of<Storage>().use.has_value();
+    return runsWithoutTasks(file) || !file.workloads.empty() || !file.additions.empty();
 }
 
 void describeScenarioWork(Fields& f, ScenarioFile& file) {
@@ -319,30 +273,10 @@ void describeScenarioWork(Fields& f, ScenarioFile& file) {
         .since(kWithShapes)
         .choice(file.sharing, {"fair", "order"});
     declareSpeculation(f, file.secondAttempts, !file.system.has_value());
-    f.key("programs", "programs that run beside the workload; without a workload there are no tasks")
-        .since(kWithPrograms)
-        .objects("program", file.programs, describeProgramSpec);
-    f.key("search",
-          "how 'clusterloom search' and 'clusterloom grade' test the programs; with it, 'run' also checks Raft and the like")
-        .since(kWithJsonPrograms)
-        .mayHaveNoEffect("its members steer only search and grade")
-        .presentIf(file.of<SearchSettings>() != SearchSettings())
-        .object("search", file.of<SearchSettings>(), describeSearchSettings);
 }
 
-}  // namespace
-
-void describeScenarioFile(Fields& f, ScenarioFile& file) {
+void describeScenarioRun(Fields& f, ScenarioFile& file) {
     static const ScenarioFile absent;
-    declareScenarioVersion(f.key("clusterloom", "version of the format"));
-    describeScenarioTexts(f, file);
-    f.key("seed", "seed of all random streams; default 1")
-        .alwaysWritten()
-        .schemaPatch(R"({"maximum": 18446744073709551615})")
-        .slider(Text("Seed", "slider"), {Dimension::number, 0, 9e15, true})
-        .whole(file.seed);
-    describeScenarioModels(f, file, absent);
-    describeScenarioWork(f, file);
     declareWallTime(
         f.key("begins", "wall-clock time at the start: 2026-03-02 22:00, Fri 22:00 or 22:00; default: from the workload's file")
             .since(kWithJobs),
@@ -375,22 +309,33 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
         .writtenIf(file.real != absent.real)
         .title(Text("Real run"))
         .object("real", file.real, describeRealSpec);
-    describeRecovery(f, file);
-    describeStorage(f, file.of<Storage>());
+}
+
+// It follows all keys on which runsWithoutTasks() depends.
+void settleMissingWorkload(Fields& f, ScenarioFile& file) {
     if (f.reads() && !f.has("workload") && worksWithoutWorkload(file)) file.workload = InlineWorkload{};
-    if (f.has("workload") && hasNoTasks(file.workload) && (!file.programs.empty() || file.of<Storage>().use.has_value()))
+    if (f.has("workload") && hasNoTasks(file.workload) && runsWithoutTasks(file))
         f.fail("workload.tasks", Message("names no task"));
-    f.key("privacy", "data residency and trusted enclaves")
-        .since(kWithSites)
-        .presentIf(file.of<Privacy>() != absent.of<Privacy>())
-        .object("privacy", file.of<Privacy>(), describePrivacy);
-    describeAutoscaling(f, file.autoscaling);
+}
+
+void describeScenarioBilling(Fields& f, ScenarioFile& file) {
     describeBilling(f, file.billing);
     if (const NameChange* change = f.nameChange()) renameInBilling(file.billing, *change);
-    describeMonitoring(f, file.of<MonitoringSettings>());
-    f.key("yourAnswers", "the answers of the person of kind 'you', in order")
-        .since(kWithPeople)
-        .objects("givenAnswer", file.of<YourAnswers>(), describeGivenAnswer);
+}
+
+}  // namespace
+
+void describeScenarioFile(Fields& f, ScenarioFile& file) {
+    static const auto groups = collectItems(coreFeatures(), &CoreFeature::addScenarioKeys,
+                                            {{"seed", describeScenarioHead},
+                                             {"deployment", describeScenarioModels},
+                                             {"secondAttempts", describeScenarioWork},
+                                             {"real", describeScenarioRun},
+                                             {"lineage", describeRecovery},
+                                             {"missingWorkload", settleMissingWorkload},
+                                             {"power", describeScenarioBilling}},
+                                            [](const auto& group) { return group.name; });
+    for (const KeyGroup<ScenarioFile>& group : groups) group.describe(f, file);
     declareCapacityQuestion(f.key("plan").since(kWithJobs).mayHaveNoEffect("only plans read it"), file.plan);
 }
 

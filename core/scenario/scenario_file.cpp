@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/base/file.h"
+#include "core/extension/core_feature.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scenario_paths.h"
@@ -38,6 +39,17 @@ ScenarioWords wordsIn(const ScenarioFile& file, const std::string& language) {
             if (!(found->second.*text).empty()) words.*text = found->second.*text;
     }
     return words;
+}
+
+bool runsWithoutTasks(const ScenarioFile& file) { return firstAnswer(coreFeatures(), &CoreFeature::runsWithoutTasks, file); }
+
+void keepOwnCode(const ScenarioFile& from, ScenarioFile& to) {
+    to.ownSchedulers = from.ownSchedulers;
+    for (const ProgramSpec& before : from.programs) {
+        if (before.own == nullptr) continue;
+        for (ProgramSpec& program : to.programs)
+            if (program.run.name == before.run.name) program.own = before.own;
+    }
 }
 
 void forEachPath(ScenarioFile& file, const PathVisitor& visit) {
@@ -99,9 +111,6 @@ bool InlinePlatform::operator==(const InlinePlatform& other) const = default;
 
 LOOM_DEFINE_SPECIAL_MEMBERS(InlineWorkload);
 bool InlineWorkload::operator==(const InlineWorkload& other) const = default;
-
-LOOM_DEFINE_SPECIAL_MEMBERS(Monitoring);
-bool Monitoring::operator==(const Monitoring& other) const = default;
 
 LOOM_DEFINE_SPECIAL_MEMBERS(Scenario);
 

@@ -19,8 +19,6 @@ void declarePlatformSource(FieldDef field, PlatformSource& source);
 void describeInlinePlatform(Fields& f, InlinePlatform& platform);
 // The keys that a listed node shares with the nodes of a site.
 void describeNodeEquipment(Fields& f, InlineNode& node);
-// Checks the registry texts of a node, which an editor may have set without a file. The place of an error is the key.
-Status checkNodeKeys(const InlineNode& node);
 void describeInlineWorkload(Fields& f, InlineWorkload& workload);
 // "scheduler": registry text, or an object that says where the scheduler lives and how long it takes.
 void declareScheduler(FieldDef field, Spec& scheduler, SchedulerHost& host);

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "core/base/typed_text.h"
-#include "core/features/storage/storage.h"
 #include "core/model/platform/platform.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/json_document.h"
@@ -77,7 +76,7 @@ Status checkFinished(const ScenarioFile& file) {
         return failureAt("platform.nodes", "names no node");
     Status status = Done{};
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string& place) {
-        const bool leftOut = place == "workload" && (!file.programs.empty() || !file.additions.empty() || file.of<Storage>().use);
+        const bool leftOut = place == "workload" && (runsWithoutTasks(file) || !file.additions.empty());
         if (status && hasNoTasks(source) && !leftOut) status = failureAt(place + ".tasks", "names no task");
     });
     return status;

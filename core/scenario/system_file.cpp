@@ -3,10 +3,10 @@
 #include <filesystem>
 #include <string>
 
-#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/privacy/privacy.h"
+#include "core/extension/core_feature.h"
 #include "core/import/importer.h"
+#include "core/import/log_importer.h"
 #include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/systems/system.h"
@@ -27,7 +27,8 @@ void useRecordedExecutors(ScenarioFile& file) {
     const auto* log = std::get_if<FileReference>(&file.workload);
     if (log == nullptr || file.platform != ScenarioFile{}.platform) return;
     const std::string path = (std::filesystem::path(file.baseFolder) / log->path).string();
-    if (isSparkLog(path) || isDaskStream(path)) file.platform = FileReference{log->path};
+    if (const WorkloadImporter* importer = importerOfFile(path); importer != nullptr && importer->namesWorkers)
+        file.platform = FileReference{log->path};
 }
 
 void visitSystemPath(std::optional<Spec>& system, const PathVisitor& visit) {
@@ -42,15 +43,17 @@ std::string systemPathOf(std::optional<Spec> system) {
     return found;
 }
 
+Error excludedBySystem(const char* key, const Spec& system, const Text& instead) {
+    return failureAt(key, "cannot be used with the system %1; %2", {system.name, instead});
+}
+
 Status checkSystemKeys(const ScenarioFile& file) {
+    if (Status added = checkEach(coreFeatures(), &CoreFeature::checkKeysUnderSystem, file); !added) return added;
     const ScenarioFile absent;
     const Text jobs("give a dataflow several 'actions', each with its 'submit' and 'pool'");
     const Text own("the system has its own rules for that, which its parameters set");
     const Text none("none of the systems does that");
-    const auto pinsTasks = [&](const System& row) { return row.pinsTasks && sameWord(row.entry.name, file.system->name); };
     const CoordinatorFeature features[]{
-        {!file.of<Privacy>().rules.empty() && ranges::none_of(systemRegistry(), pinsTasks), "privacy",
-         Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead")},
         {!file.workloads.empty(), "workloads", jobs},
         {!file.additions.empty(), "additions", jobs},
         {file.sharing != absent.sharing, "sharing", jobs},
@@ -75,8 +78,7 @@ Status checkSystemKeys(const ScenarioFile& file) {
         {file.shedding != absent.shedding, "shedding", none},
         {file.giveUp != absent.giveUp, "giveUp", Text("'until' ends the whole run")}};
     for (const CoordinatorFeature& feature : features)
-        if (feature.used)
-            return failureAt(feature.key, "cannot be used with the system %1; %2", {file.system->name, feature.instead});
+        if (feature.used) return excludedBySystem(feature.key, *file.system, feature.instead);
     if (hasNoTasks(file.workload)) return failureAt("system", "needs a 'workload' to run");
     return Done{};
 }

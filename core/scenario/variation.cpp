@@ -11,7 +11,6 @@
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/resolve/resolve_platform.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"

@@ -1,6 +1,7 @@
 // Any bytes as a node program: an error that names the file, or a process that starts and can read every message that it sends.
 #include <cstdlib>
 
+#include "core/features/programs/protocols/registry.h"
 #include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/script/lua_program.h"
 #include "core/io/text/json_value.h"

@@ -9,6 +9,7 @@
 #include "app/session/studio/recent_files.h"
 #include "app/session/study/variant.h"
 #include "app/text/text.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/protocols/script/program_script.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/schedule/own_schedulers.h"

@@ -10,6 +10,7 @@
 #include "app/text/text.h"
 #include "app/features/editor/script/code_edit.h"
 #include "core/base/ranges.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/protocols/script/lua_program.h"
 
 namespace loom {

@@ -4,12 +4,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/privacy/residency.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/io/fields/fields.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/edge_devices.h"
-#include "core/model/platform/location.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {
@@ -91,27 +87,6 @@ Status checkHandoverCount(const Scenario& scenario) {
                      {formatNumber(handovers, 3), formatNumber(kMaxHandovers, 3)});
 }
 
-bool changesRegion(const Platform& platform, const EdgeDevice& device) {
-    const EdgeDevices& devices = *platform.edgeDevices();
-    const std::string_view home = locationOf(platform.node(device.node)).region;
-    const auto isAbroad = [&](std::uint32_t site) {
-        return locationOf(platform.node(devices.sites()[site].anchor)).region != home;
-    };
-    Time handover = device.firstHandover;
-    for (std::size_t i = 0; i < devices.sites().size() && !handover.isNever(); ++i, handover = handover + device.dwell)
-        if (const std::optional<std::uint32_t> site = devices.siteAt(device.node, handover); site && isAbroad(*site)) return true;
-    return ranges::any_of(device.moves, [&](const auto& move) { return isAbroad(move.second); });
-}
-
-void warnOfRoaming(Scenario& scenario) {
-    const Platform& platform = *scenario.platform;
-    for (const EdgeDevice& device : platform.edgeDevices()->all())
-        if (changesRegion(platform, device))
-            return scenario.warnings.push_back(
-                Message("the device '%1' moves to another region, but for the privacy rules it stays in its first one",
-                        {platform.node(device.node).name}));
-}
-
 }  // namespace
 
 void describeEdgeDevices(Fields& f, std::vector<EdgeDeviceSpec>& devices) {
@@ -121,7 +96,7 @@ void describeEdgeDevices(Fields& f, std::vector<EdgeDeviceSpec>& devices) {
 }
 
 Status resolveEdgeDevices(Scenario& scenario) {
-    const std::vector<EdgeDeviceSpec>& specs = scenario.file.of<EdgeDeviceSpecs>();
+    const std::vector<EdgeDeviceSpec>& specs = std::as_const(scenario.file).of<EdgeDeviceSpecs>();
     if (specs.empty()) return Done{};
     auto platform = std::make_shared<Platform>(*scenario.platform);
     auto devices = std::make_shared<EdgeDevices>(*platform);
@@ -136,10 +111,9 @@ Status resolveEdgeDevices(Scenario& scenario) {
     }
     platform->setEdgeDevices(std::move(devices));
     scenario.platform = std::move(platform);
-    if (scenario.population != nullptr || scenario.savePlan != nullptr || scenario.part<StorageLayout>() != nullptr)
+    if (scenario.population != nullptr || scenario.savePlan != nullptr || scenario.hasStore)
         scenario.warnings.emplace_back(
             Text("radios draw power only for the inputs of tasks, and not for messages, checkpoints or writes to a store"));
-    if (scenario.part<Residency>() != nullptr) warnOfRoaming(scenario);
     return checkHandoverCount(scenario);
 }
 

@@ -1,6 +1,7 @@
 // Reads and resolves the key "edgeDevices".
 #pragma once
 
+#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

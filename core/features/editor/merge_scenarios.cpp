@@ -1,4 +1,4 @@
-#include "core/scenario/editing/merge_scenarios.h"
+#include "core/features/editor/merge_scenarios.h"
 
 #include <cassert>
 #include <nlohmann/json.hpp>

@@ -1,4 +1,4 @@
-#include "core/scenario/editing/name_references.h"
+#include "core/features/editor/name_references.h"
 
 #include <cassert>
 #include <sstream>

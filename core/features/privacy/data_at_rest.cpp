@@ -1,8 +1,7 @@
-#include "core/scenario/resolve/data_at_rest.h"
+#include "core/features/privacy/data_at_rest.h"
 
 #include "core/features/privacy/privacy.h"
 #include "core/features/storage/storage.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/features/privacy/residency.h"
 #include "core/systems/system.h"
@@ -61,16 +60,6 @@ Status checkDataAtRest(const Scenario& scenario) {
     for (std::size_t t = 0; scenario.savePlan != nullptr && t < scenario.graph->taskCount(); ++t)
         if (Status kept = checkCheckpointsReside(scenario, *scenario.part<Residency>(), TaskId(t)); !kept) return kept;
     return Done{};
-}
-
-void warnOfUnusedCipher(Scenario& scenario) {
-    if (scenario.file.disks.encryption == 0) return;
-    const bool usesDisks = scenario.file.disks.takePart() || scenario.part<StorageLayout>() != nullptr ||
-                           (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
-    for (std::size_t n = 0; usesDisks && n < scenario.platform->nodeCount(); ++n)
-        if (!scenario.platform->node(NodeId(n)).disks.empty()) return;
-    scenario.warnings.push_back(
-        Message("disks.encryption has no effect, because no disk is read or written").tagged(MessageTag::unusedSetting));
 }
 
 }  // namespace loom

@@ -9,7 +9,4 @@ namespace loom {
 // checkpoints must be resolved.
 Status checkDataAtRest(const Scenario& scenario);
 
-// Warns where "disks.encryption" meets no disk that is read or written.
-void warnOfUnusedCipher(Scenario& scenario);
-
 }  // namespace loom

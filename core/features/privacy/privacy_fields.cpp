@@ -1,7 +1,10 @@
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
 #include "core/io/fields/field_renamer.h"
 #include "core/features/privacy/privacy_file.h"
 #include "core/features/privacy/residency.h"
+#include "core/scenario/system_file.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -52,9 +55,7 @@ void describeEnclaves(Fields& f, Enclaves& enclaves) {
         .number(enclaves.slowdown, 1, 1000);
 }
 
-}  // namespace
-
-void describePrivacy(Fields& f, Privacy& privacy) {
+void describePrivacyMembers(Fields& f, Privacy& privacy) {
     f.key("rules", "restricted data and where it may be; derived data inherits the rules of all its sources")
         .required()
         .notEmpty()
@@ -69,6 +70,22 @@ void describePrivacy(Fields& f, Privacy& privacy) {
     f.key("enforce", "false: the run ignores the rules, and the report counts their violations")
         .byDefault(1)
         .boolean(privacy.enforce);
+}
+
+}  // namespace
+
+void describePrivacy(Fields& f, Privacy& privacy) {
+    f.key("privacy", "data residency and trusted enclaves")
+        .since(kWithSites)
+        .presentIf(privacy != Privacy())
+        .object("privacy", privacy, describePrivacyMembers);
+}
+
+Status checkPrivacyUnderSystem(const ScenarioFile& file) {
+    const auto pinsTasks = [&](const System& row) { return row.pinsTasks && sameWord(row.entry.name, file.system->name); };
+    if (file.of<Privacy>().rules.empty() || ranges::any_of(systemRegistry(), pinsTasks)) return Done{};
+    return excludedBySystem("privacy", *file.system,
+                            Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead"));
 }
 
 }  // namespace loom

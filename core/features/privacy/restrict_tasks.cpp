@@ -7,10 +7,14 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/features/privacy/privacy.h"
+#include "core/features/privacy/restrict_files.h"
+#include "core/features/storage/storage_file.h"
 #include "core/model/cost/places.h"
+#include "core/model/platform/edge_devices.h"
 #include "core/model/platform/location.h"
 #include "core/features/privacy/privacy_file.h"
 #include "core/features/privacy/residency.h"
+#include "core/scenario/check_scenario.h"
 
 namespace loom {
 
@@ -162,10 +166,22 @@ void warnOfAmbiguousRegion(Scenario& scenario, std::size_t rule, const std::stri
                 {rule, word, otherZone}));
 }
 
+bool changesRegion(const Platform& platform, const EdgeDevice& device) {
+    const EdgeDevices& devices = *platform.edgeDevices();
+    const std::string_view home = locationOf(platform.node(device.node)).region;
+    const auto isAbroad = [&](std::uint32_t site) {
+        return locationOf(platform.node(devices.sites()[site].anchor)).region != home;
+    };
+    Time handover = device.firstHandover;
+    for (std::size_t i = 0; i < devices.sites().size() && !handover.isNever(); ++i, handover = handover + device.dwell)
+        if (const std::optional<std::uint32_t> site = devices.siteAt(device.node, handover); site && isAbroad(*site)) return true;
+    return ranges::any_of(device.moves, [&](const auto& move) { return isAbroad(move.second); });
+}
+
 }  // namespace
 
-Status resolvePrivacy(Scenario& scenario) {
-    const Privacy& privacy = scenario.file.of<Privacy>();
+Status applyPrivacyRules(Scenario& scenario) {
+    const Privacy& privacy = std::as_const(scenario.file).of<Privacy>();
     if (privacy.rules.empty()) return Done{};
     Result<Residency> derived = deriveResidency(scenario);
     if (!derived) return derived.error();
@@ -177,11 +193,29 @@ Status resolvePrivacy(Scenario& scenario) {
         scenario.warnings.push_back(
             Message("privacy.enclaves has no effect, because no rule has \"enclave\": true").tagged(MessageTag::unusedSetting));
     if (!privacy.enforce) return Done{};
+    scenario.features.of<RestrictStoredFiles>() = restrictStoredFiles;
     const TaskRestricter restricter(scenario, *scenario.part<Residency>());
     if (Status agree = restricter.checkRulesAgree(); !agree) return agree;
     for (GraphMember& member : scenario.members)
         if (Status applied = restricter.apply(member.graph, member.firstTask); !applied) return applied;
     return restricter.apply(scenario.graph, 0);
+}
+
+Status resolvePrivacy(Scenario& scenario) {
+    if (Status applied = applyPrivacyRules(scenario); !applied || scenario.part<Residency>() == nullptr) return applied;
+    if (const Status fit = checkTasks(*scenario.graph, *scenario.platform); !fit)
+        return failureAt(fit.error().place, "under the privacy rules: %1", {fit.error().cause});
+    return Done{};
+}
+
+void warnOfRoaming(Scenario& scenario) {
+    const Platform& platform = *scenario.platform;
+    if (scenario.part<Residency>() == nullptr || platform.edgeDevices() == nullptr) return;
+    for (const EdgeDevice& device : platform.edgeDevices()->all())
+        if (changesRegion(platform, device))
+            return scenario.warnings.push_back(
+                Message("the device '%1' moves to another region, but for the privacy rules it stays in its first one",
+                        {platform.node(device.node).name}));
 }
 
 }  // namespace loom

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/features/scaling/autoscaler.h"
+#include "core/features/scaling/managed_pools.h"
 #include "core/io/fields/fields.h"
 #include "core/scenario/managed_nodes.h"
 
@@ -42,25 +43,6 @@ void describeAutoscaler(Fields& f, Autoscaling& scaling) {
     if (f.lostTarget()) f.dropEntry();
 }
 
-}  // namespace
-
-void describeAutoscaling(Fields& f, Autoscaling& scaling) {
-    for (const std::string key : {"nodes", "min", "max", "initial", "startup", "period"})
-        if (const Json* given = f.find("autoscaler"); given != nullptr && given->contains(key))
-            f.fail("autoscaler." + key, Message("is a parameter of the rule; write it as in \"hpa[%1=...]\"", {key}));
-    // The pools may not fit another rule, so a rule that is set by path replaces them.
-    f.key("autoscaler", "autoscaling policy (see 'clusterloom autoscalers'); the platform gives the maximum size")
-        .since(kWithJobs)
-        .orWord("none")
-        .textFor("use")
-        .replacedWhole()
-        .writtenIf(scaling.rule.has_value())
-        .writtenShortIf(scaling.pools.empty())
-        .title(Text("Autoscaler"))
-        .object("autoscaler", scaling, describeAutoscaler);
-    if (f.lostTarget()) scaling = {};
-}
-
 void describeSpotReclaims(Fields& f, SpotReclaims& spot) {
     const SpotReclaims absent;
     f.about("spot nodes that their provider interrupts; needs 'every' or 'at'");
@@ -84,11 +66,39 @@ void describeSpotReclaims(Fields& f, SpotReclaims& spot) {
         f.fail("every", Message("is missing; give the mean time between two interruptions, or times under 'at'"));
 }
 
-Status resolveAutoscaling(Scenario& scenario) {
+}  // namespace
+
+void describeAutoscaling(Fields& f, ScenarioFile& file) {
+    Autoscaling& scaling = file.autoscaling;
+    for (const std::string key : {"nodes", "min", "max", "initial", "startup", "period"})
+        if (const Json* given = f.find("autoscaler"); given != nullptr && given->contains(key))
+            f.fail("autoscaler." + key, Message("is a parameter of the rule; write it as in \"hpa[%1=...]\"", {key}));
+    // The pools may not fit another rule, so a rule that is set by path replaces them.
+    f.key("autoscaler", "autoscaling policy (see 'clusterloom autoscalers'); the platform gives the maximum size")
+        .since(kWithJobs)
+        .orWord("none")
+        .textFor("use")
+        .replacedWhole()
+        .writtenIf(scaling.rule.has_value())
+        .writtenShortIf(scaling.pools.empty())
+        .title(Text("Autoscaler"))
+        .object("autoscaler", scaling, describeAutoscaler);
+    if (f.lostTarget()) scaling = {};
+}
+
+void describeSpotNodes(Fields& f, FailurePlan& plan) {
+    f.key("spot", "interruptions of spot nodes").since(kWithJobs).objects("spot", plan.spot, describeSpotReclaims);
+}
+
+Status resolveSpotNodes(Scenario& scenario) {
     const std::vector<SpotReclaims>& spot = scenario.file.failures.spot;
     for (std::size_t i = 0; i < spot.size(); ++i)
         if (const Result<std::vector<NodeId>> nodes = selectNodes(spot[i].nodes, *scenario.platform); !nodes)
             return failureAt("failures.spot[" + std::to_string(i) + "].nodes", nodes.error().cause);
+    return Done{};
+}
+
+Status resolveAutoscaling(Scenario& scenario) {
     std::optional<Spec>& rule = scenario.file.autoscaling.rule;
     if (!rule) return Done{};
     Result<Spec> registered = asRegistered(*rule, autoscalerRegistry(), Message("autoscaler"));

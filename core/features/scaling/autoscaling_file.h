@@ -7,9 +7,10 @@ namespace loom {
 
 class Fields;
 
-void describeAutoscaling(Fields& f, Autoscaling& scaling);
-void describeSpotReclaims(Fields& f, SpotReclaims& spot);
+void describeAutoscaling(Fields& f, ScenarioFile& file);
+void describeSpotNodes(Fields& f, FailurePlan& plan);
 // The graph and the platform must have been built.
+Status resolveSpotNodes(Scenario& scenario);
 Status resolveAutoscaling(Scenario& scenario);
 
 }  // namespace loom

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "core/features/scaling/managed_pools.h"
 #include "core/features/scaling/scale_step.h"
 #include "core/scenario/managed_nodes.h"
 

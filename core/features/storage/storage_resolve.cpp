@@ -8,15 +8,14 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/privacy/privacy.h"
 #include "core/features/storage/storage.h"
+#include "core/scenario/resolve/unused_keys.h"
 #include "core/workloads/system_job.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_registry.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/features/storage/storage_file.h"
-#include "core/features/privacy/residency.h"
 
 namespace loom {
 
@@ -38,6 +37,8 @@ public:
                                 &StorageResolver::addListedFiles, &StorageResolver::addReads, &StorageResolver::addWorkflowFiles,
                                 &StorageResolver::restrictFiles, &StorageResolver::layOut})
             if (Status status = (this->*step)(); !status) return status;
+        scenario_.hasStore = true;
+        if (layout_->storesInputs) scenario_.storedInputs = layout_;
         scenario_.part<StorageLayout>() = std::move(layout_);
         return Done{};
     }
@@ -174,7 +175,7 @@ private:
             layout_->fileOfData[d] = static_cast<std::uint32_t>(layout_->files.size());
             layout_->files.push_back({graph.dataBytes(data), data, 0, 0, 0, isInput});
         }
-        if (resultsBeside && scenario_.system != nullptr && scenario_.job != nullptr && scenario_.job->dataflow.exists())
+        if (resultsBeside && scenario_.system != nullptr && scenario_.job != nullptr && scenario_.job->kind().storesResults)
             scenario_.warnings.push_back(
                 Message("the job writes its results beside the store, to the nodes' disks and with its own number of replicas; "
                         "\"outputs\": \"final\" or \"all\" under 'storage' puts them into it"));
@@ -185,57 +186,9 @@ private:
         return Done{};
     }
 
-    // Keeps each file on the nodes that its privacy rules allow.
     Status restrictFiles() {
-        const Residency* residency = scenario_.part<Residency>().get();
-        if (residency == nullptr || !scenario_.file.of<Privacy>().enforce) return Done{};
-        std::optional<ObjectStoreSettings>& objects = layout_->objectStore;
-        std::vector<std::vector<NodeId>> holders;  // by restriction
-        for (const Restriction& each : residency->restrictions) {
-            layout_->allowedNodes.push_back(each.nodes);
-            ranges::erase_if(holders.emplace_back(objects ? objects->servers : layout_->dataNodes),
-                             [&](NodeId node) { return !each.nodes[node.index()]; });
-        }
-        std::vector<bool> checked(holders.size());
-        for (std::uint32_t f = 0; f < layout_->files.size(); ++f) {
-            StoredFile& file = layout_->files[f];
-            file.allowed = file.data.valid() ? residency->ofData[file.data.index()] : residency->ofListedFile[file.batch];
-            const std::vector<NodeId>& nodes = holders[file.allowed];
-            if (Status enough = checked[file.allowed] ? Done{} : checkHolders(f, nodes.size()); !enough) return enough;
-            checked[file.allowed] = true;
-            if (objects && !nodes.empty()) objects->serverOfFile.push_back(nodes[f % nodes.size()]);
-        }
-        for (const FileBatch& batch : layout_->batches)
-            for (const NodeId holder : batch.holders)
-                if (!layout_->mayHold(batch.firstFile, holder)) return outsideRegions(batch.firstFile, holder);
-        for (const FileAccess& access : layout_->accesses)
-            if (const std::uint32_t file = layout_->batches[access.batch].firstFile; !layout_->mayHold(file, access.client))
-                return outsideRegions(file, access.client);
-        return Done{};
-    }
-
-    [[nodiscard]] const Restriction& restrictionOf(std::uint32_t file) const {
-        return scenario_.part<Residency>()->restrictions[layout_->files[file].allowed];
-    }
-
-    [[nodiscard]] Error outsideRegions(std::uint32_t file, NodeId node) const {
-        return failureAt(
-            "storage", "file '%1' must stay in %2, so node '%3' may not hold, read or write it",
-            {layout_->fileName(file), scenario_.part<Residency>()->regionsText(restrictionOf(file)), platform_.node(node).name});
-    }
-
-    // `count` nodes of the store may hold the file.
-    Status checkHolders(std::uint32_t file, std::size_t count) {
-        const auto isAnywhere = [this](std::uint32_t rule) { return scenario_.file.of<Privacy>().rules[rule].regions.empty(); };
-        const std::optional<FileSystemSettings>& blocks = layout_->fileSystem;
-        const std::uint32_t wanted = blocks ? blocks->width : 1;
-        if (count >= wanted || ranges::all_of(restrictionOf(file).rules, isAnywhere)) return Done{};
-        const Message few =
-            Message("file '%1' must stay in %2, where the store has %3 %plural{node|nodes}3 and needs %4",
-                    {layout_->fileName(file), scenario_.part<Residency>()->regionsText(restrictionOf(file)), count, wanted});
-        if (count == 0 || (blocks && blocks->coded())) return failureAt("storage.on", few);
-        scenario_.warnings.push_back(Message("%1, so it is under-replicated", {few}));
-        return Done{};
+        const RestrictStoredFiles apply = scenario_.features.of<RestrictStoredFiles>();
+        return apply != nullptr ? apply(scenario_, *layout_) : Done{};
     }
 
     Status layOut() {
@@ -258,14 +211,23 @@ private:
 
 }  // namespace
 
-Status resolveStorage(Scenario& scenario) { return scenario.file.of<Storage>().use ? StorageResolver(scenario).resolve() : Done{}; }
+Status resolveStorage(Scenario& scenario) { return std::as_const(scenario.file).of<Storage>().use ? StorageResolver(scenario).resolve() : Done{}; }
 
-Estimator withStoredInputs(Estimator estimate, const Scenario& scenario) {
-    if (scenario.part<StorageLayout>() == nullptr || !scenario.part<StorageLayout>()->storesInputs) return estimate;
-    if (&estimate.graph() == scenario.graph.get()) estimate.readInputsFrom(*scenario.part<StorageLayout>(), 0);
-    for (const GraphMember& member : scenario.members)
-        if (&estimate.graph() == member.graph.get()) estimate.readInputsFrom(*scenario.part<StorageLayout>(), member.firstData);
-    return estimate;
+void markStoreNodes(const Scenario& scenario, std::vector<bool>& pinned) {
+    const Storage& store = scenario.file.of<Storage>();
+    for (const std::string& name : store.nameServers)
+        if (const NodeId node = scenario.platform->find(name); node.valid()) pinned[node.index()] = true;
+    if (const Result<std::vector<NodeId>> nodes = selectNodes(store.on, *scenario.platform); nodes && !store.on.empty())
+        for (const NodeId node : *nodes) pinned[node.index()] = true;
+}
+
+void warnOfUnusedStoreParameters(Scenario& scenario) {
+    const std::optional<Spec>& store = std::as_const(scenario.file).of<Storage>().use;
+    const auto isGiven = [&](const char* name) { return store && store->find(name) != nullptr; };
+    for (const char* name : {"threshold", "balanceRate"})
+        warnIfUnused(scenario, isGiven(name) && !isGiven("balancer"), name, "balancer=true");
+    for (const char* name : {"cacheRate", "eviction", "cacheWrites"})
+        warnIfUnused(scenario, isGiven(name) && !isGiven("cache"), name, "cache");
 }
 
 }  // namespace loom

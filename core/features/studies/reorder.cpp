@@ -1,4 +1,4 @@
-#include "core/scenario/editing/reorder.h"
+#include "core/features/studies/reorder.h"
 
 #include <algorithm>
 #include <vector>

@@ -10,17 +10,15 @@
 #include "core/files/runfile/run_file_parts.h"
 #include "core/files/runfile/run_file_records.h"
 #include "core/files/runfile/run_input_files.h"
-#include "core/import/formats.h"
+#include "core/import/importer.h"
 #include "core/io/archive/input_file.h"
 #include "core/results/trace/checker/checker.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/cluster/compute_models.h"
-#include "core/features/programs/scenario/populate.h"
+#include "core/scenario/failures/failures_file.h"
 #include "core/scenario/operations/billing_file.h"
-#include "core/features/alerts/scenario/monitoring_file.h"
-#include "core/features/storage/storage_file.h"
-#include "core/features/privacy/privacy_file.h"
 #include "core/scenario/resolve/resolve_graph.h"
+#include "core/scenario/resolve/resolve_steps.h"
 #include "core/scenario/workload/workload_sources.h"
 
 namespace loom {
@@ -127,11 +125,10 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
     Result<PlatformPtr> platform = platformOf(opened, run);
     if (!platform) return platform.error();
     scenario.platform = std::move(*platform);
-    Result<std::shared_ptr<const Population>> population = populate(scenario.file, *scenario.platform);
-    if (!population) return population.error();
-    scenario.population = std::move(*population);
+    if (const Status named = checkSchedulerMessages(scenario); !named) return named.error();
+    if (const Status steps = runRestoreSteps(scenario, RestoreStage::platform); !steps) return steps.error();
     if (const Status billed = resolveBilling(scenario); !billed) return billed.error();
-    if (const Status watched = resolveMonitoring(scenario); !watched) return watched.error();
+    if (const Status steps = runRestoreSteps(scenario, RestoreStage::prices); !steps) return steps.error();
     const Result<StoredWorkload> stored = readStoredWorkload(opened.file, opened.version);
     if (!stored) return stored.error();
     const RecordBounds bounds(stored->tasks.size(), mostData(*stored, run), scenario.platform->nodeCount(),
@@ -149,8 +146,7 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
     if (scenario.graph != nullptr && scenario.graph->taskCount() == stored->tasks.size() &&
         dataCountOf(*out.trace) <= scenario.graph->dataCount()) {
         if (const Status sound = checkScenario(scenario); !sound) return sound.error();
-        if (const Status restricted = resolvePrivacy(scenario); !restricted) return restricted.error();
-        if (const Status kept = resolveStorage(scenario); !kept) return kept.error();
+        if (const Status steps = runRestoreSteps(scenario, RestoreStage::graph); !steps) return steps.error();
         return out;
     }
     if (run.present != nullptr) {

@@ -5,7 +5,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,7 +14,9 @@
 #include "core/model/process/message_log.h"
 #include "core/model/process/process.h"
 #include "core/model/platform/platform.h"
-#include "core/model/record/record.h"
+#include "core/model/process/script_declaration.h"
+#include "core/model/record/figure.h"
+#include "core/model/record/record_sink.h"
 
 namespace loom {
 
@@ -40,7 +41,6 @@ struct ProgramLabels {
 };
 
 struct Program;
-struct ProgramScript;
 
 // A program of a scenario, with its processes in the order of their nodes.
 struct ProgramInstance {
@@ -101,23 +101,6 @@ struct Population {
     }
 };
 
-// The unit of a metric or column that runs from 0 to 1 and is shown in per cent. That of money is SystemPlan::currency.
-inline constexpr const char* kShareUnit = "%";
-
-struct Figure {
-    std::string name;  // "elections"; the key in JSON
-    double value = 0;  // SI base unit
-    std::string unit;  // "" = a pure number
-};
-// The value of the metric called `name`, if there is one.
-std::optional<double> figureValue(std::span<const Figure> figures, std::string_view name);
-
-// Reads a run's records in order, independently of the processes' code.
-class RecordSink {
-public:
-    virtual ~RecordSink() = default;
-    virtual void read(std::size_t index, const Record& record) = 0;
-};
 class FigureFold : public RecordSink {
 public:
     // Called before the first record of a run with JSON programs. The log outlives this object.
@@ -127,28 +110,6 @@ public:
     // Call this after the last record, at the run's end.
     [[nodiscard]] virtual std::vector<Figure> figures(Time end) const = 0;
 };
-struct RuleBreach {
-    std::size_t record = 0;
-    std::string rule;      // "election safety"
-    std::string text;      // continues a sentence that begins "at 4 s"
-    Message message = {};  // the same for translation; may be empty
-};
-class RuleFold : public RecordSink {
-public:
-    virtual void finish() {}
-    std::vector<RuleBreach> breaches;
-    std::vector<RuleBreach> undecided;  // rules that the run neither keeps nor breaks for certain
-};
-
-// A formula's prediction of the metric with the same name.
-struct ExpectedFigure {
-    Figure figure;
-    Message formula;
-    std::string source;
-    Message note;  // how the scenario departs from the formula's assumptions; may be empty
-};
-// The prediction of the metric called `name`, or null.
-const ExpectedFigure* findExpected(std::span<const ExpectedFigure> laws, std::string_view name);
 
 // The scenario around a program that is run by name.
 struct ProgramDefaults {
@@ -208,17 +169,5 @@ struct Program {
     // Names the parameters and statements that have no effect. May be null.
     Messages (*warnings)(const ProgramInstance&) = nullptr;
 };
-
-// The programs that are written in C++.
-const std::vector<Program>& programRegistry();
-// The entries of those and of the Lua programs in resources/protocols: the list of `clusterloom protocols`.
-const std::vector<RegistryEntry>& programEntries();
-const Program* findProgram(const std::string& name);
-// Compiles the source and reads its declaration. Errors name the last part of `path` and the line.
-Result<std::shared_ptr<const Program>> loadLuaProgram(const std::string& path, std::string_view source);
-// Empty for a program written in C++.
-std::string_view luaSourceOf(const Program& program);
-// The program without its code: its processes fail the run with this reason.
-Program absentProgram(Program declared, Message why);
 
 }  // namespace loom

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/crowd/model/person.h"
+#include "core/extension/core_feature.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/fields/number_walk.h"
 #include "core/model/platform/check_profile.h"
@@ -154,11 +154,7 @@ void describeInlineNode(Fields& f, InlineNode& node) {
     declareProfile(f.key("speedProfile", "factor of the node's speed over time"), Text("speed"), node.speedProfile, {});
     declareProfile(f.key("stateProfile", "state over time; at 0 the node is off and its running tasks are lost"), Text("state"),
                    node.stateProfile, kStateRange);
-    f.key("person", "makes the node a crowd worker of this kind, such as expert[pay=2]")
-        .since(kWithPeople)
-        .schema(R"({"type": "string"})")
-        .registry(personRegistry)
-        .spec(node.person);
+    callEach(coreFeatures(), &CoreFeature::describeNodeKeys, f, node);
 }
 
 // The latencies or the bandwidths of a star or a full network: one value for all, one a node, or a square matrix.
@@ -383,14 +379,6 @@ void declarePlatformSource(FieldDef field, PlatformSource& source) {
         field.object("inlinePlatform", *listed, describeInlinePlatform);
     if (auto* sites = sourceForm<SitePlatform>(field, source, hasSites))
         field.object("sitePlatform", *sites, describeSitePlatform);
-}
-
-Status checkNodeKeys(const InlineNode& node) {
-    if (!node.person) return Done{};
-    if (node.cores != 1) return failureAt("person", "a person has one core, and '%1' has %2", {node.id, node.cores});
-    const Result<Person> person = makePerson(node.id, *node.person);
-    if (!person) return failureAt("person", person.error().cause);
-    return Done{};
 }
 
 }  // namespace loom

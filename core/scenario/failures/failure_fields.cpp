@@ -2,13 +2,14 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/io/fields/field_renamer.h"
 #include "core/io/fields/fields.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_distribution.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/failures/fault_time_fields.h"
-#include "core/features/scaling/autoscaling_file.h"
+#include "core/scenario/key_group.h"
 
 namespace loom {
 
@@ -324,21 +325,15 @@ void followPlacesInDomains(FailurePlan& plan, const NameChange& change) {
     if (!emptied.empty()) followDomains(plan, emptied);
 }
 
-}  // namespace
-
-void renameFaultDomain(FailurePlan& plan, const std::string& name, const std::string& newName) {
-    const Renaming renaming{{name, newName}};
-    for (FaultDomain& domain : plan.domains) followRenaming(domain.name, renaming);
-    followDomains(plan, renaming);
-}
-
-void describeFailurePlan(Fields& f, FailurePlan& plan) {
+void describeNodeFailureLists(Fields& f, FailurePlan& plan) {
     f.key("crashes", "crashes at fixed times").objects("crash", plan.crashes, describeNodeCrash);
     f.key("random", "crashes at random times").objects("randomFailures", plan.random, describeRandomFailures);
     f.key("slowdowns").objects("slowdown", plan.slowdowns, describeSlowdown);
     f.key("pauses").since(kWithFailures).objects("pause", plan.pauses, describeNodePause);
     f.key("restarts").since(kWithFailures).objects("rollingRestart", plan.restarts, describeRollingRestart);
-    f.key("spot", "interruptions of spot nodes").since(kWithJobs).objects("spot", plan.spot, describeSpotReclaims);
+}
+
+void describeOtherFailureLists(Fields& f, FailurePlan& plan) {
     f.key("cuts").alias("linkFailures").objects("cut", plan.cuts, describeLinkCut);
     f.key("randomCuts").alias("randomLinkFailures").objects("randomCuts", plan.randomCuts, describeRandomCuts);
     f.key("messages").since(kWithPrograms).objects("messageFault", plan.messages, describeMessageFault);
@@ -348,7 +343,21 @@ void describeFailurePlan(Fields& f, FailurePlan& plan) {
     f.key("corruption").since(kWithFailures).objects("corruption", plan.corruption, describeCorruption);
     if (const NameChange* change = f.nameChange()) followPlacesInDomains(plan, *change);
     f.key("domains").since(kWithFailures).objects("faultDomain", plan.domains, describeFaultDomain);
-    f.key("log", "path of a table of recorded failures, relative to the scenario file").since(kWithFailures).text(plan.log);
+}
+
+}  // namespace
+
+void renameFaultDomain(FailurePlan& plan, const std::string& name, const std::string& newName) {
+    const Renaming renaming{{name, newName}};
+    for (FaultDomain& domain : plan.domains) followRenaming(domain.name, renaming);
+    followDomains(plan, renaming);
+}
+
+void describeFailurePlan(Fields& f, FailurePlan& plan) {
+    static const auto groups = collectItems(coreFeatures(), &CoreFeature::addFailureKeys,
+                                            {{"restarts", describeNodeFailureLists}, {"domains", describeOtherFailureLists}},
+                                            [](const auto& group) { return group.name; });
+    for (const KeyGroup<FailurePlan>& group : groups) group.describe(f, plan);
     f.key("need", "nodes that must be up for serviceAvailability; default more than half")
         .since(kWithFailures)
         .slider(Text("Nodes that the service needs"))

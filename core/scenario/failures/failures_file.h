@@ -23,8 +23,12 @@ Result<Time> clockMoment(const std::string& clock, std::optional<WallTime> begin
 
 // Checks the plan against platform, graph and clock.
 Status checkFailures(const Scenario& scenario);
-// Like checkFailures(), and reads the log unless `like`, which may be null, has read it for the same nodes.
-Status resolveFailures(Scenario& scenario, const Scenario* like);
+// Like checkFailures(), and warns of faults that have no effect.
+Status resolveFailures(Scenario& scenario);
+// Whether a scheduler exchanges messages with the nodes.
+bool hasSchedulerOnNode(const ScenarioFile& file);
+// Checks "failures.messages" of a scenario without processes, in which only schedulers send any.
+Status checkSchedulerMessages(const Scenario& scenario);
 
 // The plan with the rows of its log as entries, in the place of the file.
 FailurePlan failuresWithoutLogFile(const Scenario& scenario);

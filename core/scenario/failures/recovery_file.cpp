@@ -11,12 +11,6 @@ namespace {
 
 constexpr double kLongestRecoveryTime = 1e9;  // s; a few of them add up to less than simulated time can count
 
-void describeFailureDetection(Fields& f, FailureDetection& detection) {
-    f.key("use", "the failure detector").required().registry(detectorEntries).slider().spec(detection.use);
-    f.key("on", "the node whose failure detector informs the schedulers").names(Referent::place).text(detection.on);
-    f.key("actOn", "the state in swim at which a node is treated as failed").choice(detection.hasty, {"dead", "suspect"});
-}
-
 void declareSaveInterval(FieldDef field, CheckpointSpec& save) {
     const auto read = [&](const Json& value) -> Status {
         Status time = readQuantity(value, Dimension::time, save.every);
@@ -99,17 +93,6 @@ void describeStandby(Fields& f, Standby& standby) {
 }
 
 void describeRecovery(Fields& f, ScenarioFile& file) {
-    FailureDetection& detection = file.detection;
-    f.key("detection",
-          "the failure detector from which schedulers learn of crashes: heartbeat, phi or swim; absent: they know at once")
-        .since(kWithFailures)
-        .orWord("none")
-        .textFor("use")
-        .implies("heartbeat")
-        .presentIf(detection.use.has_value())
-        .writtenShortIf(detection.on.empty() && !detection.hasty)
-        .title(Text("Failure detector"))
-        .object("detection", detection, describeFailureDetection);
     f.key("savePoints", "checkpoints for every task that has no 'checkpoint' of its own")
         .alias("checkpoints")
         .since(kWithFailures)

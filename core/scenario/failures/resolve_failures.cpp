@@ -4,9 +4,9 @@
 
 #include "core/base/ranges.h"
 #include "core/io/text/lines.h"
+#include "core/scenario/check_scenario.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"
-#include "core/scenario/failures/logged_failures.h"
 
 namespace loom {
 
@@ -127,19 +127,29 @@ void warnOfFaultsWithoutTasks(Scenario& scenario) {
 
 Status checkFailures(const Scenario& scenario) { return FailurePlanCheck(scenario).run(); }
 
-Status resolveFailures(Scenario& scenario, const Scenario* like) {
+Status resolveFailures(Scenario& scenario) {
     if (Status sound = checkFailures(scenario); !sound) return sound;
     warnOfFaultsWithoutTasks(scenario);
+    return Done{};
+}
+
+bool hasSchedulerOnNode(const ScenarioFile& file) {
+    const auto isOnNode = [](const WorkloadSpec& workload) { return !workload.host.on.empty(); };
+    return !file.schedulerHost.on.empty() || ranges::any_of(file.workloads, isOnNode);
+}
+
+Status checkSchedulerMessages(const Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
-    if (file.failures.log.empty()) return Done{};
-    if (like != nullptr && like->loggedFailures != nullptr && like->platform == scenario.platform &&
-        like->graph == scenario.graph && like->file.failures.log == file.failures.log &&
-        like->file.failures.domains == file.failures.domains && like->file.baseFolder == file.baseFolder &&
-        like->begins() == scenario.begins()) {
-        scenario.loggedFailures = like->loggedFailures;
-        return Done{};
-    }
-    return readLoggedFailures(scenario);
+    const std::vector<MessageFault>& faults = file.failures.messages;
+    if (faults.empty() || !file.programs.empty() || file.detection.use) return Done{};
+    if (!hasSchedulerOnNode(file)) return failureAt("failures.messages", "there are no programs that send messages");
+    for (std::size_t i = 0; i < faults.size(); ++i)
+        for (const auto& [key, name] : {std::pair{"from", &faults[i].from}, std::pair{"to", &faults[i].to}}) {
+            if (*name == "*" || *name == "scheduler") continue;
+            const std::string place = "failures.messages[" + std::to_string(i) + "]." + key;
+            if (Status known = checkNodeName(*name, *scenario.platform, place); !known) return known;
+        }
+    return Done{};
 }
 
 FailurePlan failuresWithoutLogFile(const Scenario& scenario) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/extension/core_feature.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/link_names.h"
 #include "core/model/platform/topologies.h"
@@ -176,7 +177,7 @@ Result<Platform> buildInlinePlatform(const InlinePlatform& platform) {
     for (const InlineNode& node : platform.nodes) {
         if (node.storage && storage.valid()) return failureAt("platform.nodes", "two nodes are marked as storage");
         if (node.storage) storage = NodeId(nodes.size());
-        if (const Status keys = checkNodeKeys(node); !keys)
+        if (const Status keys = checkEach(coreFeatures(), &CoreFeature::checkNodeKeys, node); !keys)
             return failureAt("platform.nodes[" + std::to_string(nodes.size()) + "]." + keys.error().place, keys.error().cause);
         nodes.push_back({node.id, node.speed, node.cores, node.memory, node.accelerators, node.group, node.disks, node.speedProfile,
                          node.stateProfile, node.labels, node.person, node.rates});

@@ -4,18 +4,13 @@
 
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/qpu_label.h"
 #include "core/scenario/cluster/check_devices.h"
-#include "core/features/edge/edge_devices_file.h"
-#include "core/features/scaling/autoscaling_file.h"
-#include "core/scenario/operations/billing_file.h"
-#include "core/features/privacy/privacy_file.h"
-#include "core/features/privacy/residency.h"
-#include "core/scenario/resolve/data_at_rest.h"
+#include "core/scenario/resolve/resolve_steps.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/job_sources.h"
-#include "core/features/alerts/scenario/monitoring_file.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/cluster/compute_models.h"
@@ -26,35 +21,17 @@
 #include "core/scenario/information_modes.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/editing/leave_out.h"
-#include "core/scenario/cluster/network_models.h"
-#include "core/scenario/cluster/network_options.h"
-#include "core/features/programs/scenario/populate.h"
-#include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/resolve/resolve_graph.h"
 #include "core/scenario/resolve/resolve_platform.h"
 #include "core/scenario/resolve/resolve_system.h"
-#include "core/scenario/resolve/unused_keys.h"
-#include "core/scenario/workload/shapes_in_use.h"
-#include "core/scenario/cluster/stock_platforms.h"
-#include "core/features/storage/storage_file.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "core/schedule/own_schedulers.h"
-#include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
-#include "core/workloads/registry.h"
 #include "core/scenario/own_system.h"
 
 namespace loom {
 
 namespace {
-
-Status settle(const char* key, Spec& spec, const std::vector<RegistryEntry>& table, const Message& noun) {
-    Result<Spec> registered = asRegistered(spec, table, noun);
-    if (!registered) return failureAt(key, registered.error().cause);
-    spec = std::move(*registered);
-    return Done{};
-}
 
 // What the task asks for beyond one core, in words.
 Message demands(const TaskGraph& graph, TaskId task) {
@@ -85,27 +62,6 @@ Message tooLong(const TaskGraph& graph, const Platform& platform, TaskId task) {
                                                                       node.name, formatQuantity(speed, Dimension::speed)});
     }
     return cause;
-}
-
-Status checkTasks(const TaskGraph& graph, const Platform& platform) {
-    if (const Status terms = checkTerms(graph, platform); !terms) return terms;
-    const NodesByWord named(platform);
-    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
-        const TaskId task(i);
-        const NodeId only = graph.termsNumber(task) != 0 ? named.pinOf(graph.terms(task)) : NodeId::none();
-        bool runs = only.valid() && !trueComputeTime(graph, platform, task, only).isNever();
-        for (std::size_t n = 0; n < platform.nodeCount() && !runs; ++n)
-            runs = !trueComputeTime(graph, platform, task, NodeId(n)).isNever();
-        if (runs) continue;
-        if (const Message why = whyNoProcessor(graph, platform, task); !why.empty())
-            return failureAt("task '" + std::string(graph.name(task)) + "'", why);
-        const Message cause = tooLong(graph, platform, task);
-        return failureAt("task '" + std::string(graph.name(task)) + "'",
-                         cause.empty()
-                             ? Message("no node can run it; it needs %1", {demands(graph, task)})
-                             : Message("no node can run it within the 292 years that simulated time can count: %1", {cause}));
-    }
-    return checkGroups(graph, platform);
 }
 
 // Whether `like` has the platform that `file` describes. A registry's builder may draw speeds from the seed.
@@ -200,7 +156,7 @@ Result<std::shared_ptr<Scenario>> resolveUnderSystem(ScenarioFile written, const
     const ScenarioFile& file = scenario->file = std::move(written);
     const bool platformShared = like != nullptr && samePlatform(file, like->file);
     // The dataflow of a log does not go by the nodes, as its tasks do.
-    const bool jobShared = like != nullptr && sameGraph(file, like->file, platformShared || like->job->dataflow.exists());
+    const bool jobShared = like != nullptr && sameGraph(file, like->file, platformShared || !like->job->forms.empty());
     const bool jobFirst = jobMayNameNodes(file);
     const auto takeJob = [&] { return resolveJob(*scenario, jobShared ? like : nullptr, imports); };
     if (const Status job = jobFirst ? takeJob() : Done{}; !job) return job.error();
@@ -272,69 +228,34 @@ Result<std::shared_ptr<Scenario>> resolveTasks(ScenarioFile file, const Scenario
 }
 
 Result<ScenarioPtr> resolve(ScenarioFile file, const Scenario* like, ImportCache* imports) {
-    const Scenario* unrestricted = like != nullptr && like->part<Residency>() != nullptr ? like->part<Residency>()->unrestricted.get() : like;
-    Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), unrestricted, imports);
+    const Scenario* stated = like != nullptr ? firstAnswer(coreFeatures(), &CoreFeature::withStatedGraph, *like) : nullptr;
+    Result<std::shared_ptr<Scenario>> scenario = resolveTasks(std::move(file), stated != nullptr ? stated : like, imports);
     if (!scenario) return scenario.error();
-    if (const Status status = resolvePrivacy(**scenario); !status) return status.error();
-    if (const Scenario& all = **scenario; all.part<Residency>() != nullptr)
-        if (const Status fit = checkTasks(*all.graph, *all.platform); !fit)
-            return failureAt(fit.error().place, "under the privacy rules: %1", {fit.error().cause});
-    if (const Status status = resolveFailures(**scenario, like); !status) return status.error();
-    if (const Status status = checkWorkloads(**scenario); !status) return status.error();
-    if (const Status status = resolveAutoscaling(**scenario); !status) return status.error();
-    if (const Status status = resolveStorage(**scenario); !status) return status.error();
-    if (const Status status = resolveBilling(**scenario); !status) return status.error();
-    Result<std::shared_ptr<const Population>> population = populate((*scenario)->file, *(*scenario)->platform);
-    if (!population) return population.error();
-    (*scenario)->population = std::move(*population);
-    renewProgramWarnings(**scenario);
-    if (const Scenario& all = **scenario; all.system != nullptr && all.population != nullptr && takesCores(*all.population))
-        return failureAt("programs", "a system has the cores of its nodes to itself; in place of a program that takes cores, slow the nodes down");
-    if (const Status status = resolveRecovery(**scenario); !status) return status.error();
-    if (const Status status = resolveEdgeDevices(**scenario); !status) return status.error();
-    if (const Status status = checkDevices(**scenario); !status) return status.error();
-    if (const Status status = checkDataAtRest(**scenario); !status) return status.error();
-    warnOfUnusedCipher(**scenario);
-    if (const Status status = resolveMonitoring(**scenario); !status) return status.error();
-    warnOfUnusedKeys(**scenario);
+    if (const Status status = runResolveSteps(**scenario, like); !status) return status.error();
     return ScenarioPtr(std::move(*scenario));
 }
 
 }  // namespace
 
-Status settleRegistryTexts(ScenarioFile& file) {
-    if (auto* platform = std::get_if<Spec>(&file.platform)) {
-        Result<Spec> plain = withoutPreset(*platform);
-        if (!plain) return failureAt("platform", plain.error().cause);
-        *platform = std::move(*plain);
-        if (!namesStock(*platform))
-            if (Status s = settle("platform", *platform, platformRegistry(), Message("platform")); !s) return s;
+Status checkTasks(const TaskGraph& graph, const Platform& platform) {
+    if (const Status terms = checkTerms(graph, platform); !terms) return terms;
+    const NodesByWord named(platform);
+    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
+        const TaskId task(i);
+        const NodeId only = graph.termsNumber(task) != 0 ? named.pinOf(graph.terms(task)) : NodeId::none();
+        bool runs = only.valid() && !trueComputeTime(graph, platform, task, only).isNever();
+        for (std::size_t n = 0; n < platform.nodeCount() && !runs; ++n)
+            runs = !trueComputeTime(graph, platform, task, NodeId(n)).isNever();
+        if (runs) continue;
+        if (const Message why = whyNoProcessor(graph, platform, task); !why.empty())
+            return failureAt("task '" + std::string(graph.name(task)) + "'", why);
+        const Message cause = tooLong(graph, platform, task);
+        return failureAt("task '" + std::string(graph.name(task)) + "'",
+                         cause.empty()
+                             ? Message("no node can run it; it needs %1", {demands(graph, task)})
+                             : Message("no node can run it within the 292 years that simulated time can count: %1", {cause}));
     }
-    Status status = Done{};
-    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string& place) {
-        if (auto* spec = std::get_if<Spec>(&source); spec != nullptr && status)
-            status = settle(place.c_str(), *spec, workloadRegistry(), Message("workload"));
-    });
-    forEachScheduler(file, [&](Spec& spec, const SchedulerHost&, const std::string& place) {
-        if (status && namesBuiltInScheduler(spec)) status = settle(place.c_str(), spec, schedulerRegistry(), Message("scheduler"));
-    });
-    if (!status) return status;
-    for (std::size_t i = 0; i < file.programs.size(); ++i) {
-        ProgramSpec& spec = file.programs[i];
-        if (spec.own != nullptr || !spec.source.empty() || !namesBuiltInScheduler(spec.run)) continue;
-        const Program* known = findProgram(spec.run.name);  // the whole list is slow to make
-        const std::vector<RegistryEntry> entries = known != nullptr ? std::vector{known->entry} : programEntries();
-        if (Status s = settle(("programs[" + std::to_string(i) + "].run").c_str(), spec.run, entries, Message("program")); !s) return s;
-    }
-    if (file.system)
-        if (Status s = settle("system", *file.system, systemEntries(), Message("system")); !s) return s;
-    if (file.detection.use)
-        if (Status s = settle("detection", *file.detection.use, detectorEntries(), Message("failure detector")); !s) return s;
-    if (Status s = settle("compute", file.compute, computeRegistry(), Message("compute model")); !s) return s;
-    if (Status s = settle("information", file.information, informationRegistry(), Message("information mode")); !s) return s;
-    if (Status s = settle("network", file.network, networkRegistry(), Message("network model")); !s) return s;
-    if (const Result<NetworkOptions> network = networkOptions(file.network); !network) return failureAt("network", network.error().cause);
-    return Done{};
+    return checkGroups(graph, platform);
 }
 
 Status checkNodeName(const std::string& name, const Platform& platform, const std::string& place) {
@@ -360,7 +281,12 @@ Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario* like, Imp
 Estimator Scenario::estimatorOf(const TaskGraph& one) const {
     const bool alone = file.network.name == "unshared";
     const TransferEstimate transfers = alone ? TransferEstimate::parallel : TransferEstimate::serial;
-    return withStoredInputs(Estimator(one, *platform, *knowledgeOf(file.information), transfers, file.seed), *this);
+    Estimator estimate(one, *platform, *knowledgeOf(file.information), transfers, file.seed);
+    if (storedInputs == nullptr) return estimate;
+    if (&one == graph.get()) estimate.readInputsFrom(*storedInputs, 0);
+    for (const GraphMember& member : members)
+        if (&one == member.graph.get()) estimate.readInputsFrom(*storedInputs, member.firstData);
+    return estimate;
 }
 
 }  // namespace loom

@@ -2,8 +2,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/storage/storage.h"
 #include "core/scenario/failures/attempts_file.h"
+#include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/scheduler_choice.h"
@@ -23,20 +23,9 @@ public:
         checkBatchPolicies();
         checkRetries();
         checkFaultTolerance();
-        checkStorage();
-        checkCluster();
     }
 
 private:
-    void warnIf(bool isUnused, const Message& warning) {
-        std::erase(scenario_.warnings, warning);
-        if (isUnused) scenario_.warnings.push_back(warning.tagged(MessageTag::unusedSetting));
-    }
-
-    void warnIf(bool isUnused, const char* key, const char* needed) {
-        warnIf(isUnused, Message("'%1' has no effect without '%2'", {key, needed}));
-    }
-
     // A scheduler with a host hears late by `viewDelay`, even if it is static.
     [[nodiscard]] bool followsFixedPlan() const {
         if (!file_.workloads.empty() || file_.schedulerHost != SchedulerHost() || !namesBuiltInScheduler(file_.scheduler))
@@ -49,12 +38,12 @@ private:
         const BatchRules& batch = file_.batch;
         for (const auto& [key, isStated] :
              {std::pair("queues", !batch.queues.empty()), {"users", !batch.users.empty()}, {"usable", batch.usable != 1}})
-            warnIf(isStated && ranges::none_of(schedulersInUse(file_), isBatchPolicy),
+            warnIfUnused(scenario_, isStated && ranges::none_of(schedulersInUse(file_), isBatchPolicy),
                    Message("'%1' has no effect without a batch policy such as fcfs", {key}));
         for (const auto& [key, isStated] : {std::pair("viewDelay", file_.viewDelay > 0), {"fetch", file_.fetchAhead}})
-            warnIf(isStated && followsFixedPlan(), Message("'%1' has no effect without an online scheduler such as fifo", {key}));
-        warnIf(file_.sharing != GraphSharing::fair && file_.workloads.empty(), "sharing", "workloads");
-        warnIf(file_.secondAttempts.samples != SpeculationPolicy().samples && file_.secondAttempts.percentile == 0,
+            warnIfUnused(scenario_, isStated && followsFixedPlan(), Message("'%1' has no effect without an online scheduler such as fifo", {key}));
+        warnIfUnused(scenario_, file_.sharing != GraphSharing::fair && file_.workloads.empty(), "sharing", "workloads");
+        warnIfUnused(scenario_, file_.secondAttempts.samples != SpeculationPolicy().samples && file_.secondAttempts.percentile == 0,
                "speculativeExecution.samples", "percentile");
     }
 
@@ -72,9 +61,9 @@ private:
 
     void checkBatchPolicies() {
         const std::vector<Spec> schedulers = schedulersInUse(file_);
-        warnIf(ranges::any_of(schedulers, [this](const Spec& each) { return preemptsAmongEquals(each); }),
+        warnIfUnused(scenario_, ranges::any_of(schedulers, [this](const Spec& each) { return preemptsAmongEquals(each); }),
                Message("'preempt' has no effect without priorities of queues, or of jobs that are ordered by priority"));
-        warnIf(ranges::any_of(file_.batch.users, [](const UserRule& user) { return user.share != 1; }) &&
+        warnIfUnused(scenario_, ranges::any_of(file_.batch.users, [](const UserRule& user) { return user.share != 1; }) &&
                    ranges::count(schedulers, "multifactor", &Spec::name) == 0,
                "users.share", "scheduler=multifactor");
     }
@@ -83,49 +72,25 @@ private:
         const RetryPolicy& retry = file_.retry;
         const auto preset = ranges::find(retryPresets(), retry.preset, &RetryPolicy::preset);
         const RetryPolicy usual = preset != retryPresets().end() ? *preset : RetryPolicy();
-        warnIf(retry.backoff == 0 && retry.multiplier != usual.multiplier, "retry.multiplier", "backoff");
-        warnIf(retry.backoff == 0 && retry.cap != usual.cap, "retry.cap", "backoff");
-        warnIf(retry.backoff == 0 && retry.jitter != usual.jitter, "retry.jitter", "backoff");
-        warnIf(retry.jitter != Jitter::proportional && retry.spread != usual.spread, "retry.spread", "jitter=proportional");
-        warnIf(retry.timeout == 0 && retry.abandonedRuns, "retry.abandoned", "timeout");
+        warnIfUnused(scenario_, retry.backoff == 0 && retry.multiplier != usual.multiplier, "retry.multiplier", "backoff");
+        warnIfUnused(scenario_, retry.backoff == 0 && retry.cap != usual.cap, "retry.cap", "backoff");
+        warnIfUnused(scenario_, retry.backoff == 0 && retry.jitter != usual.jitter, "retry.jitter", "backoff");
+        warnIfUnused(scenario_, retry.jitter != Jitter::proportional && retry.spread != usual.spread, "retry.spread", "jitter=proportional");
+        warnIfUnused(scenario_, retry.timeout == 0 && retry.abandonedRuns, "retry.abandoned", "timeout");
     }
 
     void checkFaultTolerance() {
         const FailureDetection& detection = file_.detection;
-        warnIf(detection.hasty && detection.use && !sameWord(detection.use->name, "swim"), "detection.actOn", "use=swim");
+        warnIfUnused(scenario_, detection.hasty && detection.use && !sameWord(detection.use->name, "swim"), "detection.actOn", "use=swim");
         const Standby& standby = file_.schedulerHost.standby;
-        warnIf(standby.boot != Standby().boot && standby.kind != Standby::Kind::cold, "standby.boot", "kind=cold");
+        warnIfUnused(scenario_, standby.boot != Standby().boot && standby.kind != Standby::Kind::cold, "standby.boot", "kind=cold");
         const auto burstsAlone = [this](const RandomFailures& each) {
             if (each.burst.chance == 0) return false;
             const auto targets = faultTargets(each.scope, each.nodes, file_.failures, *scenario_.platform);
             return targets && targets->size() == 1;
         };
-        warnIf(ranges::any_of(file_.failures.random, burstsAlone),
+        warnIfUnused(scenario_, ranges::any_of(file_.failures.random, burstsAlone),
                Message("'burst' has no effect, because it spreads only among the targets of its entry, which has just one"));
-    }
-
-    void checkStorage() {
-        const auto isGiven = [&](const char* name) { return file_.of<Storage>().use && file_.of<Storage>().use->find(name) != nullptr; };
-        for (const char* name : {"threshold", "balanceRate"})
-            warnIf(isGiven(name) && !isGiven("balancer"), name, "balancer=true");
-        for (const char* name : {"cacheRate", "eviction", "cacheWrites"})
-            warnIf(isGiven(name) && !isGiven("cache"), name, "cache");
-    }
-
-    void checkCluster() {
-        const Platform& platform = *scenario_.platform;
-        bool hasPenalty = false, hasGroups = false;
-        for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
-            const NodeInfo& node = platform.node(NodeId(n));
-            hasPenalty = hasPenalty || ranges::any_of(node.disks, [](const auto& disk) { return disk.penalty > 0; });
-            hasGroups = hasGroups || node.group != platform.node(NodeId(0)).group;
-        }
-        warnIf(hasPenalty && file_.network.name == "unshared",
-               Message("the penalty of a disk has no effect under the network 'unshared'; use max-min"));
-        const Tariff* tariff = scenario_.tariff.get();
-        const auto needsGroups = [](const TrafficPrice& row) { return row.from.empty() && row.to.empty() && row.across.empty(); };
-        warnIf(!hasGroups && tariff != nullptr && tariff->prices && ranges::any_of(tariff->prices->traffic, needsGroups),
-               Message("prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group"));
     }
 
     Scenario& scenario_;
@@ -134,6 +99,41 @@ private:
 
 }  // namespace
 
+void warnIfUnused(Scenario& scenario, bool isUnused, const Message& warning) {
+    std::erase(scenario.warnings, warning);
+    if (isUnused) scenario.warnings.push_back(warning.tagged(MessageTag::unusedSetting));
+}
+
+void warnIfUnused(Scenario& scenario, bool isUnused, const char* key, const char* needed) {
+    warnIfUnused(scenario, isUnused, Message("'%1' has no effect without '%2'", {key, needed}));
+}
+
 void warnOfUnusedKeys(Scenario& scenario) { UnusedKeyCheck(scenario).run(); }
+
+void warnOfUnusedClusterKeys(Scenario& scenario) {
+    const Platform& platform = *scenario.platform;
+    bool hasPenalty = false, hasGroups = false;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+        const NodeInfo& node = platform.node(NodeId(n));
+        hasPenalty = hasPenalty || ranges::any_of(node.disks, [](const auto& disk) { return disk.penalty > 0; });
+        hasGroups = hasGroups || node.group != platform.node(NodeId(0)).group;
+    }
+    warnIfUnused(scenario, hasPenalty && scenario.file.network.name == "unshared",
+           Message("the penalty of a disk has no effect under the network 'unshared'; use max-min"));
+    const Tariff* tariff = scenario.tariff.get();
+    const auto needsGroups = [](const TrafficPrice& row) { return row.from.empty() && row.to.empty() && row.across.empty(); };
+    warnIfUnused(scenario, !hasGroups && tariff != nullptr && tariff->prices && ranges::any_of(tariff->prices->traffic, needsGroups),
+           Message("prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group"));
+}
+
+void warnOfUnusedCipher(Scenario& scenario) {
+    if (scenario.file.disks.encryption == 0) return;
+    const bool usesDisks = scenario.file.disks.takePart() || scenario.hasStore ||
+                           (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
+    for (std::size_t n = 0; usesDisks && n < scenario.platform->nodeCount(); ++n)
+        if (!scenario.platform->node(NodeId(n)).disks.empty()) return;
+    scenario.warnings.push_back(
+        Message("disks.encryption has no effect, because no disk is read or written").tagged(MessageTag::unusedSetting));
+}
 
 }  // namespace loom

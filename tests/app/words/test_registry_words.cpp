@@ -9,6 +9,7 @@
 #include "app/text/import_text.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/io/archive/run_columns.h"
 #include "core/files/export/export_losses.h"
 #include "core/files/export/exporter.h"

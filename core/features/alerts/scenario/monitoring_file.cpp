@@ -303,4 +303,7 @@ Status resolveMonitoring(Scenario& scenario) {
     return Done{};
 }
 
+LOOM_DEFINE_SPECIAL_MEMBERS(Monitoring);
+bool Monitoring::operator==(const Monitoring& other) const = default;
+
 }  // namespace loom

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

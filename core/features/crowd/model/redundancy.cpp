@@ -1,4 +1,4 @@
-#include "core/laws/redundancy.h"
+#include "core/features/crowd/model/redundancy.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "core/io/text/unique_names.h"
+#include "core/features/formats/export/unique_names.h"
 
 #include <map>
 #include <set>

@@ -1,4 +1,4 @@
-#include "core/model/platform/zones/zone_groups.h"
+#include "core/features/formats/simgrid/zone_groups.h"
 
 #include <algorithm>
 #include <numeric>

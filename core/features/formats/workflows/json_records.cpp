@@ -1,4 +1,4 @@
-#include "core/io/text/json_records.h"
+#include "core/features/formats/workflows/json_records.h"
 
 #include <algorithm>
 #include <optional>

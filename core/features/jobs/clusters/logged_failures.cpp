@@ -1,4 +1,4 @@
-#include "core/scenario/failures/logged_failures.h"
+#include "core/features/jobs/clusters/logged_failures.h"
 
 #include <algorithm>
 #include <cmath>
@@ -15,6 +15,7 @@
 #include "core/base/typed_text.h"
 #include "core/features/jobs/clusters/failure_log.h"
 #include "core/import/importer.h"
+#include "core/io/fields/fields.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/failures/fault_targets.h"
 
@@ -160,8 +161,21 @@ private:
 
 }  // namespace
 
+void describeFailureLog(Fields& f, FailurePlan& plan) {
+    f.key("log", "path of a table of recorded failures, relative to the scenario file").since(kWithFailures).text(plan.log);
+}
+
+void reuseLoggedFailures(Scenario& scenario, const Scenario& like) {
+    const ScenarioFile& file = scenario.file;
+    if (!file.failures.log.empty() && like.platform == scenario.platform && like.graph == scenario.graph &&
+        like.file.failures.log == file.failures.log && like.file.failures.domains == file.failures.domains &&
+        like.file.baseFolder == file.baseFolder && like.begins() == scenario.begins())
+        scenario.loggedFailures = like.loggedFailures;
+}
+
 Status readLoggedFailures(Scenario& scenario) {
     const std::string& name = scenario.file.failures.log;
+    if (name.empty() || scenario.loggedFailures != nullptr) return Done{};
     const std::string path = (std::filesystem::path(scenario.file.baseFolder) / name).string();
     const Result<std::string> content = readContent(path, {.bytes = 64ull << 20});
     if (!content) return content.error();

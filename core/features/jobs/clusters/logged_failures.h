@@ -5,7 +5,12 @@
 
 namespace loom {
 
-// Reads failures.log into `loggedFailures`, and adds to the warnings what was assumed or left out.
+class Fields;
+
+void describeFailureLog(Fields& f, FailurePlan& plan);
+// Takes `loggedFailures` from `like` if that has read the same log for the same nodes.
+void reuseLoggedFailures(Scenario& scenario, const Scenario& like);
+// Reads failures.log into `loggedFailures` unless that is set, and adds to the warnings what was assumed or left out.
 Status readLoggedFailures(Scenario& scenario);
 
 }  // namespace loom

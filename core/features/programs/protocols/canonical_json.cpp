@@ -1,4 +1,4 @@
-#include "core/io/text/canonical_json.h"
+#include "core/features/programs/protocols/canonical_json.h"
 
 #include <algorithm>
 #include <cmath>

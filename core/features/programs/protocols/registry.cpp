@@ -1,3 +1,7 @@
+#include "core/features/programs/protocols/registry.h"
+
+#include <utility>
+
 #include "core/base/embedded_file.h"
 #include "core/features/programs/protocols/clients/clients.h"
 #include "core/features/programs/protocols/gossip/gossip.h"
@@ -5,7 +9,6 @@
 #include "core/features/programs/protocols/maelstrom/external_program.h"
 #include "core/features/programs/protocols/maelstrom/services.h"
 #include "core/features/programs/protocols/membership/membership.h"
-#include "core/model/process/program.h"
 #include "core/features/programs/protocols/raft_programs.h"
 
 namespace loom {
@@ -23,6 +26,17 @@ const std::vector<Program>& embeddedLuaPrograms() {
     }();
     return programs;
 }
+
+class AbsentProcess final : public Process {
+public:
+    explicit AbsentProcess(const Program& program) : program_(program) {}
+    void start(ProcessContext& context) override { context.fail(program_.whyAbsent); }
+    void hear(const ProcessMessage&, ProcessContext&) override {}
+    void elapsed(WaitId, ProcessContext&) override {}
+
+private:
+    const Program& program_;
+};
 
 }  // namespace
 
@@ -51,6 +65,14 @@ const Program* findProgram(const std::string& name) {
     for (const Program& program : embeddedLuaPrograms())
         if (program.entry.name == name) return &program;
     return nullptr;
+}
+
+Program absentProgram(Program declared, Message why) {
+    declared.whyAbsent = std::move(why);
+    declared.make = [](const Population&, const ProgramInstance& instance, std::size_t) -> std::unique_ptr<Process> {
+        return std::make_unique<AbsentProcess>(*instance.program);
+    };
+    return declared;
 }
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-#include "core/scenario/failures/faults_end.h"
+#include "core/features/programs/scenario/faults_end.h"
 
 #include <algorithm>
 

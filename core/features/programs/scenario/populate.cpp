@@ -6,12 +6,15 @@
 
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
+#include "core/features/programs/scenario/detector.h"
+#include "core/features/scaling/managed_pools.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/check_scenario.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
-#include "core/scenario/failures/faults_end.h"
+#include "core/scenario/failures/failures_file.h"
+#include "core/features/programs/scenario/faults_end.h"
 #include "core/scenario/failures/recovery_file.h"
-#include "core/scenario/managed_nodes.h"
+#include "core/scenario/workload/shapes_in_use.h"
 #include "core/scenario/workload/workload_sources.h"
 
 namespace loom {
@@ -35,11 +38,6 @@ Result<std::vector<std::uint64_t>> wordsOf(const Program& program, const std::st
     return std::vector<std::uint64_t>{*number};
 }
 
-bool hasSchedulerOnNode(const ScenarioFile& file) {
-    const auto isOnNode = [](const WorkloadSpec& workload) { return !workload.host.on.empty(); };
-    return !file.schedulerHost.on.empty() || ranges::any_of(file.workloads, isOnNode);
-}
-
 class Builder {
 public:
     Builder(const ScenarioFile& file, const Platform& platform) : file_(file), platform_(platform) {}
@@ -59,7 +57,6 @@ public:
             byName_.emplace(population_->processes[i].name, ProcessId(i));
         if (Status inputs = addInputs(); !inputs) return inputs.error();
         if (Status messages = checkMessages(); !messages) return messages.error();
-        if (population_->programs.empty()) return std::shared_ptr<const Population>();
         if (Status ends = checkEnd(); !ends) return ends.error();
         return std::shared_ptr<const Population>(std::move(population_));
     }
@@ -191,7 +188,7 @@ private:
     Status checkEndName(const std::string& name, const std::string& where) const {
         if (name == "*" || names_.contains(name) || byName_.contains(name)) return Done{};
         if (hasSchedulerOnNode(file_) && (name == "scheduler" || platform_.find(name).valid())) return Done{};
-        return population_->programs.empty() ? checkNodeName(name, platform_, where) : unknownProcess(where, name);
+        return unknownProcess(where, name);
     }
     std::optional<double> messageLoss() const {
         double arrives = 1;
@@ -234,14 +231,7 @@ bool hasAutoscaledProcess(const Scenario& scenario) {
     });
 }
 
-}  // namespace
-
-Result<std::shared_ptr<const Population>> populate(const ScenarioFile& file, const Platform& platform) {
-    if (!file.programs.empty() || file.detection.use || hasSchedulerOnNode(file)) return Builder(file, platform).build();
-    if (!file.failures.messages.empty()) return failureAt("failures.messages", "there are no programs that send messages");
-    return std::shared_ptr<const Population>();
-}
-
+// The scenario may have inherited such warnings from a similar one.
 void renewProgramWarnings(Scenario& scenario) {
     constexpr Text kOfPrograms("programs: %1");
     ranges::erase_if(scenario.warnings, [&](const Message& warning) { return warning.is(kOfPrograms); });
@@ -254,6 +244,24 @@ void renewProgramWarnings(Scenario& scenario) {
         for (const Message& warning : instance.program->warnings(instance))
             addOnce(scenario.warnings, Message(kOfPrograms, {warning}));
     }
+}
+
+}  // namespace
+
+Status populate(Scenario& scenario) {
+    if (scenario.file.programs.empty() && !scenario.file.detection.use) return Done{};
+    Result<std::shared_ptr<const Population>> population = Builder(scenario.file, *scenario.platform).build();
+    if (!population) return population.error();
+    scenario.population = std::move(*population);
+    return Done{};
+}
+
+Status resolvePrograms(Scenario& scenario) {
+    if (Status placed = populate(scenario); !placed) return placed;
+    renewProgramWarnings(scenario);
+    if (scenario.system != nullptr && scenario.population != nullptr && takesCores(*scenario.population))
+        return failureAt("programs", "a system has the cores of its nodes to itself; in place of a program that takes cores, slow the nodes down");
+    return Done{};
 }
 
 }  // namespace loom

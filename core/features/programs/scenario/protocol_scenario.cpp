@@ -6,6 +6,7 @@
 #include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/text/plain_text.h"
 #include "core/io/text/text_escape.h"
@@ -91,15 +92,6 @@ std::vector<ProgramSpec> programsWithSources(const Scenario& scenario) {
         programs[i].invariantSource = instance.invariantSource;
     }
     return programs;
-}
-
-void keepOwnCode(const ScenarioFile& from, ScenarioFile& to) {
-    to.ownSchedulers = from.ownSchedulers;
-    for (const ProgramSpec& before : from.programs) {
-        if (before.own == nullptr) continue;
-        for (ProgramSpec& program : to.programs)
-            if (program.run.name == before.run.name) program.own = before.own;
-    }
 }
 
 void addService(ScenarioFile& file, const std::string& service) {

@@ -19,9 +19,6 @@ Result<std::shared_ptr<const Program>> programOf(const ProgramSpec& spec, const 
 // The programs of the scenario's file, with the source that each Lua program had when the scenario was resolved.
 std::vector<ProgramSpec> programsWithSources(const Scenario& scenario);
 
-// Gives a file that was remade from the text of `from` the schedulers and programs that no text holds.
-void keepOwnCode(const ScenarioFile& from, ScenarioFile& to);
-
 // Appends a service such as "lin-kv" to the programs.
 void addService(ScenarioFile& file, const std::string& service);
 

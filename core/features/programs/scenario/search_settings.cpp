@@ -5,18 +5,7 @@
 
 namespace loom {
 
-const std::vector<std::string>& faultKindNames() {
-    static const std::vector<std::string> names{"crash", "pause", "partition", "loss", "duplicate", "delay", "reorder"};
-    return names;
-}
-
-Status checkFaultKinds(const std::vector<std::string>& names) {
-    const std::vector<std::string>& known = faultKindNames();
-    for (const std::string& name : names)
-        if (ranges::find(known, name) == known.end())
-            return failure("'%1' is not a kind of fault; the kinds are %2", {name, joinAsList(verbatim(known))});
-    return Done{};
-}
+namespace {
 
 void describeSearchSettings(Fields& f, SearchSettings& search) {
     std::vector<std::string> faults = search.faults.value_or(std::vector<std::string>());
@@ -36,6 +25,30 @@ void describeSearchSettings(Fields& f, SearchSettings& search) {
     f.key("until", "time by which the injected faults have healed; default: when the clients send their last operation")
         .notZero(Text("must be later than the start"))
         .time(search.until);
+}
+
+}  // namespace
+
+const std::vector<std::string>& faultKindNames() {
+    static const std::vector<std::string> names{"crash", "pause", "partition", "loss", "duplicate", "delay", "reorder"};
+    return names;
+}
+
+Status checkFaultKinds(const std::vector<std::string>& names) {
+    const std::vector<std::string>& known = faultKindNames();
+    for (const std::string& name : names)
+        if (ranges::find(known, name) == known.end())
+            return failure("'%1' is not a kind of fault; the kinds are %2", {name, joinAsList(verbatim(known))});
+    return Done{};
+}
+
+void describeSearch(Fields& f, SearchSettings& search) {
+    f.key("search",
+          "how 'clusterloom search' and 'clusterloom grade' test the programs; with it, 'run' also checks Raft and the like")
+        .since(kWithJsonPrograms)
+        .mayHaveNoEffect("its members steer only search and grade")
+        .presentIf(search != SearchSettings())
+        .object("search", search, describeSearchSettings);
 }
 
 }  // namespace loom

@@ -27,6 +27,6 @@ struct SearchSettings {
 const std::vector<std::string>& faultKindNames();
 Status checkFaultKinds(const std::vector<std::string>& names);
 
-void describeSearchSettings(Fields& f, SearchSettings& search);
+void describeSearch(Fields& f, SearchSettings& search);
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-#include "core/io/lua/lua_value_hash.h"
+#include "core/features/ranks/model/lua_value_hash.h"
 
 #include <bit>
 #include <functional>

@@ -4,6 +4,7 @@
 #include <set>
 #include <sstream>
 
+#include "core/features/programs/protocols/registry.h"
 #include "core/io/fields/outline.h"
 #include "core/scenario/scenario_fields.h"
 #include "tests/support/run_command.h"

@@ -1,6 +1,7 @@
 #include "core/features/programs/protocols/maelstrom/external_program.h"
 
 #include "core/base/param_defs.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/model/process/json_body.h"
 
 namespace loom {

@@ -3,6 +3,7 @@
 
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/protocols/script/program_script.h"
 #include "core/features/programs/protocols/script/script_node.h"
 #include "core/io/fields/json_values.h"

@@ -81,12 +81,6 @@ private:
 
 }  // namespace
 
-std::string ScriptMetric::title() const {
-    std::string spaced = name;
-    std::ranges::replace(spaced, '_', ' ');
-    return spaced;
-}
-
 std::unique_ptr<FigureFold> makeScriptFigures(const Population&, const ProgramInstance& instance) {
     return std::make_unique<ScriptFigures>(instance);
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "core/features/programs/protocols/registry.h"
 #include "core/model/process/program.h"
 
 namespace loom::membership {

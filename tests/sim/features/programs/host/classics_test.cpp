@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
 #include "sim/features/programs/search/bug_search.h"
 #include "tests/sim/features/programs/host/program_run.h"

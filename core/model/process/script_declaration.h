@@ -1,0 +1,35 @@
+// What a program in a scripting language declares about itself.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace loom {
+
+// The shown variable that records what a script prints.
+inline constexpr std::string_view kPrintVariable = "print";
+
+struct ScriptMetric {
+    enum class Of : std::uint8_t { sum, mean, min, max, last, messages };
+    std::string name, unit;
+    Of of = Of::sum;
+    std::vector<std::string> types;  // the message types that count; empty: all
+    std::string per;                 // the metric that divides this one; may be empty
+    std::string formula, source;
+
+    // The name in reports, which has spaces for underscores.
+    [[nodiscard]] std::string title() const;
+    // The shown variable that records its samples.
+    [[nodiscard]] std::string variable() const { return "measure(" + name + ")"; }
+};
+
+struct ProgramScript {
+    std::string fileName;  // without its folder, as errors name it
+    std::string source;
+    bool isDeclared = false;  // whether the source calls program{}
+    std::vector<ScriptMetric> metrics;
+};
+
+}  // namespace loom
