@@ -1,9 +1,52 @@
+// What a feature adds to the metrics, the report and the formulas of a run.
 #pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
 
 #include "core/extension/rows.h"
 
 namespace loom {
 
-struct ResultHooks {};
+struct Features;
+class LawTable;
+struct MeasureDef;
+struct PartMetric;
+enum class RecordDetail : std::uint8_t;
+struct RelativeGoal;
+class RunMeasures;
+struct RunSection;
+struct Scenario;
+struct ScenarioFile;
+struct ShortcomingRule;
+
+struct ResultHooks {
+    // Rows of measureTable(), listed by name. A new metric needs no other hook.
+    void (*addMetrics)(Listing<MeasureDef>&) = nullptr;
+    // Metrics whose names begin with a word of the user, such as "api.burnRate".
+    void (*addPartMetrics)(const RunMeasures&, std::vector<PartMetric>&) = nullptr;
+    // The keys that may follow this word and a dot, in any variation of the scenario. Without an answer, every key passes.
+    std::optional<std::vector<std::string>> (*metricKeysOfPart)(const Scenario&, const std::string& part) = nullptr;
+    // The least detail of records for the metric. An answer takes the place of MeasureDef::detail.
+    std::optional<RecordDetail> (*detailToMeasure)(const Scenario&, std::string_view metric) = nullptr;
+    // The scenario without the feature's constraints. It is simulated first, so that metrics can tell what they cost.
+    std::optional<ScenarioFile> (*baselineOf)(const Scenario&) = nullptr;
+
+    // Rows of runSections(), listed by key.
+    void (*addSections)(Listing<RunSection>&) = nullptr;
+
+    // Formulas that say something about the scenario. They follow those of the speed-up.
+    void (*addLaws)(const Scenario&, const Features& ignoredByLaws, LawTable&) = nullptr;
+    // The time in s from a crash until the scenario's failure detector suspects the node, by formula.
+    std::optional<double> (*expectedDetectionTime)(const Scenario&) = nullptr;
+
+    // The goal of a plan for the feature's work that arrives over time. The planner measures RelativeGoal::today.
+    std::optional<RelativeGoal> (*defaultGoal)(const Scenario&) = nullptr;
+    // Faults of a run that plans must report, listed by metric.
+    void (*addShortcomings)(Listing<ShortcomingRule>&) = nullptr;
+};
 
 }  // namespace loom

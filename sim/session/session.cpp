@@ -3,18 +3,15 @@
 #include <optional>
 #include <utility>
 
-#include "core/features/privacy/privacy.h"
-#include "core/features/privacy/privacy_measures.h"
-#include "core/features/privacy/residency.h"
-#include "core/features/storage/storage_layout.h"
+#include "core/extension/core_feature.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/checkpoint_plan.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/loop/clocks.h"
 #include "sim/session/can_begin.h"
 #include "sim/session/logged_run.h"
 #include "sim/session/measured_run.h"
 #include "sim/session/scheduled_graphs.h"
-#include "sim/features/crowd/driver/lua_policy.h"
 #include "sim/world/virtual/sim_world.h"
 
 namespace loom {
@@ -36,7 +33,8 @@ private:
 
 DiskModel disksOf(const Scenario& scenario) {
     DiskModel disks = scenario.file.disks;
-    disks.savedStates = scenario.part<StorageLayout>() != nullptr || scenario.system != nullptr;  // blocks and flows use the disks as saved states do
+    // Blocks and flows use the disks as saved states do.
+    disks.savedStates = firstAnswer(simFeatures(), &SimFeature::usesDisks, scenario) || scenario.system != nullptr;
     for (const TaskTerms& terms : scenario.graph->distinctTerms()) disks.savedStates = disks.savedStates || terms.save.bytes > 0;
     disks.savedStates = disks.savedStates || (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
     return disks;
@@ -47,7 +45,7 @@ bool mayFail(const Scenario& scenario) {
     const Platform& platform = *scenario.platform;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n)
         if (!platform.node(NodeId(n)).stateProfile.empty()) return true;
-    return !scenario.file.failures.empty() || scenario.file.detection.use.has_value() || Fleet::isNeeded(scenario) ||
+    return !scenario.file.failures.empty() || scenario.file.detection.use.has_value() || firstAnswer(simFeatures(), &SimFeature::movesNodes, scenario) ||
            scenario.system != nullptr || platform.edgeDevices() != nullptr;
 }
 
@@ -74,7 +72,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, own, log, &control.progress);
     if (!graphs) return graphs.error();
     if (const Status possible = checkAutoscaler(*scenario, *graphs); !possible) return possible.error();
-    if (const Status loads = checkLuaPolicy(scenario->system.get()); !loads) return loads.error();
+    if (const Status loads = checkFeaturesCanRun(*scenario); !loads) return loads.error();
     const DiskModel disks = disksOf(*scenario);
     const FailurePlan failures = settledFailures(*scenario);
     Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, failures),
@@ -105,14 +103,13 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     return RunPtr(run);
 }
 
-// The complete run of the scenario without its privacy rules, or null. A scheduler of the calling program is not asked for a
+// The complete run of the scenario's baseline, or null. A scheduler of the calling program is not asked for a
 // second run, because it may learn from each.
 RunPtr simulateBaseline(const Scenario& scenario, RunControl& control, Baseline wanted) {
-    if (wanted == Baseline::skipped) return nullptr;
-    if (scenario.part<Residency>() == nullptr || scenario.file.ownSchedulers != nullptr || control.pending()) return nullptr;
-    ScenarioFile file = scenario.file;
-    file.of<Privacy>() = {};
-    const Result<ScenarioPtr> free = resolveScenario(std::move(file), scenario);
+    if (wanted == Baseline::skipped || scenario.file.ownSchedulers != nullptr) return nullptr;
+    std::optional<ScenarioFile> file = firstAnswer(coreFeatures(), &CoreFeature::baselineOf, scenario);
+    if (!file || control.pending()) return nullptr;
+    const Result<ScenarioPtr> free = resolveScenario(std::move(*file), scenario);
     if (!free) return nullptr;
     const RecordDetail detail = scenario.tariff != nullptr ? detailForBill(**free) : RecordDetail::none;
     const Result<RunPtr> run = simulateWith(nullptr, *free, control, {}, detail, nullptr);
@@ -123,7 +120,7 @@ RunPtr simulateBaseline(const Scenario& scenario, RunControl& control, Baseline 
 
 Status checkRunCanBegin(const Scenario& scenario) {
     const Result<ScheduledGraphs> graphs = ScheduledGraphs::open(scenario, nullptr, nullptr, nullptr);
-    if (const Status loads = checkLuaPolicy(scenario.system.get()); !loads) return loads;
+    if (const Status loads = checkFeaturesCanRun(scenario); !loads) return loads;
     return graphs ? checkAutoscaler(scenario, *graphs) : graphs.error();
 }
 
@@ -142,7 +139,8 @@ Result<RunPtr> simulate(ScenarioPtr scenario, RunControl& control, const RunStar
 
 Baseline baselineFor(const std::vector<std::string>& metrics) {
     for (const std::string& name : metrics)
-        if (needsBaseline(name)) return Baseline::simulated;
+        for (const MeasureDef& measure : measureTable())
+            if (measure.needsBaseline && measure.isCalled(name)) return Baseline::simulated;
     return Baseline::skipped;
 }
 

@@ -14,7 +14,7 @@ namespace loom {
 // can follow it while it grows.
 using RunStarted = Function<void(RunPtr)>;
 
-// The run of a scenario without its privacy rules, which tells what they cost and doubles the time to simulate.
+// The run of a scenario without a feature's constraints, which tells what they cost and doubles the time to simulate.
 enum class Baseline : bool { skipped, simulated };
 
 // Simulates in virtual time, as fast as possible. An Error only when the run cannot begin (unknown scheduler ...);

@@ -1,20 +1,20 @@
-// The metrics of requests and edge devices.
+#include "core/features/edge/edge_measures.h"
+
+#include <iterator>
 #include <optional>
 
 #include "core/base/statistics.h"
-#include "core/features/edge/edge_summary.h"
-#include "core/results/measures/measures.h"
 
 namespace loom {
 
 namespace {
 
 std::span<const double> requestTimesOf(const RunMeasures& of) {
-    return of.edge() != nullptr ? of.edge()->requestTimes : std::span<const double>();
+    return measuredEdge(of) != nullptr ? measuredEdge(of)->requestTimes : std::span<const double>();
 }
 
 std::span<const DeviceSummary> meteredDevicesOf(const RunMeasures& of) {
-    return of.edge() != nullptr ? of.edge()->devices : std::span<const DeviceSummary>();
+    return measuredEdge(of) != nullptr ? measuredEdge(of)->devices : std::span<const DeviceSummary>();
 }
 
 std::optional<double> readMeanRequestTime(const RunMeasures& of) {
@@ -26,10 +26,10 @@ std::optional<double> readP99RequestTime(const RunMeasures& of) {
 }
 
 std::optional<double> readOffloadedShare(const RunMeasures& of) {
-    if (of.edge() == nullptr) return std::nullopt;
+    if (measuredEdge(of) == nullptr) return std::nullopt;
     double tasks = 0;
-    for (const std::size_t count : of.edge()->tasksByTier) tasks += static_cast<double>(count);
-    return tasks > 0 ? std::optional(static_cast<double>(of.edge()->offloaded) / tasks) : std::nullopt;
+    for (const std::size_t count : measuredEdge(of)->tasksByTier) tasks += static_cast<double>(count);
+    return tasks > 0 ? std::optional(static_cast<double>(measuredEdge(of)->offloaded) / tasks) : std::nullopt;
 }
 
 std::optional<double> perAnsweredRequest(const RunMeasures& of, std::optional<double> total) {
@@ -38,7 +38,7 @@ std::optional<double> perAnsweredRequest(const RunMeasures& of, std::optional<do
 }
 
 std::optional<double> readCostPerRequest(const RunMeasures& of) {
-    return of.edge() != nullptr && of.bill() != nullptr ? perAnsweredRequest(of, of.bill()->cost) : std::nullopt;
+    return measuredEdge(of) != nullptr && of.bill() != nullptr ? perAnsweredRequest(of, of.bill()->cost) : std::nullopt;
 }
 
 std::optional<double> sumOverDevices(const RunMeasures& of, double (*value)(const DeviceSummary&)) {
@@ -78,23 +78,32 @@ constexpr MeasureDef kEdgeMeasures[] = {
      MeasureListing::always, kNeedsAnsweredRequest},
     {"offloadedShare", "", MeasureUnit::share, "of the tasks that may leave their device, those that did", readOffloadedShare,
      MeasureListing::always, kNeedsAnsweredRequest},
-    {"costPerRequest", "", MeasureUnit::money, "cost / answered requests", readCostPerRequest, MeasureListing::forEdge,
+    {"costPerRequest", "", MeasureUnit::money, "cost / answered requests", readCostPerRequest, MeasureListing::always,
      Text("prices, all records and an answered request of a device"), withAllRecords},
-    {"edgeDeviceEnergy", "", MeasureUnit::joules, "energy that the edge devices used", readDeviceEnergy, MeasureListing::forEdge,
+    {"edgeDeviceEnergy", "", MeasureUnit::joules, "energy that the edge devices used", readDeviceEnergy, MeasureListing::always,
      kNeedsEdgeDevices, withAllRecords},
     {"energyPerRequest", "", MeasureUnit::joules, "edgeDeviceEnergy / answered requests", readEnergyPerRequest,
-     MeasureListing::forEdge, Text("the key 'edgeDevices', all records and an answered request of a device"), withAllRecords},
+     MeasureListing::always, Text("the key 'edgeDevices', all records and an answered request of a device"), withAllRecords},
     {"batteryLife", "", MeasureUnit::seconds, "time until the first battery is empty, at the mean power of this run",
-     readBatteryLife, MeasureListing::forEdge,
+     readBatteryLife, MeasureListing::always,
      Text("'wattHours' in the key 'edgeDevices' and the records of tasks and transfers"), withAllRecords},
-    {"emptyBatteries", "", MeasureUnit::count, "devices whose battery ran out", readEmptyBatteries, MeasureListing::forEdge,
+    {"emptyBatteries", "", MeasureUnit::count, "devices whose battery ran out", readEmptyBatteries, MeasureListing::always,
      kNeedsEdgeDevices, withAllRecords},
-    {"handovers", "", MeasureUnit::count, "times a device moved to another site", readHandovers, MeasureListing::forEdge,
+    {"handovers", "", MeasureUnit::count, "times a device moved to another site", readHandovers, MeasureListing::always,
      kNeedsEdgeDevices, withAllRecords},
 };
 
 }  // namespace
 
-std::span<const MeasureDef> edgeMeasures() { return kEdgeMeasures; }
+const EdgeSummary* measuredEdge(const RunMeasures& measures) {
+    return measures.cached<EdgeSummary>([](const Run& run) -> std::optional<EdgeSummary> {
+        if (run.detail == RecordDetail::none || !isEdgeScenario(*run.scenario)) return std::nullopt;
+        return edgeSummaryOf(run);
+    });
+}
+
+void addEdgeMetrics(Listing<MeasureDef>& metrics) {
+    metrics.add("deviceUtilisation", {std::begin(kEdgeMeasures), std::end(kEdgeMeasures)});
+}
 
 }  // namespace loom

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <utility>
 
+#include "core/features/edge/edge_measures.h"
 #include "core/results/bill/bill_text.h"
 #include "core/features/edge/edge_summary.h"
 #include "core/features/edge/offload_outlook.h"
@@ -68,7 +69,7 @@ ReportTable edgeDeviceTable(const Platform& platform, const EdgeSummary& edge) {
 }  // namespace
 
 ReportSection edgeSection(const RunSectionInput& input) {
-    const EdgeSummary& edge = *input.measures.edge();
+    const EdgeSummary& edge = *measuredEdge(input.measures);
     const Platform& platform = *input.scenario().platform;
     ReportTable tiers = offloadTable(input.scenario(), edge), devices = edgeDeviceTable(platform, edge);
     ReportSection section(Text("Edge devices and offloading"));

@@ -5,7 +5,7 @@
 
 namespace loom {
 
-// RunMeasures::edge() must not be null. Programs get the key "edge".
+// measuredEdge() must not be null. Programs get the key "edge".
 ReportSection edgeSection(const RunSectionInput& input);
 
 }  // namespace loom

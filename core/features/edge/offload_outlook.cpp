@@ -1,9 +1,12 @@
 #include "core/features/edge/offload_outlook.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/task_origins.h"
+#include "core/results/prediction/law_table.h"
+#include "core/results/prediction/scenario_features.h"
 
 namespace loom {
 
@@ -51,6 +54,19 @@ std::optional<OffloadOutlook> offloadOutlook(const Scenario& scenario) {
         if (best) outlook.servers.push_back(*best);
     }
     return outlook;
+}
+
+void addOffloadLaw(const Scenario& scenario, const Features& has, LawTable& table) {
+    const std::optional<OffloadOutlook> outlook = offloadOutlook(scenario);
+    if (!outlook || outlook->servers.empty()) return;
+    const auto timeOn = [work = outlook->work](const OffloadOutlook::Server& server) { return server.formula.remote(work); };
+    const OffloadOutlook::Server& best = *std::ranges::min_element(outlook->servers, {}, timeOn);
+    table.add("offload", timeOn(best),
+              {{Message::verbatim("W"), outlook->work, "flop"},
+               {Message::verbatim("W/f_l"), best.formula.local(outlook->work), "s"},
+               {Message("break-even work"), best.formula.breakEven(), "flop"}},
+              {&has.sharedNetwork, &has.failures},
+              Message("the time of a mean request on '%1'", {scenario.platform->node(best.node).name}));
 }
 
 }  // namespace loom

@@ -10,6 +10,9 @@
 
 namespace loom {
 
+struct Features;
+class LawTable;
+
 struct OffloadOutlook {
     struct Server {
         NodeId node;
@@ -23,5 +26,8 @@ struct OffloadOutlook {
 
 // None without requests whose work is stated in flop.
 std::optional<OffloadOutlook> offloadOutlook(const Scenario& scenario);
+
+// Adds the time of that request on its best server, if there is one.
+void addOffloadLaw(const Scenario& scenario, const Features& has, LawTable& table);
 
 }  // namespace loom

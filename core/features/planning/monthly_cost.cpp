@@ -1,9 +1,9 @@
-#include "core/results/measures/monthly_cost.h"
+#include "core/features/planning/monthly_cost.h"
 
 #include <algorithm>
 #include <memory>
 
-#include "core/results/measures/service_level.h"
+#include "core/features/planning/service_level.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/results/measures/service_level.h"
+#include "core/features/planning/service_level.h"
 
 #include <algorithm>
 #include <array>
@@ -6,11 +6,9 @@
 #include <utility>
 
 #include "core/base/units.h"
+#include "core/extension/core_feature.h"
 #include "core/model/cost/task_origins.h"
 #include "core/model/record/record_scan.h"
-#include "core/features/edge/edge_summary.h"
-#include "core/features/privacy/privacy_measures.h"
-#include "core/features/programs/results/program_checks.h"
 #include "core/results/trace/metrics/overloaded_link.h"
 #include "core/systems/system.h"
 
@@ -60,12 +58,6 @@ double arrivalPeriodOf(const Scenario& scenario) {
     return arrivals > sources ? sum / (arrivals - sources) * arrivals / sources : 0;
 }
 
-std::optional<RelativeGoal> goalOfRequests(const RunMeasures& today) {
-    const Result<MeasureValue> time = today.value("p99RequestTime");
-    if (!time) return std::nullopt;
-    return RelativeGoal{"p99RequestTime", "p99RequestTime <= ", time->value};
-}
-
 std::optional<RelativeGoal> goalOfJobQueue(const RunMeasures& today) {
     const Scenario& scenario = *today.run().scenario;
     const Result<MeasureValue> wait = today.value(kQueueWait);
@@ -75,24 +67,18 @@ std::optional<RelativeGoal> goalOfJobQueue(const RunMeasures& today) {
                         std::min(60.0, today.metrics().makespan / 100)};
 }
 
-// A kind of work that arrives over time.
-struct ArrivingWork {
-    bool (*isIn)(const Scenario&);
-    std::optional<RelativeGoal> (*goalOf)(const RunMeasures& today);
-};
-constexpr ArrivingWork kArrivingWork[]{
-    {hasDeviceRequests, goalOfRequests},
-    {[](const Scenario& scenario) { return isJobQueue(*scenario.graph); }, goalOfJobQueue},
-};
-
 bool hasArrivingWork(const Scenario& scenario) {
-    return std::ranges::any_of(kArrivingWork, [&](const ArrivingWork& kind) { return kind.isIn(scenario); });
+    return firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario) || isJobQueue(*scenario.graph);
 }
 
 std::optional<RelativeGoal> goalOfArrivingWork(const RunMeasures& today) {
-    for (const ArrivingWork& kind : kArrivingWork)
-        if (kind.isIn(*today.run().scenario)) return kind.goalOf(today);
-    return std::nullopt;
+    const Scenario& scenario = *today.run().scenario;
+    std::optional<RelativeGoal> goal = firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario);
+    if (!goal) return isJobQueue(*scenario.graph) ? goalOfJobQueue(today) : std::nullopt;
+    const Result<MeasureValue> time = today.value(goal->metric);
+    if (!time) return std::nullopt;
+    goal->today = time->value;
+    return goal;
 }
 
 Message missedDeadlinesIn(const RunMeasures& of) {
@@ -133,24 +119,12 @@ Message systemOverloadIn(const RunMeasures& of) {
 
 Message overloadedLinkIn(const RunMeasures& of) { return overloadedLink(of.run()); }
 
-Message privacyViolationsIn(const RunMeasures& of) {
-    return of.privacy() != nullptr && of.privacy()->violations > 0 ? Message("a privacy rule is broken") : Message();
+std::vector<ShortcomingRule> shortcomingRules() {
+    std::vector<ShortcomingRule> general{{"missedDeadlines", missedDeadlinesIn}, {"dropped", droppedTasksIn}, {"", growingBacklogIn},
+                                         {"", systemOverloadIn}, {"", overloadedLinkIn}};
+    return collectItems(coreFeatures(), &CoreFeature::addShortcomings, std::move(general),
+                        [](const ShortcomingRule& rule) { return rule.metric; });
 }
-
-Message brokenProgramRuleIn(const RunMeasures& of) {
-    if (of.checks().empty() || of.checks().front().validity != Validity::invalid) return {};
-    return Message("the program '%1' breaks the rule '%2'", {of.checks().front().program, of.checks().front().rule});
-}
-
-constexpr std::pair<const char*, Message (*)(const RunMeasures&)> kShortcomings[]{
-    {"missedDeadlines", missedDeadlinesIn},
-    {"dropped", droppedTasksIn},
-    {"", growingBacklogIn},
-    {"", systemOverloadIn},
-    {"", overloadedLinkIn},
-    {"residencyViolations", privacyViolationsIn},
-    {"", brokenProgramRuleIn},
-};
 
 }  // namespace
 
@@ -186,7 +160,7 @@ std::optional<double> loadPeriodOf(const RunMeasures& measures) {
 
 std::vector<Shortcoming> shortcomingsOf(const RunMeasures& measures) {
     std::vector<Shortcoming> found;
-    for (const auto& [metric, find] : kShortcomings)
+    for (const auto& [metric, find] : shortcomingRules())
         if (Message clause = find(measures); !clause.empty()) found.push_back({metric, std::move(clause)});
     return found;
 }

@@ -1,5 +1,5 @@
 // What each kind of work needs of its cluster, and how a run can fall short of that. A planner knows no kind of work but through
-// this. A system declares its part in its SystemPlan, and every other kind is a row in service_level.cpp.
+// this. A system declares its part in its SystemPlan, and any other feature in its ResultHooks.
 #pragma once
 
 #include <optional>
@@ -7,19 +7,11 @@
 #include <vector>
 
 #include "core/results/measures/measures.h"
+#include "core/results/measures/service_needs.h"
 
 namespace loom {
 
 inline constexpr const char* kQueueWait = "p95(wait)";
-
-// A limit on a time that follows from its value on today's cluster.
-struct RelativeGoal {
-    const char* metric = "makespan";
-    const char* wording = "end within ";  // the goal's text up to its limit
-    double today = 0;                     // s
-    double factor = 1.05;                 // the limit over `today`
-    double least = 0;                     // s, the lowest limit
-};
 
 // The goals of a plan for which the user gives none. At least one of `stated` and `relative` is set.
 struct DefaultGoals {

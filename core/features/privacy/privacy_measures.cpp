@@ -1,6 +1,7 @@
 #include "core/features/privacy/privacy_measures.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "core/base/units.h"
 #include "core/features/privacy/privacy.h"
@@ -15,7 +16,7 @@ namespace {
 template <auto figure>
 std::optional<double> ofPrivacyAudit(const RunMeasures& of) {
     if (of.run().scenario->part<Residency>() == nullptr || of.run().detail != RecordDetail::full) return std::nullopt;
-    return static_cast<double>(of.privacy()->*figure);
+    return static_cast<double>(measuredPrivacy(of)->*figure);
 }
 
 std::optional<double> readPrivacyDelay(const RunMeasures& of) {
@@ -47,6 +48,9 @@ constexpr MeasureDef kPrivacyMeasures[] = {
      ofPrivacyAudit<&PrivacyAudit::restrictedBytes>, MeasureListing::always, kNeedsPrivacyRecords, withAllRecords},
     {"residencyBound", "", MeasureUnit::seconds, "lower bound: restricted work spread over the cores that may do it",
      readResidencyBound, MeasureListing::always, Text("privacy rules that are enforced")},
+};
+
+constexpr MeasureDef kBaselineMeasures[] = {
     {"baselineMakespan", "", MeasureUnit::seconds, "makespan of the same scenario without its privacy rules",
      [](const RunMeasures& of) { return of.run().baselineMakespan; }, MeasureListing::always, kNeedsBaseline},
     {"privacyDelay", "", MeasureUnit::seconds, "makespan - baselineMakespan", readPrivacyDelay, MeasureListing::always,
@@ -109,10 +113,19 @@ std::vector<PrivacyRuleExtent> privacyRuleExtents(const Scenario& scenario) {
     return extents;
 }
 
-std::span<const MeasureDef> privacyMeasures() { return kPrivacyMeasures; }
+const PrivacyAudit* measuredPrivacy(const RunMeasures& measures) {
+    return measures.cached<PrivacyAudit>([](const Run& run) -> std::optional<PrivacyAudit> {
+        if (run.scenario->part<Residency>() == nullptr) return std::nullopt;
+        return auditPrivacy(run);
+    });
+}
 
-bool needsBaseline(std::string_view metric) {
-    return metric == "baselineMakespan" || metric == "privacyDelay" || metric == "baselineCost" || metric == "privacyCost";
+void addPrivacyMetrics(Listing<MeasureDef>& metrics) {
+    metrics.add("deviceUtilisation", {std::begin(kPrivacyMeasures), std::end(kPrivacyMeasures)});
+    for (MeasureDef metric : kBaselineMeasures) {
+        metric.needsBaseline = true;
+        metrics.add("residencyBound", {metric});
+    }
 }
 
 }  // namespace loom

@@ -1,9 +1,9 @@
 // Whether a run kept to its privacy rules, and what they cost.
 #pragma once
 
-#include <span>
 #include <vector>
 
+#include "core/extension/rows.h"
 #include "core/results/measures/measures.h"
 
 namespace loom {
@@ -26,8 +26,8 @@ struct PrivacyRuleExtent {
 // By rule. The scenario must have a residency.
 std::vector<PrivacyRuleExtent> privacyRuleExtents(const Scenario& scenario);
 
-std::span<const MeasureDef> privacyMeasures();
-// Whether the metric compares a run with that of the same scenario without its privacy rules.
-bool needsBaseline(std::string_view metric);
+// Null without privacy rules. The first call is another pass over the records.
+const PrivacyAudit* measuredPrivacy(const RunMeasures& measures);
+void addPrivacyMetrics(Listing<MeasureDef>& metrics);
 
 }  // namespace loom

@@ -54,7 +54,7 @@ Message privacyPrice(const RunSectionInput& input, const char* metric, std::opti
 ReportSection privacySection(const RunSectionInput& input) {
     const Run& run = input.run();
     const bool isEnforced = input.scenario().file.of<Privacy>().enforce;
-    const PrivacyAudit& audit = *input.measures.privacy();
+    const PrivacyAudit& audit = *measuredPrivacy(input.measures);
     const ReportTable rules = privacyRuleTable(input.scenario());
     ReportSection section(Text("Privacy"));
     section.table(rules);

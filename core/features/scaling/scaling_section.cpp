@@ -1,12 +1,12 @@
-// What an autoscaler did in a run and why, and what became of spot nodes.
+#include "core/features/scaling/scaling_section.h"
+
 #include <algorithm>
 #include <cmath>
 #include <optional>
 #include <string>
 
 #include "core/base/ranges.h"
-#include "core/results/sections/run_sections.h"
-#include "core/results/trace/scaling_history.h"
+#include "core/features/scaling/scaling_history.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {

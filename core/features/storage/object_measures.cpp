@@ -1,10 +1,10 @@
 // The metrics of a run's object store.
 #include <functional>
+#include <iterator>
 #include <optional>
 
-#include "core/features/storage/storage_history.h"
 #include "core/features/storage/storage_layout.h"
-#include "core/results/measures/measures.h"
+#include "core/features/storage/storage_measures.h"
 
 namespace loom {
 
@@ -12,8 +12,8 @@ namespace {
 
 template <auto figure>
 std::optional<double> ofObjectStore(const RunMeasures& of) {
-    if (of.storage() == nullptr || !of.run().scenario->part<StorageLayout>()->objectStore) return std::nullopt;
-    return static_cast<double>(std::invoke(figure, of.storage()->objects));
+    if (measuredStorage(of) == nullptr || !of.run().scenario->part<StorageLayout>()->objectStore) return std::nullopt;
+    return static_cast<double>(std::invoke(figure, measuredStorage(of)->objects));
 }
 
 template <auto figure>
@@ -23,7 +23,7 @@ constexpr MeasureDef objectMeasure(const char* name, MeasureUnit unit, const cha
             unit,
             description,
             ofObjectStore<figure>,
-            MeasureListing::forStorage,
+            MeasureListing::always,
             Text("an object store (the key 'storage') and the records of tasks")};
 }
 
@@ -41,6 +41,8 @@ constexpr MeasureDef kObjectMeasures[] = {
 
 }  // namespace
 
-std::span<const MeasureDef> objectMeasures() { return kObjectMeasures; }
+void addObjectMetrics(Listing<MeasureDef>& metrics) {
+    metrics.add("lastWrite", {std::begin(kObjectMeasures), std::end(kObjectMeasures)});
+}
 
 }  // namespace loom

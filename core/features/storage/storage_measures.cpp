@@ -1,9 +1,9 @@
-// The metrics of a run's store.
+#include "core/features/storage/storage_measures.h"
+
+#include <iterator>
 #include <type_traits>
 
-#include "core/features/storage/storage_history.h"
 #include "core/features/storage/storage_layout.h"
-#include "core/results/measures/measures.h"
 
 namespace loom {
 
@@ -11,7 +11,7 @@ namespace {
 
 template <auto figure>
 std::optional<double> ofStore(const RunMeasures& of) {
-    const StorageHistory* history = of.storage();
+    const StorageHistory* history = measuredStorage(of);
     if (history == nullptr) return std::nullopt;
     if constexpr (std::is_member_pointer_v<decltype(figure)>)
         return history->*figure;
@@ -21,7 +21,7 @@ std::optional<double> ofStore(const RunMeasures& of) {
 
 template <auto figure>
 std::optional<double> ofFileSystem(const RunMeasures& of) {
-    return of.storage() != nullptr && of.run().scenario->part<StorageLayout>()->fileSystem ? ofStore<figure>(of) : std::nullopt;
+    return measuredStorage(of) != nullptr && of.run().scenario->part<StorageLayout>()->fileSystem ? ofStore<figure>(of) : std::nullopt;
 }
 
 std::optional<double> storeRatio(double part, double whole) { return whole > 0 ? std::optional(part / whole) : std::nullopt; }
@@ -54,7 +54,8 @@ constexpr Text kNeedsBlocks("a file system (the key 'storage') and the records o
 
 constexpr MeasureDef storeMeasure(const char* name, MeasureUnit unit, const char* description,
                                   std::optional<double> (*read)(const RunMeasures&), Text needs = kNeedsBlocks) {
-    return {name, "", unit, description, read, MeasureListing::forStorage, needs};
+    // A run that fails for lost data is what these metrics are to count.
+    return {.name = name, .unit = unit, .description = description, .read = read, .needs = needs, .countsFailedRuns = true};
 }
 
 constexpr MeasureDef kStorageMeasures[] = {
@@ -122,6 +123,17 @@ constexpr MeasureDef kStorageMeasures[] = {
 
 }  // namespace
 
-std::span<const MeasureDef> storageMeasures() { return kStorageMeasures; }
+const StorageHistory* measuredStorage(const RunMeasures& measures) {
+    return measures.cached<StorageHistory>([](const Run& run) -> std::optional<StorageHistory> {
+        const StorageLayout* layout = run.scenario->part<StorageLayout>().get();
+        if (layout == nullptr || !keeps(run.detail, RecordKind::blockChanged)) return std::nullopt;
+        return storageHistoryOf(*layout, *run.trace);
+    });
+}
+
+void addStorageMetrics(Listing<MeasureDef>& metrics) {
+    metrics.add("effectiveShare", {std::begin(kStorageMeasures), std::end(kStorageMeasures)});
+    addObjectMetrics(metrics);
+}
 
 }  // namespace loom

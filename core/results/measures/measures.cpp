@@ -6,17 +6,9 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/alerts/scenario/alert_plan.h"
-#include "core/features/privacy/residency.h"
-#include "core/features/storage/storage_history.h"
-#include "core/features/storage/storage_layout.h"
+#include "core/extension/core_feature.h"
 #include "core/results/bill/bill_text.h"
-#include "core/features/edge/edge_summary.h"
-#include "core/features/alerts/results/alert_measures.h"
-#include "core/features/privacy/privacy_measures.h"
 #include "core/results/measures/task_statistic.h"
-#include "core/features/alerts/results/alert_analysis.h"
-#include "core/features/programs/results/program_checks.h"
 #include "core/results/trace/metrics/device_usage.h"
 #include "core/results/trace/metrics/workload_figures.h"
 #include "core/scenario/cluster/check_devices.h"
@@ -27,27 +19,20 @@
 namespace loom {
 namespace {
 
-// A metric of the system, or of one program or workload.
-struct PartFigure {
-    std::string name;
-    std::optional<double> value;
-    MeasureUnit unit{};
-};
-
 MeasureUnit unitCalled(const std::string& symbol) {
     for (const MeasureUnit unit : {MeasureUnit::seconds, MeasureUnit::bytes, MeasureUnit::perSecond})
         if (symbol == unitSymbol(unit)) return unit;
     return symbol == kShareUnit ? MeasureUnit::share : MeasureUnit::number;
 }
 
-PartFigure ofSystemCalled(const char* prefix, const Figure& figure, const Scenario& scenario) {
+PartMetric ofSystemCalled(const char* prefix, const Figure& figure, const Scenario& scenario) {
     const bool isMoney = !figure.unit.empty() && figure.unit == currencyOfMeasure(scenario, prefix);
     return {prefix + figure.name, figure.value, isMoney ? MeasureUnit::money : unitCalled(figure.unit)};
 }
 
 // Formulas are slow to evaluate, so they are included only with `withLaws`.
-std::vector<PartFigure> partFigures(const Run& run, bool withLaws) {
-    std::vector<PartFigure> all;
+std::vector<PartMetric> partFigures(const Run& run, bool withLaws) {
+    std::vector<PartMetric> all;
     for (const Figure& each : run.systemFigures) all.push_back(ofSystemCalled("system.", each, *run.scenario));
     if (withLaws && run.scenario->system != nullptr)
         for (const ExpectedFigure& law : applicableLaws(*run.scenario->system))
@@ -65,6 +50,12 @@ std::vector<PartFigure> partFigures(const Run& run, bool withLaws) {
         all.push_back({each.name + ".coreSeconds", each.coreSeconds, MeasureUnit::coreSeconds});
         all.push_back({each.name + ".share", each.share, MeasureUnit::share});
     }
+    return all;
+}
+
+std::vector<PartMetric> partMetricsOfFeatures(const RunMeasures& measures) {
+    std::vector<PartMetric> all;
+    callEach(coreFeatures(), &CoreFeature::addPartMetrics, measures, all);
     return all;
 }
 
@@ -110,19 +101,18 @@ Result<MeasureValue> RunMeasures::value(std::string_view name) const {
             ofResponse || statistic->quantity == TaskQuantity::wait ? MeasureUnit::seconds : MeasureUnit::number;
         return answer(statisticOf(jobs(), *statistic), unit, Text("the records of a finished task"));
     }
-    for (const PartFigure& each : partFigures(*run_, name.starts_with("formula.")))
-        if (each.name == name) return answer(each.value, each.unit, Text("a workload that got so far"));
-    for (const AlertFigure& each : alertFigures(*this))
-        if (each.name == name)
-            return answer(each.value, each.unit, Text("an alert that fired for an incident, or an event of the goal"));
+    for (const PartMetric& each : partFigures(*run_, name.starts_with("formula.")))
+        if (each.name == name) return answer(each.value, each.unit, each.needs);
+    for (const PartMetric& each : partMetricsOfFeatures(*this))
+        if (each.name == name) return answer(each.value, each.unit, each.needs);
     if (const Message absent = absentFigure(*run_, name); !absent.empty()) return failure(absent);
     return failure(unknownWord(Message("metric"), name, names()));
 }
 
 std::vector<std::string> RunMeasures::names() const {
     std::vector<std::string> all = measureNames();
-    for (const PartFigure& each : partFigures(*run_, true)) all.push_back(each.name);
-    for (const AlertFigure& each : alertFigures(*this)) all.push_back(each.name);
+    for (const PartMetric& each : partFigures(*run_, true)) all.push_back(each.name);
+    for (const PartMetric& each : partMetricsOfFeatures(*this)) all.push_back(each.name);
     return all;
 }
 
@@ -155,41 +145,10 @@ const TaskFates& RunMeasures::fates() const {
     return *fates_;
 }
 
-const EdgeSummary* RunMeasures::edge() const {
-    if (!edge_) {
-        const bool applies = run_->detail != RecordDetail::none && isEdgeScenario(*run_->scenario);
-        edge_ = applies ? std::make_shared<const EdgeSummary>(edgeSummaryOf(*run_)) : nullptr;
-    }
-    return edge_->get();
-}
-
 const DeviceUsage* RunMeasures::devices() const {
     if (!devices_ && run_->detail != RecordDetail::none && recordsDevicePhases(*run_->scenario))
         devices_ = std::make_shared<const DeviceUsage>(deviceUsageOf(*run_));
     return devices_.get();
-}
-
-const PrivacyAudit* RunMeasures::privacy() const {
-    if (!privacy_ && run_->scenario->part<Residency>() != nullptr) privacy_ = std::make_shared<const PrivacyAudit>(auditPrivacy(*run_));
-    return privacy_.get();
-}
-
-const std::vector<ProgramCheck>& RunMeasures::checks() const {
-    if (checks_ == nullptr) checks_ = std::make_shared<const std::vector<ProgramCheck>>(checkPrograms(*run_));
-    return *checks_;
-}
-
-const AlertAnalysis* RunMeasures::alerts() const {
-    if (alerts_ == nullptr && run_->scenario->part<AlertPlan>() != nullptr)
-        if (Result<AlertAnalysis> analysis = analyseAlerts(*run_, run_->scenario->part<AlertPlan>()))
-            alerts_ = std::make_shared<const AlertAnalysis>(std::move(*analysis));
-    return alerts_.get();
-}
-
-const StorageHistory* RunMeasures::storage() const {
-    if (storage_ == nullptr && run_->scenario->part<StorageLayout>() != nullptr && keeps(run_->detail, RecordKind::blockChanged))
-        storage_ = std::make_shared<const StorageHistory>(storageHistoryOf(*run_->scenario->part<StorageLayout>(), *run_->trace));
-    return storage_.get();
 }
 
 const Bill* RunMeasures::bill() const {
@@ -242,7 +201,7 @@ bool recordsCriticalPath(const Run& run) {
 
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.system != nullptr && (name.starts_with("system.") || name.starts_with("formula."))) return RecordDetail::none;
-    if (isAlertMeasure(scenario, name)) return detailForAlerts(*scenario.part<AlertPlan>());
+    if (const auto detail = firstAnswer(coreFeatures(), &CoreFeature::detailToMeasure, scenario, name)) return *detail;
     for (const MeasureDef& measure : measureTable())
         if (measure.isCalled(name)) return measure.detail(scenario);
     return RecordDetail::tasks;
@@ -261,14 +220,10 @@ Status checkMeasureName(const Scenario& scenario, const std::string& name) {
     if (parseTaskStatistic(name)) return Done{};
     std::vector<std::string> known = measureNames();
     if (const std::size_t dot = name.rfind('.'); dot != std::string::npos) {
-        if (scenario.population == nullptr || scenario.population->find(name.substr(0, dot)) == nullptr) return Done{};
+        const auto keys = firstAnswer(coreFeatures(), &CoreFeature::metricKeysOfPart, scenario, name.substr(0, dot));
+        if (!keys) return Done{};
         known.clear();
-        for (const Program& program : programRegistry())
-            for (const std::string& figure : program.words.figures) known.push_back(name.substr(0, dot + 1) + figureKey(figure));
-        if (const Program& own = *scenario.population->find(name.substr(0, dot))->program; own.script != nullptr) {
-            known.clear();
-            for (const std::string& figure : own.words.figures) known.push_back(name.substr(0, dot + 1) + figureKey(figure));
-        }
+        for (const std::string& key : *keys) known.push_back(name.substr(0, dot + 1) + key);
     }
     return ranges::find(known, name) != known.end() ? Status(Done{}) : failure(unknownWord(Message("metric"), name, known));
 }

@@ -8,9 +8,11 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/extension/typed_values.h"
 #include "core/results/bill/bill.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/results/trace/metrics/metrics.h"
@@ -23,12 +25,7 @@
 namespace loom {
 
 class RunMeasures;
-struct EdgeSummary;
-struct StorageHistory;
-struct AlertAnalysis;
 struct DeviceUsage;
-struct PrivacyAudit;
-struct ProgramCheck;
 
 // A share runs from 0 to 1; a count is a whole number; money is in currencyOfMeasure(); grams are of CO2e.
 enum class MeasureUnit : std::uint8_t {
@@ -62,9 +59,7 @@ enum class MeasureListing : std::uint8_t {
     forJobs,     // where tasks state release times
     ifAny,       // where it is not 0
     forBills,    // where isBilled()
-    forEdge,     // where there are edge devices or their requests
     forTries,    // where triesMatter()
-    forStorage,  // where there is a store
     onRequest,
 };
 
@@ -83,6 +78,8 @@ struct MeasureDef {
     Text needs = {};  // what a run without a value lacks
     // The least detail at which simulateMeasured() gives the true value.
     RecordDetail (*detail)(const Scenario&) = withTaskRecords;
+    bool needsBaseline = false;     // it reads Run::baselineMakespan or Run::baselineCost
+    bool countsFailedRuns = false;  // its mean over seeds includes the runs that failed
 
     [[nodiscard]] bool isCalled(std::string_view word) const { return word == name || (!word.empty() && word == alias); }
 };
@@ -91,6 +88,14 @@ std::span<const MeasureDef> measureTable();
 std::vector<std::string> measureNames();
 // Refuses a name that no run of the scenario or of a variation of it can have. Figures of systems, workloads and alerts pass.
 Status checkMeasureName(const Scenario& scenario, const std::string& name);
+
+// A metric of something that the scenario names, such as its system, a program or a workload: "night.response".
+struct PartMetric {
+    std::string name;
+    std::optional<double> value;
+    MeasureUnit unit{};
+    Text needs = Text("a workload that got so far");  // what a run without a value lacks
+};
 
 struct MeasureValue {
     double value = 0;  // SI base unit
@@ -135,18 +140,19 @@ public:
     [[nodiscard]] const PathSplit& pathSplit() const;
     // Null where the run kept too few records for it. The first call is another pass over the records.
     [[nodiscard]] const Bill* bill() const;
-    // Like bill(), and also null without a store.
-    [[nodiscard]] const StorageHistory* storage() const;
-    // Null unless isEdgeScenario(), and where the run kept no records.
-    [[nodiscard]] const EdgeSummary* edge() const;
-    // Null without monitoring, and where the run kept too few records. The first call plays the monitor over the records.
-    [[nodiscard]] const AlertAnalysis* alerts() const;
     // Null unless the run has recorded what its devices did.
     [[nodiscard]] const DeviceUsage* devices() const;
-    // Null without privacy rules. The first call is another pass over the records.
-    [[nodiscard]] const PrivacyAudit* privacy() const;
-    // The result of checkPrograms(), which only the first call computes.
-    [[nodiscard]] const std::vector<ProgramCheck>& checks() const;
+    // What a feature computes from the run for several of its metrics, kept by its type. Only the first call asks `compute`.
+    // Null where that gives nothing.
+    template <class Analysis>
+    [[nodiscard]] const Analysis* cached(std::optional<Analysis> (*compute)(const Run&)) const {
+        auto& kept = analyses_.of<std::optional<std::shared_ptr<const Analysis>>>();
+        if (!kept) {
+            std::optional<Analysis> made = compute(*run_);
+            kept = made ? std::make_shared<const Analysis>(std::move(*made)) : nullptr;
+        }
+        return kept->get();
+    }
 
 private:
     const Run* run_;
@@ -157,12 +163,8 @@ private:
     mutable std::optional<JobCounts> counts_;
     mutable std::optional<TaskFates> fates_;
     mutable std::optional<Bill> bill_;
-    mutable std::optional<std::shared_ptr<const EdgeSummary>> edge_;
-    mutable std::shared_ptr<const StorageHistory> storage_;
-    mutable std::shared_ptr<const AlertAnalysis> alerts_;
     mutable std::shared_ptr<const DeviceUsage> devices_;
-    mutable std::shared_ptr<const PrivacyAudit> privacy_;
-    mutable std::shared_ptr<const std::vector<ProgramCheck>> checks_;
+    mutable TypedValues analyses_;
     mutable std::optional<PathSplit> pathSplit_;
 };
 
@@ -177,12 +179,9 @@ std::string figureKey(const std::string& name);
 
 // The parts of measureTable() that have files of their own.
 std::span<const MeasureDef> attemptMeasures();
-std::span<const MeasureDef> edgeMeasures();
 std::span<const MeasureDef> deviceMeasures();
 std::span<const MeasureDef> failureMeasures();
-std::span<const MeasureDef> objectMeasures();
 std::span<const MeasureDef> recoveryMeasures();
-std::span<const MeasureDef> storageMeasures();
 
 // The key metrics of the scenario's system as metrics: "system.accuracy". Empty for most scenarios.
 [[nodiscard]] std::vector<std::string> keyMeasures(const Scenario& scenario);

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/base/ranges.h"
-#include "core/features/programs/protocols/membership/membership.h"
+#include "core/extension/core_feature.h"
 #include "core/laws/checkpoint.h"
 #include "core/results/trace/metrics/bounds.h"
 #include "core/scenario/failures/checkpoint_plan.h"
@@ -54,9 +54,7 @@ double bestSaveInterval(const SaveOutlook& outlook) {
 // Without a spare, all nodes must be up at once again, which k of them are for the share (M / (M + repair))^k of the time.
 double downTimeOf(const Scenario& scenario, const SaveRisk& risk) {
     if (!risk.spare) return risk.mtbf * std::expm1(risk.nodes * std::log1p(risk.repair / (risk.mtbf * risk.nodes)));
-    if (!scenario.file.detection.use || scenario.population == nullptr) return 0;
-    return std::min(risk.repair,
-                    membership::typicalDetection(scenario.population->programs.back(), scenario.file.detection.hasty));
+    return std::min(risk.repair, firstAnswer(coreFeatures(), &CoreFeature::expectedDetectionTime, scenario).value_or(0));
 }
 
 Message whyApproximate(const Scenario& scenario, const SaveOutlook& outlook) {

@@ -1,4 +1,4 @@
-// The features of a scenario that the formulas ignore, in words. Inside core/results/prediction only.
+// The features of a scenario that the formulas ignore, in words.
 #pragma once
 
 #include "core/results/prediction/scenario_facts.h"

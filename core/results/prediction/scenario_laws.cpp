@@ -4,12 +4,11 @@
 #include <cctype>
 #include <cmath>
 
-#include "core/base/ranges.h"
-#include "core/laws/catalog.h"
+#include "core/extension/core_feature.h"
 #include "core/laws/checkpoint.h"
 #include "core/laws/serial_total.h"
 #include "core/laws/speedup.h"
-#include "core/features/edge/offload_outlook.h"
+#include "core/results/prediction/law_table.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/results/prediction/scenario_features.h"
 
@@ -21,45 +20,6 @@ namespace {
 double serialTotal(const ScenarioFacts& f) { return secondsOf(f.computeTotal + f.transferTotal + f.staging + f.reduce); }
 
 double lowerBound(const ScenarioFacts& f) { return std::max(secondsOf(f.criticalPath), secondsOf(f.area)); }
-
-// Collects rows; the words come from the catalogue.
-class Table {
-public:
-    using Sentences = std::vector<const Message*>;
-
-    LawValue& add(std::string_view id, double value, std::vector<LawInput> inputs, const Sentences& violated, Message note = {}) {
-        const LawInfo* info = findLaw(id);
-        LawValue row{std::string(id), {}, {}, {}, {}, {}, std::move(note), {}, {}, {}};
-        if (info != nullptr) {
-            row.title = Message::ofRegistry(info->title);
-            row.formula = Message::ofRegistry(info->formula);
-            row.unit = info->unit;
-            row.assumptions = Message::ofRegistry(info->assumptions);
-            row.source = Message::ofRegistry(info->source);
-        }
-        const auto endless = ranges::find_if(inputs, [](const LawInput& input) { return !std::isfinite(input.value); });
-        if (std::isfinite(value))
-            row.value = value;
-        else if (row.note.empty() || endless != inputs.end())
-            row.note = endless == inputs.end()
-                           ? Message("no finite value: it is beyond what can be counted (292 years)")
-                           : Message("no finite value; beyond what can be counted (292 years): %1", {endless->name});
-        for (LawInput& input : inputs)
-            if (std::isfinite(input.value)) row.inputs.push_back(std::move(input));
-        for (const Message* words : violated)
-            if (!words->empty()) row.violated.push_back(*words);
-        rows_.push_back(std::move(row));
-        return rows_.back();
-    }
-    // What holds here comes first, in the order added; then what would hold if the scenario were simpler.
-    std::vector<LawValue> take() {
-        std::stable_partition(rows_.begin(), rows_.end(), [](const LawValue& row) { return row.value && row.violated.empty(); });
-        return std::move(rows_);
-    }
-
-private:
-    std::vector<LawValue> rows_;
-};
 
 Message pathNote(const ScenarioFacts& f) {
     Message note = Message("t_i on the node fastest for each task; ");
@@ -74,8 +34,8 @@ Message pathNote(const ScenarioFacts& f) {
 }
 
 // What keeps a single core from doing one thing after another without a pause.
-Table::Sentences breaksSerial(const Features& has) {
-    Table::Sentences all{&has.oneWorker, &has.overlap, &has.failures,    &has.stragglers, &has.speeds,
+LawTable::Sentences breaksSerial(const Features& has) {
+    LawTable::Sentences all{&has.oneWorker, &has.overlap, &has.failures,    &has.stragglers, &has.speeds,
                          &has.releases,  &has.disks,   &has.besideCores, &has.lateView,   &has.saves,
                          &has.hosted,    &has.processes};
     if (has.oneWorker.empty()) all.push_back(&has.idling);  // of several cores some idle in any case
@@ -83,7 +43,7 @@ Table::Sentences breaksSerial(const Features& has) {
 }
 
 // What keeps equal cores from being busy while tasks are ready, which is all that greedy scheduling's guarantees need.
-Table::Sentences breaksGreedy(const Features& has) {
+LawTable::Sentences breaksGreedy(const Features& has) {
     return {&has.transfers, &has.heterogeneous, &has.multicore, &has.failures, &has.stragglers, &has.speeds,   &has.releases,
             &has.memory,    &has.accelerators,  &has.sharing,   &has.apart,    &has.disks,      &has.lateView, &has.queued,
             &has.idling,    &has.choosy,        &has.saves,     &has.hosted,   &has.workloads,  &has.additions, &has.processes,
@@ -91,13 +51,13 @@ Table::Sentences breaksGreedy(const Features& has) {
 }
 
 // What keeps every task from running at once on a core of its own.
-Table::Sentences breaksParallel(const Features& has) {
-    Table::Sentences all = breaksGreedy(has);
+LawTable::Sentences breaksParallel(const Features& has) {
+    LawTable::Sentences all = breaksGreedy(has);
     all.insert(all.begin(), {&has.dependencies, &has.sharedNetwork, &has.gathering});
     return all;
 }
 
-void addTaskTotals(const ScenarioFacts& f, const Features& has, Table& table) {
+void addTaskTotals(const ScenarioFacts& f, const Features& has, LawTable& table) {
     const double reduce = secondsOf(f.reduce);
     const laws::TaskTotals d = laws::taskTotals(f.compute, f.transfer, reduce);
     std::vector<LawInput> inputs{{Message("tasks"), static_cast<double>(f.compute.size()), "-"},
@@ -109,14 +69,14 @@ void addTaskTotals(const ScenarioFacts& f, const Features& has, Table& table) {
     table.add("serial-total", serialTotal(f), inputs, breaksSerial(has), note);
     inputs.insert(inputs.begin() + 1,
                   {Message("max t_i"), f.compute.empty() ? 0 : *std::max_element(f.compute.begin(), f.compute.end()), "s"});
-    Table::Sentences parallel = breaksParallel(has);
+    LawTable::Sentences parallel = breaksParallel(has);
     parallel.insert(parallel.begin() + 1, &has.waiting);
     table.add("parallel-form", d.privateLinks, inputs, parallel, note);
     table.add("shared-collector", d.sharedCollector, inputs, parallel, note);
     table.add("overlap-bound", d.overlapLowerBound, inputs, {&has.gathering, &has.faster}, note);
 }
 
-void addItemTotals(const ScenarioFacts& f, const Features& has, Table& table) {
+void addItemTotals(const ScenarioFacts& f, const Features& has, LawTable& table) {
     if (!(f.items > 0)) return;
     const double m = secondsOf(f.itemCompute) / f.items, c = secondsOf(f.itemTransfer) / f.items, r = secondsOf(f.reduce);
     const laws::ItemTotals d = laws::itemTotals(f.items, m, c, r, f.cores);
@@ -126,7 +86,7 @@ void addItemTotals(const ScenarioFacts& f, const Features& has, Table& table) {
                                        {Message("r"), r, "s"},
                                        {Message("p"), f.cores, "-"}};
     const Message note = Message("m and c: means over the items of all tasks that state their items; p = cores");
-    Table::Sentences serial = breaksSerial(has), split = breaksParallel(has);
+    LawTable::Sentences serial = breaksSerial(has), split = breaksParallel(has);
     serial.push_back(&has.otherTasks);
     split.insert(split.end(), {&has.uneven, &has.otherTasks});
     table.add("items-serial", d.serialTotal, inputs, serial, note);
@@ -146,7 +106,7 @@ Message boundNote(const Features& has) {
     return note;
 }
 
-void addBounds(const ScenarioFacts& f, const Features& has, Table& table) {
+void addBounds(const ScenarioFacts& f, const Features& has, LawTable& table) {
     const double serial = secondsOf(f.computeTotal + f.reduce);
     const LawInput cores{Message("p"), f.cores, "-"}, work{Message("T1"), f.leastWork, "s"},
         longest{Message("Tinf"), secondsOf(f.criticalPath), "s"};
@@ -165,12 +125,12 @@ void addBounds(const ScenarioFacts& f, const Features& has, Table& table) {
     table.add("graham", laws::grahamRatio(f.cores), {{Message("m"), f.cores, "-"}}, breaksGreedy(has));
 }
 
-void addSpeedups(const ScenarioFacts& f, const Features& has, Table& table) {
+void addSpeedups(const ScenarioFacts& f, const Features& has, LawTable& table) {
     const double fraction = f.work > 0 ? std::min(1.0, secondsOf(f.span) / f.work) : 1;
     const std::vector<LawInput> inputs{
         {Message("f"), fraction, "-"}, {Message("p"), f.cores, "-"}, {Message("S(inf)"), laws::amdahlLimit(fraction), "-"}};
     const Message note = Message("f = critical path / work: the share no hardware can divide");
-    const Table::Sentences violated{&has.transfers, &has.heterogeneous, &has.failures, &has.stragglers, &has.speeds, &has.releases,
+    const LawTable::Sentences violated{&has.transfers, &has.heterogeneous, &has.failures, &has.stragglers, &has.speeds, &has.releases,
                                     &has.saves,     &has.hosted,        &has.processes};
     table.add("amdahl", laws::amdahl(fraction, f.cores), inputs, violated, note);
     table.add("gustafson", laws::gustafson(fraction, f.cores), {{Message("s"), fraction, "-"}, {Message("p"), f.cores, "-"}},
@@ -178,7 +138,7 @@ void addSpeedups(const ScenarioFacts& f, const Features& has, Table& table) {
 }
 
 // Of the save points that the scenario has.
-void addSavePoints(const SaveOutlook& s, Table& table) {
+void addSavePoints(const SaveOutlook& s, LawTable& table) {
     const LawInput between{Message("M (system)"), s.mtbf, "s"}, job{Message("t"), s.work, "s"}, cost{Message("d"), s.cost, "s"},
         restart{Message("R"), s.restart, "s"};
     const LawInput down{Message("D"), s.down, "s"}, interval{Message("tau"), s.interval, "s"};
@@ -205,7 +165,7 @@ void addSavePoints(const SaveOutlook& s, Table& table) {
                                       : Message("failures come so much faster than checkpoints that no work gets done"));
 }
 
-void addFailures(const ScenarioFacts& f, const Features& has, Table& table) {
+void addFailures(const ScenarioFacts& f, const Features& has, LawTable& table) {
     if (f.failingNodes == 0) return;
     const double mtbf = f.systemMtbf, time = lowerBound(f);
     const LawInput between{Message("M (system)"), mtbf, "s"}, job{Message("t"), time, "s"},
@@ -233,30 +193,17 @@ void addFailures(const ScenarioFacts& f, const Features& has, Table& table) {
         std::isfinite(slowdown) ? note : Message("repairs take so much longer than the time between failures that no work gets done"));
 }
 
-void addOffloading(const Scenario& scenario, const Features& has, Table& table) {
-    const std::optional<OffloadOutlook> outlook = offloadOutlook(scenario);
-    if (!outlook || outlook->servers.empty()) return;
-    const auto timeOn = [work = outlook->work](const OffloadOutlook::Server& server) { return server.formula.remote(work); };
-    const OffloadOutlook::Server& best = *std::ranges::min_element(outlook->servers, {}, timeOn);
-    table.add("offload", timeOn(best),
-              {{Message::verbatim("W"), outlook->work, "flop"},
-               {Message::verbatim("W/f_l"), best.formula.local(outlook->work), "s"},
-               {Message("break-even work"), best.formula.breakEven(), "flop"}},
-              {&has.sharedNetwork, &has.failures},
-              Message("the time of a mean request on '%1'", {scenario.platform->node(best.node).name}));
-}
-
 }  // namespace
 
 std::vector<LawValue> scenarioLaws(const Scenario& scenario) {
     const ScenarioFacts facts = measureScenario(scenario);
     const Features has = describe(scenario, facts);
-    Table table;
+    LawTable table;
     addBounds(facts, has, table);
     addTaskTotals(facts, has, table);
     addItemTotals(facts, has, table);
     addSpeedups(facts, has, table);
-    addOffloading(scenario, has, table);
+    callEach(coreFeatures(), &CoreFeature::addLaws, scenario, has, table);
     if (const std::optional<SaveOutlook> saving = saveOutlook(scenario))
         addSavePoints(*saving, table);
     else

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/programs/protocols/membership/membership.h"
+#include "core/extension/core_feature.h"
 #include "core/results/faults/availability.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"
@@ -22,7 +22,7 @@ const char* suspicionCauseKey(SuspicionCause cause) {
 }
 
 void addDetection(ReportSection& section, const Scenario& scenario, const RecoveryTimes& times) {
-    const double formula = membership::typicalDetection(scenario.population->programs.back(), scenario.file.detection.hasty);
+    const double formula = firstAnswer(coreFeatures(), &CoreFeature::expectedDetectionTime, scenario).value_or(0);
     ReportTable table({{"", Text("detection")}, {"", Message()}, {"", Text("formula"), seconds}});
     table.add({Text("crashes noticed"), times.detections.size()});
     if (const auto returned = ranges::count(times.detections, SuspicionCause::returned, &NoticedCrash::cause); returned > 0)

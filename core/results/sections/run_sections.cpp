@@ -1,23 +1,14 @@
 #include "core/results/sections/run_sections.h"
 
+#include <iterator>
 #include <optional>
 
-#include "core/base/ranges.h"
-#include "core/features/alerts/scenario/alert_plan.h"
-#include "core/features/privacy/residency.h"
-#include "core/features/storage/storage.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_report.h"
+#include "core/extension/core_feature.h"
 #include "core/results/bill/bill_report.h"
-#include "core/features/alerts/results/alert_report.h"
 #include "core/results/prediction/prediction_report.h"
-#include "core/results/sections/check_sections.h"
 #include "core/results/sections/device_section.h"
-#include "core/features/edge/edge_section.h"
-#include "core/features/privacy/privacy_section.h"
 #include "core/results/sections/sites_section.h"
 #include "core/results/sites/site_map.h"
-#include "core/features/alerts/results/alert_records.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {
@@ -55,30 +46,13 @@ ReportSection billOfRun(const RunSectionInput& in) {
     return section;
 }
 
-ReportSection alertsOfRun(const RunSectionInput& in) {
-    if (const AlertAnalysis* analysis = in.measures.alerts()) {
-        ReportSection section = alertsSection(*analysis, {&in.run(), Text("monitoring"), in.listsAll}, in.audience);
-        section.data = ReportValue::object({{"monitoring", section.data}});
-        return section;
-    }
-    const auto fired = ranges::count_if(alertSpans(in.run()), [](const AlertSpan& span) { return !span.firing.isNever(); });
-    ReportSection section(Text("Alerts"));
-    section.line(Message("monitoring: %1 fired; to judge the rules needs --record %2",
-                         {fired, wordOf(detailForAlerts(*in.scenario().part<AlertPlan>()))}));
-    return section;
-}
-
 constexpr RunSection kRunSections[]{
-    {"programs", [](const RunSectionInput& in) { return in.scenario().population != nullptr; }, programsSection},
-    {"checks", [](const RunSectionInput& in) { return isAlwaysChecked(in.scenario()); },
-     [](const RunSectionInput& in) { return checksSection(in.run(), in.measures.checks()); }},
     {"metrics",
      [](const RunSectionInput& in) {
          return in.isForProgram() || (in.isForPage() ? !hasKeyMeasures(in.scenario()) : isJudgedByTasks(in));
      },
      metricsSection},
     {"fates", [](const RunSectionInput& in) { return triesMatter(in.scenario().file); }, fatesSection},
-    {"edge", [](const RunSectionInput& in) { return in.measures.edge() != nullptr; }, edgeSection},
     {"workloads", [](const RunSectionInput& in) { return !in.scenario().members.empty(); },
      [](const RunSectionInput& in) { return workloadsSection(in.scenario(), &in.run(), in.audience); }},
     {"additions", [](const RunSectionInput& in) { return !in.scenario().graph->additions().empty(); },
@@ -95,25 +69,14 @@ constexpr RunSection kRunSections[]{
      }},
     {"failures", [](const RunSectionInput& in) { return in.hasRecords() && !in.scenario().file.failures.empty(); },
      failuresSection},
-    {"storage", [](const RunSectionInput& in) { return in.measures.storage() != nullptr; },
-     [](const RunSectionInput& in) {
-         return storageSection(in.scenario().file.of<Storage>().use, *in.scenario().part<StorageLayout>(), *in.measures.storage());
-     }},
     {"timeSplit",
      [](const RunSectionInput& in) {
          return (!in.scenario().file.failures.empty() || in.scenario().system != nullptr) && in.hasRecords() &&
                 isJudgedByTasks(in) && recordsCriticalPath(in.run());
      },
      timeSplitSection},
-    {"scaling",
-     [](const RunSectionInput& in) {
-         return in.hasRecords() && (in.scenario().file.autoscaling.rule || !in.scenario().file.failures.spot.empty());
-     },
-     scalingSection},
-    {"monitoring", [](const RunSectionInput& in) { return in.scenario().part<AlertPlan>() != nullptr; }, alertsOfRun},
     {"sites", [](const RunSectionInput& in) { return in.hasRecords() && isAboutSites(in.scenario()); }, sitesSection},
     {"bill", [](const RunSectionInput& in) { return isBilled(in.scenario()); }, billOfRun},
-    {"privacy", [](const RunSectionInput& in) { return in.scenario().part<Residency>() != nullptr; }, privacySection},
     {"search", [](const RunSectionInput& in) { return in.run().search.has_value(); },
      [](const RunSectionInput& in) { return searchSection(in.run().search.value_or(SearchReport())); }},
     {"recorded", [](const RunSectionInput& in) { return in.scenario().recordedMakespan || in.scenario().recorded; },
@@ -126,7 +89,12 @@ constexpr RunSection kRunSections[]{
 
 }  // namespace
 
-std::span<const RunSection> runSections() { return kRunSections; }
+std::span<const RunSection> runSections() {
+    static const std::vector<RunSection> sections =
+        collectItems(coreFeatures(), &CoreFeature::addSections, std::vector(std::begin(kRunSections), std::end(kRunSections)),
+                     [](const RunSection& row) { return row.key; });
+    return sections;
+}
 
 ReportValue informationData(const ScenarioFile& file) {
     return ReportValue::object({{"taskTimes", file.information.text()}, {"viewDelay", file.viewDelay}});

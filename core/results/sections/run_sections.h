@@ -70,15 +70,6 @@ ReportSection recoverySection(const RunSectionInput& input);
 // The critical path and the time of all cores, each divided by what happened in it.
 ReportSection timeSplitSection(const RunSectionInput& input);
 
-// --- scaling_section.cpp
-// Programs get the keys "spot" and "autoscaler", where the scenario has them.
-ReportSection scalingSection(const RunSectionInput& input);
-
-// --- program_section.cpp
-ReportSection programsSection(const RunSectionInput& input);
-// The formulas alone, without a run.
-ReportSection programLawsSection(const Scenario& scenario);
-
 // --- system_section.cpp
 // Empty for a run without a system or without records.
 std::vector<SystemTable> systemTablesOf(const Run& run);

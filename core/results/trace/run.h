@@ -32,7 +32,7 @@ struct Run {
     RunTotals totals;        // of a simulated run
     std::vector<std::vector<Figure>> figures;  // by program
     std::vector<Figure> systemFigures;         // of a run under a system
-    // Of the same scenario without its privacy rules; none where that was not simulated or did not finish.
+    // Of the scenario that ResultHooks::baselineOf gives; none where that was not simulated or did not finish.
     std::optional<double> baselineMakespan, baselineCost;
     double wallSeconds = 0;  // s this run took to compute
     std::string savedBy;  // version of the program that saved it, of a loaded run

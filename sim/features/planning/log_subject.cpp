@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/alerts/scenario/monitoring.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/measures/task_statistic.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
 
@@ -24,7 +24,7 @@ constexpr std::size_t kPreliminaryRuns = 4;
 ScenarioFile asRecorded(ScenarioFile file) {
     file.failures = {};
     file.autoscaling = {};
-    file.of<MonitoringSettings>() = {};
+    callEach(simFeatures(), &SimFeature::removeUnrecorded, file);
     if (auto* log = std::get_if<FileReference>(&file.workload)) log->assume.demand = {};
     return file;
 }

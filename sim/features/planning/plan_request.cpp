@@ -4,8 +4,7 @@
 #include <utility>
 
 #include "core/base/join.h"
-#include "sim/features/serving/plan/sizing_question.h"
-#include "sim/features/training/plan/training_question.h"
+#include "sim/extension/sim_feature.h"
 
 namespace loom {
 
@@ -18,8 +17,8 @@ std::string flagAsGiven(const TrainingPlanOption& option, const PlanRequest& req
 }  // namespace
 
 PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
-    // What is assumed of a training run or a model server holds for any goal.
-    PlanKeys keys = request.goals.empty() || asksAboutTraining(file) || asksAboutServing(file) ? file.plan : PlanKeys();
+    const bool countsGpus = firstAnswer(simFeatures(), &SimFeature::plansGpuCount, file);
+    PlanKeys keys = request.goals.empty() || firstAnswer(simFeatures(), &SimFeature::keepsPlanAssumptions, file) ? file.plan : PlanKeys();
     for (const char* key : kKeptAnswerKeys) keys.erase(key);
     if (asksPeople(file)) {
         if (request.training.contains("budget")) keys.erase("accuracy");  // alone it asks for the best accuracy
@@ -27,7 +26,7 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
         if (!request.goals.empty() || !request.deadline.empty() || request.training.contains("budget") ||
             request.training.contains("gpus"))
             for (const char* key : {"goals", "deadline", "budget", "gpus"}) keys.erase(key);
-        if (keys.empty() && !asksAboutTraining(file)) keys["minimise"] = kPlanCost;
+        if (keys.empty() && !countsGpus) keys["minimise"] = kPlanCost;
     }
     for (const auto& [key, value] : request.training) keys[key] = value;
     for (const auto& [key, value] : {std::pair("goals", joinTexts(request.goals, "; ")),
@@ -43,7 +42,7 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
     if (request.input.overrides.sets("begins")) keys.erase("starts");
     if (!request.input.overrides.scheduler.empty()) keys.erase("scheduler");
     // The key "plan" holds a price as a number. A price of a GPU stays text for a question about nodes, which refuses it.
-    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price); price && (!price->perGpu || asksAboutTraining(file))) {
+    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price); price && (!price->perGpu || countsGpus)) {
         keys["price"] = exactNumber(price->amount);
         if (!price->currency.empty()) keys["currency"] = price->currency;
     }

@@ -9,7 +9,7 @@
 
 #include "core/base/function.h"
 #include "core/io/report/report.h"
-#include "sim/parallel/farm/run_farm.h"
+#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/planning/plan_input.h"
 
 namespace loom {
@@ -34,20 +34,6 @@ inline constexpr TrainingPlanOption kTrainingPlanOptions[]{
     {"--waiting", "waiting", "name the spares that keep the waiting for a server below this share (default: 1 %)"},
     {"--batch", "batch", "exact, or rough: it may move by 10 % so that it divides"},
     {"--measured", "measured", "calibrate on a step time, '2.8 s on 64 GPUs', or on the model flop/s of one GPU, 430Tf"},
-};
-
-// An option of the planner for model servers, and the parameter of the workload that it gives; `benchmark` is a member of "plan".
-struct ServingPlanOption {
-    const char *name, *key, *help;
-};
-inline constexpr ServingPlanOption kServingPlanOptions[]{
-    {"--rate", "rate", "requests per second; with any of these options a config.json is served, not trained"},
-    {"--requests", "requests", "a trace or a benchmark result with the requests"},
-    {"--concurrency", "concurrency", "users who each ask again as soon as they have an answer"},
-    {"--prompt-tokens", "prompt", "mean length of a drawn prompt (default: 1024)"},
-    {"--output-tokens", "output", "mean length of a drawn answer (default: 128)"},
-    {"--quantization", "quantization", "number format of the weights, such as fp8 (default: the model's)"},
-    {"--benchmark", "benchmark", "a result of vLLM's or SGLang's benchmark to calibrate on"},
 };
 
 // An empty text or 0 means that the option was not given.

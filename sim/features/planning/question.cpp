@@ -8,7 +8,6 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/features/studies/tournament.h"
 #include "core/results/measures/metric_title.h"
 #include "core/scenario/json_paths.h"
@@ -220,7 +219,7 @@ private:
     // A run with stored data or programs goes on until its time limit even when its tasks are done, so it gets none.
     void limitFailingRuns() {
         if (!failsAtRandom() || !subject_.file->until.isNever()) return;
-        if (subject_.scenario->part<StorageLayout>() != nullptr || !subject_.file->programs.empty()) return;
+        if (runsWithoutTasks(*subject_.file)) return;
         double longest = subject_.makespan * (subject_.isJobQueue ? 3 : 1);
         for (const PlanGoal& goal : question_.goals)
             if (goal.measure.isTime()) longest = std::max(longest, goal.limit);

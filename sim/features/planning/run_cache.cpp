@@ -19,7 +19,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
 #include "core/systems/system.h"
-#include "sim/features/planning/assumed_people.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/features/planning/log_subject.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/session/measured_run.h"
@@ -133,14 +133,17 @@ struct PreviousRun {
     ScenarioPtr scenario{};
 };
 
+ScenarioChange changeOfSetting(const Setting& setting) { return firstAnswer(simFeatures(), &SimFeature::changeOfPath, setting.path); }
+
 // A first run shares nothing with the previous scenario, so that all its draws are counted.
 Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, PreviousRun& previous) {
     const auto load = ranges::find(point, kPlanArrivals, &Setting::path);
     const double density = load == point.end() ? 1 : settingNumber(load->value);
     if (load != point.end()) point.erase(load);
-    const auto people = ranges::find_if(point, isAssumedOfPeople);
-    const std::optional<Setting> assumed = people == point.end() ? std::nullopt : std::optional(*people);
-    ranges::erase_if(point, isAssumedOfPeople);
+    const auto isAssumed = [](const Setting& setting) { return changeOfSetting(setting) != nullptr; };
+    const auto found = ranges::find_if(point, isAssumed);
+    const std::optional<Setting> assumed = found == point.end() ? std::nullopt : std::optional(*found);
+    ranges::erase_if(point, isAssumed);
     if (std::string text = settingsText(point); previous.point != text) {
         Result<ScenarioFile> first = scenarioOfRun(subject, std::move(point), 0);
         if (!first) return first.error();
@@ -153,7 +156,7 @@ Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std
     Result<ScenarioPtr> scenario = resolveScenario(std::move(file), run == 0 ? nullptr : last.get(), *subject.imports);
     if (!scenario) return scenario;
     last = *scenario;
-    if (assumed) return withAssumedPeople(last, *assumed);
+    if (assumed) return changeOfSetting(*assumed)(last, *assumed);
     return density == 1 ? scenario : withDenserArrivals(*last, density);
 }
 

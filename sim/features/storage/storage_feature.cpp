@@ -32,7 +32,6 @@ SimFeature storageSimFeature() {
     };
     feature.addFreeRemedies = addPlacementRemedies;
     feature.addCostlyRemedies = addReplicaRemedies;
-    feature.outlastsTasks = runsWithStore;
     feature.addSweptMetrics = [](const Scenario& scenario, Listing<SweptMetrics>& groups) {
         const bool matter = runsWithStore(scenario) && (!scenario.file.failures.empty() || scenario.graph->taskCount() == 0);
         groups.add(kAtEnd, {{matter, {"dataLoss", "lostBlocks", "repairBytes"}}});

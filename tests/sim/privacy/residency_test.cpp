@@ -1,4 +1,5 @@
 // Privacy rules on cases that are small enough to work out on paper.
+#include "core/features/privacy/privacy_measures.h"
 #include "core/features/privacy/residency.h"
 
 #include <gmock/gmock.h>
@@ -67,9 +68,9 @@ TEST(Residency, OnlyTheMetricsOfItsCostNeedTheBaseline) {
         EXPECT_EQ(baselineFor({name}) == Baseline::simulated,
                   with.measures.value(name).ok() && !without.measures.value(name).ok())
             << name;
-    const PrivacyAudit* audit = with.measures.privacy();
+    const PrivacyAudit* audit = measuredPrivacy(with.measures);
     ASSERT_NE(audit, nullptr);
-    EXPECT_EQ(with.measures.privacy(), audit);
+    EXPECT_EQ(measuredPrivacy(with.measures), audit);
 }
 
 TEST(Residency, TheCostInTimeAndMoneyIsKeptInASavedRun) {

@@ -1,6 +1,7 @@
 #include "core/features/alerts/results/alert_measures.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/ranges.h"
 #include "core/features/alerts/results/alert_analysis.h"
@@ -16,18 +17,18 @@ constexpr Text kNeedsGoal("a goal under 'monitoring' that counted an event");
 
 template <auto count>
 std::optional<double> sumOverRules(const RunMeasures& of) {
-    if (of.alerts() == nullptr) return std::nullopt;
+    if (measuredAlerts(of) == nullptr) return std::nullopt;
     double sum = 0;
-    for (const RuleQuality& rule : of.alerts()->rules) sum += static_cast<double>(rule.*count);
+    for (const RuleQuality& rule : measuredAlerts(of)->rules) sum += static_cast<double>(rule.*count);
     return sum;
 }
 
 // Each rule counts by the incidents that it detected.
 template <auto time>
 std::optional<double> meanOverRules(const RunMeasures& of) {
-    if (of.alerts() == nullptr) return std::nullopt;
+    if (measuredAlerts(of) == nullptr) return std::nullopt;
     double sum = 0, count = 0;
-    for (const RuleQuality& rule : of.alerts()->rules) {
+    for (const RuleQuality& rule : measuredAlerts(of)->rules) {
         const std::optional<double>& mean = rule.*time;
         sum += mean.value_or(0) * static_cast<double>(rule.detected);
         count += mean ? static_cast<double>(rule.detected) : 0;
@@ -43,20 +44,29 @@ std::optional<double> firstFiring(const AlertAnalysis* alerts, std::optional<std
     return first.isNever() ? std::nullopt : std::optional(first.seconds());
 }
 
-std::optional<double> readFirstAlert(const RunMeasures& of) { return firstFiring(of.alerts(), std::nullopt); }
+std::optional<double> readFirstAlert(const RunMeasures& of) { return firstFiring(measuredAlerts(of), std::nullopt); }
 
 std::optional<double> readPagesPerWeek(const RunMeasures& of) {
-    return of.alerts() != nullptr ? pagesPerWeek(*of.alerts()) : std::nullopt;
+    return measuredAlerts(of) != nullptr ? pagesPerWeek(*measuredAlerts(of)) : std::nullopt;
 }
 
 std::optional<double> readWorstBurn(const RunMeasures& of) {
     std::optional<double> worst;
-    if (of.alerts() != nullptr)
-        for (const ServiceOutcome& goal : of.alerts()->goals) worst = std::max(worst, goal.burn);
+    if (measuredAlerts(of) != nullptr)
+        for (const ServiceOutcome& goal : measuredAlerts(of)->goals) worst = std::max(worst, goal.burn);
     return worst;
 }
 
 }  // namespace
+
+const AlertAnalysis* measuredAlerts(const RunMeasures& measures) {
+    return measures.cached<AlertAnalysis>([](const Run& run) -> std::optional<AlertAnalysis> {
+        if (run.scenario->part<AlertPlan>() == nullptr) return std::nullopt;
+        Result<AlertAnalysis> analysis = analyseAlerts(run, run.scenario->part<AlertPlan>());
+        if (!analysis) return std::nullopt;
+        return std::move(*analysis);
+    });
+}
 
 std::vector<MeasureDef> alertMeasures() {
     using enum MeasureUnit;
@@ -85,10 +95,10 @@ std::vector<MeasureDef> alertMeasures() {
     };
 }
 
-std::vector<AlertFigure> alertFigures(const RunMeasures& measures) {
-    std::vector<AlertFigure> all;
-    const AlertAnalysis* alerts = measures.alerts();
-    if (alerts == nullptr) return all;
+void addRuleAndGoalMetrics(const RunMeasures& measures, std::vector<PartMetric>& all) {
+    const AlertAnalysis* alerts = measuredAlerts(measures);
+    if (alerts == nullptr) return;
+    constexpr Text kNeeds("an alert that fired for an incident, or an event of the goal");
     using enum MeasureUnit;
     for (std::size_t r = 0; r < alerts->rules.size(); ++r) {
         const RuleQuality& rule = alerts->rules[r];
@@ -100,31 +110,32 @@ std::vector<AlertFigure> alertFigures(const RunMeasures& measures) {
                                          {"falseAlarms", rule.falseAlarms},
                                          {"flaps", rule.flaps},
                                          {"notifications", rule.notifications}})
-            all.push_back({name + key, static_cast<double>(value), count});
-        all.push_back({name + "firstFired", firstFiring(alerts, r), seconds});
-        all.push_back({name + "timeToDetect", rule.timeToDetect, seconds});
-        all.push_back({name + "timeToResolve", rule.timeToResolve, seconds});
-        all.push_back({name + "precision", rule.precision(), share});
-        all.push_back({name + "recall", rule.recall(), share});
+            all.push_back({name + key, static_cast<double>(value), count, kNeeds});
+        all.push_back({name + "firstFired", firstFiring(alerts, r), seconds, kNeeds});
+        all.push_back({name + "timeToDetect", rule.timeToDetect, seconds, kNeeds});
+        all.push_back({name + "timeToResolve", rule.timeToResolve, seconds, kNeeds});
+        all.push_back({name + "precision", rule.precision(), share, kNeeds});
+        all.push_back({name + "recall", rule.recall(), share, kNeeds});
     }
     for (std::size_t g = 0; g < alerts->goals.size(); ++g) {
         const ServiceOutcome& goal = alerts->goals[g];
         const std::string name = alerts->plan->goals[g].spec.name + ".";
-        all.push_back({name + "reached", goal.reached, share});
-        all.push_back({name + "badEvents", goal.bad, count});
-        all.push_back({name + "burnRate", goal.burn, number});
-        all.push_back({name + "budgetSpent", goal.spent, share});
+        all.push_back({name + "reached", goal.reached, share, kNeeds});
+        all.push_back({name + "badEvents", goal.bad, count, kNeeds});
+        all.push_back({name + "burnRate", goal.burn, number, kNeeds});
+        all.push_back({name + "budgetSpent", goal.spent, share, kNeeds});
         for (const auto& [window, burn] : goal.largestBurns)
-            all.push_back({name + "largestBurn" + promql::durationText(window), burn, number});
+            all.push_back({name + "largestBurn" + promql::durationText(window), burn, number, kNeeds});
     }
-    return all;
 }
 
-bool isAlertMeasure(const Scenario& scenario, std::string_view name) {
-    if (scenario.part<AlertPlan>() == nullptr) return false;
+std::optional<RecordDetail> detailForAlertMetric(const Scenario& scenario, std::string_view name) {
+    const AlertPlan* plan = scenario.part<AlertPlan>().get();
+    if (plan == nullptr) return std::nullopt;
     const auto owns = [name](const auto& each) { return name.starts_with(each.spec.name + "."); };
-    return ranges::any_of(scenario.part<AlertPlan>()->rules, owns) || ranges::any_of(scenario.part<AlertPlan>()->goals, owns) ||
-           ranges::any_of(alertMeasures(), [name](const MeasureDef& measure) { return measure.isCalled(name); });
+    const bool isOwn = ranges::any_of(plan->rules, owns) || ranges::any_of(plan->goals, owns) ||
+                       ranges::any_of(alertMeasures(), [name](const MeasureDef& measure) { return measure.isCalled(name); });
+    return isOwn ? std::optional(detailForAlerts(*plan)) : std::nullopt;
 }
 
 }  // namespace loom

@@ -2,24 +2,24 @@
 #pragma once
 
 #include <optional>
-#include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/results/measures/measures.h"
 
 namespace loom {
 
+struct AlertAnalysis;
+
+// Null without monitoring, and where the run kept too few records. The first call plays the monitor over the records.
+const AlertAnalysis* measuredAlerts(const RunMeasures& measures);
+
 std::vector<MeasureDef> alertMeasures();
 
 // "NodeDown.timeToDetect", "api.burnRate"
-struct AlertFigure {
-    std::string name;
-    std::optional<double> value;
-    MeasureUnit unit{};
-};
-std::vector<AlertFigure> alertFigures(const RunMeasures& measures);
+void addRuleAndGoalMetrics(const RunMeasures& measures, std::vector<PartMetric>& all);
 
-// Whether the name is that of an alert metric in this scenario.
-bool isAlertMeasure(const Scenario& scenario, std::string_view name);
+// None unless the name is that of an alert metric in this scenario.
+std::optional<RecordDetail> detailForAlertMetric(const Scenario& scenario, std::string_view name);
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-#include "core/results/sections/cause_section.h"
+#include "core/features/programs/results/cause_section.h"
 
 #include <algorithm>
 

@@ -1,13 +1,14 @@
 // The metrics of a run's programs beside their formulas, and their checks. The scenario must have programs.
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "core/base/ranges.h"
 #include "core/features/programs/scenario/search_settings.h"
-#include "core/results/sections/cause_section.h"
-#include "core/results/sections/check_sections.h"
+#include "core/features/programs/results/cause_section.h"
+#include "core/features/programs/results/check_sections.h"
 #include "core/results/sections/run_sections.h"
 
 namespace loom {
@@ -90,6 +91,10 @@ ReportSection programsSection(const RunSectionInput& input) {
         notes.push_back(Message("(the first %1 of %2 programs; --json has all)", {kMaxShownPrograms, programs.size()}));
     section.paragraphOfLines(notes);
     return section;
+}
+
+const std::vector<ProgramCheck>& measuredChecks(const RunMeasures& measures) {
+    return *measures.cached<std::vector<ProgramCheck>>([](const Run& run) { return std::optional(checkPrograms(run)); });
 }
 
 bool isAlwaysChecked(const Scenario& scenario) {

@@ -1,10 +1,12 @@
-#include "sim/features/planning/assumed_people.h"
+#include "sim/features/crowd/plan/assumed_people.h"
 
 #include <algorithm>
 #include <memory>
 
 #include "core/features/crowd/model/person_answer.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/scenario/scenario.h"
+#include "core/scenario/variation.h"
 #include "sim/features/planning/round_values.h"
 
 namespace loom {
@@ -23,12 +25,6 @@ void turnInto(Person& person, PersonKind kind) {
     person.kind = kind;
     person.accuracy = person.specificity = person.sensitivity = std::nullopt;
     person.bias = 0;
-}
-
-}  // namespace
-
-bool isAssumedOfPeople(const Setting& setting) {
-    return setting.path == kAssumedAccuracy || setting.path == kAssumedSpammers || setting.path == kAssumedTime;
 }
 
 ScenarioPtr withAssumedPeople(const ScenarioPtr& scenario, const Setting& assumed) {
@@ -51,6 +47,12 @@ ScenarioPtr withAssumedPeople(const ScenarioPtr& scenario, const Setting& assume
     const auto other = std::make_shared<Scenario>(*scenario);
     other->system = crowd;
     return other;
+}
+
+}  // namespace
+
+ScenarioChange changeOfPeople(std::string_view path) {
+    return path == kAssumedAccuracy || path == kAssumedSpammers || path == kAssumedTime ? withAssumedPeople : nullptr;
 }
 
 }  // namespace loom

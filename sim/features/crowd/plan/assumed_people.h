@@ -1,8 +1,9 @@
 // A crowd that is somewhat other than its scenario says, however its people were drawn or listed.
 #pragma once
 
-#include "core/scenario/scenario.h"
-#include "core/scenario/variation.h"
+#include <string_view>
+
+#include "sim/extension/plan_hooks.h"
 
 namespace loom {
 
@@ -11,8 +12,7 @@ inline constexpr const char* kAssumedAccuracy = "people.accuracy";  // added to 
 inline constexpr const char* kAssumedSpammers = "people.spammers";  // one worker in this many is a spammer; 0 means none
 inline constexpr const char* kAssumedTime = "people.time";          // factor of the time that an answer takes
 
-[[nodiscard]] bool isAssumedOfPeople(const Setting& setting);
-// The scenario itself if it has no crowd.
-[[nodiscard]] ScenarioPtr withAssumedPeople(const ScenarioPtr& scenario, const Setting& assumed);
+// Null for any other path. The change leaves a scenario without a crowd as it is.
+[[nodiscard]] ScenarioChange changeOfPeople(std::string_view path);
 
 }  // namespace loom

@@ -9,7 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/crowd/system/crowd_plan.h"
-#include "sim/features/planning/assumed_people.h"
+#include "sim/features/crowd/plan/assumed_people.h"
 
 namespace loom {
 

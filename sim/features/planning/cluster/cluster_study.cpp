@@ -7,7 +7,6 @@
 #include <string>
 #include <utility>
 
-#include "core/features/dataflow/model/dataflow_spec.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/io/text/shell_text.h"
@@ -15,6 +14,7 @@
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/features/planning/calibrate/past_jobs.h"
 #include "sim/features/planning/log_subject.h"
 #include "sim/features/planning/plan_evidence.h"
@@ -27,7 +27,7 @@ namespace loom {
 namespace {
 
 // The other logs know nothing of what the plan asks about, such as more data. Only the settings of the model are kept.
-Result<ScenarioPtr> firstLogOn(const std::string& path, const RecordedCluster& cluster, const Spec& asked) {
+Result<ScenarioPtr> firstLogOn(const std::string& path, const LoggedExecutors& cluster, const Spec& asked) {
     Spec system{asked.name, {}};
     for (const char* key : {"partitions", "contention"})
         if (const std::string* value = asked.find(key)) system.set(key, *value);
@@ -52,11 +52,11 @@ Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, 
     for (const std::string& path : all) {
         const Result<ImportedWorkload> log = importWorkload(path);
         if (!log) return log.error();
-        const bool hasExecutors = log->dataflow != nullptr && log->dataflow->recorded && log->dataflow->recorded->cluster;
+        const std::optional<LoggedExecutors> logged = firstAnswer(simFeatures(), &SimFeature::executorsOfLog, *log);
         const double recorded = log->recordedMakespan().value_or(0);
-        if (!hasExecutors || !(recorded > 0))
+        if (!logged || !(recorded > 0))
             return Error{path, {}, Message("is not a Spark log of a whole application with its executors")};
-        const RecordedCluster& cluster = *log->dataflow->recorded->cluster;
+        const LoggedExecutors& cluster = *logged;
         if (&path == all.data()) {
             subject.recordedRatios.push_back({static_cast<double>(cluster.executors), 1});
             continue;

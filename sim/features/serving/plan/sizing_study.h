@@ -6,6 +6,20 @@
 
 namespace loom {
 
+// An option of the planner for model servers, and the parameter of the workload that it gives; `benchmark` is a member of "plan".
+struct ServingPlanOption {
+    const char *name, *key, *help;
+};
+inline constexpr ServingPlanOption kServingPlanOptions[]{
+    {"--rate", "rate", "requests per second; with any of these options a config.json is served, not trained"},
+    {"--requests", "requests", "a trace or a benchmark result with the requests"},
+    {"--concurrency", "concurrency", "users who each ask again as soon as they have an answer"},
+    {"--prompt-tokens", "prompt", "mean length of a drawn prompt (default: 1024)"},
+    {"--output-tokens", "output", "mean length of a drawn answer (default: 128)"},
+    {"--quantization", "quantization", "number format of the weights, such as fp8 (default: the model's)"},
+    {"--benchmark", "benchmark", "a result of vLLM's or SGLang's benchmark to calibrate on"},
+};
+
 struct SizingStudy {
     Sizing sizing{};
     Report report{};

@@ -4,10 +4,9 @@
 #include <utility>
 
 #include "core/io/report/write_data.h"
-#include "core/features/edge/edge_summary.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "core/schedule/families.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/features/studies/study/spec_lists.h"
 #include "sim/features/studies/study/sweep_table.h"
 #include "sim/features/studies/study/unused_settings.h"
@@ -31,9 +30,11 @@ Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& reque
     // Most default schedulers are static, and cannot follow an autoscaler.
     if (words == usual && alone && (*scenario)->file.autoscaling.rule)
         schedulers = schedulerList({"fifo", "fcfs", "easy-count", "conservative-count", "sjf"}, caller);
-    if (request.schedulers.empty() && alone && isEdgeScenario(**scenario)) {
+    if (request.schedulers.empty() && alone) {
+        std::vector<std::string> more;
+        callEach(simFeatures(), &SimFeature::addComparedSchedulers, **scenario, more);
         const Spec& own = (*scenario)->file.scheduler;
-        for (const std::string& name : offloadingPolicies()) schedulers->push_back(name == own.name ? own : Spec{name, {}});
+        for (const std::string& name : more) schedulers->push_back(name == own.name ? own : Spec{name, {}});
     }
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
     if (!networks) return networks.error();

@@ -12,16 +12,14 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
-#include "core/features/edge/edge_summary.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/systems/system.h"
-#include "sim/parallel/farm/run_farm.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/extension/sim_feature.h"
+#include "sim/features/studies/farm/run_farm.h"
+#include "sim/parallel/threads.h"
 #include "sim/session/measured_run.h"
 #include "sim/features/studies/sweep/grid.h"
 #include "sim/features/studies/sweep/run_slot.h"
@@ -42,16 +40,13 @@ std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& 
     const auto add = [&](const std::string& name) {
         if (ranges::find(names, name) == names.end()) names.emplace_back(name);
     };
-    if (statesJobFacts(*scenario.graph) || schedulersText(scenario.file).find("preempt") != std::string::npos)
-        for (const char* name : {"missedDeadlines", "killedJobs", "preemptions"}) add(name);
-    if (isEdgeScenario(scenario)) add("meanRequestTime");
-    if (!scenario.file.of<EdgeDeviceSpecs>().empty()) add("energyPerRequest");
-    if (!scenario.file.failures.spot.empty()) add("spotReclaims");
-    if (limitsAttempts(scenario.file))
-        for (const char* name : {"successRate", "goodput", "amplification"}) add(name);
-    if (!scenario.file.failures.corruption.empty()) add("wrongResults");
-    if (scenario.part<StorageLayout>() != nullptr && (!scenario.file.failures.empty() || scenario.graph->taskCount() == 0))
-        for (const char* name : {"dataLoss", "lostBlocks", "repairBytes"}) add(name);
+    const bool hasJobs = statesJobFacts(*scenario.graph) || schedulersText(scenario.file).find("preempt") != std::string::npos;
+    Listing<SweptMetrics> groups({{hasJobs, {"missedDeadlines", "killedJobs", "preemptions"}},
+                                  {limitsAttempts(scenario.file), {"successRate", "goodput", "amplification"}},
+                                  {!scenario.file.failures.corruption.empty(), {"wrongResults"}}});
+    callEach(simFeatures(), &SimFeature::addSweptMetrics, scenario, groups);
+    for (const SweptMetrics& group : groups.ordered([](const SweptMetrics& each) { return each.names.back(); }))
+        if (group.matter) std::ranges::for_each(group.names, add);
     if (scenario.system != nullptr && scenario.system->ofRanks)
         for (const char* name : {"formula.makespan", "system.exposedSeconds", "system.mfu", "system.finalLoss"}) add(name);
     for (const std::string& name : keyMeasures(scenario)) add(name);
@@ -228,11 +223,11 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
     }
 }
 
-// A run that fails for lost data is what the measures of a store are to count: they are means over all `seeds` that have a value.
-void averageStorage(const PlanWork& work, std::size_t point, std::size_t seeds, SweepRow& row) {
+// The metrics that count failed runs are means over all `seeds` that have a value.
+void averageWithFailedRuns(const PlanWork& work, std::size_t point, std::size_t seeds, SweepRow& row) {
     for (std::size_t k = 0; k < row.measures.size(); ++k) {
         SweptMeasure& measure = row.measures[k];
-        if (ranges::none_of(storageMeasures(), [&](const MeasureDef& each) { return each.isCalled(measure.name); })) continue;
+        if (ranges::none_of(measureTable(), [&](const MeasureDef& each) { return each.countsFailedRuns && each.isCalled(measure.name); })) continue;
         std::vector<double> values;
         for (std::size_t seed = 0; seed < seeds; ++seed)
             if (const std::vector<double>& all = work.slots[point + seed * work.rows.size()].measures; k < all.size() && !std::isnan(all[k]))
@@ -263,7 +258,7 @@ SweepResult collect(PlanWork& work) {
         average(work, point, row);
         for (SweptMeasure& each : row.measures)
             if (row.makespans.empty()) each.mean = SweepRow::kNone;
-        averageStorage(work, point, done, row);
+        averageWithFailedRuns(work, point, done, row);
         // What nobody asked for goes where there is none, such as money without prices. A run that failed is not cheap.
         const auto unasked = row.measures.begin() + std::min(std::ssize(row.measures), std::ssize(work.plan->measures));
         row.measures.erase(std::remove_if(unasked, row.measures.end(), [](const SweptMeasure& each) { return !each.lack.empty(); }), row.measures.end());

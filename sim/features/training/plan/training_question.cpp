@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
+#include "core/features/training/model/training_job.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/features/ranks/gang/gang_settings.h"
@@ -67,7 +68,7 @@ private:
         if (!asksAboutTraining(question_.file)) return failure("the workload is not a 'transformer'");
         const Result<SystemJob> job = buildJobOf(question_.file.workload, question_.file.baseFolder, question_.file.seed, {});
         if (!job) return job.error();
-        question_.job = **job->training.get();
+        question_.job = **job->get<TrainingJob>();
         question_.warnings = job->warnings;
         const std::string* batch = member("batch");
         if (batch != nullptr && *batch != "exact" && *batch != "rough") return failureAt("batch", "expected 'exact' or 'rough'");

@@ -1,0 +1,42 @@
+#include "app/features/crowd/cli/plan_labelling.h"
+
+#include <utility>
+
+#include "app/cli/common/output.h"
+#include "sim/features/crowd/plan/labelling_messages.h"
+#include "sim/features/crowd/plan/labelling_study.h"
+#include "sim/features/planning/kept_answer.h"
+#include "sim/features/planning/sentence.h"
+
+namespace loom::cli {
+
+namespace {
+
+std::optional<int> runLabellingPlan(const PlanCommandOptions& options, const ScenarioPtr& scenario) {
+    if (!asksPeople(scenario->file)) return std::nullopt;
+    CommandPlanHost host(options);
+    LabellingStudy study;
+    InterimAnswers interim;
+    const Status status = studyLabelling(options, scenario, host, study, [&](PlanStage stage) {
+        if (stage == PlanStage::improved) interim.say(study.plan.race, [&] { return LabellingMessages(study.plan).sentence(); });
+        if (options.printsText()) host.show(reportOfStage(study, stage, options.all));
+    });
+    const LabellingPlan& plan = study.plan;
+    const bool interrupted = host.progress().cancelled();
+    if (!plan.ways.empty()) host.reportKept();
+    if (!status) return reportError(status.error(), interrupted ? kRunFailed : kBadInput);
+    if (!options.printsText()) host.showData(dataOfStudy(study), "cells");
+    if (interrupted) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
+    ScenarioFile kept = scenario->file;
+    kept.plan = study.keys;
+    kept.plan["answer"] = LabellingMessages(plan).sentence().english();
+    kept.plan["seeds"] = seedsOfAnswer(plan.race);
+    if (const Status written = keepPlan(options, std::move(kept)); !written) return reportError(written.error(), kRunFailed);
+    return plan.meetsGoals() && (!study.check || study.check->holds) ? kDone : kRunFailed;
+}
+
+}  // namespace
+
+CommandPlanner labellingCommandPlanner() { return {.planScenario = runLabellingPlan}; }
+
+}  // namespace loom::cli

@@ -1,0 +1,111 @@
+#include "app/features/planning/cli/plan_command.h"
+
+#include <cstdio>
+#include <filesystem>
+#include <unistd.h>
+#include <utility>
+
+#include "app/cli/common/input.h"
+#include "app/cli/common/launched.h"
+#include "app/cli/common/output.h"
+#include "app/cli/common/watched.h"
+#include "app/cli/scenario_options.h"
+#include "app/common/version.h"
+#include "app/features/studies/cli/sweep_report.h"
+#include "core/base/ranges.h"
+#include "core/files/runfile/load_scenario.h"
+#include "core/scenario/cluster/default_network.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/own_system.h"
+#include "core/scenario/scheduler_choice.h"
+
+namespace loom::cli {
+
+void CommandPlanHost::doStep(const char* label, Progress& counted, const Function<void()>& work) {
+    std::fflush(stdout);
+    watching(counted, label, work);
+}
+
+Result<RunFarm*> CommandPlanHost::openFarm(const Scenario& scenario, std::span<const Axis> axes) {
+    if (const Status opened = farm_.open(options_.jobs, {.scenario = scenario, .axes = axes, .ofPlan = true}); !opened)
+        return opened.error();
+    return &farm_.farm();
+}
+
+void CommandPlanHost::warn(const Message& text) { reportWarning(text); }
+
+void CommandPlanHost::show(const Report& part) {
+    if (!options_.printsText() || ranges::all_of(part, [](const ReportSection& each) { return each.blocks.empty(); })) return;
+    if (std::exchange(hasShown_, true)) std::puts("");
+    printText(part);
+}
+
+void CommandPlanHost::showData(ReportValue data, const char* rows) const {
+    if (options_.json) printData(data);
+    if (options_.csv) printCsv(data[rows]);
+}
+
+Status checkPlanOutput(const std::string& path, const PlanCommandOptions& options, const ScenarioFile& file) {
+    if (path.empty()) return Done{};
+    if (Status output = checkOutput(path, true); !output) return output;
+    std::vector<NamedFile> read = filesRead(options.input.name, file);
+    if (options.serving.contains("benchmark")) read.push_back(inputRead(options.serving.at("benchmark")));
+    return checkReplacesNone(path, read);
+}
+
+Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file) {
+    if (!options.keepAs.empty()) return checkPlanOutput(options.keepAs, options, file);
+    if (!options.keep) return Done{};
+    std::error_code failed;
+    if (!std::filesystem::is_regular_file(options.input.name, failed) || isWorkloadAlone(file, options.input.name) ||
+        std::filesystem::path(options.input.name).extension() != ".json")
+        return failure("--keep: the input is not a scenario file; --keep-as FILE writes one");
+    if (!options.input.optionWords().empty() || options.input.overrides.seed || options.fit || !options.serving.empty())
+        return failure("--keep: the options change the scenario; --keep-as FILE writes it with the answer");
+    return Done{};
+}
+
+Status keepPlan(const PlanCommandOptions& options, ScenarioFile file) {
+    if ((!options.keep && options.keepAs.empty()) || !isFirstRank()) return Done{};
+    file.plan["version"] = programVersion();
+    const std::string path = options.keepAs.empty() ? options.input.name : options.keepAs;
+    Status saved = saveScenarioFile(file, path);
+    if (saved && options.printsText()) std::printf("\nQuestion and answer are kept in %s.\n", oneLine(path).c_str());
+    return saved;
+}
+
+Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& overrides) {
+    ScenarioFile file = given;
+    if (!overrides.system.empty()) {
+        const Result<Spec> system = parseOption("--system", overrides.system);
+        if (!system) return system.error();
+        useSystem(file, *system);
+        followWorkload(file, given);
+    }
+    if (!overrides.platform.empty()) {
+        const Result<PlatformSource> platform = platformSource(overrides.platform);
+        if (!platform) return failure("--platform: %1", {platform.error().cause});
+        usePlatform(file, *platform);
+    }
+    if (!overrides.network.empty()) {
+        const Result<Spec> network = parseOption("--network", overrides.network);
+        if (!network) return network.error();
+        useNetwork(file, *network);
+    }
+    file.seed = overrides.seed.value_or(file.seed);
+    if (const Status set = applySettings(overrides, file); !set) return set.error();
+    return file;
+}
+
+bool InterimAnswers::areShown() { return ::isatty(STDERR_FILENO) != 0 && isFirstRank(); }
+
+void InterimAnswers::print(const Message& answer) { std::fprintf(stderr, "\r\033[K%s\n", oneLine(answer.english()).c_str()); }
+
+void InterimAnswers::say(const PlanResult& better, const Function<Message()>& sentence) {
+    if (better.settled || !areShown() || Clock::now() < next_) return;
+    if (const std::string cell = settingsText(better.answer().point); std::exchange(said_, cell) != cell)
+        print(joinSentences({sentence(), Message("This answer is preliminary.")}));
+    next_ = Clock::now() + std::chrono::seconds(1);
+}
+
+}  // namespace loom::cli

@@ -1,0 +1,50 @@
+#include "app/features/training/cli/plan_training.h"
+
+#include <utility>
+
+#include "app/cli/common/input.h"
+#include "app/cli/common/output.h"
+#include "app/cli/common/unused_options.h"
+#include "app/cli/scenario_options.h"
+#include "sim/features/training/plan/training_messages.h"
+#include "sim/features/training/plan/training_question.h"
+#include "sim/features/training/plan/training_study.h"
+
+namespace loom::cli {
+
+namespace {
+
+std::optional<int> runTrainingPlan(const PlanCommandOptions& options, const ScenarioFile& given) {
+    if (!asksAboutTraining(given)) return std::nullopt;
+    if (const Status suited = checkSuitsTraining(options); !suited) return reportError(suited.error());
+    warnOfUnused("--shard --results", "training is planned from formulas, so this is the whole answer");
+    warnOfUnused("--assume --compute", "a training job has no imported tasks, and each rank has its GPU to itself");
+    if (!options.check) warnOfUnused("--seed --network", "training is planned from formulas; --check simulates it");
+    Result<ScenarioFile> file = withOverrides(given, options.input.overrides);
+    if (!file) return reportError(file.error());
+    if (const Status keeping = checkKeeping(options, *file); !keeping) return reportError(keeping.error());
+    if (options.printsText()) printUnderstoodFailures(options.input.overrides, *file);
+    CommandPlanHost host(options);
+    const Result<TrainingPlan> plan = studyTraining(options, *file, host);
+    if (!plan) return reportError(plan.error());
+
+    Report report = trainingPlanReport(*plan, commandOfTraining(options.input, *plan), options.brief);
+    host.show(report);
+    bool holds = true;
+    if (options.check) {
+        const Result<TrainingCheck> check = checkTrainingPlan(*plan, host);
+        if (!check) return reportError(check.error(), kRunFailed);
+        holds = check->holds;
+        host.show({report.emplace_back(trainingCheckSection(*plan, *check))});
+    }
+    host.showData(dataOf(report), "frontier");
+    file->plan["answer"] = trainingSentence(*plan).english();
+    if (const Status kept = keepPlan(options, std::move(*file)); !kept) return reportError(kept.error(), kRunFailed);
+    return plan->meetsGoals() && holds ? kDone : kRunFailed;
+}
+
+}  // namespace
+
+CommandPlanner trainingCommandPlanner() { return {.planFile = runTrainingPlan}; }
+
+}  // namespace loom::cli

@@ -1,0 +1,50 @@
+// What a feature tells the sweeps, comparisons and plans of a scenario.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/extension/rows.h"
+
+namespace loom {
+
+struct ImportedWorkload;
+struct Scenario;
+struct ScenarioFile;
+struct Setting;
+
+// Metrics that a sweep reports unasked where they matter. The group is listed under its last name.
+struct SweptMetrics {
+    bool matter = false;
+    std::vector<std::string> names;
+};
+
+// The cluster on which a log was recorded.
+struct LoggedExecutors {
+    std::uint32_t executors = 1;
+    std::uint32_t cores = 1;  // of all executors
+};
+
+using ScenarioChange = std::shared_ptr<const Scenario> (*)(const std::shared_ptr<const Scenario>&, const Setting&);
+
+struct PlanHooks {
+    void (*addSweptMetrics)(const Scenario&, Listing<SweptMetrics>&) = nullptr;
+    // Schedulers that a comparison tries beside the usual ones, if the user names none.
+    void (*addComparedSchedulers)(const Scenario&, std::vector<std::string>&) = nullptr;
+
+    // Whether what the key "plan" assumes holds for any goal, so that new goals keep it.
+    bool (*keepsPlanAssumptions)(const ScenarioFile&) = nullptr;
+    // Whether the plan asks for a number of GPUs. It then takes the price of one, and has no default objective.
+    bool (*plansGpuCount)(const ScenarioFile&) = nullptr;
+    // Applies a path that a plan varies and that no scenario file has to the resolved scenario.
+    ScenarioChange (*changeOfPath)(std::string_view path) = nullptr;
+    // Removes the settings that a plan asks about, and that were no part of a recorded log.
+    void (*removeUnrecorded)(ScenarioFile&) = nullptr;
+    std::optional<LoggedExecutors> (*executorsOfLog)(const ImportedWorkload&) = nullptr;
+};
+
+}  // namespace loom
