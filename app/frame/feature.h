@@ -6,13 +6,20 @@
 #include <initializer_list>
 #include <memory>
 #include <span>
+#include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include <QString>
 
 #include "app/frame/view_table.h"
+#include "app/session/engine/session_hooks.h"
+#include "app/state/view_extensions.h"
 #include "core/base/result.h"
+#include "core/extension/rows.h"
+#include "core/extension/typed_values.h"
 
+class QCommandLineParser;
 class QMenu;
 class QObject;
 class QPainter;
@@ -21,25 +28,18 @@ class QRectF;
 namespace loom {
 
 class AnswersWording;
-class ChartBoard;
-class ClusterDraft;
-class FailuresPage;
 class FeatureDigest;
 class InspectorSection;
 class JobTraits;
-class LessonPlayer;
+class MainWindow;
 class MiniatureDrawing;
-class RunPane;
 class ScheduleCanvas;
-class TimeCanvas;
+class StartPage;
 class TimelineRows;
-class ViewState;
 class WatchPage;
-struct DraftProperty;
-struct Record;
 struct Run;
-struct ScenarioFile;
 struct System;
+struct WindowParts;
 
 // What happens to a view of Watch's side column when the column is collapsed, as in a compact window.
 enum class WhenFolded : std::uint8_t {
@@ -82,27 +82,8 @@ struct SceneInfo {
     bool opensZoomed = false;                      // the scene picks its own time range, and screenshots keep it
     bool choosesScheduler = true, choosesNetwork = true;
     void (*pose)(Studio&) = nullptr;  // may choose the moment of a --screenshot without --at
-};
-
-// When a lesson shows a view that its text names. No view may tell an answer that is still to be guessed.
-enum class LessonSight : std::uint8_t {
-    always,
-    begun,    // the curtain does not hide the whole run
-    fewRuns,  // beside at most two runs, or in a large window
-    oneRun,
-    uncovered,  // the run has no curtain
-    answered,   // no curtain and no open question; for views that compute from the scenario and could reveal the answer
-    editable,
-};
-
-enum class LessonSlot : std::uint8_t { top, aboveRuns, side };
-
-struct LessonViewInfo {
-    const char* key = nullptr;
-    LessonSight sight = LessonSight::always;
-    LessonSlot slot = LessonSlot::aboveRuns;
-    int height = 3, width = 2;                  // relative sizes; a run below the view has height 5
-    QWidget* (*make)(LessonPlayer&) = nullptr;  // if null, ViewInfo::make creates the view
+    bool showsSeveralRuns = false;    // the scene needs the whole height, and does not outlast the document
+    const char* after = "";           // the key of the preceding scene, as in Listing::add()
 };
 
 // A tile of the Start page.
@@ -110,7 +91,7 @@ struct QuestionInfo {
     const char* key = nullptr;  // the view that answers the question, unless `ask` is set
     const char *english = nullptr, *hint = nullptr;
     void (*paintEmblem)(QPainter&, const QRectF&) = nullptr;
-    const char* after = nullptr;  // the key of the preceding question; if null, this one comes last
+    std::string_view after = kAtEnd;  // the key of the preceding question, as in Listing::add()
     void (*ask)(Page&, Studio&) = nullptr;
 };
 
@@ -139,43 +120,44 @@ struct FeatureFiles {
     Status (*status)(Studio&);  // whether the last file could be read
 };
 
-struct Feature {
+// Options of app/common/desktop_options.h that a feature handles. The functions may be null, and are called in this order.
+struct FeatureOptions {
+    std::vector<std::string_view> names{};
+    const char* output = nullptr;                            // with this option the program calls `write` and exits
+    Status (*check)(const QCommandLineParser&) = nullptr;    // before the application object exists
+    Status (*prepare)(const QCommandLineParser&) = nullptr;  // before the window exists
+    Status (*open)(MainWindow&, const QCommandLineParser&, const QString& language) = nullptr;
+    Status (*write)(MainWindow&, const QCommandLineParser&) = nullptr;
+};
+
+// Hooks that another feature calls are typed values: `feature.of<ItsHooks>().hook = ...`.
+struct Feature : ViewExtensions, SessionHooks, TypedValues {
     void addPage(MainTab tab, ViewInfo page, std::initializer_list<ViewInfo> parts = {});
     // The page may be that of another feature.
     void addParts(const char* page, std::initializer_list<ViewInfo> parts);
 
     std::vector<ViewInfo> views{};
     std::vector<SceneInfo> scenes{};
-    std::vector<LessonViewInfo> lessonViews{};
     std::vector<QuestionInfo> questions{};
     std::vector<ViewCommand> commands{};
     std::vector<KeyHelp> keyHelp{};
     std::vector<FeatureFiles> files{};
     std::vector<OpenMenu> openMenus{};
+    std::vector<FeatureOptions> options{};
 
+    // Creates a WindowExtension, before the window has menus or pages.
+    void (*extendWindow)(WindowParts&) = nullptr;
+    void (*extendStart)(StartPage&) = nullptr;
     // Adds buttons and behaviour to a new Watch page once its views exist. `owner` is destroyed before the views.
     void (*extendWatch)(WatchPage&, QObject* owner) = nullptr;
+    // Adds to the layout of the box in which Watch says why the result has changed.
+    void (*extendReason)(WatchPage&, QWidget& box, QObject* owner) = nullptr;
     TimelineRows* (*makeTimelineRows)(ScheduleCanvas&) = nullptr;
     InspectorSection* (*makeInspectorSection)(Studio&) = nullptr;
-    void (*addFailureForm)(FailuresPage&) = nullptr;
-    // Adds to what the cluster editor can change of a node. The first property is the name.
-    void (*addNodeProperties)(const ClusterDraft&, std::vector<DraftProperty>&) = nullptr;
 
     // The following are called through askFeatures(). They return null, false or an empty text for what is not their own.
     std::shared_ptr<const FeatureDigest> (*makeDigest)(const Run&) = nullptr;        // called from any thread
     std::shared_ptr<const MiniatureDrawing> (*makeMiniature)(const Run&) = nullptr;  // called from any thread
-    // Charts beneath the compared runs; hidden while they are empty.
-    ChartBoard* (*makeComparisonCharts)(Studio&) = nullptr;
-    // Replaces the timeline of the page Failures for runs without tasks.
-    TimeCanvas* (*makeCanvasWithoutTasks)(ViewState&) = nullptr;
-    // Replaces the schedule in a lesson's pane, through RunPane::setPicture().
-    bool (*fillLessonPane)(RunPane&, LessonPlayer&) = nullptr;
-    // The column "Detail" of the event log.
-    QString (*describeRecord)(const Record&) = nullptr;
-    // The key of the page that plans this scenario in place of the page "plan".
-    const char* (*plannerOf)(const ScenarioFile&) = nullptr;
-    // What a lesson says beside the title of a run that has been watched.
-    QString (*remarkInLesson)(const Run&, bool isOneOfSeveral) = nullptr;
     // Why a complete simulated run differs from its baseline, in place of a comparison of their critical paths. Any thread.
     Message (*explainChange)(const Run& run, const Run& baseline) = nullptr;
     // These two return static objects.
@@ -183,16 +165,26 @@ struct Feature {
     const AnswersWording* (*answersWording)(const Scenario&) = nullptr;
 };
 
-// Defined in app/features/list.cpp, the one file that knows them all.
+// The shared rows and those of the linked features. Defined in app/pages/general.
 std::span<const Feature> features();
 
-// The first answer that any feature's hook gives; an empty value if none answers.
-template <class Answer, class... Parameters, class... Arguments>
-Answer askFeatures(Answer (*Feature::*hook)(Parameters...), Arguments&&... arguments) {
-    for (const Feature& feature : features())
-        if (feature.*hook != nullptr)
-            if (Answer answer = (feature.*hook)(arguments...); answer != Answer{}) return answer;
-    return {};
+// What each of them has set through Feature::of().
+template <class Hooks>
+std::span<const Hooks> featureHooks() {
+    static const std::vector<Hooks> all = [] {
+        std::vector<Hooks> hooks;
+        for (const Feature& feature : features()) hooks.push_back(feature.of<Hooks>());
+        return hooks;
+    }();
+    return all;
+}
+
+template <class Hook, class Hooks, class... Arguments>
+auto askFeatures(Hook Hooks::*hook, Arguments&&... arguments) {
+    if constexpr (std::is_base_of_v<Hooks, Feature>)
+        return firstAnswer(features(), hook, arguments...);
+    else
+        return firstAnswer(featureHooks<Hooks>(), hook, arguments...);
 }
 
 // Rows for the parts that a page makes itself.

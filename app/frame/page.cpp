@@ -55,6 +55,7 @@ Page::Page(Studio* studio, QWidget* parent)
     exportButton->setObjectName("exportButton");
     exportButton->setFocusPolicy(Qt::TabFocus);
     connect(exportButton, &QPushButton::clicked, this, [this] { emit commandRequested("export"); });
+    commandControls_["export"] = exportButton;
     toolLayout_->setContentsMargins(8, 2, 12, 2);
     toolLayout_->addWidget(tools_, 1);
     toolLayout_->addWidget(exportButton);
@@ -133,6 +134,16 @@ QAction* Page::addTool(const QString& name, const QString& text, const Function<
     setButtonLook(button, ButtonLook::plain);
     toolRow_->show();
     return tool;
+}
+
+void Page::addCommandTool(const QString& name, const QString& text, const QString& command) {
+    commandControls_[command] = addTool(name, text, [this, command] { emit commandRequested(command); });
+}
+
+void Page::hideMissingCommands(const QWidget& window) {
+    const QList<QAction*> offered = window.actions();
+    for (const auto& [command, control] : commandControls_)
+        if (ranges::count(offered, command, &QObject::objectName) == 0) control->setProperty("visible", false);
 }
 
 QAction* Page::addToolField(const QString& label, QWidget* field) {

@@ -36,6 +36,9 @@ public:
     // Takes ownership of the control that switches between the pages of this tab.
     void setPageSwitch(QWidget* pageSwitch);
 
+    // Hides the controls whose command is not among the actions of `window`.
+    void hideMissingCommands(const QWidget& window);
+
     // Makes the view if it was never opened. Null for a key of another page.
     [[nodiscard]] QWidget* view(const QString& key);
     // The key of the innermost view that is or contains the widget; empty if there is none.
@@ -69,6 +72,8 @@ protected:
 
     // Actions that do not fit go behind a », so fields come first. Ctrl+K finds the actions. `name` is the object name.
     QAction* addTool(const QString& name, const QString& text, const Function<void()>& action);
+    // A tool that emits commandRequested().
+    void addCommandTool(const QString& name, const QString& text, const QString& command);
     QAction* addToolField(const QString& label, QWidget* field);
     [[nodiscard]] QToolBar* tools() const { return tools_; }
     // A button right of the sentence, shown while the action is visible.
@@ -109,6 +114,7 @@ private:
     QStackedWidget* folds_;
     PanelBar* panelBar_;
     std::map<QString, Part> parts_;
+    std::map<QString, QObject*> commandControls_;  // widgets and actions, by command
     QString notice_;
     bool compact_ = false;
 };

@@ -28,7 +28,9 @@ PageStack::PageStack(Studio* studio, QWidget* parent) : QWidget(parent), studio_
 
 const ViewInfo& PageStack::lastPage(MainTab tab) const {
     const ViewInfo* last = lastPages_[static_cast<std::size_t>(tab)];
-    return last != nullptr ? *last : *pagesOf(tab).first();
+    assert(firstPageOf(tab) != nullptr);
+    const bool isOpen = last != nullptr && (last->isClosed == nullptr || !last->isClosed(*studio_));
+    return isOpen ? *last : *firstPageOf(tab);
 }
 
 Page* PageStack::page(const ViewInfo& view) {

@@ -20,7 +20,7 @@ public:
 
     // The current page; Start until another is shown.
     [[nodiscard]] const ViewInfo& current() const { return *current_; }
-    // The page of the tab that was visible last.
+    // The page of the tab that was visible last, or else its first. The tab must have one.
     [[nodiscard]] const ViewInfo& lastPage(MainTab tab) const;
     // The page that holds the view. It is made if necessary, but not shown.
     [[nodiscard]] Page* page(const ViewInfo& view);

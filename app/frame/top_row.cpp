@@ -24,6 +24,7 @@ protected:
         for (int index = 0; index < count(); ++index) {
             const QRect tab = tabRect(index);
             const bool chosen = index == currentIndex();
+            painter.setOpacity(isTabEnabled(index) ? 1 : 0.4);
             if (chosen) {
                 painter.fillRect(tab, colors.accent);
                 painter.fillRect(hasFocus() ? tab.adjusted(2, 2, -2, -3) : tab.adjusted(0, 0, 0, -3), colors.panel);
@@ -50,6 +51,7 @@ TopRow::TopRow(QWidget* parent) : QWidget(parent), menus_(new QMenuBar(this)), t
     tabs_->setUsesScrollButtons(false);
     for (const MainTab tab : kMainTabs) {
         const int index = tabs_->addTab(tabTitle(tab));
+        tabs_->setTabEnabled(index, firstPageOf(tab) != nullptr);
         tabs_->setTabToolTip(index, QStringLiteral("Ctrl+%1").arg(index + 1));
     }
     auto* search = new QPushButton(tr("Search or run a command") + QStringLiteral("     Ctrl+K"));

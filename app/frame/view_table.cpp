@@ -7,7 +7,7 @@
 
 #include <QCoreApplication>
 
-#include "app/features/lessons/course/play/view_needs.h"
+#include "app/common/course/view_needs.h"
 #include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
@@ -25,8 +25,11 @@ int rankAmongParts(const ViewInfo& part) {
 
 std::vector<ViewInfo> joinViewsOfFeatures() {
     constexpr int kRanksOfParts = 5;
-    std::vector<ViewInfo> rows, table;
-    for (const Feature& feature : features()) rows.insert(rows.end(), feature.views.begin(), feature.views.end());
+    Listing<ViewInfo> listing;
+    for (const Feature& feature : features())
+        for (const ViewInfo& view : feature.views) listing.add(view.after, {view});
+    const std::vector<ViewInfo> rows = listing.ordered([](const ViewInfo& view) { return view.key; });
+    std::vector<ViewInfo> table;
     for (const MainTab tab : kMainTabs) {
         for (const ViewInfo& page : rows) {
             if (page.kind != ViewKind::page || page.tab != tab) continue;
@@ -80,6 +83,12 @@ std::span<const ViewInfo> partsOfPage(const QString& key) {
     assert(page != nullptr && page->kind == ViewKind::page);
     const std::span<const ViewInfo> rest = viewTable().subspan(static_cast<std::size_t>(page - viewTable().data()) + 1);
     return {rest.begin(), ranges::find(rest, ViewKind::page, &ViewInfo::kind)};
+}
+
+const ViewInfo* firstPageOf(MainTab tab) {
+    for (const ViewInfo& view : viewTable())
+        if (view.kind == ViewKind::page && view.tab == tab) return &view;
+    return nullptr;
 }
 
 QString tabTitle(MainTab tab) {

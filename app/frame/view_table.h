@@ -39,7 +39,7 @@ struct ViewInfo {
     ViewSlot slot = ViewSlot::scene;
     // Null for a part that its page makes itself. The caller owns the result, or the outermost widget if it lies in one.
     QWidget* (*make)(Studio&) = nullptr;
-    // Why the view cannot be shown, beyond what app/features/lessons/course/play/view_needs.cpp says of its key; empty if it can.
+    // Why the view cannot be shown, beyond what CourseFeature::viewNeeds says of its key; empty if it can.
     QString (*refusal)(Studio&) = nullptr;
     // Whether the view is useful for the displayed run of this scenario. An irrelevant view still opens on request.
     bool (*isRelevant)(Studio&, const Scenario&) = nullptr;
@@ -48,12 +48,15 @@ struct ViewInfo {
     const char* shortcut = nullptr;
     bool offersFaults = false;  // a right-click in its tables offers to break what the row stands for
 
-    // The next two members apply only to pages.
+    // The next four members apply only to pages.
     bool needsDocument = true;
     bool (*suitsDocument)(Studio&) = nullptr;  // the tab then opens with this page
+    bool (*isClosed)(Studio&) = nullptr;       // the tab then does not return to this page
+    bool isStandalone = false;                 // the page shows runs of its own, and the document's commands are hidden
 
     const char* manual = nullptr;  // the file of resources/manual that F1 opens; a part without one uses that of its page
     const char* alias = nullptr;   // a released key that findView() also accepts
+    const char* after = "";        // the key of the preceding row, as in Listing::add()
 
     // Feature::addPage() and Feature::addParts() set these.
     MainTab tab = MainTab::start;  // of pages only
@@ -73,6 +76,8 @@ const ViewInfo* findView(const QString& key);
 // The page that holds `view`, which is a row of the table; a page holds itself.
 const ViewInfo& pageOf(const ViewInfo& view);
 std::span<const ViewInfo> partsOfPage(const QString& key);
+// Null if no linked feature has a page in this tab.
+const ViewInfo* firstPageOf(MainTab tab);
 QString tabTitle(MainTab tab);
 // Translates a text of a feature's rows. They are marked with the context "Views".
 QString viewText(const char* english);

@@ -33,13 +33,18 @@ void ActionSet::trigger(const QString& name) const {
     if (auto* action = findChild<QAction*>(name)) action->trigger();
 }
 
-QAction* ActionSet::hideInLessons(QAction* action) {
-    hiddenInLessons_ << action;
+QAction* ActionSet::tieToDocument(QAction* action) {
+    ofDocument_ << action;
     return action;
 }
 
-void ActionSet::setInLesson(bool inside) {
-    for (QAction* action : hiddenInLessons_) action->setVisible(!inside);
+void ActionSet::setDocumentHidden(bool hidden) {
+    for (QAction* action : ofDocument_) action->setVisible(!hidden);
+}
+
+void checkBy(QMenu* menu, QAction* action, const Function<bool()>& on) {
+    action->setCheckable(true);
+    QObject::connect(menu, &QMenu::aboutToShow, action, [action, on] { action->setChecked(on()); });
 }
 
 }  // namespace loom

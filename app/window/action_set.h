@@ -25,13 +25,16 @@ public:
     // An unknown name changes nothing.
     void trigger(const QString& name) const;
 
-    // Hides a document command during lessons, which frees its shortcut for the lesson. Returns `action`.
-    QAction* hideInLessons(QAction* action);
-    void setInLesson(bool inside);
+    // Hides a document command on a standalone page, which frees its shortcut for that page. Returns `action`.
+    QAction* tieToDocument(QAction* action);
+    void setDocumentHidden(bool hidden);
 
 private:
     QWidget* window_;
-    QList<QAction*> hiddenInLessons_;
+    QList<QAction*> ofDocument_;
 };
+
+// Updates the action's check mark whenever the menu opens.
+void checkBy(QMenu* menu, QAction* action, const Function<bool()>& on);
 
 }  // namespace loom

@@ -4,14 +4,12 @@
 #include <QMenuBar>
 #include <QPointer>
 
-#include "app/features/lessons/page/lesson_cards.h"
 #include "app/pages/watch/watch_page.h"
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/views/search/search_popup.h"
-#include "app/window/file_opener.h"
 #include "app/text/action_text.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "app/views/search/search_popup.h"
+#include "app/window/window_extension.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -37,20 +35,16 @@ void addCommands(const QList<QAction*>& actions, const QString& where, std::vect
 
 }  // namespace
 
-std::vector<SearchCommand> CommandSearch::gather(const Navigator& navigator, FileOpener& opener, const QMenuBar& menus) {
+std::vector<SearchCommand> CommandSearch::gather(const Navigator& navigator, const QMenuBar& menus) {
     Studio& studio = navigator.studio();
     std::vector<SearchCommand> commands;
     for (const QAction* menu : menus.actions()) {
         emit menu->menu()->aboutToShow();
         addCommands(menu->menu()->actions(), {}, commands);
     }
-    if (navigator.inLesson()) return commands;
+    if (navigator.onStandalonePage()) return commands;
     addCommands(navigator.page().findChildren<QAction*>(Qt::FindDirectChildrenOnly), {}, commands);
-    for (const CourseEntry& entry : suggestedLessons(shownCourse(), studio.part<LessonPlayer>().progress())) {
-        const LessonCard lesson(entry, studio.part<LessonPlayer>().progress());
-        commands.push_back(
-            {tr("Lesson %1").arg(lesson.title), lesson.conceptName, lesson.path, [&opener, path = lesson.path] { opener.openPaths({path}); }});
-    }
+    for (WindowExtension* extension : navigator.extensions()) extension->addSearchCommands(commands);
     if (studio.document().empty()) return commands;
     const auto addChoice = [&](const QString& text, const QString& choice) {
         commands.push_back({text, {}, choice, [&navigator, &studio, choice] {
@@ -70,10 +64,10 @@ std::vector<SearchCommand> CommandSearch::gather(const Navigator& navigator, Fil
     return commands;
 }
 
-void CommandSearch::show(const Navigator& navigator, FileOpener& opener, const QMenuBar& menus) {
+void CommandSearch::show(const Navigator& navigator, const QMenuBar& menus) {
     Studio& studio = navigator.studio();
     if (const auto* open = navigator.window()->findChild<SearchPopup*>(); open != nullptr && open->isVisible()) return;
-    auto* popup = new SearchPopup(gather(navigator, opener, menus), navigator.inLesson() ? nullptr : studio.view().run(),
+    auto* popup = new SearchPopup(gather(navigator, menus), navigator.onStandalonePage() ? nullptr : studio.view().run(),
                                   navigator.window());
     QObject::connect(popup, &SearchPopup::momentChosen, popup, [&navigator, &studio](Time time) {
         navigator.enterWatch();

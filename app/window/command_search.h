@@ -9,7 +9,6 @@ class QMenuBar;
 
 namespace loom {
 
-class FileOpener;
 class Navigator;
 struct SearchCommand;
 
@@ -18,10 +17,10 @@ class CommandSearch {
 
 public:
     // Nothing happens while the search is open.
-    static void show(const Navigator& navigator, FileOpener& opener, const QMenuBar& menus);
+    static void show(const Navigator& navigator, const QMenuBar& menus);
 
 private:
-    static std::vector<SearchCommand> gather(const Navigator& navigator, FileOpener& opener, const QMenuBar& menus);
+    static std::vector<SearchCommand> gather(const Navigator& navigator, const QMenuBar& menus);
 };
 
 }  // namespace loom

@@ -2,23 +2,26 @@
 #include "app/window/desktop_main.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cstdio>
+#include <string_view>
+#include <vector>
 
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
 #include <QFontDatabase>
-#include <QRegularExpression>
 #include <QSettings>
 
-#include "app/features/lessons/session/lesson_player.h"
+#include "app/common/desktop_options.h"
+#include "app/frame/feature.h"
 #include "app/style/theme.h"
-#include "app/features/formats/figure_inputs.h"
-#include "app/window/main_window.h"
-#include "app/window/picture.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
-#include "app/features/lessons/course/catalogue/catalogue.h"
+#include "app/window/main_window.h"
+#include "app/window/picture.h"
+#include "core/base/ranges.h"
+#include "core/base/units.h"
 
 namespace loom {
 namespace {
@@ -48,6 +51,41 @@ QCommandLineOption takeOverOption() {
     QCommandLineOption option(QStringLiteral("take-over"), QStringLiteral("go on with what is kept in FOLDER"), QStringLiteral("FOLDER"));
     option.setFlags(QCommandLineOption::HiddenFromHelp);
     return option;
+}
+
+std::vector<const FeatureOptions*> featureOptions() {
+    std::vector<const FeatureOptions*> all;
+    for (const Feature& feature : features())
+        for (const FeatureOptions& options : feature.options) all.push_back(&options);
+    return all;
+}
+
+// Stops at the first error.
+template <class Step, class... Arguments>
+Status applyFeatureOptions(Step FeatureOptions::*step, Arguments&... arguments) {
+    for (const FeatureOptions* options : featureOptions())
+        if (options->*step != nullptr)
+            if (Status done = (options->*step)(arguments...); !done) return done;
+    return Done{};
+}
+
+// Null unless a feature is asked to write a file.
+const FeatureOptions* orderedOutput(const QCommandLineParser& parser) {
+    for (const FeatureOptions* options : featureOptions())
+        if (options->output != nullptr && parser.isSet(options->output)) return options;
+    return nullptr;
+}
+
+void addDesktopOptions(QCommandLineParser& parser) {
+    std::vector<std::string_view> known{"screenshot", "at", "select", "size", "network", "view", "play", "dark", "lang"};
+    for (const FeatureOptions* own : featureOptions()) known.insert(known.end(), own->names.begin(), own->names.end());
+    for (const DesktopOption& option : kDesktopOptions) {
+        if (ranges::count(known, std::string_view(option.name)) == 0) continue;
+        QStringList names{QString::fromLatin1(option.name)};
+        if (names[0] == "lang") names << "language";   // as clusterloom spells it
+        if (names[0] == "baseline") names << "ghost";  // the name in earlier releases
+        parser.addOption({names, QString::fromLatin1(option.help), QString::fromLatin1(option.value)});
+    }
 }
 
 void addOptions(QCommandLineParser& parser) {
@@ -90,32 +128,13 @@ QString readOrder(const QCommandLineParser& parser, PictureOrder& order) {
     return {};
 }
 
-// --lesson, or --step with the lesson that was named as a file.
-Status openOrderedLesson(MainWindow& window, const QCommandLineParser& parser, const QString& language) {
-    if (!parser.isSet("lesson") && !window.inLesson()) return parser.isSet("step") ? failure("--step needs a lesson") : Status(Done{});
-    if (parser.isSet("figure")) return failure("--figure needs a scenario; --screenshot pictures a lesson");
-    if (!parser.positionalArguments().isEmpty() && parser.isSet("lesson")) return failure("give either --lesson or a file");
-    const Result<std::string> path = parser.isSet("lesson")
-                                         ? findLesson(parser.value("lesson").toStdString(), language.toStdString())
-                                         : window.studio().part<LessonPlayer>().path().toStdString();
-    if (!path) return failure("--lesson: %1", {path.error().message()});
-    const QRegularExpressionMatch step = QRegularExpression("^([1-9][0-9]{0,5})(?:\\.([1-9]))?$").match(parser.value("step"));
-    if (parser.isSet("step") && !step.hasMatch())
-        return failure("--step: expected a number such as 3 or 3.2, got '%1'", {parser.value("step").toStdString()});
-    const LessonPlace place{step.captured(1).toUInt(), std::max(1u, step.captured(2).toUInt())};
-    window.parts().lessons.open(toQString(*path), step.hasMatch() ? &place : nullptr);
-    return Done{};
-}
-
 // `picture`: it writes a file and leaves. Returns the exit status.
 int runWindow(const QCommandLineParser& parser, bool picture) {
     const QStringList files = parser.positionalArguments();
     if (files.size() > 1) return fail(QStringLiteral("one scenario at a time, got %1").arg(files.size()));
     PictureOrder order;
     if (const QString wrong = readOrder(parser, order); !wrong.isEmpty()) return fail(wrong);
-    const Result<FigureOrder> figure = parser.isSet("figure") ? readFigureOrder(parser) : FigureOrder();
-    if (!figure) return fail(figure.error());
-    if (const Status font = useOrderedFont(*figure); !font) return fail(font.error());
+    if (const Status prepared = applyFeatureOptions(&FeatureOptions::prepare, parser); !prepared) return fail(prepared.error());
 
     const auto remembered = [&](const char* key) { return picture ? QVariant() : QSettings().value(QLatin1String(key)); };
     QString language = parser.value(QStringLiteral("lang"));
@@ -134,12 +153,14 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
         window.parts().recovery.takeOver(parser.value(QStringLiteral("take-over")));
     else if (!files.isEmpty())
         window.openPaths({files.first()});
-    if (const Status lesson = openOrderedLesson(window, parser, language); !lesson) return fail(lesson.error());
+    if (const Status opened = applyFeatureOptions(&FeatureOptions::open, window, parser, language); !opened)
+        return fail(opened.error());
     if (picture || !files.isEmpty() || parser.isSet(QStringLiteral("play"))) {
         if (window.pages().current().tab == MainTab::start) window.showView(QStringLiteral("watch"));
     }
-    if (parser.isSet("figure")) {
-        const Status taken = takeFigure(window, *figure);
+    if (const FeatureOptions* output = orderedOutput(parser)) {
+        assert(output->write != nullptr);
+        const Status taken = output->write(window, parser);
         return taken ? 0 : fail(taken.error());
     }
     if (picture) {
@@ -167,8 +188,8 @@ int desktopMain(int argc, char** argv, const char* version) {
     QCommandLineParser parser;
     addOptions(parser);
     if (!parser.parse(arguments)) return fail(parser.errorText());
-    const bool picture = parser.isSet("screenshot") || parser.isSet("figure");
-    if (const Status fitting = checkFigureOptions(parser); !fitting) return fail(fitting.error());
+    const bool picture = parser.isSet("screenshot") || orderedOutput(parser) != nullptr;
+    if (const Status fitting = applyFeatureOptions(&FeatureOptions::check, parser); !fitting) return fail(fitting.error());
     const bool words =
         parser.isSet(QStringLiteral("help")) || parser.isSet(QStringLiteral("help-all")) || parser.isSet(QStringLiteral("version"));
     const bool display = qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY");

@@ -9,9 +9,8 @@
 #include "app/session/document/file_place.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/study/variant.h"
-#include "app/features/formats/export_items.h"
 #include "app/views/save/save_dialog.h"
-#include "app/features/editor/script/script_panel.h"
+#include "app/window/window_extension.h"
 
 namespace loom {
 
@@ -68,7 +67,8 @@ bool DocumentSaver::saveAs() {
 }
 
 bool DocumentSaver::mayDiscard() {
-    if (studio_.programScript().modified() && !navigator_.scriptPanel("program-code").mayDiscard()) return false;
+    for (WindowExtension* extension : navigator_.extensions())
+        if (!extension->mayReplaceDocument()) return false;
     if (navigator_.pages().applyEdits() && !studio_.document().modified()) return true;
     const auto button = QMessageBox::question(navigator_.window(), tr("Unsaved changes"),
                                               tr("%1 has changes that are not saved. Save them?").arg(studio_.document().title()),

@@ -2,12 +2,9 @@
 
 #include <utility>
 
-#include <QClipboard>
 #include <QDir>
-#include <QFile>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QGuiApplication>
 #include <QMenu>
 #include <QMessageBox>
 #include <QMimeData>
@@ -16,46 +13,18 @@
 #include "app/frame/feature.h"
 #include "app/pages/start/example_cards.h"
 #include "app/session/document/examples.h"
-#include "app/session/engine/pasted_workflow.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/study/input_watch.h"
-#include "app/features/planning/planner.h"
-#include "app/features/formats/import_dialog.h"
-#include "app/features/formats/open_failure.h"
-#include "app/features/editor/script/script_panel.h"
 #include "app/text/file_filters.h"
-#include "app/text/import_text.h"
-#include "app/text/marks.h"
 #include "app/text/text.h"
-#include "core/features/ranks/model/rank_source.h"
-#include "app/features/lessons/course/catalogue/catalogue.h"
+#include "app/window/open_failure.h"
+#include "app/window/window_extension.h"
 #include "core/files/runfile/revised_models.h"
 
 namespace loom {
 
-namespace {
-
-// Markdown with a lesson's head or one of its scenarios, however faulty. Other Markdown is left to the importers.
-bool isLessonFile(const QString& path) {
-    if (!path.endsWith(QLatin1String(".md"), Qt::CaseInsensitive)) return false;
-    const Result<std::string> bytes = lessonBytes(path.toStdString());
-    if (!bytes) return false;
-    const LessonDraft draft = draftLesson(*bytes, path.toStdString());
-    return !draft.lesson.headLines.empty() || !draft.lesson.scenarios.empty() || !draft.broken.empty();
-}
-
-// Lua that is no program of ranks.
-bool isSchedulerScript(const QString& path) {
-    constexpr qint64 kEnoughToTell = 1 << 16;  // B
-    if (!path.endsWith(QLatin1String(".lua"), Qt::CaseInsensitive)) return false;
-    QFile file(path);
-    return !file.open(QIODevice::ReadOnly) || rankFormatOf(file.read(kEnoughToTell).toStdString()) != RankFormat::lua;
-}
-
-}  // namespace
-
-FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, LessonCommands& lessons, Remember remember)
-    : navigator_(navigator), studio_(navigator.studio()), saver_(saver), lessons_(lessons) {
+FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, Remember remember)
+    : navigator_(navigator), studio_(navigator.studio()), saver_(saver) {
     if (remember == Remember::yes) studio_.recent().persist();
     studio_.part<InputWatch>().look();  // from now on it hears of what is opened
     studio_.setMayReplace([this] { return saver_.mayDiscard(); });
@@ -70,19 +39,10 @@ FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, LessonC
                                "differ for that reason alone."));
     });
     connect(&studio_, &Studio::platformOpened, this, [this] {
-        if (std::exchange(oneFileFromStart_, false)) navigator_.showView("build");
+        if (std::exchange(oneFileFromStart_, false) && findView("build") != nullptr) navigator_.showView("build");
     });
     connect(&studio_, &Studio::openFailed, this, &FileOpener::showOpenFailure);
-    connect(&studio_, &Studio::imported, this, &FileOpener::offerImportReport);
     connect(&studio_, &Studio::ambiguous, this, &FileOpener::askWhatItIs);
-}
-
-void FileOpener::offerImportReport() {
-    auto* button = new QPushButton(tr("Import report…"));
-    button->setObjectName(QStringLiteral("messageImportReport"));
-    navigator_.messages().addButton(button);
-    connect(button, &QPushButton::clicked, this, &FileOpener::showImportReport);
-    connect(&studio_.document(), &Document::pathChanged, button, &QObject::deleteLater);
 }
 
 void FileOpener::askWhatItIs(const QString& path) {
@@ -102,30 +62,6 @@ void FileOpener::askWhatItIs(const QString& path) {
     box->open();
 }
 
-void FileOpener::pasteWorkflow() {
-    const QMimeData* copied = QGuiApplication::clipboard()->mimeData();
-    if (copied != nullptr && !localFiles(copied).isEmpty()) return openPaths(localFiles(copied));
-    if (QGuiApplication::clipboard()->text().isEmpty()) return navigator_.say(tr("Not pasted: the clipboard holds no text."));
-    const auto take = [this](const Result<PastedWorkflow>& pasted) {
-        if (!pasted) {
-            const Error& error = pasted.error();
-            const QString lead =
-                toQString(error.place).toInt() > 0 ? tr("Not pasted, line %1").arg(toQString(error.place)) : tr("Not pasted");
-            return navigator_.say(labelled(lead, messageText(error.cause)));
-        }
-        if (!studio_.document().empty() && !saver_.mayDiscard()) return;
-        auto file = std::make_shared<ScenarioFile>(*pasted->file);
-        file->plan = studio_.part<Planner>().question();
-        studio_.adopt(Document::blank(), {});  // the tasks are in no file, so they come as an unsaved edit
-        studio_.document().edit({std::move(file), {}}, tr("paste tasks"));
-        emit studio_.opened({});
-        navigator_.say(importWarningsText(pasted->warnings));
-    };
-    pasting_.start([take, text = QGuiApplication::clipboard()->text()](Progress&, const BackgroundJob::Post& post) {
-        post([take, pasted = readPastedWorkflow(text.toStdString())] { take(pasted); });
-    });
-}
-
 bool FileOpener::openInFeature(const QString& path) {
     for (const Feature& feature : features()) {
         for (const FeatureFiles& files : feature.files) {
@@ -138,15 +74,11 @@ bool FileOpener::openInFeature(const QString& path) {
 }
 
 void FileOpener::openPaths(const QStringList& paths) {
-    if (!paths.isEmpty() && isLessonFile(paths.first())) return lessons_.open(paths.first());
     if (paths.size() == 1 && openInFeature(paths.first())) return;
-    // A scheduler's script is no scenario: it is opened where it is written.
-    const bool script = paths.size() == 1 && isSchedulerScript(paths.first());
+    for (WindowExtension* extension : navigator_.extensions())
+        if (!paths.isEmpty() && extension->openFiles(paths)) return;
     oneFileFromStart_ = paths.size() == 1 && navigator_.tab() == MainTab::start;
-    if (!script) return studio_.open(paths);
-    navigator_.showView("script");
-    navigator_.scriptPanel().openFile(paths.first());
-    studio_.recent().add(paths.first());
+    studio_.open(paths);
 }
 
 void FileOpener::openDialog() {
@@ -159,17 +91,6 @@ void FileOpener::openPlatformDialog() {
     const QString path =
         QFileDialog::getOpenFileName(navigator_.window(), tr("Open platform"), studio_.document().path(), platformFilters());
     if (!path.isEmpty()) studio_.usePlatform(path);
-}
-
-void FileOpener::showImportReport() {
-    auto* dialog = navigator_.window()->findChild<ImportDialog*>();
-    if (dialog == nullptr) {
-        dialog = new ImportDialog(&studio_, navigator_.window());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-    }
-    dialog->show();
-    dialog->raise();
-    dialog->activateWindow();
 }
 
 void FileOpener::showOpenFailure(const QString& path, const Error& error) {

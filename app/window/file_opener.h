@@ -1,12 +1,11 @@
-// Opens files from dialogs, drops, the clipboard and the recent list, and shows errors and import reports.
+// Opens files from dialogs, drops and the recent list, and shows errors.
 #pragma once
 
 #include <QObject>
 
-#include "app/session/engine/background_job.h"
 #include "app/window/document_saver.h"
-#include "app/features/lessons/page/lesson_commands.h"
 
+class QMenu;
 class QMimeData;
 
 namespace loom {
@@ -15,31 +14,26 @@ class FileOpener : public QObject {
     Q_OBJECT
 
 public:
-    FileOpener(const Navigator& navigator, DocumentSaver& saver, LessonCommands& lessons, Remember remember);
+    FileOpener(const Navigator& navigator, DocumentSaver& saver, Remember remember);
 
     // Replaces the document, after asking about unsaved changes. A platform file is added to the document instead, and a workload
     // may come with its platform. If reading fails, nothing changes and a dialog says why.
     void openPaths(const QStringList& paths);
     [[nodiscard]] static QStringList localFiles(const QMimeData* data);
     void openDropped(const QStringList& paths);
-    void pasteWorkflow();
     void openDialog();
     void openPlatformDialog();
-    void showImportReport();
     void fillRecent(QMenu* menu);
     void fillExamples(QMenu* menu);
 
 private:
     [[nodiscard]] bool openInFeature(const QString& path);
-    void offerImportReport();
     void askWhatItIs(const QString& path);
     void showOpenFailure(const QString& path, const Error& error);
 
     const Navigator& navigator_;
     Studio& studio_;
     DocumentSaver& saver_;
-    LessonCommands& lessons_;
-    BackgroundJob pasting_;
     bool oneFileFromStart_ = false;  // the Start page is opening one file; a cluster then appears in Build
 };
 

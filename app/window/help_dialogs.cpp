@@ -10,30 +10,12 @@
 #include <QVBoxLayout>
 
 #include "app/frame/feature.h"
-#include "app/session/document/examples.h"
 #include "app/style/icons.h"
-#include "app/features/studies/adversary_dialog.h"
-#include "app/features/lessons/page/lesson_dialog.h"
-#include "app/features/editor/script/script_panel.h"
-#include "app/window/file_opener.h"
 #include "app/text/action_text.h"
-#include "app/text/scheduler_text.h"
-#include "app/text/text.h"
-#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
 namespace {
-
-// Brings the dialog to the front where there is one.
-template <class Dialog>
-bool isOpen(QWidget* window) {
-    auto* open = window->findChild<Dialog*>();
-    if (open == nullptr || !open->isVisible()) return false;
-    open->raise();
-    open->activateWindow();
-    return true;
-}
 
 void addShortcuts(QTreeWidgetItem* group, const QMenu* menu, const QString& where) {
     for (const QAction* action : menu->actions()) {
@@ -47,38 +29,6 @@ void addShortcuts(QTreeWidgetItem* group, const QMenu* menu, const QString& wher
 }
 
 }  // namespace
-
-void HelpDialogs::showAdversary(const Navigator& navigator) {
-    if (isOpen<AdversaryDialog>(navigator.window())) return;
-    auto* dialog = new AdversaryDialog(&navigator.studio(), navigator.window());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->show();
-}
-
-void HelpDialogs::showSchedulerGuide(const Navigator& navigator, FileOpener& opener) {
-    if (isOpen<LessonDialog>(navigator.window())) return;
-    auto* dialog = new LessonDialog(navigator.window());
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    QObject::connect(dialog, &LessonDialog::exampleRequested, dialog, [&navigator, &opener] {
-        for (const QString& path : exampleFiles())
-            if (exampleName(path).endsWith(QLatin1String("write-your-own"))) opener.openPaths({path});
-        navigator.showView("script");
-    });
-    QObject::connect(dialog, &LessonDialog::copyRequested, dialog, [&navigator] {
-        navigator.showView("script");
-        navigator.scriptPanel().startFrom(QStringLiteral("heft"));
-    });
-    QObject::connect(dialog, &LessonDialog::comparisonRequested, dialog, [&navigator] {
-        navigator.showView("compare");
-        Comparison& comparison = navigator.studio().comparison();
-        if (comparison.sides().empty()) return;
-        QString error;
-        const QString own = toQString(choicesInUse(*navigator.studio().document().model().file).front().text());
-        if (!comparison.setScheduler(0, own, &error) || !comparison.setScheduler(1, QStringLiteral("heft"), &error))
-            navigator.say(error);
-    });
-    dialog->show();
-}
 
 void HelpDialogs::showShortcuts(const QMenuBar& menus, QWidget* window) {
     auto* dialog = new QDialog(window);

@@ -7,15 +7,16 @@
 #include <QScreen>
 #include <QVBoxLayout>
 
+#include "app/frame/feature.h"
 #include "app/frame/status_line.h"
 #include "app/frame/top_row.h"
-#include "app/features/lessons/session/lesson_player.h"
 #include "app/session/study/input_watch.h"
 #include "app/style/icons.h"
 #include "app/style/input_guard.h"
 #include "app/text/text.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/cluster/cluster_view.h"
+#include "app/window/window_extension.h"
 #include "app/window/window_menus.h"
 
 namespace loom {
@@ -35,6 +36,7 @@ MainWindow::MainWindow(Remember remember, QWidget* parent) : QMainWindow(parent)
     column->addWidget(pages_, 1);
     setCentralWidget(centre);
     parts_ = std::make_unique<WindowParts>(Navigator(*this, studio_, *pages_, *messages), remember);
+    callEach(features(), &Feature::extendWindow, *parts_);
     column->insertWidget(1, &parts_->recovery);
     connect(pages_, &PageStack::pageMade, this, &MainWindow::connectPage);
     connect(pages_, &PageStack::currentChanged, this, &MainWindow::followPage);
@@ -53,11 +55,12 @@ MainWindow::MainWindow(Remember remember, QWidget* parent) : QMainWindow(parent)
 // Dialogs and menus refer to the parts, the parts to the pages, and all of them to the studio, which is a member.
 MainWindow::~MainWindow() {
     for (const QObject* sender : std::initializer_list<const QObject*>{&studio_, &studio_.view(), &studio_.document(),
-                                                                       &studio_.part<LessonPlayer>(), pages_})
+                                                                       pages_})
         sender->disconnect(this);
     for (const Page* each : pages_->madePages()) each->disconnect(this);
     qDeleteAll(findChildren<QDialog*>(Qt::FindDirectChildrenOnly));
     menus_.reset();
+    qDeleteAll(parts_->navigator.extensions());
     parts_.reset();
     delete takeCentralWidget();
     delete status_;
@@ -90,25 +93,19 @@ void MainWindow::connectStudio() {
         if (!inTheSentence) parts_->navigator.say(sentence);
     });
     MessageBar* messages = &parts_->navigator.messages();
-    connect(&studio_.programScript(), &ScriptFile::mistakeChanged, messages, [this, messages] {
-        if (!studio_.programScript().mistake()) return messages->hide();
-        // The editor marks the error. The bar may get the same sentence before or after this signal.
-        const auto hideBesideEditor = [this, messages] {
-            if (page().viewsInSight().contains("program-code")) messages->hide();
-        };
-        QMetaObject::invokeMethod(messages, hideBesideEditor, Qt::QueuedConnection);
-    });
     connect(&studio_.view(), &ViewState::ghostChanged, messages, [this, messages] {
         if (const RunPtr& replaced = studio_.view().ghost()) messages->withdraw(messageText(replaced->failure));
     });
     connect(&studio_, &Studio::viewWanted, this, &MainWindow::showView);
     connect(&studio_, &Studio::notice, &parts_->navigator.messages(), &MessageBar::say);
     connect(&studio_.view(), &ViewState::runChanged, this, &MainWindow::followWorkloads);
-    connect(&studio_.part<LessonPlayer>(), &LessonPlayer::stopChanged, this, &MainWindow::followPage);
+    for (const WindowExtension* extension : parts_->navigator.extensions())
+        connect(extension, &WindowExtension::changed, this, &MainWindow::followPage);
 }
 
 void MainWindow::connectPage(Page* added) {
     if (auto* cluster = qobject_cast<ClusterView*>(added->view("cluster"))) cluster->setAddNodeAction(findChild<QAction*>("addNode"));
+    added->hideMissingCommands(*this);
     connect(added, &Page::viewRequested, this, &MainWindow::showView);
     connect(added, &Page::commandRequested, this, &MainWindow::runCommand);
     connect(added, &Page::openRequested, this, &MainWindow::openPaths);
@@ -122,11 +119,16 @@ void MainWindow::followPage() {
     assert(menus_ != nullptr);
     menus_->followPage();
     top_->setTab(pages_->current().tab);
-    status_->setSubject(parts_->lessons.subject());
+    QString subject;
+    for (WindowExtension* extension : parts_->navigator.extensions()) {
+        extension->followPage();
+        subject += extension->subject();
+    }
+    status_->setSubject(subject);
     if (pages_->isMade(pages_->current())) status_->setNotice(page().notice());
-    const bool lessonFillsScreen = inLesson() && isFullScreen();
-    top_->setVisible(!lessonFillsScreen);
-    status_->setVisible(!lessonFillsScreen);
+    const bool pageFillsScreen = onStandalonePage() && isFullScreen();
+    top_->setVisible(!pageFillsScreen);
+    status_->setVisible(!pageFillsScreen);
 }
 
 // Several workloads are coloured as such at first sight, unless kinds or nodes were chosen; another run of them changes nothing.
@@ -148,7 +150,7 @@ void MainWindow::showTitle() {
 void MainWindow::runCommand(const QString& name) { menus_->trigger(name); }
 
 bool MainWindow::ready() {
-    if (inLesson()) return page().idle();
+    if (onStandalonePage()) return page().idle();
     const RunEntry* entry = studio_.runs().byRun(studio_.view().run());
     return entry != nullptr && !studio_.engine().busy() && page().idle();
 }

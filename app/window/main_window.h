@@ -36,7 +36,7 @@ public:
 
     [[nodiscard]] WindowParts& parts() const { return *parts_; }
     [[nodiscard]] WatchPage& watch() const { return parts_->navigator.watch(); }
-    [[nodiscard]] bool inLesson() const { return parts_->navigator.inLesson(); }
+    [[nodiscard]] bool onStandalonePage() const { return parts_->navigator.onStandalonePage(); }
     void showView(const QString& key) { parts_->navigator.showView(key); }
     void openPaths(const QStringList& paths) { parts_->opener.openPaths(paths); }
     void setLanguage(const QString& code) { parts_->preferences.setLanguage(code); }

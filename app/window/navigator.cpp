@@ -3,12 +3,11 @@
 #include <cassert>
 
 #include "app/pages/watch/watch_page.h"
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/features/editor/script/script_panel.h"
+#include "app/window/window_extension.h"
 
 namespace loom {
 
-bool Navigator::inLesson() const { return &pages_.current() == findView("lesson"); }
+QList<WindowExtension*> Navigator::extensions() const { return window_.findChildren<WindowExtension*>(Qt::FindDirectChildrenOnly); }
 
 WatchPage& Navigator::watch() const {
     auto* watchPage = qobject_cast<WatchPage*>(pages_.page(*findView("watch")));
@@ -16,15 +15,10 @@ WatchPage& Navigator::watch() const {
     return *watchPage;
 }
 
-ScriptPanel& Navigator::scriptPanel(const QString& key) const {
-    auto* panel = qobject_cast<ScriptPanel*>(pages_.page(pageOf(*findView(key)))->view(key));
-    assert(panel != nullptr);
-    return *panel;
-}
-
 void Navigator::showView(const QString& key) const {
+    if (key.isEmpty()) return;
     const ViewInfo* view = findView(key);
-    if (view == nullptr) return;
+    if (view == nullptr) return say(tr("This view has not been built yet."));
     pages_.showView(*view);
     if (pageOf(*view).needsDocument && studio_.document().empty() && !studio_.engine().busy()) studio_.openFirstExample();
 }
@@ -32,12 +26,11 @@ void Navigator::showView(const QString& key) const {
 void Navigator::showTab(MainTab tab) const {
     for (const ViewInfo& view : viewTable())
         if (view.suitsDocument != nullptr && view.tab == tab && view.suitsDocument(studio_)) return showView(view.key);
-    const ViewInfo& last = pages_.lastPage(tab);
-    showView(&last == findView("lesson") && studio_.part<LessonPlayer>().path().isEmpty() ? "watch" : last.key);
+    showView(pages_.lastPage(tab).key);
 }
 
 void Navigator::enterWatch() const {
-    if (tab() != MainTab::watch || inLesson()) showView("watch");
+    if (tab() != MainTab::watch || onStandalonePage()) showView("watch");
 }
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-// The window as a picture, or one of its figures, as the command line orders them.
+// The window as a picture, as the command line orders it.
 #pragma once
 
 #include <optional>
@@ -11,7 +11,6 @@
 namespace loom {
 
 class MainWindow;
-struct FigureOrder;
 
 struct PictureOrder {
     QString file;              // .png or .svg
@@ -25,7 +24,9 @@ struct PictureOrder {
 // Waits for the first run to be whole, puts the cursor, draws everything and writes the file. Runs the event loop.
 // False sets `error` to one sentence.
 bool takePicture(MainWindow& window, const PictureOrder& order, QString* error);
-// The same of a figure alone, in a window that is opening the order's input.
-Status takeFigure(MainWindow& window, const FigureOrder& order);
+// Shows the window until its first run is whole, or a file that is no scenario has been read.
+Status awaitOpening(MainWindow& window, const PictureOrder& order);
+// Until nothing has been computed for a moment: pages start some work from timers.
+void awaitPage(MainWindow& window);
 
 }  // namespace loom

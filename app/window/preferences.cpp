@@ -5,10 +5,10 @@
 #include <QScreen>
 #include <QSettings>
 
-#include "app/features/lessons/session/lesson_player.h"
 #include "app/style/system_motion.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"
+#include "app/window/window_extension.h"
 
 namespace loom {
 
@@ -24,7 +24,7 @@ void Preferences::setDark(bool dark) {
 void Preferences::setLanguage(const QString& code) {
     if (code == language_) return;
     language_ = code;
-    navigator_.studio().part<LessonPlayer>().followLanguage(code);
+    for (WindowExtension* extension : navigator_.extensions()) extension->followLanguage(code);
     navigator_.pages().dropHiddenPages();  // splits the work: the rest follows on the LanguageChange event
     if (!installLanguage(code)) navigator_.say(tr("The translation for %1 is not installed.").arg(languageName(code)));
 }

@@ -11,8 +11,7 @@
 #include <QPushButton>
 #include <QSettings>
 
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/features/editor/script/script_panel.h"
+#include "app/window/window_extension.h"
 
 namespace loom {
 
@@ -119,9 +118,7 @@ void RecoveryBar::startAgain(double scale) {
     const QVariant before = QSettings().value(QStringLiteral("scale"));
     QSettings().setValue(QStringLiteral("scale"), scale);
     QStringList arguments{QStringLiteral("--take-over"), folder};
-    if (navigator_.inLesson() && studio_.part<LessonPlayer>().stop())
-        arguments << "--lesson" << studio_.part<LessonPlayer>().path();
-    studio_.part<LessonPlayer>().progress().flush();
+    for (WindowExtension* extension : navigator_.extensions()) arguments << extension->prepareRestart();
     if (!QProcess::startDetached(QApplication::applicationFilePath(), arguments)) {
         QSettings().setValue(QStringLiteral("scale"), before);
         recovery_->takeBack(folder);
@@ -134,8 +131,12 @@ void RecoveryBar::startAgain(double scale) {
 // Asks nothing in tests and pictures, or when another process has taken over the workspace.
 bool RecoveryBar::mayClose() {
     if (!recovery_ || handedOver_) return true;
-    if (!saver_.mayDiscard() || (studio_.script().modified() && !navigator_.scriptPanel().mayDiscard())) return false;
-    recovery_->forget();
+    if (!saver_.mayDiscard()) return false;
+    for (WindowExtension* extension : navigator_.extensions())
+        if (!extension->mayClose()) return false;
+    // Without its view nobody was asked about a restored script, so it is kept for the next start.
+    const bool hasUnsavedScript = studio_.script().modified() || studio_.programScript().modified();
+    if (!hasUnsavedScript || findView("script") != nullptr) recovery_->forget();
     return true;
 }
 

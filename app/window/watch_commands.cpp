@@ -10,26 +10,14 @@
 #include "app/text/marks.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/canvas/task_groups.h"
-#include "app/views/compare/compare_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/runs/runs_panel.h"
 #include "app/views/timeline/recorded_pane.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/views/whatif/slider_model.h"
-#include "app/window/help_dialogs.h"
 #include "core/base/function.h"
 
 namespace loom {
-
-namespace {
-
-// Updates the action's check mark whenever the menu opens.
-void checkBy(QMenu* menu, QAction* action, const Function<bool()>& on) {
-    action->setCheckable(true);
-    QObject::connect(menu, &QMenu::aboutToShow, action, [action, on] { action->setChecked(on()); });
-}
-
-}  // namespace
 
 WatchCommands::WatchCommands(const Navigator& navigator, ActionSet& actions)
     : navigator_(navigator), studio_(navigator.studio()), actions_(actions) {}
@@ -46,7 +34,7 @@ QAction* WatchCommands::addWatchAction(QMenu* menu, const QString& name, const Q
         navigator_.enterWatch();
         if (studio_.view().run()) action();
     };
-    watchActions_ << actions_.hideInLessons(actions_.add(menu, name, text, keys, inWatch, icon));
+    watchActions_ << actions_.tieToDocument(actions_.add(menu, name, text, keys, inWatch, icon));
     return watchActions_.last();
 }
 
@@ -69,7 +57,7 @@ void WatchCommands::fillPictureMenu(QMenu* menu) {
 }
 
 void WatchCommands::fillColorMenu(QMenu* menu) {
-    actions_.hideInLessons(menu->menuAction());
+    actions_.tieToDocument(menu->menuAction());
     auto* group = new QActionGroup(&actions_);
     const auto add = [&](const QString& name, const QString& text, Qt::Key key, ColorBy by) {
         QAction* action = addWatchAction(menu, name, text, {key}, [by] { setColorBy(by); });
@@ -90,8 +78,8 @@ void WatchCommands::fillColorMenu(QMenu* menu) {
     add("colorByWait", tr("W&ait"), Qt::Key_7, ColorBy::wait);
 }
 
-void WatchCommands::fillRunMenu(QMenu* menu) {
-    actions_.hideInLessons(menu->menuAction());
+void WatchCommands::fillRunMenu(QMenu* menu, const Function<void()>& addFeatureActions) {
+    actions_.tieToDocument(menu->menuAction());
     Playback* playback = &studio_.playback();
     addWatchAction(
         menu, "play", tr("&Play or pause"), {Qt::Key_Space, Qt::Key_Period}, [playback] { playback->toggle(); }, "play");
@@ -111,7 +99,7 @@ void WatchCommands::fillRunMenu(QMenu* menu) {
                    [this, faults] { faults->popup(navigator_.window()->mapToGlobal(navigator_.window()->rect().center() / 2)); });
     addWatchAction(menu, "moveCrashHere", tr("Move the last crash to the cursor"), {Qt::SHIFT | Qt::Key_X},
                    [this] { watch().moveLastCrash(); });
-    fillCompareMenu(menu->addMenu(tr("C&ompare")));
+    addFeatureActions();
     RunList* runs = &studio_.runs();
     addWatchAction(menu, "nameRun", tr("&Name this run…"), {Qt::Key_F2},
                    [this, runs] { askForRunName(&studio_, runs->current(), navigator_.window()); });
@@ -131,8 +119,8 @@ void WatchCommands::fillRunMenu(QMenu* menu) {
         navigator_.showView("answers");
         studio_.real().start();
     };
-    actions_.hideInLessons(actions_.add(menu, "real", tr("Run on &real threads"), {Qt::CTRL | Qt::Key_R}, measure, "real"));
-    actions_.hideInLessons(actions_.add(
+    actions_.tieToDocument(actions_.add(menu, "real", tr("Run on &real threads"), {Qt::CTRL | Qt::Key_R}, measure, "real"));
+    actions_.tieToDocument(actions_.add(
         menu, "cancel", tr("C&ancel"), {Qt::CTRL | Qt::Key_Period}, [this] { studio_.engine().cancel(); }, "cancel"));
 }
 
@@ -174,24 +162,6 @@ void WatchCommands::fillStepMenu(QMenu* menu) {
     addPair("message", &Playback::stepMessage, tr("Previous message"), Qt::SHIFT | Qt::Key_M, tr("Next message"), Qt::Key_M);
     addPair("turn", &Playback::stepTurn, tr("Previous state change"), Qt::SHIFT | Qt::Key_E, tr("Next state change"), Qt::Key_E);
     addPair("bookmark", &Playback::stepBookmark, tr("Previous bookmark"), Qt::SHIFT | Qt::Key_J, tr("Next bookmark"), Qt::Key_J);
-}
-
-void WatchCommands::fillCompareMenu(QMenu* menu) {
-    Comparison* comparison = &studio_.comparison();
-    const auto sideBySide = [this] {
-        if (!watch().comparison()->isVisible()) navigator_.showView("compare");
-        return watch().comparison();
-    };
-    addWatchAction(menu, "showCompare", tr("Schedulers &side by side"), {}, sideBySide);
-    QAction* link = addWatchAction(menu, "linkPanes", tr("&Link the panes"), {Qt::Key_L},
-                                   [comparison] { comparison->setLinked(!comparison->linked()); });
-    checkBy(menu, link, [comparison] { return comparison->linked(); });
-    addWatchAction(menu, "nextParting", tr("&Next divergent decision"), {Qt::Key_N}, [sideBySide] { sideBySide()->step(1); });
-    addWatchAction(menu, "previousParting", tr("&Previous divergent decision"), {Qt::SHIFT | Qt::Key_N},
-                   [sideBySide] { sideBySide()->step(-1); });
-    addWatchAction(menu, "ratios", tr("&Ratios over many seeds"), {}, [sideBySide] { sideBySide()->showRatios(); });
-    addWatchAction(menu, "adversary", tr("&Worst instance for a scheduler…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_A},
-                   [this] { HelpDialogs::showAdversary(navigator_); });
 }
 
 void WatchCommands::crashSelected() {

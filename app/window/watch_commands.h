@@ -1,4 +1,4 @@
-// The actions of the Watch page: display, playback, faults and comparisons. Their shortcuts work only on that page.
+// The actions of the Watch page: display, playback and faults. Their shortcuts work only on that page.
 #pragma once
 
 #include <QObject>
@@ -17,16 +17,15 @@ public:
     WatchCommands(const Navigator& navigator, ActionSet& actions);
 
     void fillPictureMenu(QMenu* menu);
-    void fillRunMenu(QMenu* menu);
+    void fillRunMenu(QMenu* menu, const Function<void()>& addFeatureActions);
     // Switches the keys on or off for the tab visible.
     void followTab();
-
-private:
     QAction* addWatchAction(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
                             const Function<void()>& action, const QString& icon = {});
+
+private:
     void fillColorMenu(QMenu* menu);
     void fillStepMenu(QMenu* menu);
-    void fillCompareMenu(QMenu* menu);
     void addNodeCommand(QMenu* menu, const QString& name, int change, const QString& text, const QString& textForRacks);
     void crashSelected();
     [[nodiscard]] WatchPage& watch() const { return navigator_.watch(); }

@@ -19,27 +19,32 @@ WindowMenus::WindowMenus(WindowParts& parts, QMenuBar& bar)
     fillFileMenu(bar.addMenu(tr("&File")));
     fillEditMenu(bar.addMenu(tr("&Edit")));
     fillViewMenu(bar.addMenu(tr("&View")));
-    watch_.fillRunMenu(bar.addMenu(tr("&Run")));
-    parts.lessons.fillMenu(*this, bar.addMenu(tr("&Lesson")));
+    QMenu* run = bar.addMenu(tr("&Run"));
+    watch_.fillRunMenu(run, [this, run] { fillSection(MenuSection::run, run); });
+    for (WindowExtension* extension : navigator_.extensions()) extension->addMenus(*this, bar);
     fillHelpMenu(bar.addMenu(tr("&Help")));
 }
 
 void WindowMenus::followPage() {
-    setInLesson(navigator_.inLesson());
-    parts_.lessons.refreshMenu();
+    setDocumentHidden(navigator_.onStandalonePage());
     watch_.followTab();
+}
+
+void WindowMenus::fillSection(MenuSection section, QMenu* menu) {
+    for (WindowExtension* extension : navigator_.extensions()) extension->addActions(section, *this, menu);
 }
 
 void WindowMenus::fillFileMenu(QMenu* menu) {
     FileOpener* opener = &parts_.opener;
-    hideInLessons(add(menu, "new", tr("&New scenario"), {QKeySequence::New}, [this] {
+    if (findView("workflow") != nullptr)
+        tieToDocument(add(menu, "new", tr("&New scenario"), {QKeySequence::New}, [this] {
         if (navigator_.studio().openScenario(newScenario())) navigator_.showView("workflow");
     }));
     add(
         menu, "open", tr("&Open…"), {QKeySequence::Open}, [opener] { opener->openDialog(); }, "open");
-    hideInLessons(add(menu, "openPlatform", tr("Open &platform…"), {QKeySequence("Ctrl+Shift+O")},
+    tieToDocument(add(menu, "openPlatform", tr("Open &platform…"), {QKeySequence("Ctrl+Shift+O")},
                       [opener] { opener->openPlatformDialog(); }));
-    add(menu, "openLesson", tr("Open &lesson…"), {}, [this] { parts_.lessons.openDialog(); });
+    fillSection(MenuSection::open, menu);
     QMenu* recent = menu->addMenu(tr("Open &recent"));
     recent->setObjectName("recentMenu");
     recent->setToolTipsVisible(true);
@@ -55,17 +60,14 @@ void WindowMenus::fillFileMenu(QMenu* menu) {
         }
     }
     add(menu, "recover", tr("Restore &unsaved work…"), {}, [this] { parts_.recovery.lookForUnsaved(); });
-    hideInLessons(
-        add(menu, "importReport", tr("&Import report…"), {QKeySequence("Ctrl+I")}, [opener] { opener->showImportReport(); }));
+    fillSection(MenuSection::imports, menu);
     menu->addSeparator();
-    hideInLessons(add(
+    tieToDocument(add(
         menu, "save", tr("&Save scenario"), {QKeySequence::Save}, [this] { parts_.saver.save(); }, "save"));
-    hideInLessons(
+    tieToDocument(
         add(menu, "saveAs", tr("Save scenario &as…"), {QKeySequence("Ctrl+Shift+S")}, [this] { parts_.saver.saveAs(); }));
     menu->addSeparator();
-    hideInLessons(add(menu, "export", tr("&Export…"), {QKeySequence("Ctrl+E")}, [this] { parts_.exports.showDialog(); }));
-    hideInLessons(
-        add(menu, "copyFigure", tr("Copy the &figure"), {QKeySequence("Ctrl+Shift+C")}, [this] { parts_.exports.copyFigure(); }));
+    fillSection(MenuSection::exports, menu);
     menu->addSeparator();
     add(menu, "quit", tr("&Quit"), {QKeySequence::Quit}, [this] { navigator_.window()->close(); });
 }
@@ -73,22 +75,21 @@ void WindowMenus::fillFileMenu(QMenu* menu) {
 void WindowMenus::fillEditMenu(QMenu* menu) {
     Studio* studio = &navigator_.studio();
     QUndoStack& stack = studio->document().undoStack();
-    QAction* undo = hideInLessons(stack.createUndoAction(this, tr("&Undo")));
+    QAction* undo = tieToDocument(stack.createUndoAction(this, tr("&Undo")));
     undo->setShortcut(QKeySequence::Undo);
     undo->setObjectName("undo");
-    QAction* redo = hideInLessons(stack.createRedoAction(this, tr("&Redo")));
+    QAction* redo = tieToDocument(stack.createRedoAction(this, tr("&Redo")));
     redo->setShortcuts({QKeySequence("Ctrl+Shift+Z"), QKeySequence("Ctrl+Y")});
     redo->setObjectName("redo");
     connect(menu, &QMenu::aboutToShow, this, [this] { navigator_.page().applyEdits(); });  // so that Undo names the last edit
     menu->addActions({undo, redo});
     navigator_.window()->addActions({undo, redo});
     menu->addSeparator();
-    add(menu, "pasteWorkflow", tr("&Paste tasks from a spreadsheet"), {QKeySequence::Paste},
-        [this] { parts_.opener.pasteWorkflow(); });
+    fillSection(MenuSection::paste, menu);
     add(menu, "search", tr("&Find a command, task or node…"), {QKeySequence("Ctrl+K"), QKeySequence::Find, Qt::Key_Slash},
-        [this] { CommandSearch::show(navigator_, parts_.opener, bar_); });
+        [this] { CommandSearch::show(navigator_, bar_); });
     menu->addSeparator();
-    hideInLessons(add(menu, "nextSeed", tr("&Next seed"), {QKeySequence("Ctrl+Shift+N")}, [studio] {
+    tieToDocument(add(menu, "nextSeed", tr("&Next seed"), {QKeySequence("Ctrl+Shift+N")}, [studio] {
         if (!studio->document().empty()) studio->nextSeed();
     }));
 }
@@ -96,10 +97,12 @@ void WindowMenus::fillEditMenu(QMenu* menu) {
 void WindowMenus::fillViewMenu(QMenu* menu) {
     for (const MainTab tab : kMainTabs) {
         const QString number = QString::number(static_cast<int>(tab) + 1);
-        add(menu, "room" + number, tabTitle(tab), {QKeySequence("Ctrl+" + number)}, [this, tab] { navigator_.showTab(tab); });
+        add(menu, "room" + number, tabTitle(tab), {QKeySequence("Ctrl+" + number)}, [this, tab] { navigator_.showTab(tab); })
+            ->setEnabled(firstPageOf(tab) != nullptr);
     }
     menu->addSeparator();
-    for (const MainTab tab : kMainTabs) fillTabMenu(menu->addMenu(tr("In %1").arg(tabTitle(tab))), tab);
+    for (const MainTab tab : kMainTabs)
+        fillTabMenu(menu->addMenu(tr("In %1").arg(tabTitle(tab))), tab);
     add(menu, "nextPane", tr("Next &pane"), {Qt::Key_F6}, [this] { navigator_.page().focusNextView(1); });
     add(menu, "previousPane", tr("Previous p&ane"), {Qt::SHIFT | Qt::Key_F6}, [this] { navigator_.page().focusNextView(-1); });
     add(menu, "resetLayout", tr("&Reset layout"), {},
@@ -121,6 +124,7 @@ void WindowMenus::fillTabMenu(QMenu* menu, MainTab tab) {
         if (view.shortcut != nullptr) keys << QKeySequence(view.shortcut);
         entries.emplace_back(&view, add(menu, "view/" + key, view.title(), keys, [this, key] { navigator_.showView(key); }));
     }
+    if (entries.empty()) menu->menuAction()->setVisible(false);
     auto* rest = new QMenu(tr("Nothing to show in this run"), menu);
     connect(menu, &QMenu::aboutToShow, this, [studio = &navigator_.studio(), menu, rest, entries = std::move(entries)] {
         menu->removeAction(rest->menuAction());
@@ -140,8 +144,7 @@ void WindowMenus::fillHelpMenu(QMenu* menu) {
         if (view == nullptr || view->manual == nullptr) view = &navigator_.pages().current();
         ManualViewer::showTopic(navigator_.window(), view->manual);
     });
-    add(menu, "lesson", tr("&Write your own scheduler…"), {},
-        [this] { HelpDialogs::showSchedulerGuide(navigator_, parts_.opener); });
+    fillSection(MenuSection::help, menu);
     menu->addSeparator();
     add(menu, "shortcuts", tr("&Keyboard shortcuts"), {Qt::Key_Question},
         [this] { HelpDialogs::showShortcuts(bar_, navigator_.window()); });

@@ -3,6 +3,7 @@
 
 #include "app/window/action_set.h"
 #include "app/window/watch_commands.h"
+#include "app/window/window_extension.h"
 
 class QMenuBar;
 
@@ -19,8 +20,10 @@ public:
 
     // Shows the actions and switches on the keys that suit the current page.
     void followPage();
+    [[nodiscard]] WatchCommands& watch() { return watch_; }
 
 private:
+    void fillSection(MenuSection section, QMenu* menu);
     void fillFileMenu(QMenu* menu);
     void fillEditMenu(QMenu* menu);
     void fillViewMenu(QMenu* menu);

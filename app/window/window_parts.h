@@ -2,9 +2,7 @@
 #pragma once
 
 #include "app/window/document_saver.h"
-#include "app/features/formats/export_commands.h"
 #include "app/window/file_opener.h"
-#include "app/features/lessons/page/lesson_commands.h"
 #include "app/window/navigator.h"
 #include "app/window/preferences.h"
 #include "app/window/recovery_bar.h"
@@ -12,20 +10,18 @@
 namespace loom {
 
 struct WindowParts {
-    WindowParts(const Navigator& ways, Remember remember)
-        : navigator(ways),
+    WindowParts(const Navigator& ways, Remember remembers)
+        : remember(remembers),
+          navigator(ways),
           preferences(navigator, remember),
           saver(navigator),
-          exports(navigator, remember),
-          lessons(navigator, remember),
-          opener(navigator, saver, lessons, remember),
+          opener(navigator, saver, remember),
           recovery(navigator, saver, remember) {}
 
+    Remember remember;
     Navigator navigator;
     Preferences preferences;
     DocumentSaver saver;
-    ExportCommands exports;
-    LessonCommands lessons;
     FileOpener opener;
     RecoveryBar recovery;
 };

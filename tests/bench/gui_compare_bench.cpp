@@ -8,8 +8,9 @@
 #include <QPainter>
 #include <QSvgGenerator>
 
+#include "app/features/studies/compare/compare_view.h"
+#include "app/features/studies/compare/comparison.h"
 #include "app/session/document/examples.h"
-#include "app/views/compare/compare_view.h"
 #include "app/window/main_window.h"
 #include "tests/bench/gui_watched.h"
 
@@ -20,7 +21,7 @@ using namespace loom;
 void settle(MainWindow& window) {
     QElapsedTimer clock;
     clock.start();
-    waitUntil([&] { return clock.elapsed() > 700 && window.ready() && window.studio().comparison().idle(); });
+    waitUntil([&] { return clock.elapsed() > 700 && window.ready() && window.studio().part<Comparison>().idle(); });
 }
 
 void step(MainWindow& window, const char* what, const std::function<void()>& action) {
@@ -31,7 +32,7 @@ void step(MainWindow& window, const char* what, const std::function<void()>& act
 }
 
 void compare(MainWindow& window) {
-    Comparison& comparison = window.studio().comparison();
+    Comparison& comparison = window.studio().part<Comparison>();
     ViewState& view = window.studio().view();
     step(window, "  to the comparison, its second run", [&] { window.showView("compare"); });
     step(window, "  a third pane", [&] { comparison.add(); });

@@ -10,6 +10,7 @@
 #include <QTreeWidget>
 
 #include "app/features/formats/export_dialog.h"
+#include "app/features/studies/compare/comparison.h"
 #include "app/window/main_window.h"
 #include "tests/bench/gui_watched.h"
 
@@ -69,7 +70,7 @@ int main(int argc, char** argv) {
         qFatal("%s", qPrintable(error));
     for (const char* key : {"timeline", "graph"}) measure(window, key, folder);
     window.showView("compare");
-    window.studio().comparison().add();
-    window.studio().comparison().add();
+    window.studio().part<Comparison>().add();
+    window.studio().part<Comparison>().add();
     measure(window, "compare", folder);
 }

@@ -3,13 +3,18 @@
 #include <algorithm>
 
 #include <QFileInfo>
+#include <QPushButton>
 #include <QSettings>
 
-#include "app/session/document/examples.h"
-#include "app/features/studies/tournament_study.h"
+#include "app/features/formats/export_hooks.h"
 #include "app/features/formats/export_jobs.h"
+#include "app/features/formats/import_dialog.h"
 #include "app/features/formats/record_figure.h"
+#include "app/frame/feature.h"
+#include "app/session/document/examples.h"
 #include "app/text/text.h"
+#include "app/window/file_opener.h"
+#include "app/window/window_menus.h"
 
 namespace loom {
 
@@ -54,6 +59,41 @@ void remember(const ExportChoices& choices) {
 
 }  // namespace
 
+ExportCommands::ExportCommands(const Navigator& navigator, Remember remember) : WindowExtension(navigator), remember_(remember) {
+    connect(&studio_, &Studio::imported, this, [this] { offerImportReport(); });
+}
+
+void ExportCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* menu) {
+    const auto add = [&](const char* name, const QString& text, const char* keys, const Function<void()>& action) {
+        menus.tieToDocument(menus.add(menu, name, text, {QKeySequence(keys)}, action));
+    };
+    if (section == MenuSection::imports) {
+        add("importReport", WindowMenus::tr("&Import report…"), "Ctrl+I", [this] { showImportReport(); });
+    } else if (section == MenuSection::exports) {
+        add("export", WindowMenus::tr("&Export…"), "Ctrl+E", [this] { showDialog(); });
+        add("copyFigure", WindowMenus::tr("Copy the &figure"), "Ctrl+Shift+C", [this] { copyFigure(); });
+    }
+}
+
+void ExportCommands::offerImportReport() {
+    auto* button = new QPushButton(FileOpener::tr("Import report…"));
+    button->setObjectName(QStringLiteral("messageImportReport"));
+    navigator_.messages().addButton(button);
+    connect(button, &QPushButton::clicked, this, &ExportCommands::showImportReport);
+    connect(&studio_.document(), &Document::pathChanged, button, &QObject::deleteLater);
+}
+
+void ExportCommands::showImportReport() {
+    auto* dialog = navigator_.window()->findChild<ImportDialog*>();
+    if (dialog == nullptr) {
+        dialog = new ImportDialog(&studio_, navigator_.window());
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+    }
+    dialog->show();
+    dialog->raise();
+    dialog->activateWindow();
+}
+
 void ExportCommands::copyFigure() {
     if (remember_ == Remember::yes) choices_ = remembered();
     const ViewInfo* figure = figureAtHand(navigator_.pages());
@@ -72,7 +112,7 @@ void ExportCommands::copyFigure() {
 void ExportCommands::showDialog() {
     if (remember_ == Remember::yes) choices_ = remembered();
     const QString& path = studio_.document().path();
-    if (choices_.folder.isEmpty()) choices_.folder = studio_.part<TournamentStudy>().ownFolder();
+    if (choices_.folder.isEmpty()) choices_.folder = askFeatures(&ExportHooks::suggestFolder, studio_);
     if (choices_.folder.isEmpty() && !path.isEmpty() && !cameWithTheProgram(path))
         choices_.folder = QFileInfo(path).absolutePath();
     auto* dialog = new ExportDialog(&studio_, &navigator_.pages(), &choices_);

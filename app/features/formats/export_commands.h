@@ -1,4 +1,4 @@
-// Exports the document, its runs and its figures to files or the clipboard.
+// Exports the document, its runs and its figures to files or the clipboard, and shows the report of an import.
 #pragma once
 
 #include <memory>
@@ -6,25 +6,26 @@
 #include <QCoreApplication>
 
 #include "app/features/formats/export_dialog.h"
-#include "app/window/navigator.h"
+#include "app/window/window_extension.h"
 
 namespace loom {
 
 // The export dialogs refer to this object's choices and must be destroyed first.
-class ExportCommands {
+class ExportCommands : public WindowExtension {
     Q_DECLARE_TR_FUNCTIONS(ExportCommands)
 
 public:
-    ExportCommands(const Navigator& navigator, Remember remember)
-        : navigator_(navigator), studio_(navigator.studio()), remember_(remember) {}
+    ExportCommands(const Navigator& navigator, Remember remember);
 
+    void addActions(MenuSection section, WindowMenus& menus, QMenu* menu) override;
+
+private:
+    void offerImportReport();
+    void showImportReport();
     void showDialog();
     // Copies the current figure to the clipboard, in the style of the last export.
     void copyFigure();
 
-private:
-    const Navigator& navigator_;
-    Studio& studio_;
     Remember remember_;
     ExportChoices choices_;
     std::unique_ptr<Exports> copying_;  // a newer copy cancels it

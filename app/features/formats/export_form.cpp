@@ -18,15 +18,15 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
+#include "app/features/formats/export_jobs.h"
+#include "app/features/formats/figure_form.h"
+#include "app/features/formats/record_figure.h"
 #include "app/frame/page_stack.h"
 #include "app/session/document/file_place.h"
 #include "app/session/studio/studio.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
-#include "app/features/formats/export_jobs.h"
-#include "app/features/formats/export_widget.h"
-#include "app/features/formats/figure_form.h"
-#include "app/features/formats/record_figure.h"
+#include "app/views/save/export_widget.h"
 #include "app/views/save/file_jobs.h"
 #include "core/base/ranges.h"
 #include "core/files/export/without_names.h"

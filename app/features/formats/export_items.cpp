@@ -130,12 +130,4 @@ ExportSource exportSourceFor(Studio& studio, ExportSubject subject) {
     return source;
 }
 
-QString suggestedName(const QString& title) {
-    QString name;
-    for (const QChar letter : title.trimmed())
-        name += letter.isLetterOrNumber() || QStringLiteral("-_.+ ()").contains(letter) ? letter : QLatin1Char('-');
-    while (name.startsWith(QLatin1Char('.'))) name.remove(0, 1);
-    return name.isEmpty() ? QStringLiteral("clusterloom") : name.left(100);
-}
-
 }  // namespace loom

@@ -42,7 +42,5 @@ QString exportGroupName(ExportGroup group);
 
 // What an exporter takes: the run on show or, of a workload or a platform, the document. Empty when it is not there.
 ExportSource exportSourceFor(Studio& studio, ExportSubject subject);
-// Of a file without extension, safe in every file system.
-QString suggestedName(const QString& title);
 
 }  // namespace loom

@@ -6,6 +6,7 @@
 #include <QFontInfo>
 #include <QScreen>
 
+#include "app/features/formats/export_hooks.h"
 #include "app/frame/feature.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/session/engine/open_files.h"
@@ -15,40 +16,12 @@
 #include "core/base/function.h"
 #include "core/files/export/without_names.h"
 #include "core/files/runfile/run_file.h"
-#include "core/features/studies/tournament_file.h"
 
 namespace loom {
 
 namespace {
 
 double screenScale() { return QGuiApplication::primaryScreen()->logicalDotsPerInch() / 96; }
-
-// Each function returns the path of the file it adds.
-struct FilesBeside {
-    QFileInfo figure;
-    std::vector<FigureInput> files{};
-
-    QString add(const QString& ending, Function<Status(const std::string&)> write) {
-        files.push_back({figure.absoluteDir().filePath(figure.completeBaseName() + '.' + ending), std::move(write)});
-        return files.back().path;
-    }
-    QString addRun(const QString& role, const RunPtr& run) {
-        return add(role + ".loom", [run, version = QApplication::applicationVersion().toStdString()](const std::string& path) {
-            return saveRun(fitToHandOn(*run), path, version);
-        });
-    }
-    QString addTournament(const QString& file) {
-        if (QFileInfo(file).absoluteDir() == figure.absoluteDir()) return file;
-        return add("tournament." + QFileInfo(file).suffix(), [from = file.toStdString()](const std::string& path) -> Status {
-            const Result<Tournament> tournament =
-                loadTournament(from);  // a tournament's paths are relative to its folder, so a copy would break them
-            return tournament ? saveTournament(*tournament, path) : tournament.error();
-        });
-    }
-    QString addScenario(const FilePtr& file) {
-        return add("scenario.json", [file](const std::string& path) { return saveScenarioFile(*file, path); });
-    }
-};
 
 QString inputOf(Studio& studio, FilesBeside& beside) {
     const Document& document = studio.document();
@@ -58,7 +31,8 @@ QString inputOf(Studio& studio, FilesBeside& beside) {
     if (document.empty()) return {};
     const bool onDisk =
         document.canSaveInPlace() && !document.modified() && QFileInfo::exists(document.path()) && !document.changedOutside();
-    return onDisk ? document.path() : beside.addScenario(document.effective());
+    if (onDisk) return document.path();
+    return beside.add("scenario.json", [file = document.effective()](const std::string& path) { return saveScenarioFile(*file, path); });
 }
 
 // A scenario with crashes opens with the run without them as its baseline, a real run with its simulation.
@@ -80,7 +54,19 @@ void describeMoment(const ViewState& view, FigureOrder& order) {
         order.colouring = colouringNames().at(static_cast<int>(colorBy()));
 }
 
-// Its serial in the list of runs.
+}  // namespace
+
+QString FilesBeside::add(const QString& ending, Function<Status(const std::string&)> write) {
+    files.push_back({figure.absoluteDir().filePath(figure.completeBaseName() + '.' + ending), std::move(write)});
+    return files.back().path;
+}
+
+QString FilesBeside::addRun(const QString& role, const RunPtr& run) {
+    return add(role + ".loom", [run, version = QApplication::applicationVersion().toStdString()](const std::string& path) {
+        return saveRun(fitToHandOn(*run), path, version);
+    });
+}
+
 Result<int> addSavedRun(Studio& studio, const QString& path) {
     const Result<OpenedFiles> files = openFiles({path});
     if (!files) return files.error().in(path.toStdString());
@@ -93,18 +79,13 @@ Result<int> addSavedRun(Studio& studio, const QString& path) {
     return studio.runs().addBeside(std::move(entry));
 }
 
-}  // namespace
-
 std::vector<FigureInput> describeScene(Studio& studio, FigureOrder& order) {
     FilesBeside beside{QFileInfo(order.output)};
     if (QLocale().language() == QLocale::Chinese) order.language = "zh_CN";
     if (const QFont font = QApplication::font(); QGuiApplication::platformName() != "offscreen")
         order.font = QFontInfo(font).family() + ',' + QString::number(font.pointSizeF() * screenScale());
-    // A tournament's file holds all that its figures show.
-    if (order.options.contains("tournament")) {
-        order.input = beside.addTournament(order.options.take("tournament"));
-        return beside.files;
-    }
+    order.input = askFeatures(&ExportHooks::takeInput, order, beside);
+    if (!order.input.isEmpty()) return beside.files;
     for (const Feature& feature : features()) {
         for (const FeatureFiles& files : feature.files) {
             if (!order.options.contains(files.figureOption)) continue;
@@ -115,42 +96,17 @@ std::vector<FigureInput> describeScene(Studio& studio, FigureOrder& order) {
     order.input = inputOf(studio, beside);
     if (!studio.view().run()) return beside.files;
     describeMoment(studio.view(), order);
-    if (order.key == "compare") {
-        for (const auto& side : studio.comparison().sides()) {
-            const QString letter = Comparison::letterOf(static_cast<std::size_t>(order.panes.size()));
-            order.panes << FigurePane{studio.comparison().nameOf(*side),
-                                      side->serial >= 0 ? beside.addRun(letter, side->run) : QString()};
-        }
-    } else if (pageOf(*findView(order.key)).tab == MainTab::watch) {
+    if (!askFeatures(&ExportHooks::describePanes, studio, order, beside) && pageOf(*findView(order.key)).tab == MainTab::watch)
         order.baseline = baselineOf(studio, beside);
-    }
     return beside.files;
 }
 
-Status showOrderedRuns(Studio& studio, const FigureOrder& order) {
+Status showOrderedBaseline(Studio& studio, const FigureOrder& order) {
     if (order.baseline) {
         const Result<int> serial = order.baseline->isEmpty() ? Result<int>(-1) : addSavedRun(studio, *order.baseline);
         if (!serial) return serial.error();
         studio.display().compareWith(*serial);
     }
-    Comparison& comparison = studio.comparison();
-    if (!order.panes.isEmpty() && comparison.sides().empty()) return failure("--compare needs a scenario");
-    for (std::size_t side = 0; const FigurePane& pane : order.panes) {
-        if (side == comparison.sides().size()) comparison.add();
-        if (pane.file.isEmpty()) {
-            if (QString error; !comparison.setScheduler(side, pane.name, &error))
-                return failure("--compare: %1", {error.toStdString()});
-        } else {
-            const Result<int> serial = addSavedRun(studio, pane.file);
-            if (!serial) return serial.error();
-            comparison.sides()[side]->name = pane.name;
-            comparison.setRun(side, *serial);
-        }
-        ++side;
-    }
-    // Under a system there are more panes to begin with.
-    const std::size_t wanted = std::max(static_cast<std::size_t>(order.panes.size()), Comparison::kFewest);
-    while (!order.panes.isEmpty() && comparison.sides().size() > wanted) comparison.remove(wanted);
     return Done{};
 }
 

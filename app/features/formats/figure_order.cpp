@@ -6,9 +6,8 @@
 
 #include "app/common/desktop_options.h"
 #include "app/frame/view_table.h"
-#include "app/session/workspace/comparison.h"
 #include "app/text/text.h"
-#include "app/features/formats/figure_page.h"
+#include "app/views/save/figure_page.h"
 #include "core/base/units.h"
 #include "core/io/text/shell_text.h"
 
@@ -66,9 +65,9 @@ Status readScene(const QCommandLineParser& parser, FigureOrder& order) {
         const QRegularExpressionMatch run = savedRun.match(pane);
         order.panes << (run.hasMatch() ? FigurePane{run.captured(2), run.captured(1)} : FigurePane{pane});
     }
-    if (order.panes.size() == 1 || order.panes.size() > qsizetype{Comparison::kMost} ||
+    if (order.panes.size() == 1 || order.panes.size() > qsizetype{FigureOrder::kMostPanes} ||
         (!order.panes.isEmpty() && order.key != "compare"))
-        return failure("--compare is given 2 to %1 times, with --figure compare", {Comparison::kMost});
+        return failure("--compare is given 2 to %1 times, with --figure compare", {FigureOrder::kMostPanes});
     for (const QString& option : parser.values("set")) order.options[option.section('=', 0, 0)] = option.section('=', 1);
     return Done{};
 }
@@ -123,15 +122,6 @@ QString commandOf(const FigureOrder& order) {
     if (style.caption) words << "--caption" << *style.caption;
     for (QString& word : words) word = toQString(shellWord(word.toStdString()));
     return words.join(' ');
-}
-
-void addDesktopOptions(QCommandLineParser& parser) {
-    for (const DesktopOption& option : kDesktopOptions) {
-        QStringList names{QString::fromLatin1(option.name)};
-        if (names[0] == "lang") names << "language";   // as clusterloom spells it
-        if (names[0] == "baseline") names << "ghost";  // the name in earlier releases
-        parser.addOption({names, QString::fromLatin1(option.help), QString::fromLatin1(option.value)});
-    }
 }
 
 Status checkFigureOptions(const QCommandLineParser& parser) {

@@ -41,6 +41,7 @@ struct FigurePane {
 };
 
 struct FigureOrder {
+    static constexpr std::size_t kMostPanes = 16;
     QString input{}, output{};
     QString key{};  // the figure's key in the view table
     FigureStyle style{};
@@ -61,8 +62,6 @@ QStringList colouringNames();
 // The command that writes the figure again, for a POSIX shell in the output's folder.
 QString commandOf(const FigureOrder& order);
 
-// Adds the options of app/common/desktop_options.h.
-void addDesktopOptions(QCommandLineParser& parser);
 // Refuses the options of figures without --figure, and those of screenshots with it.
 Status checkFigureOptions(const QCommandLineParser& parser);
 // Errors name the option.

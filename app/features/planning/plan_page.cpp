@@ -10,20 +10,21 @@
 #include <QPushButton>
 #include <QTimer>
 
-#include "app/frame/controls.h"
-#include "app/frame/feature.h"
-#include "app/frame/panel_bar.h"
 #include "app/features/planning/plan_charts.h"
 #include "app/features/planning/plan_form.h"
 #include "app/features/planning/plan_labels.h"
 #include "app/features/planning/plan_report.h"
+#include "app/features/planning/planner.h"
+#include "app/features/planning/planning_hooks.h"
+#include "app/features/studies/study_figure.h"
+#include "app/frame/controls.h"
+#include "app/frame/feature.h"
+#include "app/frame/panel_bar.h"
 #include "app/session/document/examples.h"
 #include "app/session/studio/studio.h"
-#include "app/features/planning/planner.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/study/study_figure.h"
 #include "core/base/ranges.h"
 
 namespace loom {
@@ -232,7 +233,7 @@ void PlanPage::reveal(const QString& key) {
 }
 
 const char* PlanPage::otherPlanner() const {
-    return studio().original() ? askFeatures(&Feature::plannerOf, *studio().original()) : nullptr;
+    return studio().original() ? askFeatures(&PlanningHooks::plannerOf, *studio().original()) : nullptr;
 }
 
 bool PlanPage::idle() const { return StudyPage::idle() && !(isVisible() && otherPlanner() != nullptr); }

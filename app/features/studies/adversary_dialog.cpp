@@ -12,7 +12,7 @@
 #include <QVBoxLayout>
 
 #include "app/session/document/file_place.h"
-#include "app/views/charts/climb_chart.h"
+#include "app/features/studies/climb_chart.h"
 #include "app/views/form/scheduler_names.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/timeline/schedule_canvas.h"
@@ -54,6 +54,7 @@ QString ratioText(double ratio) { return QLocale().toString(ratio, 'f', 3); }
 AdversaryDialog::AdversaryDialog(Studio* studio, QWidget* parent)
     : QDialog(parent),
       studio_(studio),
+      job_(studio->part<AdversaryJob>()),
       start_(new QPushButton(tr("&Start"))),
       cancel_(new QPushButton(tr("Stop"))),
       open_(new QPushButton(tr("&Open instance"))),
@@ -97,22 +98,15 @@ AdversaryDialog::AdversaryDialog(Studio* studio, QWidget* parent)
     tick_.setInterval(100);
     connect(&tick_, &QTimer::timeout, this, &AdversaryDialog::showProgress);
     connect(start_, &QPushButton::clicked, this, &AdversaryDialog::start);
-    connect(cancel_, &QPushButton::clicked, &studio_->engine(), &Engine::stopAttack);
+    connect(cancel_, &QPushButton::clicked, &job_, &BackgroundJob::stop);
     connect(open_, &QPushButton::clicked, this, &AdversaryDialog::openInstance);
     connect(save_, &QPushButton::clicked, this, &AdversaryDialog::save);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(&studio_->engine(), &Engine::adversaryRose, this, [this](quint64 request, const AdversaryFindPtr& find) {
-        if (request == request_) showFind(find);
-    });
-    connect(&studio_->engine(), &Engine::adversaryEnded, this,
-            [this](quint64 request, const AdversaryFindPtr& find, const QString& wrong) {
-                if (request == request_) ended(find, wrong);
-            });
     refresh();
 }
 
 AdversaryDialog::~AdversaryDialog() {
-    if (searching()) studio_->engine().stopAttack();
+    if (searching()) job_.cancel();
     link_.setViews({});
     for (ScheduleCanvas* gantt : gantts_) delete gantt;
 }
@@ -167,7 +161,13 @@ void AdversaryDialog::start() {
     link_.setViews({});
     for (ViewState& view : views_) view.setRun(nullptr);
     chart_->clear(evaluations_->value());
-    request_ = studio_->engine().attack(order_);
+    // The work may outlive the dialog. Only its actions use `this`, and the destructor cancels them.
+    job_.compute([this, order = order_](RunControl& control, const BackgroundJob::Post& post) -> BackgroundJob::Action {
+        const auto rise = [&](const AdversaryFindPtr& worse) { post([this, worse] { showFind(worse); }); };
+        return [this, found = findWorst(order, control.progress, rise)] {
+            ended(found ? *found : nullptr, found ? QString() : errorText(found.error()));
+        };
+    });
     progress_->setRange(0, 0);
     tick_.start();
     refresh();
@@ -195,7 +195,6 @@ void AdversaryDialog::showFind(const AdversaryFindPtr& find) {
 }
 
 void AdversaryDialog::ended(const AdversaryFindPtr& find, const QString& wrong) {
-    request_ = 0;
     tick_.stop();
     if (find) chart_->extendTo(static_cast<double>(find->evaluation));
     const bool waited = cancel_->hasFocus();
@@ -205,7 +204,7 @@ void AdversaryDialog::ended(const AdversaryFindPtr& find, const QString& wrong) 
 }
 
 void AdversaryDialog::showProgress() {
-    const auto [done, total] = studio_->engine().attacked();
+    const auto [done, total] = job_.progress();
     if (total == 0) return;
     progress_->setRange(0, static_cast<int>(total));
     progress_->setValue(static_cast<int>(done));

@@ -4,6 +4,7 @@
 #include <QDialog>
 #include <QTimer>
 
+#include "app/features/studies/adversary_find.h"
 #include "app/session/studio/studio.h"
 #include "app/state/view_link.h"
 
@@ -18,6 +19,11 @@ namespace loom {
 class ClimbChart;
 class ScheduleCanvas;
 
+// A part of the studio, so that closing the dialog need not wait for the search.
+class AdversaryJob : public BackgroundJob {
+    Q_OBJECT
+};
+
 // GUI thread. Closing it ends a search under way.
 class AdversaryDialog : public QDialog {
     Q_OBJECT
@@ -26,7 +32,7 @@ public:
     explicit AdversaryDialog(Studio* studio, QWidget* parent = nullptr);
     ~AdversaryDialog() override;
 
-    [[nodiscard]] bool searching() const { return request_ != 0; }
+    [[nodiscard]] bool searching() const { return tick_.isActive(); }
     [[nodiscard]] const AdversaryFindPtr& find() const { return find_; }  // the worst so far; null before the first
 
 private:
@@ -41,6 +47,7 @@ private:
     void save();
 
     Studio* studio_;
+    BackgroundJob& job_;
     QComboBox *loser_, *winner_;
     QSpinBox *evaluations_, *seed_;
     QPushButton *start_, *cancel_, *open_, *save_;
@@ -53,7 +60,6 @@ private:
     ScheduleCanvas* gantts_[2];
     AdversaryFindPtr find_;
     AdversaryOrder order_;  // of the search under way or shown
-    quint64 request_ = 0;
     QTimer tick_;
 };
 

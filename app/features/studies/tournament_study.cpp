@@ -5,7 +5,7 @@
 #include <QDir>
 #include <QRegularExpression>
 
-#include "app/common/paced_checkpoint.h"
+#include "app/features/studies/paced_checkpoint.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/recovery.h"
 #include "app/session/studio/studio.h"
@@ -156,11 +156,6 @@ TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usua
     connect(&job_, &BackgroundJob::busyChanged, this, &TournamentStudy::changed);
     connect(&studio->document(), &Document::modelChanged, this, &TournamentStudy::followDocument);
     followDocument();
-    const auto showOpened = [this] {
-        if (const OpenedFilesPtr files = studio_->takeTournament()) show(files->tournament, files->path);
-    };
-    connect(studio, &Studio::tournamentOpened, this, showOpened);
-    showOpened();
 }
 
 QFileInfoList TournamentStudy::earlier() { return QDir(tournamentFolder()).entryInfoList({"*.json"}, QDir::Files, QDir::Time); }

@@ -66,7 +66,7 @@ void AnswersPage::makeTools() {
         emit viewRequested("watch");
     });
     addTool("watchSimulation", tr("Watch the cluster"), [this] { watchSimulation(); });
-    addTool("copyAnswers", tr("Copy figure"), [this] { emit commandRequested("copyFigure"); });
+    addCommandTool("copyAnswers", tr("Copy figure"), "copyFigure");
     runAll_ = addSentenceAction("runWholeJob", tr("Run it"), [this] { measure({real_->oneIn, true}); });
     runPart_ = addSentenceAction("runPartOfJob", tr("Shorten it"), [this] { measure({suggestedOneIn(*real_)}); });
     example_ = addSentenceAction("openImageExample", tr("Open the image example"),

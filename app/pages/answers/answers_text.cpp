@@ -174,13 +174,7 @@ QString AnswersText::leftOut() const {
     QString text = calibrated_ ? QString() : wording_.assumptions();
     if (const double recorded = simulated_.scenario->recordedMakespan.value_or(0); recorded > 0)
         text = joinedSentences({text, tr("The workload's file records %1 on its own machines.").arg(briefSeconds(recorded))});
-    if (const std::optional<PastComparison>& past = overview_.past; past && !calibrated_) {
-        const auto percent = [](double share) { return QLocale().toString(100 * share, 'f', 0); };
-        text = joinedSentences({text, tr("Recorded: a mean wait of %1, with %2 % of the cores in use. Simulated: %3 and %4 %.")
-                                          .arg(briefSeconds(past->all.recordedWait), percent(past->recordedUtilisation),
-                                               briefSeconds(past->all.simulatedWait), percent(past->simulatedUtilisation))});
-    }
-    if (!calibrated_) return text;
+    if (!calibrated_) return joinedSentences({text, overview_.againstRecord});
     if (!real_->at.isValid())
         text = joinedSentences({text, tr("A saved run keeps neither processor times nor images.")});
     else if (overview_.modelled)

@@ -1,6 +1,8 @@
-#include "app/features/list.h"
+#include "app/pages/general/general_rows.h"
 
 #include <vector>
+
+#include "app/pages/overview/overview_feature.h"
 #include "app/session/engine/change_factors.h"
 #include "app/session/engine/digest.h"
 #include "app/text/job_traits.h"
@@ -10,11 +12,17 @@ namespace loom {
 // The order is that of the pages in a section, of the panels and of the list "Show". A run opens with the last scene that suits
 // it.
 std::span<const Feature> features() {
-    static const std::vector<Feature> all{
-        generalPages(),   generalRunViews(), overviewFeature(), jobsFeature(),     regionsFeature(), edgeFeature(),
-        systemsFeature(), ranksFeature(),    crowdFeature(),    programsFeature(), alertsFeature(),  durabilityFeature(),
-        labelsFeature(),  trainingFeature(), streamsFeature(),  privacyFeature(),  servingFeature(), generalRunPanels(),
-    };
+    static const std::vector<Feature> all = [] {
+        std::vector<Feature> rows{generalPages(), generalRunViews(), overviewFeature()};
+        for (const auto make : linkedFeatures()) rows.push_back(make());
+        rows.push_back(generalRunPanels());
+        return rows;
+    }();
+    return all;
+}
+
+std::span<const SessionHooks> sessionHooks() {
+    static const std::vector<SessionHooks> all(features().begin(), features().end());
     return all;
 }
 

@@ -1,20 +1,16 @@
-// The views and scenes of Watch that belong to no one kind of run, and how lessons show them.
+// The views and scenes of Watch that belong to no one kind of run.
 #include <QAbstractButton>
 
-#include "app/features/list.h"
 #include "app/frame/view_hooks.h"
+#include "app/pages/general/general_rows.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/document/examples.h"
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/features/lessons/session/lesson_stage.h"
 #include "app/session/studio/studio.h"
 #include "app/text/job_traits.h"
-#include "app/views/answers/laws_panel.h"
 #include "app/views/charts/bill_panel.h"
 #include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/cluster/network_view.h"
-#include "app/views/compare/compare_view.h"
 #include "app/views/costs/costs_panel.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/inspector/inspector_panel.h"
@@ -25,7 +21,6 @@
 #include "app/views/tables/tables_panel.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/views/whatif/whatif_panel.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -52,11 +47,6 @@ QWidget* makeClusterView(Studio& studio) {
     return new View(&studio.view(), &studio.network());
 }
 
-QWidget* makeCompareView(Studio& studio) {
-    auto* view = new CompareView(&studio);
-    return ViewHooks::attach(view, {.finish = [view] { view->finishRendering(); }, .fit = [view] { view->fit(); }});
-}
-
 QWidget* makeCostsPanel(Studio& studio) {
     auto* panel = new CostsPanel(&studio);
     return ViewHooks::attach(panel, {.finish = [panel] { panel->finishReading(); }});
@@ -68,26 +58,15 @@ QWidget* makeScenarioPanel(Studio& studio) {
     return panel;
 }
 
-QWidget* makeChartsInLesson(LessonPlayer& player) {
-    Studio& studio = player.stage().studio();
-    auto* charts = new ChartsPanel(&studio);
-    charts->setQueueShown(!studio.view().run()->scenario->graph->releases().empty());
-    return charts;
-}
-
 bool runsTasks(Studio& /*studio*/, const Scenario& scenario) { return scenario.graph->taskCount() > 0; }
 
 bool runsTasksOrStores(Studio& studio, const Scenario& scenario) {
-    return runsTasks(studio, scenario) || scenario.part<StorageLayout>() != nullptr;
-}
-
-bool isJudgedByTasks(Studio& studio, const Scenario& scenario) {
-    return runsTasks(studio, scenario) && jobTraitsOf(scenario).isJudgedByTasks;
+    return runsTasks(studio, scenario) || scenario.hasStore;
 }
 
 // The network view shows transfers of data. Messages of programs and answers of people load no link.
 bool movesData(Studio& /*studio*/, const Scenario& scenario) {
-    if (scenario.part<StorageLayout>()) return true;
+    if (scenario.hasStore) return true;
     if (scenario.system) return jobTraitsOf(scenario).movesData;
     return scenario.graph->edgeCount() > 0 || scenario.graph->dataCount() > 0;
 }
@@ -95,11 +74,6 @@ bool movesData(Studio& /*studio*/, const Scenario& scenario) {
 // Without edges the graph is still a board of the tasks' states, but jobs and systems have better views for that.
 bool hasGraphToShow(Studio& /*studio*/, const Scenario& scenario) {
     return scenario.graph->edgeCount() > 0 || (!scenario.system && !isOfJobs(scenario));
-}
-
-// The picture shows the first decision in which the two runs part.
-void poseComparison(Page& page, Studio& studio) {
-    if (!studio.view().run()->scenario->system) static_cast<WatchPage&>(page).comparison()->step(1);
 }
 
 // The status line of the picture says at which event the cursor stands.
@@ -135,14 +109,6 @@ void addViewsOfScenes(Feature& feature) {
                                    .pose = [](Page& page, Studio&) { static_cast<WatchPage&>(page).selectBusiestLink(); },
                                    .shortcut = "Alt+3",
                                    .manual = "explanations/networks.md"},
-                                  {.key = "compare",
-                                   .english = QT_TRANSLATE_NOOP("Views", "Comparison"),
-                                   .kind = figure,
-                                   .make = makeCompareView,
-                                   .isRelevant = isJudgedByTasks,
-                                   .pose = poseComparison,
-                                   .shortcut = "Alt+4",
-                                   .manual = "tutorials/compare-schedulers.md"},
                                   {.key = "inspector",
                                    .english = QT_TRANSLATE_NOOP("Views", "Inspector"),
                                    .make = makeWithStudio<InspectorPanel>,
@@ -190,11 +156,19 @@ QString refuseHints(Studio& studio) {
 
 }  // namespace
 
+bool isJudgedByTasks(Studio& studio, const Scenario& scenario) {
+    return runsTasks(studio, scenario) && jobTraitsOf(scenario).isJudgedByTasks;
+}
+
+std::vector<ViewPlace> usualSideColumn() {
+    return {{"inspector", 5000}, {"cluster", 2500}, {"queue", 2300, WhenFolded::joinsInspector}};
+}
+
 Feature generalRunViews() {
     Feature feature;
     addViewsOfScenes(feature);
     addFoldedFigures(feature);
-    const std::vector<ViewPlace> side{{"inspector", 5000}, {"cluster", 2500}, {"queue", 2300, WhenFolded::joinsInspector}};
+    const std::vector<ViewPlace> side = usualSideColumn();
     feature.scenes = {
         {.key = "timeline",
          .english = QT_TRANSLATE_NOOP("Views", "Schedule"),
@@ -210,26 +184,6 @@ Feature generalRunViews() {
          .english = QT_TRANSLATE_NOOP("Views", "Network"),
          .main = {{"network", 8000}, {"timeline"}},
          .side = {side.front(), side.back()}},
-        {.key = "compare",
-         .english = QT_TRANSLATE_NOOP("Views", "Side by side"),
-         .main = {{"compare"}},
-         .side = side,
-         .foldsSide = true},
-    };
-    feature.lessonViews = {
-        {.key = "graph", .sight = LessonSight::fewRuns},
-        {.key = "cluster", .sight = LessonSight::oneRun, .width = 1},
-        {.key = "network", .height = 5},
-        {.key = "charts", .sight = LessonSight::begun, .height = 5, .make = makeChartsInLesson},
-        {.key = "tables"},
-        {.key = "log"},
-        {.key = "laws",
-         .sight = LessonSight::answered,
-         .make = [](LessonPlayer& player) -> QWidget* { return new LawsPanel(&player.stage().studio()); }},
-        {"inspector", LessonSight::answered, LessonSlot::side},
-        {"summary", LessonSight::answered, LessonSlot::side},
-        {"what-if", LessonSight::editable, LessonSlot::side},
-        {"runs", LessonSight::editable, LessonSlot::side},
     };
     return feature;
 }
@@ -247,7 +201,7 @@ Feature generalRunPanels() {
              .make = [](Studio& studio) -> QWidget* { return new TablesPanel(&studio.view()); },
              .isRelevant =
                  [](Studio& studio, const Scenario& scenario) {
-                     return isJudgedByTasks(studio, scenario) || scenario.part<StorageLayout>() != nullptr;
+                     return isJudgedByTasks(studio, scenario) || scenario.hasStore;
                  },
              .shortcut = "Alt+7",
              .offersFaults = true},

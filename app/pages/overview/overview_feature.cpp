@@ -1,12 +1,12 @@
-// The scene Overview: cluster, task graph, timeline and throughput together, with a real run one click away.
+#include "app/pages/overview/overview_feature.h"
+
 #include <memory>
 #include <utility>
 
 #include <QAction>
 
-#include "app/features/list.h"
-#include "app/features/overview/real_run_panel.h"
-#include "app/features/overview/throughput_chart.h"
+#include "app/pages/overview/real_run_panel.h"
+#include "app/pages/overview/throughput_chart.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/studio/studio.h"
 #include "core/model/platform/computing_nodes.h"
@@ -72,7 +72,8 @@ void extendWatchForRealRuns(WatchPage& page, QObject* owner) {
 }  // namespace
 
 Feature overviewFeature() {
-    Feature feature{.extendWatch = extendWatchForRealRuns};
+    Feature feature;
+    feature.extendWatch = extendWatchForRealRuns;
     feature.addParts("watch", {{.key = "throughput",
                                 .english = QT_TRANSLATE_NOOP("Views", "Throughput"),
                                 .kind = ViewKind::figure,

@@ -6,7 +6,6 @@
 #include <QPainter>
 
 #include "app/frame/controls.h"
-#include "app/features/lessons/page/lesson_cards.h"
 #include "app/pages/start/miniature.h"
 #include "app/style/theme.h"
 
@@ -60,11 +59,6 @@ Card::Card(const QString& title, const QString& sentence, const QString& action,
     loop_.setLoopCount(-1);
     connect(&loop_, &QVariantAnimation::valueChanged, picture_, qOverload<>(&QWidget::update));
     connect(&Theme::instance(), &Theme::changed, this, &Card::updatePlaying);
-}
-
-Card::Card(const LessonCard& lesson) : Card(lesson.title, lesson.sentence, lesson.action, lesson.conceptName) {
-    curtain_ = true;
-    setRun(nullptr, lesson.facts);
 }
 
 void Card::setRun(std::shared_ptr<Miniature> miniature, const QString& facts) {

@@ -11,7 +11,6 @@ class QLabel;
 
 namespace loom {
 
-class LessonCard;
 class Miniature;
 
 // The miniature plays in a loop while the card has the mouse or the focus, unless less motion is asked for.
@@ -20,9 +19,9 @@ class Card : public Tile {
 
 public:
     Card(const QString& title, const QString& sentence, const QString& action = {}, const QString& subtitle = {});
-    // A lesson's card draws a curtain below its miniature.
-    explicit Card(const LessonCard& lesson);
 
+    // Draws a curtain below the miniature.
+    void addCurtain() { curtain_ = true; }
     // `miniature` may be null. If `facts` is empty, the current facts stay.
     void setRun(std::shared_ptr<Miniature> miniature, const QString& facts);
     [[nodiscard]] bool playing() const { return loop_.state() == QAbstractAnimation::Running; }

@@ -72,6 +72,7 @@ OpenColumn::OpenColumn(Studio* studio) : studio_(studio), failure_(warningLabel(
                                        }));
     column->addWidget(failure_);
     column->addWidget(draw);
+    if (findView("build") == nullptr) draw->hide();
     column->addWidget(dropHint());
     column->addSpacing(8);
     column->addWidget(headingLabel(tr("Recent"), 1.3));

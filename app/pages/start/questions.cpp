@@ -11,41 +11,10 @@
 #include "app/frame/controls.h"
 #include "app/pages/start/tile.h"
 #include "app/style/theme.h"
-#include "core/base/ranges.h"
 
 namespace loom {
 
 namespace {
-
-// The emblems stand for no data, so they have neither names nor numbers.
-void paintPlanEmblem(QPainter& painter, const QRectF& area) {
-    const ThemeColors& colors = Theme::instance().colors();
-    QPolygonF curve;
-    for (int step = 0; step < 8; ++step)
-        curve << QPointF(area.width() * (0.05 + step / 7.8), area.height() * (1.1 - 2 / (step + 2.0)));
-    painter.setPen(QPen(colors.down.fill, 1.5, Qt::DashLine));
-    painter.drawLine(QLineF(0, area.height() * 0.6, area.width(), area.height() * 0.6));
-    painter.setPen(QPen(colors.accent, 2.5));
-    painter.drawPolyline(curve);
-    painter.setBrush(colors.accent);
-    painter.drawEllipse(curve[3], 4, 4);
-}
-
-void paintEmblemBars(QPainter& painter, const QRectF& area, const QList<std::pair<double, QColor>>& bars) {
-    const double pitch = area.height() / static_cast<double>(bars.size());
-    double top = 0;
-    for (const auto& [length, color] : bars) {
-        painter.fillRect(QRectF(0, top, area.width() * length, pitch * 0.72), color);
-        top += pitch;
-    }
-}
-
-void paintTournamentEmblem(QPainter& painter, const QRectF& area) {
-    const ThemeColors& colors = Theme::instance().colors();
-    paintEmblemBars(
-        painter, area,
-        {{0.6, colors.accent}, {0.66, colors.border}, {0.72, colors.border}, {0.8, colors.border}, {1, colors.border}});
-}
 
 void paintAnswersEmblem(QPainter& painter, const QRectF& area) {
     const ThemeColors& colors = Theme::instance().colors();
@@ -53,22 +22,12 @@ void paintAnswersEmblem(QPainter& painter, const QRectF& area) {
 }
 
 std::vector<QuestionInfo> allQuestions() {
-    std::vector<QuestionInfo> all{
-        {"plan", QT_TRANSLATE_NOOP("Views", "How many nodes do I need?"), QT_TRANSLATE_NOOP("Views", "deadline, cost, failures"),
-         paintPlanEmblem},
-        {"tournament", QT_TRANSLATE_NOOP("Views", "Which scheduler is best here?"),
-         QT_TRANSLATE_NOOP("Views", "a tournament on your job"), paintTournamentEmblem},
-        {"answers", QT_TRANSLATE_NOOP("Views", "Does theory match my computer?"),
-         QT_TRANSLATE_NOOP("Views", "formula, simulation, real run"), paintAnswersEmblem},
-    };
-    for (const Feature& feature : features()) {
-        for (const QuestionInfo& question : feature.questions) {
-            const auto before =
-                ranges::find_if(all, [&](const QuestionInfo& each) { return qstrcmp(each.key, question.after) == 0; });
-            all.insert(before == all.end() ? before : before + 1, question);
-        }
-    }
-    return all;
+    Listing<QuestionInfo> listing;
+    listing.add(kAtEnd, {{"answers", QT_TRANSLATE_NOOP("Views", "Does theory match my computer?"),
+                          QT_TRANSLATE_NOOP("Views", "formula, simulation, real run"), paintAnswersEmblem}});
+    for (const Feature& feature : features())
+        for (const QuestionInfo& question : feature.questions) listing.add(question.after, {question});
+    return listing.ordered([](const QuestionInfo& question) { return question.key; });
 }
 
 Tile* questionTile(const QString& question, const QString& hint, const Illustration::Paint& paint) {
@@ -92,6 +51,15 @@ Tile* questionTile(const QString& question, const QString& hint, const Illustrat
 }
 
 }  // namespace
+
+void paintEmblemBars(QPainter& painter, const QRectF& area, const QList<std::pair<double, QColor>>& bars) {
+    const double pitch = area.height() / static_cast<double>(bars.size());
+    double top = 0;
+    for (const auto& [length, color] : bars) {
+        painter.fillRect(QRectF(0, top, area.width() * length, pitch * 0.72), color);
+        top += pitch;
+    }
+}
 
 Questions::Questions(QWidget* parent) : QWidget(parent), links_(new QWidget), tiles_(new QWidget) {
     QLabel* heading = headingLabel(tr("Answer a question"), 1.3);

@@ -13,12 +13,10 @@
 #include "app/frame/feature.h"
 #include "app/pages/start/card_section.h"
 #include "app/pages/start/example_cards.h"
-#include "app/features/lessons/page/lesson_cards.h"
 #include "app/pages/start/open_column.h"
 #include "app/pages/start/questions.h"
 #include "app/session/document/examples.h"
 #include "app/session/document/new_scenario.h"
-#include "app/features/lessons/session/lesson_player.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
@@ -31,23 +29,20 @@ StartPage::StartPage(Studio* studio, QWidget* parent)
     auto* own = new OpenColumn(studio);
     auto* questions = new Questions;
     auto* offers = new QWidget;
-    auto* column = new QVBoxLayout(offers);
-    column->setContentsMargins(20, 12, 20, 14);
-    const std::size_t written = suggestedLessons(shownCourse(), studio->part<LessonPlayer>().progress()).size();
-    lessons_ = new CardSection({tr("Lessons"), tr("Guess first, then watch what happens."), tr("All %1 lessons ›").arg(written)},
-                               [this] { emit viewRequested("course"); });
-    column->addWidget(lessons_, 1);
+    sections_ = new QVBoxLayout(offers);
+    sections_->setContentsMargins(20, 12, 20, 14);
+    callEach(features(), &Feature::extendStart, *this);
     CardSection* gallery =
         makeSection(galleryCards(), tr("Applications"), tr("A question from each field, and a slider that answers it."),
                     tr("All %1 applications ›"));
     gallery->setObjectName("gallerySection");
-    column->addWidget(gallery, 1);
+    addSection(gallery);
     CardSection* examples = makeSection(exampleCards(), tr("Examples"), tr("Open, play, change anything: you work on a copy."),
                                         tr("All %1 examples ›"));
     examples->setObjectName("exampleSection");
     examples->hideFirstRow();  // a third row of cards would push the questions off the screen
-    column->addWidget(examples);
-    column->addWidget(questions);
+    sections_->addWidget(examples);
+    sections_->addWidget(questions);
 
     QScrollArea* left = squeezable(own);
     QScrollArea* right = squeezable(offers);
@@ -69,7 +64,7 @@ StartPage::StartPage(Studio* studio, QWidget* parent)
 
     const auto adapt = [=, this] {
         left->setFixedWidth(QFontInfo(font()).pixelSize() * (compact() ? 24 : 27));
-        column->setSpacing(compact() ? 10 : 24);
+        sections_->setSpacing(compact() ? 10 : 24);
         own->setCompact(compact());
         questions->setCompact(compact());
     };
@@ -115,32 +110,15 @@ CardSection* StartPage::makeSection(const std::vector<ExampleCard>& examples, co
     return section;
 }
 
-void StartPage::showLessons() {
-    constexpr std::size_t kMaxCards = 8;
-    const LessonProgress& progress = studio().part<LessonPlayer>().progress();
-    std::vector<LessonCard> lessons;
-    QStringList labels;
-    for (const CourseEntry& entry : suggestedLessons(shownCourse(), progress)) {
-        if (lessons.size() == kMaxCards) break;
-        const LessonCard& lesson = lessons.emplace_back(entry, progress);
-        labels << lesson.title << lesson.facts;
-    }
-    if (std::exchange(lessonsShown_, labels) == labels) return;
-    QList<Card*> cards;
-    for (const LessonCard& lesson : lessons) {
-        auto* card = new Card(lesson);
-        card->setObjectName("lessonCard");
-        connect(card, &Card::clicked, this, [this, path = lesson.path] { emit openRequested({path}); });
-        waiting_.push_back(
-            {card, [path = lesson.path](const Progress* watched) { return CardRun{lessonMiniature(path, *watched)}; }});
-        cards << card;
-    }
-    lessons_->setCards(cards);
+void StartPage::addSection(CardSection* section) { sections_->addWidget(section, 1); }
+
+void StartPage::requestMiniature(Card* card, const Function<std::shared_ptr<Miniature>(const Progress&)>& make) {
+    waiting_.push_back({card, [make](const Progress* progress) { return CardRun{make(*progress)}; }});
 }
 
 void StartPage::showEvent(QShowEvent*) {
     constexpr int kFirstPictureMs = 30;
-    showLessons();
+    emit shown();
     QTimer::singleShot(kFirstPictureMs, this, &StartPage::runNextCard);
 }
 

@@ -12,6 +12,8 @@
 #include "app/views/canvas/latest_job.h"
 #include "core/base/result.h"
 
+class QBoxLayout;
+
 namespace loom {
 
 class CardSection;
@@ -24,6 +26,16 @@ public:
     explicit StartPage(Studio* studio, QWidget* parent = nullptr);
 
     [[nodiscard]] bool idle() const override { return !isVisible() || waiting_.empty(); }
+
+    // The rest is for Feature::extendStart.
+    using Page::studio;
+    // The page takes ownership.
+    void addSection(CardSection* section);
+    // Calls `make` on another thread, while the page is visible.
+    void requestMiniature(Card* card, const Function<std::shared_ptr<Miniature>(const Progress&)>& make);
+
+signals:
+    void shown();
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -41,12 +53,10 @@ private:
     // In `showAll`, %1 is the number of cards.
     CardSection* makeSection(const std::vector<ExampleCard>& examples, const QString& title, const QString& subtitle,
                              const QString& showAll);
-    void showLessons();
     void runNextCard();
     void takeRun(const CardRun& result);
 
-    CardSection* lessons_ = nullptr;
-    QStringList lessonsShown_;         // the titles and facts of the lesson cards, to detect a change
+    QBoxLayout* sections_ = nullptr;
     QString chosenExample_;            // the folder of the example that is being opened
     std::deque<WaitingCard> waiting_;  // cards without a miniature yet; the job works on the first
     LatestJob<CardRun> job_;

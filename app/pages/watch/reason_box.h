@@ -1,4 +1,4 @@
-// The first answer to "Why?": the reason for the last change of the result, and the lesson about it.
+// The first answer to "Why?": the reason for the last change of the result.
 #pragma once
 
 class QObject;

@@ -8,6 +8,7 @@
 #include <QMenu>
 
 #include "app/frame/page.h"
+#include "app/frame/view_table.h"
 #include "app/session/studio/network_cuts.h"
 #include "app/session/studio/studio.h"
 #include "app/state/fault_request.h"
@@ -140,7 +141,8 @@ QMenu* makeCompareMenu(Studio* studio, Page* parent) {
                                                               studio->document().path(), RunMenus::tr("Saved runs (*.loom)"));
             if (!path.isEmpty()) studio->compareWithFile(path);
         });
-        menu.addAction(RunMenus::tr("Several runs side by side"), studio, [parent] { parent->reveal("compare"); });
+        if (findView("compare") != nullptr)
+            menu.addAction(RunMenus::tr("Several runs side by side"), studio, [parent] { parent->reveal("compare"); });
     });
 }
 

@@ -1,5 +1,6 @@
 #include "app/pages/watch/scenes.h"
 
+#include "core/base/ranges.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
@@ -10,13 +11,26 @@ bool opensScene(const Run* run, const SceneInfo& scene) {
     return run != nullptr && scene.opensWith != nullptr && scene.opensWith(*run->scenario);
 }
 
+// A scene may have a place for the view of a feature that is not linked.
+std::vector<SceneInfo> joinScenesOfFeatures() {
+    Listing<SceneInfo> listing;
+    for (const Feature& feature : features())
+        for (const SceneInfo& scene : feature.scenes) listing.add(scene.after, {scene});
+    std::vector<SceneInfo> scenes = listing.ordered([](const SceneInfo& scene) { return scene.key; });
+    for (SceneInfo& scene : scenes)
+        for (std::vector<ViewPlace>* column : {&scene.main, &scene.side})
+            ranges::erase_if(*column, [](const ViewPlace& place) { return findView(place.key) == nullptr; });
+    return scenes;
+}
+
 }  // namespace
 
 const std::vector<const SceneInfo*>& watchScenes() {
+    static const std::vector<SceneInfo> joined = joinScenesOfFeatures();
     static const std::vector<const SceneInfo*> all = [] {
         std::vector<const SceneInfo*> scenes;
-        for (const Feature& feature : features())
-            for (const SceneInfo& scene : feature.scenes) scenes.push_back(&scene);
+        scenes.reserve(joined.size());
+        for (const SceneInfo& scene : joined) scenes.push_back(&scene);
         return scenes;
     }();
     return all;

@@ -22,7 +22,6 @@
 #include "app/style/icons.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/cluster/network_view.h"
-#include "app/views/compare/compare_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/base/function.h"
@@ -51,11 +50,9 @@ WatchPage::WatchPage(Studio* studio, QWidget* parent)
     setBody(body_);
     graph_ = qobject_cast<DagView*>(view("graph"));
     timeline_ = qobject_cast<TimelineView*>(view("timeline"));
-    comparison_ = qobject_cast<CompareView*>(view("compare"));
-    assert(graph_ != nullptr && timeline_ != nullptr && comparison_ != nullptr);
+    assert(graph_ != nullptr && timeline_ != nullptr);
     for (const ViewInfo& part : partsOfPage("watch"))
         if (part.slot == ViewSlot::fold) addPanel(part.key, [&part, studio] { return makeWatchView(part, *studio); });
-    setSceneTexts("compare", [this] { return comparison_->headline(); });
     makeTools();
     followStudio();
     isMade_ = true;
@@ -90,8 +87,7 @@ void WatchPage::makeTools() {
 
     failures_ = new FailureActions(*this, &listener_);
     keep_ = addSentenceAction("keepScenario", tr("Save as a new scenario"), [this] { emit commandRequested("saveAs"); });
-    for (const Feature& feature : features())
-        if (feature.extendWatch != nullptr) feature.extendWatch(*this, &listener_);
+    callEach(features(), &Feature::extendWatch, *this, &listener_);
     why_ = addSentenceAction("whyColumn", tr("Why?"), [this] { setInspectorWanted(why_->isChecked()); });
     cluster_ = addSentenceAction("clusterColumn", tr("Cluster"), [this] {
         sideRequest_.wantsCluster = cluster_->isChecked();
@@ -127,14 +123,13 @@ void WatchPage::followStudio() {
     connect(&source->view(), &ViewState::ghostChanged, &listener_, say);
     connect(&source->engine(), &Engine::busyChanged, &listener_, say);
     connect(&source->part<ChangeExplainer>(), &ChangeExplainer::found, &listener_, say);
-    connect(comparison_, &CompareView::headlineChanged, &listener_, say);
     connect(this, &Page::compactChanged, &listener_, [this] { arrange(); });
     connect(source, &Studio::digestChanged, &listener_, [this] { arrange(); });
     connect(
         &source->document(), &Document::pathChanged, &listener_, [this] { offerPanels(); }, Qt::QueuedConnection);
     connect(source, &Studio::opened, &listener_, [this] {
         requested_.clear();
-        if (showsScene("compare") || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
+        if (showsSeveralRuns() || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
         if (const FilePtr& file = studio().document().model().file; file && file->question)
             panelBar()->open("what-if");
         else if (panelBar()->opened() == "what-if")
@@ -147,13 +142,9 @@ void WatchPage::followStudio() {
     connect(&source->view(), &ViewState::selectionChanged, &listener_, [this] {
         if (scene_->inspectorFollowsSelection) setInspectorWanted(!studio().view().selection().empty());
     });
-    connect(&source->comparison(), &Comparison::sidesRestored, &listener_, [this] { emit viewRequested("compare"); });
     connect(panelBar(), &PanelBar::openedChanged, &listener_, [this] { arrange(); });
     connect(graph_, &DagView::sceneChanged, &listener_, [this] { body_->setTopHeight(graph_->sizeHint().height()); });
     connect(&source->engine(), &Engine::busyChanged, &listener_, [this] { graph_->setAwaited(studio().engine().busy()); });
-    connect(comparison_, &CompareView::message, this, &Page::message);
-    connect(comparison_, &CompareView::panesChanged, &listener_, [this] { followCanvases(); });
-    connect(comparison_, &CompareView::runOpened, &listener_, [this] { reveal(openingScene_->key); });
     followCanvases();
 }
 
@@ -173,12 +164,11 @@ void WatchPage::followRun() {
 void WatchPage::unfoldSmallGraph() {
     if (run() == nullptr || !compact() || !studio().runs().entries().empty() || !panelBar()->opened().isEmpty()) return;
     const Scenario& scenario = *run()->scenario;
-    if (!scenario.system && !showsScene("compare") && scenario.platform->nodeCount() <= 3 && panelBar()->offers("graph") &&
+    if (!scenario.system && !showsSeveralRuns() && scenario.platform->nodeCount() <= 3 && panelBar()->offers("graph") &&
         !heldBack_.contains("graph"))
         panelBar()->open("graph");
 }
 
-// Connects all canvases again, because the comparison creates and destroys its panes.
 void WatchPage::followCanvases() {
     canvasListener_ = std::make_unique<QObject>();
     for (RunCanvas* canvas : findChildren<RunCanvas*>()) {
@@ -231,9 +221,8 @@ void WatchPage::setScene(const SceneInfo& scene) {
     const bool isOther = std::exchange(scene_, &scene) != &scene;
     const bool hadFocus = isOther && body_->isInMainColumn(window()->focusWidget());
     sceneWasOffered_ = isOffered(scene.key);
-    if (isOther && showsScene("compare") && panelBar()->opened() == "graph") panelBar()->open({});  // its panes need the height
+    if (isOther && showsSeveralRuns() && panelBar()->opened() == "graph") panelBar()->open({});  // its panes need the height
     if (isOther) emit sceneChanged();
-    studio().comparison().setActive(showsScene("compare"));
     arrange();
     if (isOther) body_->setTopHeight(graph_->sizeHint().height());
     if (hadFocus) reveal({});
@@ -357,7 +346,7 @@ void WatchPage::showNotice() {
 }
 
 bool WatchPage::idle() const {
-    return !studio().display().explaining() && studio().network().idle() && studio().comparison().idle() &&
+    return !studio().display().explaining() && studio().network().idle() &&
            !studio().part<ChangeExplainer>().busy() && !ViewHooks::anyBusy(*this);
 }
 

@@ -15,7 +15,6 @@ class QComboBox;
 
 namespace loom {
 
-class CompareView;
 class DagView;
 class FailureActions;
 class PlayControls;
@@ -30,7 +29,6 @@ public:
 
     [[nodiscard]] DagView* graph() const { return graph_; }
     [[nodiscard]] TimelineView* timeline() const { return timeline_; }
-    [[nodiscard]] CompareView* comparison() const { return comparison_; }
     [[nodiscard]] PlayControls* playControls() const { return playControls_; }
 
     // If the view cannot be shown for this run, a message says why.
@@ -53,6 +51,7 @@ public:
     // Makes the view from its row, once. The caller places the result.
     [[nodiscard]] QWidget* makeView(const QString& key);
     [[nodiscard]] bool showsScene(const char* key) const { return qstrcmp(scene_->key, key) == 0; }
+    [[nodiscard]] bool showsSeveralRuns() const { return scene_->showsSeveralRuns; }
     [[nodiscard]] const SideColumn& sideColumn() const { return side_; }
     [[nodiscard]] static bool isSideView(const QString& key);
     // Unfolds or folds the inspector, where the side column is folded.
@@ -65,6 +64,8 @@ public:
     void setSceneTexts(const QString& key, Function<Headline()> sentence, Function<QString()> notice = {});
     void showSentence();
     void showNotice();
+    // Call this when a view has created or destroyed canvases.
+    void followCanvases();
     [[nodiscard]] bool sceneHasOwnSentence() const { return sceneTexts_.contains(scene_->key); }
 
 signals:
@@ -85,7 +86,6 @@ private:
     void makeTools();
     void followStudio();
     void followRun();
-    void followCanvases();
     void unfoldSmallGraph();
     [[nodiscard]] const Run* run() const;
     [[nodiscard]] bool isOffered(const QString& key) const;
@@ -107,7 +107,6 @@ private:
     WatchBody* body_ = nullptr;
     DagView* graph_ = nullptr;
     TimelineView* timeline_ = nullptr;
-    CompareView* comparison_ = nullptr;
     FailureActions* failures_ = nullptr;
     QAction *schedulerField_ = nullptr, *networkField_ = nullptr, *keep_ = nullptr, *why_ = nullptr, *cluster_ = nullptr;
 

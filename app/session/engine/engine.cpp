@@ -18,7 +18,6 @@ Engine::~Engine() {
     // Cancel all before joining any, so that leaving takes as long as the slowest job and not as their sum.
     for (BackgroundJob* job : awaited_) job->cancel();
     repeat_.cancel();
-    attack_.cancel();
 }
 
 Engine::Action Engine::failing(quint64 request, const Error& error) {
@@ -141,18 +140,6 @@ quint64 Engine::repeat(std::vector<FilePtr> files) {
 
 quint64 Engine::simulateBaseline(FilePtr file) {
     return simulateInTurn(baseline_, {std::move(file)}, WithFormulas::yes, &Engine::baselineSimulated);
-}
-
-quint64 Engine::attack(const AdversaryOrder& order) {
-    const quint64 request = ++last_;
-    attack_.compute([this, request, order](RunControl& control, const Post& post) -> Action {
-        const auto rise = [&](const AdversaryFindPtr& find) { post([this, request, find] { emit adversaryRose(request, find); }); };
-        const Result<AdversaryFindPtr> found = findWorst(order, control.progress, rise);
-        const QString wrong = found ? QString() : errorText(found.error());
-        const AdversaryFindPtr find = found ? *found : nullptr;
-        return [this, request, find, wrong] { emit adversaryEnded(request, find, wrong); };
-    });
-    return request;
 }
 
 void Engine::cancel() {

@@ -7,7 +7,6 @@
 
 #include <QObject>
 
-#include "app/features/studies/adversary_find.h"
 #include "app/session/engine/background_job.h"
 #include "app/session/engine/digest.h"
 #include "app/session/engine/open_files.h"
@@ -50,11 +49,6 @@ public:
     quint64 repeat(std::vector<FilePtr> files);
     // Simulates what the run on show is compared with: `baselineSimulated` follows.
     quint64 simulateBaseline(FilePtr file);
-    // Searches for the instance on which one scheduler does worst against another.
-    quint64 attack(const AdversaryOrder& order);
-    // The search ends with what was found so far.
-    void stopAttack() { attack_.stop(); }
-    [[nodiscard]] std::pair<quint64, quint64> attacked() const { return attack_.progress(); }  // instances tried, and in all
 
     // Kills a node of the real run under way; nothing when there is none.
     void failRealNode(NodeId node) { real_.send({ControlKind::failNode, node}); }
@@ -77,9 +71,6 @@ signals:
     void raced(quint64 request, int index, const loom::RunPtr& run, const loom::DigestPtr& digest, const QString& wrong);
     void repeated(quint64 request, int index, const loom::RunPtr& run, const loom::DigestPtr& digest, const QString& wrong);
     void baselineSimulated(quint64 request, int index, const loom::RunPtr& run, const loom::DigestPtr& digest, const QString& wrong);
-    // The ratio rose; and the end of the search, with null when nothing was found.
-    void adversaryRose(quint64 request, const loom::AdversaryFindPtr& find);
-    void adversaryEnded(quint64 request, const loom::AdversaryFindPtr& find, const QString& wrong);
     void cancelled();
     void busyChanged();
 
@@ -98,7 +89,7 @@ private:
     int drag_ = -1;
     std::shared_ptr<ImportCache> dragImports_;
     quint64 last_ = 0;
-    BackgroundJob load_, run_, real_, race_, baseline_, repeat_, attack_;
+    BackgroundJob load_, run_, real_, race_, baseline_, repeat_;
     const std::array<BackgroundJob*, 5> awaited_{&run_, &real_, &race_, &baseline_, &load_};  // these make the engine busy()
 };
 

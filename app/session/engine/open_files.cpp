@@ -8,22 +8,21 @@
 #include <QFileInfo>
 
 #include "app/session/document/file_place.h"
+#include "app/session/engine/session_hooks.h"
 #include "core/base/ranges.h"
-#include "core/features/jobs/logs/log_importer.h"
-#include "core/io/archive/run_file_open.h"
-#include "core/import/graph_edges.h"
-#include "core/import/importer.h"
+#include "core/extension/rows.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/files/runfile/run_file.h"
+#include "core/import/importer.h"
+#include "core/import/log_importer.h"
+#include "core/io/archive/run_file_open.h"
 #include "core/scenario/cluster/fold_cores.h"
+#include "core/scenario/editing/unfinished.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/named_files.h"
-#include "core/scenario/scheduler_choice.h"
-#include "core/scenario/editing/unfinished.h"
 #include "core/systems/system.h"
-#include "core/features/studies/tournament_file.h"
-#include "sim/features/planning/calibrate/past_replay.h"
 
 namespace loom {
 
@@ -61,16 +60,6 @@ Result<ScenarioFile> loadForEditing(const std::string& path) {
     return unfinished;
 }
 
-// The same file as the graph of a vertex job, if it is one.
-Result<ScenarioPtr> resolveAsGraph(ScenarioFile file, const std::string& path) {
-    const Result<std::string> content = readContent(path);
-    if (!content || !looksLikeGraphEdges(*content)) return failure("no edges of a graph");
-    const std::string name = QFileInfo(QString::fromStdString(path)).fileName().toStdString();
-    file.workload = Spec{"pagerank", {{"graph", name.find('.') == std::string::npos ? "./" + name : name}}};
-    useSystem(file, {firstSystemFor(JobFormKind::vertices)->entry.name, {}});
-    return resolveScenario(std::move(file));
-}
-
 // A log of jobs is replayed as most batch systems would, on a cluster of its own size. False if the workload is no such log.
 bool setUpForLog(ScenarioFile& file, bool hasPlatform, ImportCache& imports) {
     const auto* reference = std::get_if<FileReference>(&file.workload);
@@ -105,13 +94,13 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))
             opened.outside << QString::fromStdString(file);
     if (!scenario && opened.workload && !isLog && !read->system) {
-        if (Result<ScenarioPtr> graph = resolveAsGraph(*read, path)) {
-            *read = (*graph)->file;
-            scenario = std::move(graph);
+        if (ScenarioPtr other = firstAnswer(sessionHooks(), &SessionHooks::resolveOtherWorkload, *read, path)) {
+            *read = other->file;
+            scenario = std::move(other);
         }
     }
     if (scenario && isLog) {
-        scenario = underPolicyOfLog(*scenario);
+        if (ScenarioPtr fitted = firstAnswer(sessionHooks(), &SessionHooks::fitToRecord, *scenario)) scenario = std::move(fitted);
         read->scheduler = (*scenario)->file.scheduler;
     } else if (scenario && opened.workload && platform.isEmpty() &&
                ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
@@ -127,11 +116,10 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
     return Done{};
 }
 
-Status openTournament(const std::string& path, OpenedFiles& opened) {
-    Result<Tournament> tournament = loadTournament(path);
-    if (!tournament) return tournament.error();
-    opened.tournament = std::make_shared<const Tournament>(std::move(*tournament));
-    return Done{};
+Status openByContent(const std::string& path, const QString& platform, OpenedFiles& opened) {
+    if (looksLikeRun(path)) return openRun(path, opened);
+    const std::optional<Status> own = firstAnswer(sessionHooks(), &SessionHooks::readOwnFile, path, opened);
+    return own ? *own : openScenario(path, platform, opened);
 }
 
 }  // namespace
@@ -160,10 +148,7 @@ Result<OpenedFiles> openFiles(const QStringList& paths) {
         opened.platform = platform;
         return opened;
     }
-    const std::string name = opened.path.toStdString();
-    const Status read = looksLikeRun(name)       ? openRun(name, opened)
-                        : isTournamentFile(name) ? openTournament(name, opened)
-                                                 : openScenario(name, platform, opened);
+    const Status read = openByContent(opened.path.toStdString(), platform, opened);
     if (!read) return read.error();
     if (!platform.isEmpty() && opened.platform.isEmpty()) opened.ignored << platform;
     return opened;

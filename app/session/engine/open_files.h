@@ -8,11 +8,12 @@
 #include <QStringList>
 
 #include "app/session/engine/digest.h"
+#include "core/base/function.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
 
-struct Tournament;
+class Studio;
 
 using FilePtr = std::shared_ptr<const ScenarioFile>;
 
@@ -28,7 +29,7 @@ struct OpenedFiles {
     QString platform;     // alone, or the one the workload was put on
     QByteArray mark = {};  // contentMark() of `path` as it was read; empty for a workload, which is never saved over
     QStringList ignored;  // files that have no place beside the others
-    std::shared_ptr<const Tournament> tournament{};  // in place of all three: what stands at `path`
+    Function<void(Studio&)> show{};  // in place of all three: shows a feature's own file, on the GUI thread
     QStringList outside{};  // files that a scenario reads outside its own folder
     QDateTime began{};      // taken before the first file was read
 };

@@ -1,8 +1,10 @@
 #include "app/session/engine/real_answer.h"
 
+#include "app/session/engine/session_hooks.h"
 #include "app/text/job_traits.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
+#include "core/extension/rows.h"
 #include "sim/real/real_scenario.h"
 
 namespace loom {
@@ -57,7 +59,7 @@ AnswersOverview overviewOf(const Run& simulated, const RunPtr& savedReal, const 
         overview.modelled = modelledAnswers(simulated);
     if (progress.cancelled()) return overview;
     if (const Result<RealScenario> real = realScenario(*simulated.scenario); !real) overview.refusal = real.error();
-    overview.past = compareWithPast(simulated);
+    overview.againstRecord = firstAnswer(sessionHooks(), &SessionHooks::compareWithRecord, simulated);
     if (savedReal) overview.saved = finishedAnswer({}, sameJobOfSaved(savedReal, progress));
     return overview;
 }

@@ -11,7 +11,6 @@
 #include "core/base/function.h"
 #include "sim/real/kernels/image_feed.h"
 #include "sim/real/same_job.h"
-#include "sim/features/planning/calibrate/past_replay.h"
 
 namespace loom {
 
@@ -35,7 +34,7 @@ struct AnswersOverview {
     std::optional<ThreeAnswers> modelled{};  // on the scenario's own cluster
     std::optional<Error> refusal{};          // why no kernel can run it
     RealAnswerPtr saved{};
-    std::optional<PastComparison> past{};  // of a log of jobs
+    QString againstRecord{};  // from SessionHooks::compareWithRecord
 };
 // Any thread. `savedReal` is a real run that was read from a file, or null.
 AnswersOverview overviewOf(const Run& simulated, const RunPtr& savedReal, const Progress& progress);

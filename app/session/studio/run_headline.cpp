@@ -11,18 +11,12 @@
 #include "app/session/studio/change_explainer.h"
 #include "app/session/studio/change_phrases.h"
 #include "app/session/studio/studio.h"
-#include "app/state/run_figure.h"
 #include "app/text/headline.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
-#include "core/base/money_text.h"
-#include "core/base/ranges.h"
-#include "core/base/stable_sort.h"
-#include "core/features/storage/storage.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scheduler_choice.h"
@@ -112,7 +106,7 @@ public:
         const QString nodes = tr("%Ln node(s)", nullptr, computingNodeCount(*scenario_.platform)), end = briefSeconds(end_);
         const QString detail = joinedSentences({sentences(faults({})), workloads()});
         if (!hasTasks()) {
-            if (scenario_.part<StorageLayout>() && scenario_.file.programs.empty())
+            if (scenario_.hasStore && scenario_.file.programs.empty())
                 return {tr("The store ran for %1 on a cluster of %2.").arg(end, nodes), detail};
             const int count = scenario_.population ? static_cast<int>(scenario_.population->processes.size()) : 0;
             if (count == 0) return {tr("The scenario has no tasks yet.")};
@@ -192,11 +186,10 @@ public:
         if (!digest_.failures) return headline;
         const FailureLedger& ledger = *digest_.failures;
         QStringList harm;
-        if (!ledger.lostFiles.empty()) {
-            const bool madeAgain = ranges::all_of(ledger.lostFiles, &LostFile::madeAgain);
+        if (ledger.dataLostAt) {
             const QString blocks = tr("%Ln block(s)", nullptr, static_cast<int>(ledger.lostBlocks));
-            harm << (madeAgain ? tr("Data was lost at %1 and recomputed: %2 (%3).") : tr("Data was lost at %1: %2 (%3)."))
-                        .arg(briefSeconds(ledger.lostFiles.front().at.seconds()), blocks,
+            harm << (ledger.dataMadeAgain ? tr("Data was lost at %1 and recomputed: %2 (%3).") : tr("Data was lost at %1: %2 (%3)."))
+                        .arg(briefSeconds(ledger.dataLostAt->seconds()), blocks,
                              quantityText(ledger.lostBytes, Dimension::bytes));
         }
         if (dropped() > 0) harm << tr("Dropped tasks: %1 of %2.").arg(countText(dropped()), countText(ledger.fates.tasks));
@@ -307,21 +300,6 @@ private:
     double end_;  // s
 };
 
-// Empty unless all of the runs state an accuracy and a cost.
-QString bestByAccuracyAndCost(const Comparison& comparison, const std::vector<const CompareSide*>& sides) {
-    const auto accuracyOf = [](const CompareSide* side) { return systemFigureOf(*side->run, "accuracy"); };
-    const auto costOf = [](const CompareSide* side) { return systemFigureOf(*side->run, "cost"); };
-    if (!ranges::all_of(sides, [&](const CompareSide* side) { return accuracyOf(side) && costOf(side); })) return {};
-    const auto say = [&](const QString& form, const CompareSide* side) {
-        const auto place =
-            ranges::find(comparison.sides(), side, [](const auto& each) { return each.get(); }) - comparison.sides().begin();
-        return form.arg(Comparison::letterOf(static_cast<std::size_t>(place)), percentText(100 * *accuracyOf(side)),
-                        toQString(formatMoney(*costOf(side), side->run->scenario->system->currency)));
-    };
-    return joinedSentences({say(RunHeadline::tr("Most accurate: %1, %2 for %3."), std::ranges::max(sides, {}, accuracyOf)),
-                            say(RunHeadline::tr("Cheapest: %1, %2 for %3."), std::ranges::min(sides, {}, costOf))});
-}
-
 }  // namespace
 
 Headline runHeadline(Studio& studio) {
@@ -329,7 +307,7 @@ Headline runHeadline(Studio& studio) {
     if (studio.document().empty())
         return {busy ? RunHeadline::tr("Opening…") : RunHeadline::tr("Open a scenario or an example to watch it run.")};
     if (const ScenarioFile& file = *studio.document().effective();
-        studio.document().problem() && !studio.view().run() && hasNoTasks(file) && file.programs.empty() && !file.of<Storage>().use)
+        studio.document().problem() && !studio.view().run() && hasNoTasks(file) && !runsWithoutTasks(file))
         return {RunHeadline::tr("The scenario has no tasks yet."), RunHeadline::tr("Draw them under Build › Workflow.")};
     if (const std::optional<Error>& problem = studio.document().problem())
         return {studio.view().run() ? RunHeadline::tr("This is the last valid run; it does not show the current scenario.")
@@ -353,39 +331,6 @@ Headline runHeadline(Studio& studio) {
     return shown.ledByHarm(shown.against(RunHeadline(*baseline, *baselineDigest), baselineName,
                                          changePhrases(*entry, *baseline, listedBaseline),
                                          messageText(studio.part<ChangeExplainer>().reason().sentence)));
-}
-
-Headline comparisonHeadline(const Comparison& comparison) {
-    const auto& sides = comparison.sides();
-    if (sides.empty()) return {RunHeadline::tr("Open a scenario to compare runs of it.")};
-    const auto there = ranges::count_if(sides, [](const auto& side) { return side->run || !side->wrong.isEmpty(); });
-    if (there < std::ssize(sides)) return {RunHeadline::tr("Simulating: %1 of %2 runs are done…").arg(there).arg(sides.size())};
-    std::vector<const CompareSide*> ended;
-    for (const auto& side : sides)
-        if (side->seconds() > 0) ended.push_back(side.get());
-    QStringList refusing;
-    for (const auto& side : sides)
-        if (side->isRefused()) refusing << toQString(systemOfChoice(side->scheduler).name);
-    const QString refused = refusing.isEmpty() ? QString() : RunHeadline::tr("Cannot run this job: %1.").arg(listed(refusing));
-    if (ended.empty()) return {RunHeadline::tr("None of these runs ends."), refused};
-    stableSort(ended, {}, &CompareSide::seconds);
-    const CompareSide &best = *ended.front(), &worst = *ended.back();
-    const QString shortest = briefSeconds(best.seconds(), worst.seconds()),
-                  longest = briefSeconds(worst.seconds(), best.seconds());
-    const QString winner = comparison.nameOf(best), loser = comparison.nameOf(worst);
-    if (ended.size() == 1) return {RunHeadline::tr("Only %1 ends, at %2.").arg(winner, shortest), refused};
-    const auto unfinished = static_cast<int>(std::ssize(sides) - std::ssize(ended) - refusing.size());
-    const QString detail =
-        joinedSentences({unfinished == 0 ? QString() : RunHeadline::tr("%n run(s) did not end.", nullptr, unfinished), refused});
-    const auto ties = ranges::count(ended, best.seconds(), &CompareSide::seconds);
-    if (ties == std::ssize(ended)) return {RunHeadline::tr("%1 runs end at the same time, %2.").arg(ties).arg(shortest), detail};
-    const QString first = ties == 1 ? RunHeadline::tr("%1 ends first, at %2.").arg(winner, shortest)
-                                    : RunHeadline::tr("%1 runs tie for first, at %2.").arg(ties).arg(shortest);
-    if (const QString tradeOff = bestByAccuracyAndCost(comparison, ended); !tradeOff.isEmpty())
-        return {tradeOff, joinedSentences({first, detail})};
-    const QString last =
-        ended.size() == 2 ? RunHeadline::tr("%1 takes %2 (%3).") : RunHeadline::tr("The slowest, %1, takes %2 (%3).");
-    return {joinedSentences({first, last.arg(loser, longest, changeText(worst.seconds(), best.seconds()))}), detail};
 }
 
 }  // namespace loom

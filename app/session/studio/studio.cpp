@@ -16,7 +16,6 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"
-#include "core/features/studies/tournament.h"
 
 namespace loom {
 
@@ -36,12 +35,12 @@ Studio::Studio(QObject* parent)
     : QObject(parent),
       playback_(&view_),
       network_(&view_, &engine_),
-      comparison_(&view_, &document_, &runs_, &engine_),
       display_(view_, runs_, playback_, engine_),
       runner_(document_, runs_, view_, playback_, engine_, script_, display_),
       real_(document_, runs_, view_, engine_, display_),
       faults_(document_, runs_, view_, runner_, display_),
       loader_(document_, engine_) {
+    connect(&document_, &Document::modelChanged, this, &Studio::aboutToFollowDocument);
     recent_ = std::make_unique<RecentFiles>(this);
     connect(&display_, &RunDisplay::answersChanged, this, &Studio::answersChanged);
     connect(&display_, &RunDisplay::digestChanged, this, &Studio::digestChanged);
@@ -89,7 +88,7 @@ Studio::~Studio() {
 bool Studio::mayReplace() const { return document_.empty() || !mayReplace_ || mayReplace_(); }
 
 void Studio::forgetDocument(bool fresh) {
-    comparison_.clear();
+    emit aboutToReplace();
     runs_.clear();
     real_.stop();
     faults_.endDrag();
@@ -183,11 +182,8 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
     if (!loader_.isNewest(request)) return;
     const FileLoader::Purpose purpose = loader_.purpose();
     if (purpose == FileLoader::Purpose::compare) return takeForComparison(*files);
-    if (files->tournament) {
-        if (document_.empty()) adopt(FilePtr(files->tournament, &files->tournament->question.workflows.front()), {});
-        openedTournament_ = files;
-        emit tournamentOpened();
-        emit viewWanted(QStringLiteral("tournament"));
+    if (files->show) {
+        files->show(*this);
     } else if (files->path.isEmpty()) {
         if (document_.empty()) adopt(plainExample(), {});
         usePlatform(files->platform);
@@ -238,7 +234,7 @@ void Studio::takeForComparison(const OpenedFiles& files) {
     entry.digest = files.digest;
     const int serial = runs_.addBeside(std::move(entry));
     display_.compareWith(serial);
-    if (comparison_.active()) comparison_.add(serial);
+    emit baselineOpened(serial);
 }
 
 void Studio::usePlatform(const QString& path) {

@@ -15,7 +15,6 @@
 #include "app/session/document/document.h"
 #include "app/session/engine/engine.h"
 #include "app/session/engine/network_watch.h"
-#include "app/session/workspace/comparison.h"
 #include "app/session/workspace/run_list.h"
 #include "app/session/workspace/script_file.h"
 #include "app/session/workspace/workspace.h"
@@ -47,7 +46,6 @@ public:
     [[nodiscard]] Playback& playback() { return playback_; }
     [[nodiscard]] Engine& engine() { return engine_; }
     [[nodiscard]] NetworkWatch& network() { return network_; }
-    [[nodiscard]] Comparison& comparison() { return comparison_; }
     [[nodiscard]] ScriptFile& script() { return script_; }
     // The node program that is being edited; script() is the scheduler.
     [[nodiscard]] ScriptFile& programScript() { return programScript_; }
@@ -65,8 +63,6 @@ public:
         }
         return static_cast<Part&>(*kept);
     }
-    // The tournament file that was opened last, once; then null.
-    [[nodiscard]] OpenedFilesPtr takeTournament() { return std::exchange(openedTournament_, {}); }
     // Shows `file` in Watch: as one undoable edit where it is a variant `of` original(), else as a new document.
     void showVariant(const FilePtr& file, const FilePtr& of, const QString& title);
     // The document's effective file; while that is such a variant, what it was made of. Null without a document.
@@ -121,7 +117,7 @@ public:
     void injectFault(const FaultRequest& request);
     // The run on show becomes the ghost of one under this scheduler. What is wrong comes as `failed`.
     void tryScheduler(const QString& text);
-    // Reads a saved run in the background, adds it to the list and to an active comparison, and makes it the ghost.
+    // Reads a saved run in the background, adds it to the list, and makes it the ghost.
     void compareWithFile(const QString& path);
     // Back to a run and its inputs.
     void showRun(int serial);
@@ -136,7 +132,12 @@ signals:
     // Asks the window for a view of app/frame/view_table.cpp.
     void viewWanted(const QString& key);
     void platformOpened(const QString& path);
-    void tournamentOpened();
+    // The runs are about to be dropped, because another document follows.
+    void aboutToReplace();
+    // The document has changed, and the view still shows the former run.
+    void aboutToFollowDocument();
+    // compareWithFile() has added this run.
+    void baselineOpened(int serial);
     // What was opened is a workload of others, not a scenario.
     void imported();
     void ambiguous(const QString& path);
@@ -162,7 +163,6 @@ private:
     Playback playback_;
     Engine engine_;
     NetworkWatch network_;
-    Comparison comparison_;
     ScriptFile script_, programScript_;
     RunDisplay display_;
     DocumentRunner runner_;
@@ -173,7 +173,6 @@ private:
 
     bool cameOfARun_ = false;
     Function<bool()> mayReplace_;
-    OpenedFilesPtr openedTournament_;
     // These use the studio as the window does, so they go first.
     std::unique_ptr<RecentFiles> recent_;
     std::map<std::string_view, std::unique_ptr<QObject>> parts_;  // by class name

@@ -6,7 +6,7 @@
 #include <QtTest>
 
 #include "app/features/studies/adversary_dialog.h"
-#include "app/views/charts/climb_chart.h"
+#include "app/features/studies/climb_chart.h"
 #include "tests/app/support/network_studio.h"
 #include "tests/app/support/qt_test.h"
 
@@ -115,7 +115,7 @@ private slots:
     void closingEndsTheSearch() {
         start(1'000'000);
         dialog_.reset();
-        QVERIFY(QTest::qWaitFor([&] { return studio_->engine().attacked().second == 0; }, 20'000));
+        QVERIFY(QTest::qWaitFor([&] { return studio_->part<AdversaryJob>().progress().second == 0; }, 20'000));
     }
 };
 

@@ -3,6 +3,7 @@
 #include <QSlider>
 #include <QtTest>
 
+#include "app/features/studies/compare/comparison.h"
 #include "app/session/workspace/workspace_file.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/dag_view.h"
@@ -160,8 +161,8 @@ private slots:
         QCOMPARE(studio.digest()->workloads[0].coreSeconds, 64.0);
         QCOMPARE(studio.digest()->workloads[1].coreSeconds, 16.0);
         window.showView("compare");
-        QTRY_VERIFY(studio.comparison().idle());
-        for (const auto& side : studio.comparison().sides())
+        QTRY_VERIFY(studio.part<Comparison>().idle());
+        for (const auto& side : studio.part<Comparison>().sides())
             for (const WorkloadFigures& each : side->digest->workloads) QCOMPARE(each.scheduler, side->scheduler.text());
         const QTemporaryDir folder;
         QVERIFY(WorkspaceWriter(folder.path()).write(studio.workspace()).ok());

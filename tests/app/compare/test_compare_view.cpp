@@ -12,10 +12,11 @@
 #include <QToolButton>
 #include <QtTest>
 
+#include "app/features/studies/compare/compare_view.h"
+#include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/compare/difference_strip.h"
+#include "app/features/studies/compare/pane_legend.h"
 #include "app/frame/controls.h"
-#include "app/views/compare/compare_view.h"
-#include "app/views/compare/difference_strip.h"
-#include "app/views/compare/pane_legend.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/main_window.h"
@@ -30,7 +31,7 @@ class TestCompareView : public QObject {
     std::unique_ptr<MainWindow> window_;
 
     Studio& studio() { return window_->studio(); }
-    Comparison& comparison() { return studio().comparison(); }
+    Comparison& comparison() { return studio().part<Comparison>(); }
     template <class Widget>
     Widget* child(const char* name) {
         return window_->findChild<Widget*>(QLatin1String(name));
@@ -319,7 +320,7 @@ private slots:
         Studio own;
         CompareView empty(&own);
         empty.show();
-        own.comparison().setActive(true);
+        own.part<Comparison>().setActive(true);
         auto* sentence = empty.findChild<QLabel*>(QStringLiteral("compareEmpty"));
         QVERIFY(sentence->isVisible() && sentence->text().contains(QStringLiteral("Ctrl+O")));
         QVERIFY(empty.findChild<TimelineView*>() == nullptr);

@@ -3,8 +3,9 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "app/session/engine/difference.h"
-#include "app/session/engine/ratios.h"
+#include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/compare/difference.h"
+#include "app/features/studies/compare/ratios.h"
 #include "app/state/view_link.h"
 #include "core/files/runfile/run_file.h"
 #include "sim/session/session.h"
@@ -37,7 +38,7 @@ class TestComparison : public QObject {
     Q_OBJECT
 
     std::unique_ptr<Studio> studio_;
-    Comparison& comparison() { return studio_->comparison(); }
+    Comparison& comparison() { return studio_->part<Comparison>(); }
     bool waitForRuns() {
         return QTest::qWaitFor([&] { return comparison().idle() && !studio_->engine().busy(); }, 20'000);
     }

@@ -13,6 +13,7 @@
 #include <QTableView>
 #include <QTreeWidget>
 
+#include "app/features/studies/compare/comparison.h"
 #include "app/session/engine/exports.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/task_groups.h"
@@ -120,7 +121,7 @@ private slots:
         QVERIFY(choose("Task graph"));
         QCOMPARE(repeat("graph.pdf"), QString());
         QVERIFY(choose("Comparison"));
-        studio().comparison().add(0);
+        studio().part<Comparison>().add(0);
         QCOMPARE(repeat("panes.png"), QString());
     }
 

@@ -7,14 +7,15 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "app/features/editor/edits/references.h"
+#include "app/features/studies/compare/compared_runs.h"
+#include "app/features/studies/compare/comparison.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/document/scenario_numbers.h"
-#include "app/features/editor/edits/references.h"
 #include "app/session/engine/open_files.h"
 #include "app/text/job_messages.h"
 #include "app/views/canvas/clock_ticks.h"
 #include "app/views/canvas/task_groups.h"
-#include "app/views/compare/compared_runs.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/fault_marks.h"
 #include "tests/app/support/qt_test.h"
@@ -174,7 +175,7 @@ private slots:
         QVERIFY(openMorning());
         window_->showView("compare");
         LOOM_TRY_CONTAINS(window_->label("compareTitleA"), "mean wait 60.6 min");
-        Comparison& comparison = studio().comparison();
+        Comparison& comparison = studio().part<Comparison>();
         QCOMPARE(comparison.sides().at(1)->scheduler.name, "fcfs");
         QCOMPARE(ComparedRuns::table(comparison).cell(0, 2).text, "2.58 h");
         comparison.add(-1);

@@ -1,5 +1,6 @@
 // The lesson player, by clicks and keys at 1280 x 720.
 #include "app/features/lessons/course/catalogue/catalogue.h"
+#include "app/features/lessons/page/lesson_commands.h"
 #include "app/style/theme.h"
 #include "tests/app/lesson/lesson_student.h"
 #include "tests/app/lesson/shop_lesson.h"
@@ -19,7 +20,7 @@ class TestLessonPlayer : public LessonStudent {
     }
 
     bool beginAt(const char* lesson, LessonPlace place) {
-        window_->parts().lessons.open(toQString(*findLesson(lesson)), &place);
+        window_->findChild<LessonCommands*>()->open(toQString(*findLesson(lesson)), &place);
         settle();
         return player().stop() != nullptr;
     }
@@ -119,7 +120,7 @@ private slots:
             QVERIFY(begin(write(moment + ".md", shopWith("show: timeline", view).replace("label: Two", crash))));
             inSight("scheduleCanvas")->setFocus();
             press("F2 X Right Right End Right S Z Ctrl+E Ctrl+S Ctrl+Shift+C Ctrl+R");
-            QVERIFY(window_->inLesson() && window_->findChildren<QDialog*>().isEmpty());
+            QVERIFY(window_->onStandalonePage() && window_->findChildren<QDialog*>().isEmpty());
             player().stage().studio().injectFault({NodeId(1), Time::zero()});
             window_->runCommand("copyLessonRun");
             settle();
@@ -155,7 +156,7 @@ private slots:
         QVERIFY(activate());
         answer("9");
         hit("copyLessonRunButton");
-        QVERIFY(!window_->inLesson() && waitForRun() && studio().view().end() == Time::fromSeconds(14));
+        QVERIFY(!window_->onStandalonePage() && waitForRun() && studio().view().end() == Time::fromSeconds(14));
         window_->runCommand("backToLesson");
         QVERIFY(words().contains("It took 14 s"));
     }
@@ -169,7 +170,7 @@ private slots:
             press("Return");
         }
         press("Ctrl+A Del Backspace Esc");
-        QVERIFY(window_->inLesson() && window_->menuWidget()->isVisible());
+        QVERIFY(window_->onStandalonePage() && window_->menuWidget()->isVisible());
         QVERIFY(words().contains("5 hands") && player().guess().hands.size() == 7);
         picture();
         press("Space");
@@ -224,13 +225,13 @@ private slots:
             hit("lessonControl/scheduler");
             QVERIFY(QApplication::activePopupWidget() != nullptr);
             press(keys);
-            QVERIFY2(QApplication::activePopupWidget() == nullptr && window_->inLesson(), keys);
+            QVERIFY2(QApplication::activePopupWidget() == nullptr && window_->onStandalonePage(), keys);
             QVERIFY2(!player().helpOffered() && !player().countsHands(), keys);
             QVERIFY(activate());
         }
         QCOMPARE(inSight<QComboBox>("lessonControl/scheduler")->currentText(), "fifo");
         press("Esc");
-        QVERIFY(!window_->inLesson());
+        QVERIFY(!window_->onStandalonePage());
     }
 
     void theVerdictOnAPuzzleIsOfItsPresentSettings() {
@@ -272,7 +273,7 @@ private slots:
         hit("lessonShowMe");
         QVERIFY(words().contains("The moral") && words().contains("Time to finish: 11 s"));
         press("Esc Ctrl+3");
-        QVERIFY(!window_->inLesson() && document().model() == own && document().modified());
+        QVERIFY(!window_->onStandalonePage() && document().model() == own && document().modified());
         press("Ctrl+Z");
         QVERIFY(!document().modified());
     }

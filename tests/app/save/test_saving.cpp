@@ -1,9 +1,10 @@
 // Saving by real keys and clicks: where it goes, what it asks, and what it never touches.
 #include <QPlainTextEdit>
 
+#include "app/features/editor/editor_commands.h"
+#include "app/features/editor/script/script_panel.h"
 #include "app/session/document/examples.h"
 #include "app/session/document/file_place.h"
-#include "app/features/editor/script/script_panel.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
@@ -174,7 +175,7 @@ private slots:
     void aScriptIsSavedByTheSameRules() {
         window_->showView("script");
         auto* edit = child<QPlainTextEdit>("scriptEdit");
-        auto* panel = &window_->parts().navigator.scriptPanel();
+        auto* panel = &scriptPanelOf(window_->parts().navigator);
         panel->startFrom(QStringLiteral("fifo"));
         const QString taken = write(QStringLiteral("taken.lua"), "-- mine\n");
         DialogAnswers answers;

@@ -17,10 +17,12 @@
 #include <QToolButton>
 #include <QtTest>
 
+#include "app/features/editor/editor_commands.h"
 #include "app/features/editor/script/code_edit.h"
 #include "app/features/editor/script/json_edit.h"
 #include "app/features/editor/script/lua_highlighter.h"
 #include "app/features/editor/script/script_panel.h"
+#include "app/features/studies/compare/comparison.h"
 #include "app/window/main_window.h"
 #include "tests/app/support/contended_window.h"
 #include "tests/app/support/qt_test.h"
@@ -91,12 +93,12 @@ private slots:
         QTest::keyClick(edit(), Qt::Key_S, Qt::ControlModifier);
         QVERIFY(waitForRun(example));
         QTest::mouseClick(lesson->findChild<QPushButton*>(QStringLiteral("lessonCompare")), Qt::LeftButton);
-        QVERIFY(QTest::qWaitFor([&] { return studio().comparison().idle() && window_->ready(); }, 20'000));
-        const auto& sides = studio().comparison().sides();
+        QVERIFY(QTest::qWaitFor([&] { return studio().part<Comparison>().idle() && window_->ready(); }, 20'000));
+        const auto& sides = studio().part<Comparison>().sides();
         QVERIFY(QString::fromStdString(sides[0]->scheduler.name).endsWith(QStringLiteral("my-heft.lua")));
         QCOMPARE(sides[1]->scheduler.name, std::string("heft"));
         QCOMPARE(fingerprint(*sides[0]->run->trace), fingerprint(*sides[1]->run->trace));
-        QVERIFY(studio().comparison().diff().difference()->partings.empty());
+        QVERIFY(studio().part<Comparison>().diff().difference()->partings.empty());
     }
 
     // Every call the lesson lists stands in the reference of scripts, and the other way round.
@@ -234,7 +236,7 @@ private slots:
         write("kept.lua", QStringLiteral("-- one\n"));
         edit()->setFocus();
         QTest::keyClicks(edit(), QStringLiteral("x"));
-        auto* panel = &window_->parts().navigator.scriptPanel();
+        auto* panel = &scriptPanelOf(window_->parts().navigator);
         answer(QMessageBox::Cancel);
         QVERIFY(!panel->mayDiscard());
         QVERIFY(script().modified());

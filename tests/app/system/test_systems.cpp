@@ -2,6 +2,8 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/features/editor/drawing/diagram_canvas.h"
+#include "app/features/studies/compare/comparison.h"
 #include "app/features/systems/system_cells.h"
 #include "app/features/systems/system_curves.h"
 #include "app/models/event_log_model.h"
@@ -11,7 +13,6 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/dag/dag_view.h"
-#include "app/features/editor/drawing/diagram_canvas.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/systems/system_figures.h"
@@ -292,7 +293,7 @@ private slots:
     void allSystemsStandSideBySide() {
         QVERIFY(open("spark"));
         window_->showView("compare");
-        Comparison& comparison = studio().comparison();
+        Comparison& comparison = studio().part<Comparison>();
         QTRY_VERIFY(comparison.idle());
         QCOMPARE(comparison.sides().size(), kSystemsOfTasks.size());
         for (const auto& side : comparison.sides()) QCOMPARE(side->isRefused(), side->scheduler.name == "system pregel");

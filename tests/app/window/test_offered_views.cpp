@@ -3,11 +3,12 @@
 #include <QMenu>
 #include <QTextBrowser>
 
+#include "app/features/formats/export_items.h"
 #include "app/features/lessons/course/format/lesson.h"
+#include "app/features/lessons/lesson_hooks.h"
 #include "app/frame/feature.h"
 #include "app/pages/watch/scenes.h"
 #include "app/pages/watch/side_column.h"
-#include "app/features/formats/export_items.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 
@@ -165,7 +166,7 @@ private slots:
         // A pane of the lesson draws these itself.
         QStringList shown{"timeline", "programs", "compare", "replicas"}, named;
         for (const Feature& feature : features()) {
-            for (const LessonViewInfo& view : feature.lessonViews) {
+            for (const LessonViewInfo& view : feature.of<LessonHooks>().views) {
                 QVERIFY2(view.make != nullptr || findView(view.key)->make != nullptr, view.key);
                 shown << view.key;
             }

@@ -1,8 +1,8 @@
 // The scene Overview at 1280x720: what a new user does first.
 #include <QLabel>
 
-#include "app/features/overview/real_run_panel.h"
-#include "app/features/overview/throughput_chart.h"
+#include "app/pages/overview/real_run_panel.h"
+#include "app/pages/overview/throughput_chart.h"
 #include "app/session/document/examples.h"
 #include "app/features/planning/planned_run.h"
 #include "app/style/theme.h"
@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(document().undoStack().count(), 2);
         QTRY_VERIFY(!child<QPushButton>("reasonLesson")->visibleRegion().isEmpty());
         click("reasonLesson");
-        QTRY_VERIFY(window_->inLesson());
+        QTRY_VERIFY(window_->onStandalonePage());
     }
 
     void aLargeRunGetsItsReasonLaterAndNoOverview() {

@@ -6,24 +6,46 @@
 #include <QFileInfo>
 #include <QInputDialog>
 #include <QMenu>
+#include <QMenuBar>
 #include <QMessageBox>
 
+#include "app/features/editor/editor_commands.h"
+#include "app/features/editor/script/script_panel.h"
 #include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
-#include "app/session/document/file_place.h"
-#include "app/session/engine/exports.h"
+#include "app/features/lessons/page/lesson_cards.h"
+#include "app/features/lessons/page/lesson_dialog.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/features/studies/compare/comparison.h"
+#include "app/session/document/examples.h"
+#include "app/session/document/file_place.h"
+#include "app/session/engine/exports.h"
 #include "app/session/studio/recent_files.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
-#include "app/features/formats/export_items.h"
 #include "app/views/save/save_dialog.h"
+#include "app/views/search/search_popup.h"
+#include "app/window/command_search.h"
+#include "app/window/file_opener.h"
+#include "app/window/picture.h"
+#include "app/window/window_menus.h"
 #include "core/base/file.h"
 #include "core/base/function.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 
 namespace {
+
+// Markdown with a lesson's head or one of its scenarios, however faulty. Other Markdown is left to the importers.
+bool isLessonFile(const QString& path) {
+    if (!path.endsWith(QLatin1String(".md"), Qt::CaseInsensitive)) return false;
+    const Result<std::string> bytes = lessonBytes(path.toStdString());
+    if (!bytes) return false;
+    const LessonDraft draft = draftLesson(*bytes, path.toStdString());
+    return !draft.lesson.headLines.empty() || !draft.lesson.scenarios.empty() || !draft.broken.empty();
+}
 
 void confirmInLesson(QWidget* window, const QString& title, const QString& text, const Function<void()>& action) {
     auto* question = new QMessageBox(QMessageBox::Question, title, text, QMessageBox::Yes | QMessageBox::Cancel, window);
@@ -38,15 +60,16 @@ void confirmInLesson(QWidget* window, const QString& title, const QString& text,
 
 }  // namespace
 
-LessonCommands::LessonCommands(const Navigator& navigator, Remember remember)
-    : navigator_(navigator), studio_(navigator.studio()), player_(studio_.part<LessonPlayer>()) {
+LessonCommands::LessonCommands(const Navigator& navigator, FileOpener& opener, Remember remember)
+    : WindowExtension(navigator), opener_(opener), player_(studio_.part<LessonPlayer>()) {
     if (remember == Remember::yes) player_.progress().persist();
     connect(&player_, &LessonPlayer::message, &navigator.messages(), &MessageBar::say);
     connect(&player_, &LessonPlayer::stopChanged, this, [this] {
-        if (navigator_.inLesson()) navigator_.messages().hide();
+        if (inLesson()) navigator_.messages().hide();
+        emit changed();
     });
     connect(&studio_, &Studio::opened, this, [this] {
-        if (navigator_.inLesson()) navigator_.showView("watch");
+        if (inLesson()) navigator_.showView("watch");
     });
 }
 
@@ -55,6 +78,33 @@ void LessonCommands::open(const QString& path, const LessonPlace* place) {
     player_.open(path, place != nullptr ? std::optional(*place) : std::nullopt);
     if (QFileInfo::exists(path)) studio_.recent().add(path);
     navigator_.showView("lesson");
+}
+
+bool LessonCommands::inLesson() const { return &navigator_.pages().current() == findView("lesson"); }
+
+bool LessonCommands::openFiles(const QStringList& paths) {
+    if (!isLessonFile(paths.first())) return false;
+    open(paths.first());
+    return true;
+}
+
+void LessonCommands::followLanguage(const QString& code) { player_.followLanguage(code); }
+
+QStringList LessonCommands::prepareRestart() {
+    player_.progress().flush();
+    return inLesson() && player_.stop() ? QStringList{"--lesson", player_.path()} : QStringList();
+}
+
+QString LessonCommands::pose(const PictureOrder& order) {
+    if (!inLesson()) return {};
+    if (!player_.problem().isEmpty()) return player_.problem();
+    player_.stage().studio().playback().setPlaying(false);
+    if (order.at)
+        player_.stage().studio().view().setCursor(Time::fromSeconds(*order.at));
+    else if (player_.stop()->reveal)
+        player_.stage().finish();
+    player_.stage().select(order.select.toStdString());
+    return {};
 }
 
 void LessonCommands::openDialog() {
@@ -68,14 +118,54 @@ QString LessonCommands::lessonFolder() {
     return path.isEmpty() || isShippedLesson(path.toStdString()) ? QString() : QFileInfo(path).absolutePath();
 }
 
-void LessonCommands::fillMenu(ActionSet& actions, QMenu* menu) {
+void LessonCommands::showSchedulerGuide() {
+    if (raiseDialog<LessonDialog>()) return;
+    auto* dialog = new LessonDialog(navigator_.window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &LessonDialog::exampleRequested, dialog, [this] {
+        for (const QString& path : exampleFiles())
+            if (exampleName(path).endsWith(QLatin1String("write-your-own"))) opener_.openPaths({path});
+        navigator_.showView("script");
+    });
+    connect(dialog, &LessonDialog::copyRequested, dialog, [this] {
+        navigator_.showView("script");
+        scriptPanelOf(navigator_).startFrom(QStringLiteral("heft"));
+    });
+    connect(dialog, &LessonDialog::comparisonRequested, dialog, [this] {
+        navigator_.showView("compare");
+        Comparison& comparison = studio_.part<Comparison>();
+        if (comparison.sides().empty()) return;
+        QString error;
+        const QString own = toQString(choicesInUse(*studio_.document().model().file).front().text());
+        if (!comparison.setScheduler(0, own, &error) || !comparison.setScheduler(1, QStringLiteral("heft"), &error))
+            navigator_.say(error);
+    });
+    dialog->show();
+}
+
+void LessonCommands::addSearchCommands(std::vector<SearchCommand>& commands) {
+    for (const CourseEntry& entry : suggestedLessons(shownCourse(), player_.progress())) {
+        const LessonCard lesson(entry, player_.progress());
+        commands.push_back(
+            {CommandSearch::tr("Lesson %1").arg(lesson.title), lesson.conceptName, lesson.path, [this, path = lesson.path] { opener_.openPaths({path}); }});
+    }
+}
+
+void LessonCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* menu) {
+    if (section == MenuSection::open) menus.add(menu, "openLesson", WindowMenus::tr("Open &lesson…"), {}, [this] { openDialog(); });
+    if (section == MenuSection::help)
+        menus.add(menu, "lesson", WindowMenus::tr("&Write your own scheduler…"), {}, [this] { showSchedulerGuide(); });
+}
+
+void LessonCommands::addMenus(WindowMenus& actions, QMenuBar& bar) {
+    QMenu* menu = bar.addMenu(WindowMenus::tr("&Lesson"));
     ofOpenLesson_.clear();
     const auto add = [&](const char* name, const QString& text, const Function<void()>& action) {
         ofOpenLesson_ << actions.add(menu, name, text, {}, action);
     };
     actions.add(menu, "allLessonsPage", tr("&All lessons"), {}, [this] { navigator_.showView("course"); });
     add("backToLesson", tr("&Back to the lesson"), [this] { navigator_.showView("lesson"); });
-    actions.hideInLessons(ofOpenLesson_.last());
+    actions.tieToDocument(ofOpenLesson_.last());
     keys_ = menu->addMenu(tr("&Keys"));
     menu->addSeparator();
     add("saveAnswers", tr("&Save my answers…"), [this] { saveAnswers(); });
@@ -107,9 +197,9 @@ void LessonCommands::fillMenu(ActionSet& actions, QMenu* menu) {
     });
 }
 
-void LessonCommands::refreshMenu() {
+void LessonCommands::followPage() {
     assert(!keys_.isNull());
-    const bool inside = navigator_.inLesson();
+    const bool inside = inLesson();
     for (QAction* action : ofOpenLesson_) action->setEnabled(player_.stop() != nullptr);
     leave_->setEnabled(inside);
     keys_->clear();
@@ -118,7 +208,7 @@ void LessonCommands::refreshMenu() {
 }
 
 QString LessonCommands::subject() const {
-    return navigator_.inLesson() && player_.stop() ? tr("Lesson: %1").arg(toQString(player_.played().lesson().title)) : QString();
+    return inLesson() && player_.stop() ? tr("Lesson: %1").arg(toQString(player_.played().lesson().title)) : QString();
 }
 
 void LessonCommands::restartLesson() {
@@ -133,7 +223,7 @@ void LessonCommands::copyLessonRun() {
     if (player_.stop()->ask || staged.sight == RunSight::hidden || !staged.run)
         return navigator_.say(tr("Guess first: a copy would show the answer."));
     studio_.showVariant(std::make_shared<const ScenarioFile>(staged.run->scenario->file), nullptr, {});
-    if (!navigator_.inLesson()) navigator_.say(tr("This is a copy. Choose Lesson › Back to the lesson to continue."));
+    if (!inLesson()) navigator_.say(tr("This is a copy. Choose Lesson › Back to the lesson to continue."));
 }
 
 void LessonCommands::saveAnswers() {

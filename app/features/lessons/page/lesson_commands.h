@@ -6,32 +6,38 @@
 #include <QObject>
 #include <QPointer>
 
-#include "app/window/action_set.h"
-#include "app/window/navigator.h"
+#include "app/window/window_extension.h"
 #include "core/base/function.h"
 
 namespace loom {
 
+class FileOpener;
 class LessonPlayer;
 struct LessonPlace;
 
-class LessonCommands : public QObject {
+class LessonCommands : public WindowExtension {
     Q_OBJECT
 
 public:
-    LessonCommands(const Navigator& navigator, Remember remember);
+    LessonCommands(const Navigator& navigator, FileOpener& opener, Remember remember);
 
     // Opens a lesson without touching the document. Without `place` it resumes where the student was.
     void open(const QString& path, const LessonPlace* place = nullptr);
-    void openDialog();
-    // The menu replaces the one that was filled before.
-    void fillMenu(ActionSet& actions, QMenu* menu);
-    // Requires an earlier call of fillMenu().
-    void refreshMenu();
-    // The lesson's title for the status line; empty outside a lesson.
-    [[nodiscard]] QString subject() const;
+    [[nodiscard]] bool inLesson() const;
+
+    void addActions(MenuSection section, WindowMenus& menus, QMenu* menu) override;
+    void addMenus(WindowMenus& actions, QMenuBar& bar) override;
+    void addSearchCommands(std::vector<SearchCommand>& commands) override;
+    void followPage() override;
+    void followLanguage(const QString& code) override;
+    bool openFiles(const QStringList& paths) override;
+    QStringList prepareRestart() override;
+    [[nodiscard]] QString subject() const override;
+    QString pose(const PictureOrder& order) override;
 
 private:
+    void openDialog();
+    void showSchedulerGuide();
     [[nodiscard]] QString lessonFolder();  // empty for a shipped lesson
     void restartLesson();
     void copyLessonRun();
@@ -40,8 +46,7 @@ private:
     void writeLessonFile(const QString& suffix, const QString& ending,
                          const Function<Result<std::string>(const Progress&)>& make);
 
-    const Navigator& navigator_;
-    Studio& studio_;
+    FileOpener& opener_;
     LessonPlayer& player_;
     QList<QAction*> ofOpenLesson_;  // enabled while a lesson is open
     QAction* leave_ = nullptr;

@@ -7,17 +7,16 @@
 #include <QMouseEvent>
 #include <QPushButton>
 
-#include "app/features/lessons/course/play/view_needs.h"
-#include "app/frame/controls.h"
-#include "app/frame/feature.h"
-#include "app/frame/view_hooks.h"
+#include "app/features/lessons/lesson_hooks.h"
 #include "app/features/lessons/page/lesson_widgets.h"
 #include "app/features/lessons/page/pane_overlay.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/frame/controls.h"
+#include "app/frame/feature.h"
+#include "app/frame/view_hooks.h"
 #include "app/style/widget_style.h"
 #include "app/text/text.h"
-#include "app/features/storage/replica_map.h"
 #include "app/views/timeline/schedule_canvas.h"
 
 namespace loom {
@@ -31,10 +30,7 @@ RunPane::RunPane(LessonPlayer* player, std::size_t index, bool selectable, QWidg
       title_(plainLabel()),
       remark_(mutedLabel()) {
     const StagedRun& staged = stage_->runs()[index];
-    const Scenario* scenario = staged.run ? staged.run->scenario.get() : nullptr;
-    const bool replicas =
-        scenario != nullptr && player->stop()->views.contains("replicas") && unmetNeedOfView("replicas", *scenario) == nullptr;
-    if (!askFeatures(&Feature::fillLessonPane, *this, *player)) picture_.widget = replicas ? makeReplicas() : makeSchedule();
+    if (!askFeatures(&LessonHooks::fillPane, *this, *player)) picture_.widget = picture_.canvas = makeSchedule();
     picture_.widget->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     canvas()->setEmptyText({});
     canvas()->setMarksMovable(!stage_->studio().document().locked());
@@ -71,24 +67,11 @@ RunPane::RunPane(LessonPlayer* player, std::size_t index, bool selectable, QWidg
     refresh();
 }
 
-QWidget* RunPane::makeSchedule() {
+TimeCanvas* RunPane::makeSchedule() {
     auto* schedule = new ScheduleCanvas(&stage_->stateOf(index_));
     ViewHooks::attach(schedule, {.finish = [schedule] { schedule->finishRendering(); }});
-    picture_.canvas = schedule;
     connect(schedule, &TimeCanvas::markMoved, &stage_->studio().faults(), &FaultEditor::moveCrash);
     return schedule;
-}
-
-QWidget* RunPane::makeReplicas() {
-    auto* picture = new QWidget;
-    auto* row = new QHBoxLayout(picture);
-    row->setContentsMargins(0, 0, 0, 0);
-    for (const auto& [view, share] :
-         {std::pair<QWidget*, int>(new ReplicaMap(&stage_->stateOf(index_)), 3), {makeSchedule(), 2}}) {
-        view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-        row->addWidget(view, share);
-    }
-    return picture;
 }
 
 int RunPane::weight() const {
@@ -122,7 +105,7 @@ QString RunPane::remark() const {
     if (picture_.remark) return picture_.remark();
     if (staged.run->world == WorldKind::real) return tr("Measured on this computer.");
     if (stage_->watched())
-        if (QString own = askFeatures(&Feature::remarkInLesson, *staged.run, staged.repeat > 1); !own.isEmpty()) return own;
+        if (QString own = askFeatures(&LessonHooks::remark, *staged.run, staged.repeat > 1); !own.isEmpty()) return own;
     if (staged.mean && stage_->watched())
         return tr("One of %1 runs. Their mean: %2").arg(staged.repeat).arg(lessonSeconds(*staged.mean));
     return staged.repeat > 1 ? tr("One of %1 runs.").arg(staged.repeat) : QString();

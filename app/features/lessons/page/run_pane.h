@@ -43,8 +43,9 @@ public:
     [[nodiscard]] std::size_t index() const { return index_; }
     [[nodiscard]] TimeCanvas* canvas() const { return picture_.canvas; }
     [[nodiscard]] const Picture& picture() const { return picture_; }
-    // For Feature::fillLessonPane only. The pane takes the widget.
+    // These two are for LessonHooks::fillPane. The pane takes the widget.
     void setPicture(Picture picture) { picture_ = std::move(picture); }
+    [[nodiscard]] TimeCanvas* makeSchedule();
     void refresh();
     [[nodiscard]] QString title() const;
     // The pane's stretch factor.
@@ -58,8 +59,6 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QWidget* makeSchedule();
-    QWidget* makeReplicas();
     [[nodiscard]] QString remark() const;
 
     LessonPlayer* player_;

@@ -7,18 +7,19 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "app/features/lessons/course/play/view_needs.h"
+#include "app/common/course/view_needs.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/features/lessons/page/lesson_widgets.h"
+#include "app/features/lessons/page/run_pane.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/lesson_stage.h"
+#include "app/features/studies/compare/pane_legend.h"
 #include "app/frame/controls.h"
 #include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
-#include "app/features/lessons/page/lesson_widgets.h"
-#include "app/features/lessons/page/run_pane.h"
 #include "app/pages/watch/play_controls.h"
 #include "app/pages/watch/run_menus.h"
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/features/lessons/session/lesson_stage.h"
 #include "app/text/marks.h"
-#include "app/views/compare/pane_legend.h"
 #include "app/views/inspector/inspector_panel.h"
 #include "app/views/timeline/schedule_canvas.h"
 #include "core/base/ranges.h"
@@ -30,7 +31,7 @@ namespace {
 // Null for what a pane shows itself, such as the timeline.
 const LessonViewInfo* findLessonView(const QString& key) {
     for (const Feature& feature : features())
-        for (const LessonViewInfo& view : feature.lessonViews)
+        for (const LessonViewInfo& view : feature.of<LessonHooks>().views)
             if (key == QLatin1String(view.key)) return &view;
     return nullptr;
 }

@@ -1,4 +1,4 @@
-#include "app/views/compare/compare_view.h"
+#include "app/features/studies/compare/compare_view.h"
 
 #include <algorithm>
 #include <utility>
@@ -11,31 +11,32 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
+#include "app/features/studies/cell_table.h"
+#include "app/features/studies/chart_board.h"
+#include "app/features/studies/compare/compared_runs.h"
+#include "app/features/studies/compare/compared_runs_panel.h"
+#include "app/features/studies/compare/comparison_headline.h"
+#include "app/features/studies/compare/pane_grid.h"
+#include "app/features/studies/compare/parting_panel.h"
+#include "app/features/studies/compare/ratio_panel.h"
+#include "app/features/studies/study_hooks.h"
 #include "app/frame/controls.h"
 #include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
-#include "app/session/studio/run_headline.h"
 #include "app/style/theme.h"
-#include "app/views/compare/compared_runs.h"
-#include "app/views/compare/compared_runs_panel.h"
-#include "app/views/compare/pane_grid.h"
-#include "app/views/compare/parting_panel.h"
-#include "app/views/compare/ratio_panel.h"
-#include "app/views/form/scrolled.h"
-#include "app/views/study/cell_table.h"
-#include "app/views/study/chart_board.h"
-#include "app/views/study/figure_text.h"
-#include "app/views/timeline/timeline_view.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "app/views/form/scrolled.h"
+#include "app/views/study/figure_text.h"
+#include "app/views/timeline/timeline_view.h"
 
 namespace loom {
 
 CompareView::CompareView(Studio* studio, QWidget* parent)
     : QWidget(parent),
       studio_(studio),
-      comparison_(&studio->comparison()),
+      comparison_(&studio->part<Comparison>()),
       choice_(new Segments({tr("Timelines only"), tr("Table"), tr("Differences"), tr("Ratios")})),
       add_(new QPushButton(tr("&Add a pane"))),
       empty_(mutedLabel(tr("Compare two to sixteen runs on one time axis. Open a scenario first (Ctrl+O)."))),
@@ -44,7 +45,7 @@ CompareView::CompareView(Studio* studio, QWidget* parent)
       details_(new QStackedWidget),
       table_(new ComparedRunsPanel(comparison_)),
       parting_(new PartingPanel(comparison_)),
-      board_(askFeatures(&Feature::makeComparisonCharts, *studio)) {
+      board_(askFeatures(&StudyHooks::makeComparisonCharts, *studio)) {
     setObjectName(QStringLiteral("compareView"));
     setAccessibleName(tr("Runs side by side"));
     details_->addWidget(table_);

@@ -3,9 +3,10 @@
 
 #include <QWidget>
 
+#include "app/features/studies/compare/comparison.h"
 #include "app/session/studio/studio.h"
-#include "app/views/canvas/vector_paintable.h"
 #include "app/text/headline.h"
+#include "app/views/canvas/vector_paintable.h"
 
 class QLabel;
 class QPushButton;

@@ -1,13 +1,14 @@
-#include "app/session/workspace/comparison.h"
+#include "app/features/studies/compare/comparison.h"
 
 #include <algorithm>
 
 #include <QUndoCommand>
 
+#include "app/features/studies/compare/compared_systems.h"
 #include "app/session/engine/digest.h"
 #include "app/session/engine/job_ledger.h"
+#include "app/session/studio/studio.h"
 #include "app/state/fault_request.h"
-#include "app/session/workspace/compared_systems.h"
 #include "app/text/run_messages.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
@@ -30,9 +31,13 @@ bool CompareSide::isRefused() const {
     return isSystemChoice(scheduler) && !run && !wrong.isEmpty() && wrong != Comparison::tr("Cancelled.");
 }
 
-Comparison::Comparison(ViewState* view, Document* document, RunList* runs, Engine* engine, QObject* parent)
-    : QObject(parent), view_(view), document_(document), runs_(runs), engine_(engine) {
-    connect(document_, &Document::modelChanged, this, [this] {
+Comparison::Comparison(Studio* studio)
+    : view_(&studio->view()), document_(&studio->document()), runs_(&studio->runs()), engine_(&studio->engine()) {
+    connect(studio, &Studio::aboutToReplace, this, &Comparison::clear);
+    connect(studio, &Studio::baselineOpened, this, [this](int serial) {
+        if (active_) add(serial);
+    });
+    connect(studio, &Studio::aboutToFollowDocument, this, [this] {
         if (!active_) return;
         if (sides_.empty()) choose();
         refresh();
@@ -54,7 +59,6 @@ Comparison::Comparison(ViewState* view, Document* document, RunList* runs, Engin
 
 Comparison::~Comparison() {
     engine_->disconnect(this);
-    document_->disconnect(this);
     link_.setViews({});
 }
 

@@ -10,12 +10,14 @@
 
 #include "app/session/document/document.h"
 #include "app/session/engine/engine.h"
-#include "app/session/engine/ratios.h"
-#include "app/session/workspace/run_diff.h"
+#include "app/features/studies/compare/ratios.h"
+#include "app/features/studies/compare/run_diff.h"
 #include "app/session/workspace/run_list.h"
 #include "app/state/view_link.h"
 
 namespace loom {
+
+class Studio;
 
 // One of those compared. The run is null while it is made, and where `wrong` says why there is none.
 struct CompareSide {
@@ -41,8 +43,8 @@ public:
     static constexpr std::size_t kFewest = 2, kMost = 16;
     static constexpr int kMostSeeds = 1000;
 
-    // All outlive it. `view` shows the run of the window and is linked with the panes.
-    Comparison(ViewState* view, Document* document, RunList* runs, Engine* engine, QObject* parent = nullptr);
+    // The studio's view is linked with the panes.
+    explicit Comparison(Studio* studio);
     ~Comparison() override;
 
     // Nothing is computed while nobody looks. The first time it chooses the run on show and another to set beside it.

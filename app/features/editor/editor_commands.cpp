@@ -1,0 +1,101 @@
+#include "app/features/editor/editor_commands.h"
+
+#include <cassert>
+#include <utility>
+
+#include <QClipboard>
+#include <QFile>
+#include <QGuiApplication>
+#include <QMimeData>
+
+#include "app/features/editor/editor_hooks.h"
+#include "app/features/editor/pasted_workflow.h"
+#include "app/features/editor/script/script_panel.h"
+#include "app/features/planning/planner.h"
+#include "app/frame/feature.h"
+#include "app/session/studio/recent_files.h"
+#include "app/text/import_text.h"
+#include "app/text/marks.h"
+#include "app/text/text.h"
+#include "app/window/file_opener.h"
+#include "app/window/window_menus.h"
+
+namespace loom {
+
+namespace {
+
+// Lua that is no workload.
+bool isSchedulerScript(const QString& path) {
+    constexpr qint64 kEnoughToTell = 1 << 16;  // B
+    if (!path.endsWith(QLatin1String(".lua"), Qt::CaseInsensitive)) return false;
+    QFile file(path);
+    return !file.open(QIODevice::ReadOnly) || !askFeatures(&EditorHooks::isWorkloadScript, file.read(kEnoughToTell).toStdString());
+}
+
+}  // namespace
+
+ScriptPanel& scriptPanelOf(const Navigator& navigator, const QString& key) {
+    auto* panel = qobject_cast<ScriptPanel*>(navigator.pages().page(*findView(key))->view(key));
+    assert(panel != nullptr);
+    return *panel;
+}
+
+EditorCommands::EditorCommands(const Navigator& navigator, DocumentSaver& saver, FileOpener& opener)
+    : WindowExtension(navigator), saver_(saver), opener_(opener) {
+    MessageBar* messages = &navigator.messages();
+    connect(&studio_.programScript(), &ScriptFile::mistakeChanged, this, [this, messages] {
+        if (!studio_.programScript().mistake()) return messages->hide();
+        // The editor marks the error. The bar may get the same sentence before or after this signal.
+        const auto hideBesideEditor = [this, messages] {
+            if (navigator_.page().viewsInSight().contains("program-code")) messages->hide();
+        };
+        QMetaObject::invokeMethod(this, hideBesideEditor, Qt::QueuedConnection);
+    });
+}
+
+void EditorCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* menu) {
+    if (section == MenuSection::paste)
+        menus.add(menu, "pasteWorkflow", WindowMenus::tr("&Paste tasks from a spreadsheet"), {QKeySequence::Paste},
+                  [this] { pasteWorkflow(); });
+}
+
+// A scheduler's script is no scenario: it is opened where it is written.
+bool EditorCommands::openFiles(const QStringList& paths) {
+    if (paths.size() != 1 || !isSchedulerScript(paths.first())) return false;
+    navigator_.showView("script");
+    scriptPanelOf(navigator_).openFile(paths.first());
+    studio_.recent().add(paths.first());
+    return true;
+}
+
+bool EditorCommands::mayReplaceDocument() {
+    return !studio_.programScript().modified() || scriptPanelOf(navigator_, "program-code").mayDiscard();
+}
+
+bool EditorCommands::mayClose() { return !studio_.script().modified() || scriptPanelOf(navigator_).mayDiscard(); }
+
+void EditorCommands::pasteWorkflow() {
+    const QMimeData* copied = QGuiApplication::clipboard()->mimeData();
+    if (copied != nullptr && !FileOpener::localFiles(copied).isEmpty()) return opener_.openPaths(FileOpener::localFiles(copied));
+    if (QGuiApplication::clipboard()->text().isEmpty()) return navigator_.say(FileOpener::tr("Not pasted: the clipboard holds no text."));
+    const auto take = [this](const Result<PastedWorkflow>& pasted) {
+        if (!pasted) {
+            const Error& error = pasted.error();
+            const QString lead =
+                toQString(error.place).toInt() > 0 ? FileOpener::tr("Not pasted, line %1").arg(toQString(error.place)) : FileOpener::tr("Not pasted");
+            return navigator_.say(labelled(lead, messageText(error.cause)));
+        }
+        if (!studio_.document().empty() && !saver_.mayDiscard()) return;
+        auto file = std::make_shared<ScenarioFile>(*pasted->file);
+        file->plan = studio_.part<Planner>().question();
+        studio_.adopt(Document::blank(), {});  // the tasks are in no file, so they come as an unsaved edit
+        studio_.document().edit({std::move(file), {}}, FileOpener::tr("paste tasks"));
+        emit studio_.opened({});
+        navigator_.say(importWarningsText(pasted->warnings));
+    };
+    pasting_.start([take, text = QGuiApplication::clipboard()->text()](Progress&, const BackgroundJob::Post& post) {
+        post([take, pasted = readPastedWorkflow(text.toStdString())] { take(pasted); });
+    });
+}
+
+}  // namespace loom

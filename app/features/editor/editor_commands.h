@@ -1,0 +1,33 @@
+// The editor in the window: pasted tasks, and scripts that are opened or unsaved.
+#pragma once
+
+#include "app/session/engine/background_job.h"
+#include "app/window/window_extension.h"
+
+namespace loom {
+
+class DocumentSaver;
+class FileOpener;
+class ScriptPanel;
+
+// Makes the panel's page if necessary, but does not show it.
+ScriptPanel& scriptPanelOf(const Navigator& navigator, const QString& key = "script");
+
+class EditorCommands : public WindowExtension {
+public:
+    EditorCommands(const Navigator& navigator, DocumentSaver& saver, FileOpener& opener);
+
+    void addActions(MenuSection section, WindowMenus& menus, QMenu* menu) override;
+    bool openFiles(const QStringList& paths) override;
+    bool mayReplaceDocument() override;
+    bool mayClose() override;
+
+private:
+    void pasteWorkflow();
+
+    DocumentSaver& saver_;
+    FileOpener& opener_;
+    BackgroundJob pasting_;
+};
+
+}  // namespace loom

@@ -1,0 +1,80 @@
+// Comparisons of runs, the search for a worst instance, and tournaments.
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include <QDir>
+
+#include "app/features/formats/export_hooks.h"
+#include "app/features/formats/figure_inputs.h"
+#include "app/features/studies/compare/comparison_rows.h"
+#include "app/features/studies/tournament_page.h"
+#include "app/features/studies/tournament_study.h"
+#include "app/frame/feature.h"
+#include "app/pages/start/questions.h"
+#include "app/session/studio/studio.h"
+#include "app/style/theme.h"
+#include "core/features/studies/tournament_file.h"
+
+namespace loom {
+
+namespace {
+
+void paintTournamentEmblem(QPainter& painter, const QRectF& area) {
+    const ThemeColors& colors = Theme::instance().colors();
+    paintEmblemBars(
+        painter, area,
+        {{0.6, colors.accent}, {0.66, colors.border}, {0.72, colors.border}, {0.8, colors.border}, {1, colors.border}});
+}
+
+std::optional<Status> openTournament(const std::string& path, OpenedFiles& opened) {
+    if (!isTournamentFile(path)) return std::nullopt;
+    Result<Tournament> read = loadTournament(path);
+    if (!read) return Status(read.error());
+    opened.show = [tournament = std::make_shared<const Tournament>(std::move(*read)), file = opened.path](Studio& studio) {
+        if (studio.document().empty()) studio.adopt(FilePtr(tournament, &tournament->question.workflows.front()), {});
+        studio.part<TournamentStudy>().show(tournament, file);
+        emit studio.viewWanted(QStringLiteral("tournament"));
+    };
+    return Status(Done{});
+}
+
+// A tournament's paths are relative to its folder, so a plain copy would break them.
+QString takeTournamentInput(FigureOrder& order, FilesBeside& beside) {
+    QString file = order.options.take("tournament");
+    if (file.isEmpty() || QFileInfo(file).absoluteDir() == beside.figure.absoluteDir()) return file;
+    return beside.add("tournament." + QFileInfo(file).suffix(), [from = file.toStdString()](const std::string& path) -> Status {
+        const Result<Tournament> tournament = loadTournament(from);
+        return tournament ? saveTournament(*tournament, path) : tournament.error();
+    });
+}
+
+}  // namespace
+
+Feature studiesFeature() {
+    Feature feature;
+    addComparisonRows(feature);
+    feature.addPage(MainTab::answers,
+                    {.key = "tournament",
+                     .english = QT_TRANSLATE_NOOP("Views", "Best scheduler"),
+                     .make = makeWithStudio<TournamentPage>,
+                     .manual = "explanations/tournaments.md"},
+                    {figureRow("tournament-ranks", QT_TRANSLATE_NOOP("Views", "Ranks of schedulers")),
+                     figureRow("tournament-cases", QT_TRANSLATE_NOOP("Views", "Who wins where")),
+                     panelRow("tournament-table", QT_TRANSLATE_NOOP("Views", "Table of ranks")),
+                     panelRow("tournament-runs", QT_TRANSLATE_NOOP("Views", "All runs")),
+                     panelRow("tournament-citation", QT_TRANSLATE_NOOP("Views", "Citation and method"))});
+    feature.questions = {{.key = "tournament",
+                          .english = QT_TRANSLATE_NOOP("Views", "Which scheduler is best here?"),
+                          .hint = QT_TRANSLATE_NOOP("Views", "a tournament on your job"),
+                          .paintEmblem = paintTournamentEmblem,
+                          .after = "sizing"}};
+    feature.readOwnFile = openTournament;
+    ExportHooks& exports = feature.of<ExportHooks>();
+    exports.takeInput = takeTournamentInput;
+    exports.changedInput = [](Studio& studio) { return studio.part<TournamentStudy>().outdated(); };
+    exports.suggestFolder = [](Studio& studio) { return studio.part<TournamentStudy>().ownFolder(); };
+    return feature;
+}
+
+}  // namespace loom
