@@ -22,6 +22,7 @@
 #include "core/files/runfile/run_file.h"
 #include "tests/app/export/export_test_base.h"
 #include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 using namespace loom::test;
