@@ -15,20 +15,20 @@ namespace loom {
 namespace {
 constexpr int kKinds = static_cast<int>(kRecordKinds);
 // Qt's rows are ints; a table cannot show more.
-constexpr std::size_t kMostRows = 2'000'000'000;
+constexpr std::size_t kMostLogRows = 2'000'000'000;
 }  // namespace
 
 void EventLogModel::setRun(RunPtr run) {
     beginResetModel();
     run_ = std::move(run);
-    published_ = run_ ? std::min(run_->trace->size(), kMostRows) : 0;
+    published_ = run_ ? std::min(run_->trace->size(), kMostLogRows) : 0;
     resetFilter();
     endResetModel();
 }
 
 void EventLogModel::grow() {
     if (!run_) return;
-    const std::size_t size = std::min(run_->trace->size(), kMostRows);
+    const std::size_t size = std::min(run_->trace->size(), kMostLogRows);
     if (size == published_) return;
     if (!selects()) beginInsertRows({}, static_cast<int>(published_), static_cast<int>(size) - 1);
     published_ = size;

@@ -2,15 +2,12 @@
 
 #include <QLocale>
 
-#include "app/frame/feature.h"
 #include "app/models/recovery_text.h"
-#include "app/features/storage/storage_text.h"
+#include "app/state/view_extensions.h"
 #include "app/text/marks.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
-#include "core/features/scaling/scale_step.h"
 #include "core/model/record/device_records.h"
-#include "core/features/alerts/results/alert_records.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {
@@ -245,15 +242,10 @@ QString RecordText::scheduler(std::size_t workload, const Scenario& scenario) {
 }
 
 QString RecordText::subject(const Record& record, const Scenario& scenario) {
-    if (isStorageRecord(record) || record.kind == RecordKind::objectRequest) return StorageText::subject(record, scenario);
+    if (QString own = firstAnswer(viewExtensions(), &ViewExtensions::subjectOfRecord, record, scenario); !own.isEmpty()) return own;
     switch (record.kind) {
         case RecordKind::control:
             return node(NodeId(record.a), *scenario.platform);
-        case RecordKind::alertChanged:
-        case RecordKind::alertActed:
-            return toQString(alertName(scenario, alertMarkOf(record)));
-        case RecordKind::scaleStep:
-            return tr("nodes: %1 → %2").arg(scaleStepOf(record).from).arg(scaleStepOf(record).to);
         case RecordKind::runEnd:
             return outcome(static_cast<Outcome>(record.subject));
         case RecordKind::workAdded:
@@ -300,7 +292,6 @@ QString RecordText::cordonText(const Record& cordon) {
 }
 
 QString RecordText::detail(const Record& record, const Scenario& scenario) {
-    if (isStorageRecord(record) || record.kind == RecordKind::objectRequest) return StorageText::detail(record, scenario);
     const Platform& platform = *scenario.platform;
     switch (record.kind) {
         case RecordKind::transferBegin:
@@ -360,8 +351,6 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
             return RecoveryText::detail(record, platform);
         case RecordKind::nodeCordoned:
             return cordonText(record);
-        case RecordKind::scaleStep:
-            return messageText(scaleReasonText(scaleStepOf(record).reason));
         case RecordKind::linkLatency:
             return quantityText(latencyOf(record).seconds(), Dimension::time);
         case RecordKind::linkRate:
@@ -372,7 +361,7 @@ QString RecordText::detail(const Record& record, const Scenario& scenario) {
         case RecordKind::control:
             return static_cast<ControlKind>(record.subject) == ControlKind::failNode ? tr("killed") : tr("repaired");
         default:
-            return askFeatures(&Feature::describeRecord, record);
+            return firstAnswer(viewExtensions(), &ViewExtensions::describeRecord, record, scenario);
     }
 }
 

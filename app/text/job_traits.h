@@ -49,7 +49,7 @@ public:
     bool playsVisibleRange = false;  // playback covers the time range in view instead of the whole run
 };
 
-// The system may be null. Defined in app/features/list.cpp; may be called from any thread.
+// The system may be null. Defined in app/pages/general/general_rows.cpp; may be called from any thread.
 const JobTraits& jobTraitsOf(const System* system);
 const JobTraits& jobTraitsOf(const Scenario& scenario);
 // By the system that the workload takes where none is named.

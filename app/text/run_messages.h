@@ -17,7 +17,5 @@ QString joinedSentences(const QStringList& sentences);
 QStringList faultPhrases(const FailurePlan& plan, const FailurePlan& other, Time end);
 // The faults that only end at another time than in `other`: "The repair of n2 came at 30 s". Gives them the same end there.
 QStringList takeRepairPhrases(const FailurePlan& plan, FailurePlan& other);
-// What differs in the inputs, faults aside: "heft instead of fifo".
-QStringList differencePhrases(const Scenario& scenario, const Scenario& other);
 
 }  // namespace loom

@@ -73,15 +73,10 @@ void drawCores(const ClusterFrame& frame, NodeId node, Rect room);
 void drawQueue(const ClusterFrame& frame);
 void drawPlacements(const ClusterFrame& frame);
 
-// process_shapes.cpp
-Fill fillOfTone(Tone tone);
-Fill fillOfProcess(const ClusterFrame& frame, ProcessId process);
-// In a ring, the first process of a node fills its disc and the next ones sit on its rim.
-Rect boxOfProcess(const ClusterFrame& frame, ProcessId process);
-void drawDisc(const ClusterFrame& frame, NodeId node);
-void drawProcessRow(const ClusterFrame& frame, ProcessId process, const Rect& row);
-
 // traffic_shapes.cpp. It returns how many transfers and messages it has left out.
 std::size_t drawTraffic(const ClusterFrame& frame, const std::vector<Path>& partitions, const std::vector<LoadLabel>& loads);
+// It ends in the middle of the first cable that is cut.
+Packet packetBetween(const ClusterFrame& frame, NodeId from, NodeId to, Time since);
+void stopShort(Packet& packet, const std::vector<Path>& partitions);
 
 }  // namespace loom::picture

@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include "app/common/picture/picture_extensions.h"
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/model/process/timer_log.h"
 #include "core/model/record/record_scan.h"
 #include "core/systems/system.h"
 
@@ -22,21 +21,13 @@ ClusterHistory::ClusterHistory(const Run& run)
       nodes_(run.scenario->platform->nodeCount()),
       holdsCore_(run.scenario->graph->taskCount()),
       firstRetry_(holdsCore_.size(), Record::kNone),
-      processes_(run.scenario->population ? run.scenario->population->processes.size() : 0, *run.trace),
-      timers_(processes_.processes()),
-      partitions_(run.scenario->file.failures.partitions, *run.scenario->platform) {
-    const Population* population = run.scenario->population.get();
-    if (population == nullptr) return;
-    messages_.emplace(*population, *run.trace);
-    for (const bool fixtures : {false, true})
-        for (std::size_t p = 0; p < population->processes.size(); ++p)
-            if (const Program* program = population->programOf(ProcessId(p)).program;
-                program != nullptr && program->isFixture == fixtures)
-                nodes_[population->processes[p].node.index()].processes.emplace_back(p);
-}
+      processes_(firstAnswer(pictureExtensions(), &PictureExtensions::makeProcessLayer, run)),
+      countsBytes_(!run.scenario->system && !run.scenario->hasStore),
+      partitions_(run.scenario->file.failures.partitions, *run.scenario->platform) {}
 
 void ClusterHistory::seek(const Replay& replay) {
     using enum RecordKind;
+    const std::size_t readBefore = read_;
     if (const std::size_t end = std::min(run_.trace->size(), replay.position() + kLookAhead); end > read_) {
         const RecordBounds bounds(*run_.scenario->graph, *run_.scenario->platform);
         RecordScan scan(
@@ -46,15 +37,9 @@ void ClusterHistory::seek(const Replay& replay) {
             read_, end);
         for (const Record& record : scan)
             if (bounds.fit(record)) read(static_cast<std::uint32_t>(scan.indexOf(record)), record);
-        if (messages_) {
-            processes_.update(end - read_);
-            messages_->update(end - read_);
-        }
         read_ = end;
     }
-    if (const TimerLog* log = run_.messages ? run_.messages->timers.get() : nullptr)
-        for (; timersRead_ < log->size(); ++timersRead_)
-            timers_[(*log)[timersRead_].process.index()].push_back(static_cast<std::uint32_t>(timersRead_));
+    if (processes_) processes_->update(read_ - readBefore);
     if (std::exchange(position_, replay.position()) == replay.position()) return;
     readTasks(replay);
     partitions_.clear();
@@ -89,7 +74,7 @@ void ClusterHistory::read(std::uint32_t index, const Record& record) {
         if (record.extra < own.gauges.size()) own.gauges[record.extra].push_back(index);
     }
     if (kind == nodeDown) own.crashes.push_back(index);
-    if (run_.scenario->system || run_.scenario->part<StorageLayout>()) return;
+    if (!countsBytes_) return;
     if (kind == dataInitial || kind == dataLost || (kind == transferEnd && record.from() != node))
         store(index, node, (kind == dataLost ? -1 : 1) * graph.dataBytes(record.data()));
     if (kind != computeEnd) return;
@@ -215,33 +200,6 @@ double ClusterHistory::bytesOn(NodeId node) const {
     const OfNode& own = nodes_[node.index()];
     const std::ptrdiff_t count = ranges::lower_bound(own.stores, position_) - own.stores.begin();
     return count == 0 ? 0 : std::max(0.0, std::round(own.bytes[count - 1]));
-}
-
-Countdown ClusterHistory::countdownOf(ProcessId process, Time time) const {
-    const Records& entries = timers_[process.index()];
-    const auto after =
-        ranges::upper_bound(entries, time, {}, [&](std::uint32_t entry) { return (*run_.messages->timers)[entry].time; });
-    return after == entries.begin() ? Countdown() : (*run_.messages->timers)[*(after - 1)].countdown;
-}
-
-std::vector<MessagePath> ClusterHistory::messagesSince(Time time) const {
-    constexpr std::size_t kMaxFound = 20'000, kLookBack = 5'000;
-    std::vector<MessagePath> all;
-    if (!messages_ || position_ == 0) return all;
-    const std::size_t first = std::clamp(run_.trace->upperBound(time), position_ - std::min(position_, kLookBack), position_ - 1);
-    const Time now = (*run_.trace)[position_ - 1].time;
-    for (const MessagePaths::Group group : {MessagePaths::Group::shown, MessagePaths::Group::hidden}) {
-        std::vector<MessagePath> found;
-        messages_->find(group, first, position_, kMaxFound, found);
-        ranges::erase_if(found, [&](const MessagePath& path) {
-            return messages_->sendRecord(path.number) >= position_ || (path.lost ? path.ended < time : path.ended <= now);
-        });
-        std::sort(found.begin(), found.end(), [](const MessagePath& a, const MessagePath& b) {
-            return std::tie(a.number, a.ended) < std::tie(b.number, b.ended);
-        });
-        all.insert(all.end(), found.begin(), found.end());
-    }
-    return all;
 }
 
 }  // namespace loom::picture

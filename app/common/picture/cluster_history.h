@@ -1,12 +1,12 @@
 // What the picture of a cluster needs beyond the Replay: when things will end, and what has just happened.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
 
-#include "core/features/programs/protocols/history.h"
-#include "core/model/process/message_paths.h"
+#include "app/common/picture/process_layer.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/run.h"
 #include "core/scenario/failures/active_partitions.h"
@@ -58,12 +58,8 @@ public:
     [[nodiscard]] bool isBlocked(NodeId from, NodeId to) const { return partitions_.part(from, to); }
     [[nodiscard]] bool areParted(NodeId a, NodeId b) const { return isBlocked(a, b) || isBlocked(b, a); }
 
-    // The remaining functions need a run with programs.
-    [[nodiscard]] const ProcessHistory& processes() const { return processes_; }
-    [[nodiscard]] const std::vector<ProcessId>& processesOn(NodeId node) const { return nodes_[node.index()].processes; }
-    [[nodiscard]] Countdown countdownOf(ProcessId process, Time time) const;
-    // Those in flight, and those that were lost from `time` on; heartbeats and replies come last.
-    [[nodiscard]] std::vector<MessagePath> messagesSince(Time time) const;
+    // Null for a run without programs.
+    [[nodiscard]] const ProcessLayer* processes() const { return processes_.get(); }
 
 private:
     using Records = std::vector<std::uint32_t>;  // ascending indices into the trace
@@ -71,7 +67,6 @@ private:
         Records ends, arrivals, phases, crashes, speeds, stores;
         std::vector<Records> gauges;
         std::vector<double> bytes;  // after each of `stores`
-        std::vector<ProcessId> processes;
     };
 
     void read(std::uint32_t index, const Record& record);
@@ -82,14 +77,13 @@ private:
                                                 const Function<bool(const Record&)>& matches) const;
 
     const Run& run_;
-    std::size_t read_ = 0, position_ = SIZE_MAX, timersRead_ = 0;
+    std::size_t read_ = 0, position_ = SIZE_MAX;
     std::vector<OfNode> nodes_;
     Records placements_, partitionChanges_;
     std::vector<bool> holdsCore_;  // by task, after the records that have been read
     Records firstRetry_;           // by task
-    ProcessHistory processes_;
-    std::optional<MessagePaths> messages_;
-    std::vector<Records> timers_;  // by process: its entries in the TimerLog
+    std::unique_ptr<ProcessLayer> processes_;
+    bool countsBytes_;
 
     // They are sorted by node when first asked for, which a heat map never does.
     mutable std::vector<CoreUse> cores_;

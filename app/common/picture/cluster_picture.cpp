@@ -2,13 +2,10 @@
 
 #include <algorithm>
 
-#include "app/common/picture/trouble_words.h"
+#include "app/common/picture/picture_extensions.h"
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_state.h"
 #include "core/scenario/operations/billing_tariff.h"
-#include "core/features/privacy/residency.h"
 
 namespace loom::picture {
 
@@ -37,9 +34,11 @@ CrossedData crossedSoFar(const ClusterFrame& frame) {
 void drawSiteCaption(const ClusterFrame& frame, std::size_t number, const MappedSite& site, Rect room) {
     Drawing& out = frame.out;
     Messages parts{site.title()};
-    const Residency* rules = frame.run.scenario->part<Residency>().get();
+    const auto isExcluded = [&](NodeId node) {
+        return firstAnswer(pictureExtensions(), &PictureExtensions::excludesNode, *frame.run.scenario, node);
+    };
     const std::vector<NodeId>& nodes = frame.layout.groups()[number].nodes;
-    if (rules != nullptr && !nodes.empty() && ranges::all_of(nodes, [&](NodeId node) { return rules->excludes(node); }))
+    if (!nodes.empty() && ranges::all_of(nodes, isExcluded))
         parts.emplace_back(Text("closed to some data"));
     for (const std::string_view more : {site.location.region, site.location.provider})
         if (!more.empty() && more != site.name) parts.push_back(Message::verbatim(more));
@@ -183,8 +182,7 @@ void drawHeader(const ClusterFrame& frame, const Rect& header, bool namesTime) {
 
 void drawFooter(const ClusterFrame& frame, const Rect& footer) {
     Messages parts;
-    if (const StorageState* blocks = frame.failures.blocksAfter(frame.replay.position()))
-        parts = blockTroubles(blocks->underReplicated(), blocks->missing(), blocks->lost());
+    if (const StoreHistory* store = frame.failures.store()) parts = store->troublesAfter(frame.replay.position());
     if (frame.wiring.sites && frame.sites != nullptr)
         parts.push_back(frame.run.detail == RecordDetail::full
                             ? Message("Between sites so far: %1", {amountOf(frame, crossedSoFar(frame))})
@@ -207,11 +205,11 @@ Drawing ClusterPicture::draw(const ClusterMoment& moment, const Viewport& viewpo
     const Scenario& scenario = *run_->scenario;
     const double line = typeface.line, zoom = viewport.zoom;
     const bool hasTasks = scenario.graph->taskCount() > 0;
-    const bool isRing = !viewport.showsWiring && !hasTasks && scenario.population && !scenario.part<StorageLayout>() &&
+    const bool isRing = !viewport.showsWiring && !hasTasks && history_.processes() != nullptr && !scenario.hasStore &&
                         scenario.platform->nodeCount() <= kMaxInRing;
     Rect body = viewport.area;
     const Rect header = body.takeTop(1.8 * line);
-    const Rect footer = body.takeBottom((isRing && body.w > 20 * line) || wiring_.sites || scenario.part<StorageLayout>() ? 1.2 * line : 0);
+    const Rect footer = body.takeBottom((isRing && body.w > 20 * line) || wiring_.sites || scenario.hasStore ? 1.2 * line : 0);
     const Rect whole = body.inset(0.6 * line, 0.3 * line);
     const Point corner{viewport.area.x, viewport.area.y},
         origin = corner + (Point{whole.x, whole.y} - corner - viewport.pan) * zoom;

@@ -2,12 +2,10 @@
 
 #include <utility>
 
+#include "app/common/picture/picture_extensions.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/storage/storage_history.h"
-#include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
-#include "core/features/storage/storage_state.h"
+#include "core/model/record/storage_records.h"
 #include "core/model/record/record_scan.h"
 #include "core/scenario/failures/fault_targets.h"
 
@@ -39,7 +37,9 @@ FailureHistory::FailureHistory(RunPtr run)
     : run_(std::move(run)),
       bounds_(*run_->scenario->graph, *run_->scenario->platform),
       believedDown_(run_->scenario->platform->nodeCount()),
-      tasks_(run_->scenario->graph->taskCount()) {
+      tasks_(run_->scenario->graph->taskCount()),
+      store_(firstAnswer(pictureExtensions(), &PictureExtensions::makeStoreHistory, *run_)),
+      alerts_(firstAnswer(pictureExtensions(), &PictureExtensions::makeAlertHistory, *run_)) {
     if (!run_->scenario->file.failures.corruption.empty()) wrong_.emplace(*run_->scenario->graph);
 }
 
@@ -196,10 +196,9 @@ void FailureHistory::readPartition(const Record& record) {
 }
 
 void FailureHistory::readStore(const Record& record) {
-    if (!hasFileSystem()) return;
-    storeRecords_.push_back(read_);
+    if (!store_) return;
+    store_->read(record, read_);
     if (record.kind == RecordKind::blockChanged) {
-        if (blockChangeOf(record) == BlockChange::repaired) repairedOn_[record.from()].push_back(now_);
         if (blockChangeOf(record) == BlockChange::lost) note(Trouble::blockLost, record.a);
     } else if (record.kind == RecordKind::storeChanged && storeChangeOf(record) == StoreChange::nameServerDown) {
         begin(Trouble::nameServerDown, record.subject);
@@ -210,12 +209,12 @@ void FailureHistory::readStore(const Record& record) {
 }
 
 void FailureHistory::readAlert(const Record& record) {
-    const AlertMark mark = alertMarkOf(record);
-    const std::uint32_t rule = alerts_.try_emplace(mark.alert, mark).first->second.rule;
-    end(Trouble::alertPending, mark.alert, true, rule);
-    end(Trouble::alertFiring, mark.alert, true, rule);
-    if (mark.state == AlertState::pending) begin(Trouble::alertPending, mark.alert, rule);
-    if (mark.state == AlertState::firing) begin(Trouble::alertFiring, mark.alert, rule);
+    if (!alerts_) return;
+    const AlertHistory::State state = alerts_->read(record);
+    end(Trouble::alertPending, state.alert, true, state.rule);
+    end(Trouble::alertFiring, state.alert, true, state.rule);
+    if (state.isPending) begin(Trouble::alertPending, state.alert, state.rule);
+    if (state.isFiring) begin(Trouble::alertFiring, state.alert, state.rule);
 }
 
 const TroubleSpan* FailureHistory::at(Trouble trouble, std::uint32_t subject, Time time) const {
@@ -228,38 +227,6 @@ const TroubleSpan* FailureHistory::at(Trouble trouble, std::uint32_t subject, Ti
 AttemptVerdict FailureHistory::verdictOf(TaskId task, std::uint16_t attempt) const {
     const auto found = verdicts_.find({task, attempt});
     return found == verdicts_.end() ? AttemptVerdict() : found->second;
-}
-
-bool FailureHistory::hasFileSystem() const { return run_->scenario->part<StorageLayout>() && run_->scenario->part<StorageLayout>()->fileSystem; }
-
-const StorageHistory* FailureHistory::storage() const {
-    const Trace& trace = *run_->trace;
-    if (!storage_ && hasFileSystem() && !trace.empty() && trace[trace.size() - 1].kind == RecordKind::runEnd)
-        storage_ = std::make_unique<StorageHistory>(storageHistoryOf(*run_->scenario->part<StorageLayout>(), trace));
-    return storage_.get();
-}
-
-const StorageState* FailureHistory::blocksAfter(std::size_t count) const {
-    if (!hasFileSystem()) return nullptr;
-    if (!blocks_ || (applied_ > 0 && storeRecords_[applied_ - 1] >= count)) {
-        blocks_ = std::make_unique<StorageState>(*run_->scenario->part<StorageLayout>());
-        applied_ = 0;
-        repairs_.clear();
-    }
-    for (; applied_ < storeRecords_.size() && storeRecords_[applied_] < count; ++applied_) {
-        const Record& record = (*run_->trace)[storeRecords_[applied_]];
-        blocks_->read(record);
-        if (record.kind != RecordKind::blockFlow || flowCauseOf(record) != FlowCause::repair || !blocks_->fits(record)) continue;
-        const std::pair ends(record.from(), record.to());
-        if ((repairs_[ends] += flowStepOf(record) == FlowStep::begins ? 1 : -1) <= 0) repairs_.erase(ends);
-    }
-    return blocks_.get();
-}
-
-std::size_t FailureHistory::repairedOn(NodeId node, Time begin, Time end) const {
-    const auto times = repairedOn_.find(node);
-    if (times == repairedOn_.end() || end < begin) return 0;
-    return static_cast<std::size_t>(ranges::upper_bound(times->second, end) - ranges::lower_bound(times->second, begin));
 }
 
 }  // namespace loom

@@ -6,15 +6,12 @@
 #include <optional>
 #include <vector>
 
-#include "core/features/alerts/results/alert_records.h"
+#include "app/common/picture/feature_histories.h"
 #include "core/results/trace/record_fits.h"
 #include "core/results/trace/run.h"
 #include "core/results/trace/wrong_results.h"
 
 namespace loom {
-
-class StorageState;
-struct StorageHistory;
 
 // Problems other than a node being down, which the replay already tracks. Each comment begins with the kind of subject.
 enum class Trouble : std::uint8_t {
@@ -79,22 +76,16 @@ public:
     [[nodiscard]] const std::map<Key, Course>& ofAny() const { return any_; }
     // The span that contains the time; null if there is none.
     [[nodiscard]] const TroubleSpan* at(Trouble trouble, std::uint32_t subject, Time time) const;
-    // The first record of an alert that is the subject of a span.
-    [[nodiscard]] const AlertMark& alert(std::uint32_t number) const { return alerts_.at(number); }
 
     [[nodiscard]] const std::vector<Redo>& redos() const { return redos_; }  // sorted by `lostAt`
     // Indices into redos(), sorted by `begin`.
     [[nodiscard]] const std::vector<std::uint32_t>& redosBegun() const { return begun_; }
     [[nodiscard]] AttemptVerdict verdictOf(TaskId task, std::uint16_t attempt) const;
 
-    // Null without a file system, and while the run has not ended.
-    [[nodiscard]] const StorageHistory* storage() const;
-    // The blocks after `count` records, which must have been read; null without a file system. Seeking back replays the store.
-    [[nodiscard]] const StorageState* blocksAfter(std::size_t count) const;
-    // Streams of repair under way at the last blocksAfter(), by their two ends.
-    [[nodiscard]] const std::map<std::pair<NodeId, NodeId>, int>& repairs() const { return repairs_; }
-    // The number of replicas that repairs completed on the node in [begin, end].
-    [[nodiscard]] std::size_t repairedOn(NodeId node, Time begin, Time end) const;
+    // Null without a file system.
+    [[nodiscard]] const StoreHistory* store() const { return store_.get(); }
+    // Not null once an alert is the subject of a span.
+    [[nodiscard]] const AlertHistory* alerts() const { return alerts_.get(); }
 
 private:
     struct TaskRow {
@@ -112,7 +103,6 @@ private:
     // Ends one occurrence of the trouble, or all nested ones.
     void end(Trouble trouble, std::uint32_t subject, bool all = true, std::uint32_t group = 0);
     void note(Trouble trouble, std::uint32_t subject);
-    [[nodiscard]] bool hasFileSystem() const;
 
     RunPtr run_;
     RecordBounds bounds_;
@@ -125,14 +115,8 @@ private:
     std::vector<std::uint32_t> begun_;
     std::optional<WrongResults> wrong_;  // set if the failure plan has corruption
     std::map<std::pair<TaskId, std::uint16_t>, AttemptVerdict> verdicts_;
-    std::map<std::uint32_t, AlertMark> alerts_;
-    std::map<NodeId, std::vector<Time>> repairedOn_;
-    std::vector<std::size_t> storeRecords_;  // indices into the trace
-
-    mutable std::unique_ptr<StorageHistory> storage_;
-    mutable std::unique_ptr<StorageState> blocks_;
-    mutable std::size_t applied_ = 0;  // how many of storeRecords_ are applied to blocks_
-    mutable std::map<std::pair<NodeId, NodeId>, int> repairs_;
+    std::unique_ptr<StoreHistory> store_;
+    std::unique_ptr<AlertHistory> alerts_;
 };
 
 }  // namespace loom

@@ -4,7 +4,6 @@
 #include "app/common/picture/cluster_frame.h"
 #include "app/common/picture/trouble_words.h"
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_state.h"
 #include "core/systems/system.h"
 
 namespace loom::picture {
@@ -18,8 +17,8 @@ Fill shadeOf(const ClusterFrame& frame, NodeId node) {
     if (status.busyCores > 0)
         return {Ink::running, 0.35 + 0.65 * std::min(1.0, status.busyCores / std::max<double>(1, frame.platform().lanes(node)))};
     if (status.heldCores > 0) return {Ink::transfer};
-    const std::vector<ProcessId>& processes = frame.history.processesOn(node);
-    const Fill role = processes.empty() ? Fill{Ink::panel} : fillOfProcess(frame, processes.front());
+    const ProcessLayer* processes = frame.history.processes();
+    const Fill role = processes == nullptr ? Fill{Ink::panel} : processes->fillOf(frame, node);
     return role.ink == Ink::panel ? Fill{Ink::border, 0.8} : role;
 }
 
@@ -96,8 +95,7 @@ void drawGauges(const ClusterFrame& frame, NodeId node, Rect& room, double kept)
 // As many as fit, in this order.
 void drawFacts(const ClusterFrame& frame, NodeId node, const Rect& room) {
     Messages facts;
-    if (const StorageState* blocks = frame.failures.blocksAfter(frame.replay.position()))
-        facts.push_back(Message("%1 %plural{block|blocks}1", {blocks->copiesOn(node)}));
+    if (const StoreHistory* store = frame.failures.store()) facts.push_back(store->holdingsAfter(frame.replay.position(), node));
     if (const double bytes = frame.history.bytesOn(node); bytes > 0)
         facts.push_back(Message("holds %1", {roundedQuantity(bytes, Dimension::bytes)}));
     if (const std::uint32_t done = frame.replay.nodes()[node.index()].done; done > 0) facts.push_back(Message("%1 done", {done}));
@@ -160,8 +158,8 @@ bool drawCard(const ClusterFrame& frame, NodeId node) {
     drawTitle(frame, node, title, trouble);
     room.takeTop(margin / 1.5);
     const bool hasCores = frame.platform().computes(node) && frame.graph().taskCount() > 0;
-    for (const ProcessId process : frame.history.processesOn(node))
-        if (room.h > (hasCores ? 2.6 : 0.95) * line) drawProcessRow(frame, process, room.takeTop(std::min(room.h, 1.35 * line)));
+    if (const ProcessLayer* processes = frame.history.processes())
+        processes->drawRows(frame, node, room, (hasCores ? 2.6 : 0.95) * line);
     if (room.h > (!hasCores ? 0.95 : frame.hasImages ? 3.6 : frame.platform().lanes(node) > 1 ? 3.3 : 2.2) * line)
         drawFacts(frame, node, room.takeBottom(line));
     if (frame.run.scenario->system && hasCores)
@@ -195,7 +193,7 @@ std::size_t drawNodes(const ClusterFrame& frame) {
     for (const NodeId node : inSight) {
         const Rect& box = frame.layout.box(node.value);
         if (frame.layout.request().isRing) {
-            drawDisc(frame, node);
+            frame.history.processes()->drawDisc(frame, node);
         } else if (box.h >= (inSight.size() <= kMaxCards ? 1.9 : 2.8) * line && box.w >= 3 * line) {
             count(node, drawCard(frame, node));
         } else if (frame.replay.nodes()[node.index()].hasFailed()) {

@@ -1,7 +1,6 @@
 #include "app/common/picture/recovery_arrows.h"
 
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_history.h"
 
 namespace loom {
 
@@ -51,15 +50,12 @@ RecoveryArrows RecoveryArrows::at(const Platform& platform, const Replay& replay
         const Redo& redo = history.redos()[*--begun];
         if (Target* target = add(redo.from, redo.to, redo.end)) ++target->tasks;
     }
-    const StorageHistory* storage = history.storage();
-    if (storage == nullptr) return found;
-    auto recovery = ranges::upper_bound(storage->recoveries, now, {}, &StorageRecovery::first);
-    for (std::size_t read = 0; read < kMaxRecoveriesRead && recovery != storage->recoveries.begin(); ++read) {
-        --recovery;
-        if (Target* target = add(recovery->lostOn, recovery->madeOn, recovery->last))
-            target->blocksLostAt = std::min(target->blocksLostAt, recovery->lostAt);
-    }
-    for (auto& [node, target] : found.targets) target.blocks = history.repairedOn(node, target.blocksLostAt, now);
+    const StoreHistory* store = history.store();
+    if (store == nullptr) return found;
+    for (const StoreHistory::Recovery& recovery : store->recoveriesUntil(now, kMaxRecoveriesRead))
+        if (Target* target = add(recovery.from, recovery.to, recovery.end))
+            target->blocksLostAt = std::min(target->blocksLostAt, recovery.lostAt);
+    for (auto& [node, target] : found.targets) target.blocks = store->repairedOn(node, target.blocksLostAt, now);
     return found;
 }
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/features/edge/device_meter.h"
+#include "app/common/picture/picture_extensions.h"
 #include "core/results/sites/site_traffic.h"
 #include "core/results/trace/run.h"
 
@@ -12,18 +12,17 @@ namespace loom::picture {
 
 struct SiteTotals {
     // This is a pass over all records.
-    explicit SiteTotals(const Run& run) : routes(siteRoutesOf(run, SiteMap(*run.scenario->platform))) {
-        if (run.scenario->platform->edgeDevices() != nullptr) batteries = batteryLevels(run);
-    }
+    explicit SiteTotals(const Run& run)
+        : routes(siteRoutesOf(run, SiteMap(*run.scenario->platform))),
+          charges(firstAnswer(pictureExtensions(), &PictureExtensions::readCharges, run)) {}
 
     // From 0 to 1; none without a battery.
     [[nodiscard]] std::optional<double> chargeOf(NodeId node, Time time) const {
-        if (batteries.empty() || batteries[node.index()].time.empty()) return std::nullopt;
-        return batteryLevelAt(batteries[node.index()], time);
+        return charges ? charges(node, time) : std::nullopt;
     }
 
     std::vector<SiteRoute> routes;
-    std::vector<Series> batteries;  // by node, or empty
+    NodeCharges charges;  // empty without edge devices
 };
 
 }  // namespace loom::picture

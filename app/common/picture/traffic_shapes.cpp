@@ -7,21 +7,6 @@
 
 namespace loom::picture {
 
-namespace {
-
-constexpr std::size_t kMaxPackets = 80, kMaxLabels = 10;
-
-struct Packet {
-    Path path;
-    bool isBlocked = false;  // the path ends early, at a cut link or a partition
-    double share = 0.5;      // of the path
-    bool isLost = false;
-    Ink ink = Ink::transfer;
-    Message label = {};
-    Target target = {};
-};
-
-// It ends in the middle of the first cable that is cut.
 Packet packetBetween(const ClusterFrame& frame, NodeId from, NodeId to, Time since) {
     std::vector<LinkId> route;
     const ClusterLayout::Group* bundle = frame.layout.bundleOf(from.value);
@@ -50,6 +35,10 @@ void stopShort(Packet& packet, const std::vector<Path>& partitions) {
     packet.isBlocked = true;
 }
 
+namespace {
+
+constexpr std::size_t kMaxLabels = 10;
+
 Message labelOfTransfer(const ClusterFrame& frame, const ActiveTransfer& transfer) {
     const TaskGraph& graph = frame.graph();
     const std::string size =
@@ -69,28 +58,6 @@ Packet packetOfTransfer(const ClusterFrame& frame, const ActiveTransfer& transfe
     if (packet.isBlocked) packet.share = 1;
     packet.label = labelOfTransfer(frame, transfer);
     packet.target = {TransferKey{transfer.data, transfer.from, transfer.to}};
-    return packet;
-}
-
-// Its path is empty if it stays within one box.
-Packet packetOfMessage(const ClusterFrame& frame, const MessagePath& message, const std::vector<Path>& partitions) {
-    const Population& population = *frame.run.scenario->population;
-    if (!message.from.valid()) return {};
-    const Rect a = boxOfProcess(frame, message.from), b = boxOfProcess(frame, message.to);
-    if (a == b) return {};
-    Packet packet = frame.layout.request().isRing ? Packet{{edgeOf(a, b.centre(), true), edgeOf(b, a.centre(), true)}}
-                                                  : packetBetween(frame, population.processes[message.from.index()].node,
-                                                                  population.processes[message.to.index()].node, message.sent);
-    if (message.lost && message.reason != Reason::processIsDown && !packet.isBlocked) stopShort(packet, partitions);
-    if (!message.ended.isNever()) packet.share = frame.shareOf(message.sent, message.ended);
-    packet.isLost = message.lost && message.ended <= frame.now();
-    packet.target = {MessageKey(message.number)};
-    const ProgramLabel* word = messageWord(population, message.from, message.to, message.kind, frame.run.messages.get());
-    if (word == nullptr) return packet;
-    packet.ink = fillOfTone(word->tone).ink;
-    packet.label =
-        population.programOf(message.from).program->json ? Message::verbatim(word->name) : Message::ofRegistry(word->name);
-    if (packet.isLost) packet.label = Message("%1 lost", {packet.label});
     return packet;
 }
 
@@ -127,7 +94,6 @@ void drawPackets(const ClusterFrame& frame, const std::vector<Packet>& packets, 
 }  // namespace
 
 std::size_t drawTraffic(const ClusterFrame& frame, const std::vector<Path>& partitions, const std::vector<LoadLabel>& loads) {
-    constexpr double kSecondsOfCross = 0.5;  // of playback
     // Sorting by a hash draws an even sample of many transfers, which stays the same from frame to frame.
     std::vector<std::pair<std::uint64_t, const ActiveTransfer*>> transfers;
     for (const ActiveTransfer& each : frame.replay.transfers())
@@ -138,8 +104,8 @@ std::size_t drawTraffic(const ClusterFrame& frame, const std::vector<Path>& part
     std::size_t leftOut = transfers.size() - drawn;
     std::vector<Packet> packets;
     for (std::size_t i = 0; i < drawn; ++i) packets.push_back(packetOfTransfer(frame, *transfers[i].second, partitions));
-    if (frame.failures.blocksAfter(frame.replay.position()) != nullptr) {
-        for (const auto& [ends, streams] : frame.failures.repairs()) {
+    if (const StoreHistory* store = frame.failures.store()) {
+        for (const auto& [ends, streams] : store->repairsAfter(frame.replay.position())) {
             if (ends.first == ends.second || packets.size() >= kMaxPackets) continue;
             Packet& packet = packets.emplace_back(packetBetween(frame, ends.first, ends.second, frame.now()));
             packet.share = std::fmod(frame.pace.playedAt(frame.now()), 1);  // a stream of blocks has no one end
@@ -147,12 +113,7 @@ std::size_t drawTraffic(const ClusterFrame& frame, const std::vector<Path>& part
             packet.label = Text("new replica");
         }
     }
-    for (const MessagePath& message : frame.history.messagesSince(frame.pace.after(frame.now(), -kSecondsOfCross))) {
-        if (packets.size() >= kMaxPackets)
-            ++leftOut;
-        else if (Packet packet = packetOfMessage(frame, message, partitions); !packet.path.empty())
-            packets.push_back(std::move(packet));
-    }
+    if (const ProcessLayer* processes = frame.history.processes()) leftOut += processes->addPackets(frame, partitions, packets);
     drawPackets(frame, packets, loads);
     return leftOut;
 }

@@ -20,13 +20,4 @@ Messages troublesOf(const FailureHistory& history, NodeId node, Time time) {
     return words;
 }
 
-Messages blockTroubles(std::uint32_t underReplicated, std::uint32_t missing, std::uint32_t lost) {
-    Messages parts;
-    if (lost > 0) parts.push_back(Message("%1 %plural{block|blocks}1 lost", {lost}));
-    if (missing > 0) parts.push_back(Message("%1 %plural{block|blocks}1 out of reach", {missing}));
-    if (underReplicated > 0) parts.push_back(Message("%1 %plural{block|blocks}1 under-replicated", {underReplicated}));
-    if (parts.empty()) parts.emplace_back(Text("no under-replicated blocks"));
-    return parts;
-}
-
 }  // namespace loom

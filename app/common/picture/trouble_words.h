@@ -8,7 +8,5 @@ namespace loom {
 // Such as "paused" and "wrongly suspected".
 Message troubleName(Trouble trouble);
 Messages troublesOf(const FailureHistory& history, NodeId node, Time time);
-// The worst comes first. The list is never empty.
-Messages blockTroubles(std::uint32_t underReplicated, std::uint32_t missing, std::uint32_t lost);
 
 }  // namespace loom

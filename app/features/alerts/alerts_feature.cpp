@@ -2,15 +2,20 @@
 #include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
+#include "app/common/picture/feature_histories.h"
 #include "app/features/alerts/alerts_panel.h"
 #include "app/features/alerts/monitoring_sentences.h"
-#include "app/features/list.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/frame/feature.h"
 #include "app/frame/controls.h"
 #include "app/features/editor/build/failures_page.h"
+#include "app/session/document/follow_list.h"
 #include "app/text/text.h"
 #include "core/features/alerts/results/alert_records.h"
 #include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/results/trace/run.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -21,7 +26,12 @@ class AlertHooks {
     Q_DECLARE_TR_FUNCTIONS(AlertHooks)
 
 public:
-    static QString describeRecord(const Record& record) {
+    static QString subjectOfRecord(const Record& record, const Scenario& scenario) {
+        if (record.kind != RecordKind::alertChanged && record.kind != RecordKind::alertActed) return {};
+        return toQString(alertName(scenario, alertMarkOf(record)));
+    }
+
+    static QString describeRecord(const Record& record, const Scenario& /*scenario*/) {
         if (record.kind != RecordKind::alertChanged && record.kind != RecordKind::alertActed) return {};
         const AlertMark mark = alertMarkOf(record);
         if (!mark.acted) {
@@ -77,10 +87,50 @@ private:
     }
 };
 
+class AlertMarks final : public AlertHistory {
+public:
+    explicit AlertMarks(const Scenario& scenario) : scenario_(scenario) {}
+
+    State read(const Record& record) override {
+        const AlertMark mark = alertMarkOf(record);
+        const std::uint32_t rule = first_.try_emplace(mark.alert, mark).first->second.rule;
+        return {mark.alert, rule, mark.state == AlertState::pending, mark.state == AlertState::firing};
+    }
+    [[nodiscard]] std::string nameOfRule(std::uint32_t rule) const override {
+        AlertMark ofRule;
+        ofRule.rule = rule;
+        return alertName(scenario_, ofRule);
+    }
+    [[nodiscard]] std::string nameOf(std::uint32_t alert) const override { return alertName(scenario_, first_.at(alert)); }
+    [[nodiscard]] NodeId nodeOf(std::uint32_t alert) const override { return alertNode(scenario_, first_.at(alert)); }
+
+private:
+    const Scenario& scenario_;
+    std::map<std::uint32_t, AlertMark> first_;  // the first record of each alert
+};
+
+void followMonitoringLists(std::string& path, const ScenarioFile& before, const ScenarioFile& after) {
+    const MonitoringSettings &old = before.of<MonitoringSettings>(), &now = after.of<MonitoringSettings>();
+    if (!old || !now) return;
+    followList(path, "monitoring.rules.", old->rules, now->rules);
+    followList(path, "monitoring.goals.", old->goals, now->goals);
+    followList(path, "monitoring.notify.silences.", old->notify.silences, now->notify.silences);
+}
+
 }  // namespace
 
 Feature alertsFeature() {
-    Feature feature{.addFailureForm = AlertHooks::addForm, .describeRecord = AlertHooks::describeRecord};
+    Feature feature;
+    feature.of<EditorHooks>().addFailureForm = AlertHooks::addForm;
+    feature.describeRecord = AlertHooks::describeRecord;
+    feature.subjectOfRecord = AlertHooks::subjectOfRecord;
+    feature.followLists = followMonitoringLists;
+    feature.makeAlertHistory = [](const Run& run) -> std::unique_ptr<AlertHistory> {
+        return std::make_unique<AlertMarks>(*run.scenario);
+    };
+    feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
+        if (file.of<MonitoringSettings>() != other.of<MonitoringSettings>()) phrases << QCoreApplication::translate("RunWords", "changed monitoring");
+    };
     feature.addParts("failures", {panelRow("alert-rules", QT_TRANSLATE_NOOP("Views", "Alerting rules"))});
     feature.addParts("watch", {{.key = "alerts",
                                 .english = QT_TRANSLATE_NOOP("Views", "Alerts"),

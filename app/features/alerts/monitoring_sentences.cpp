@@ -274,11 +274,11 @@ private:
 }  // namespace
 
 std::vector<EditableSentence> alertRuleSentences(const ScenarioFile& file) {
-    return MonitoringPhrases::rules(wholeFile(file).at("monitoring", &ScenarioFile::monitoring));
+    return MonitoringPhrases::rules(wholeFile(file).of<MonitoringSettings>("monitoring"));
 }
 
 std::vector<EditableSentence> monitorSentences(const ScenarioFile& file) {
-    return MonitoringPhrases::monitor(wholeFile(file).at("monitoring", &ScenarioFile::monitoring));
+    return MonitoringPhrases::monitor(wholeFile(file).of<MonitoringSettings>("monitoring"));
 }
 
 void addAlertRule(ScenarioFile& file, const AlertRuleSpec& rule) { monitoringWithItsDefaults(file).rules.push_back(rule); }

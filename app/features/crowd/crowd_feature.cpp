@@ -12,20 +12,27 @@
 #include "app/features/crowd/crowd_text.h"
 #include "app/features/crowd/crowd_traits.h"
 #include "app/features/crowd/item_wall.h"
+#include "app/features/crowd/labels/label_rows.h"
 #include "app/features/crowd/participant.h"
 #include "app/features/crowd/participant_button.h"
 #include "app/features/crowd/participant_panel.h"
 #include "app/features/crowd/people_list.h"
 #include "app/features/crowd/person_rows.h"
-#include "app/features/list.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
 #include "app/state/run_figure.h"
 #include "app/style/theme.h"
+#include "app/text/text.h"
 #include "app/views/timeline/schedule_canvas.h"
 #include "app/views/timeline/timeline_rows.h"
+#include "core/features/crowd/model/crowd_platform.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/model/platform/computing_nodes.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -150,18 +157,31 @@ Message explainChangedCrowd(const Run& run, const Run& baseline) {
                               {answers, figure("answerAccuracy", share, Text("%1 of the answers are right instead of %2"))});
 }
 
+QString crowdDifference(const Platform& platform, const Platform& other) {
+    const std::size_t people = peopleCount(platform), others = peopleCount(other);
+    if (people == others) return {};
+    return QCoreApplication::translate("RunWords", "a crowd of %1 instead of %2").arg(countText(people), countText(others));
+}
+
+// The runs of a participant replace each other, but each answer is undone alone.
+bool changesYourAnswers(const ScenarioFile& before, const ScenarioFile& after) {
+    return before.of<YourAnswers>() != after.of<YourAnswers>();
+}
+
 }  // namespace
 
 Feature crowdFeature() {
-    Feature feature{
-        .extendWatch = [](WatchPage& page, QObject* owner) { new ParticipantButton(page, owner); },
-        .makeTimelineRows = [](ScheduleCanvas& canvas) -> TimelineRows* { return new PeopleTimeline(canvas); },
-        .makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new CrowdSection(&studio.view()); },
-        .addNodeProperties = addPersonProperty,
-        .remarkInLesson = crowdRemark,
-        .explainChange = explainChangedCrowd,
-        .jobTraits = crowdJobTraits,
-    };
+    Feature feature;
+    feature.extendWatch = [](WatchPage& page, QObject* owner) { new ParticipantButton(page, owner); };
+    feature.makeTimelineRows = [](ScheduleCanvas& canvas) -> TimelineRows* { return new PeopleTimeline(canvas); };
+    feature.makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new CrowdSection(&studio.view()); };
+    feature.of<EditorHooks>().addNodeProperties = addPersonProperty;
+    feature.of<LessonHooks>().remark = crowdRemark;
+    feature.explainChange = explainChangedCrowd;
+    feature.jobTraits = crowdJobTraits;
+    feature.clusterDifference = crowdDifference;
+    feature.isOwnUndoStep = changesYourAnswers;
+    addLabelPages(feature);
     addCrowdViews(feature);
     feature.scenes = {{.key = "crowd",
                        .english = QT_TRANSLATE_NOOP("Views", "Crowd"),
@@ -170,7 +190,7 @@ Feature crowdFeature() {
                        .opensWith = isOfCrowd,
                        .inspectorFollowsSelection = true,
                        .choosesNetwork = false}};
-    feature.lessonViews = {
+    feature.of<LessonHooks>().views = {
         {.key = "crowd", .height = 9},
         {.key = "crowd-people", .height = 9},
         {.key = "crowd-frontier", .sight = LessonSight::answered, .height = 9},

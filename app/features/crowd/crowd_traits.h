@@ -1,6 +1,7 @@
 // How the shared pages and the editors treat a crowd.
 #pragma once
 
+#include "app/features/editor/editor_hooks.h"
 #include "app/frame/feature.h"
 
 namespace loom {

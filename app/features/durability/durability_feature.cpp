@@ -1,6 +1,6 @@
 // The chance of losing stored data.
 #include "app/features/durability/durability_page.h"
-#include "app/features/list.h"
+#include "app/frame/feature.h"
 
 namespace loom {
 

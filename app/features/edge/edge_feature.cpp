@@ -1,10 +1,14 @@
 // A run of requests from devices is described by its response times and energy, because its makespan only follows the arrivals.
 #include "app/features/edge/request_reason.h"
-#include "app/features/list.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/frame/feature.h"
 #include "app/session/engine/digest.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/features/edge/device_meter.h"
+#include "core/features/edge/edge_measures.h"
 #include "core/features/edge/edge_summary.h"
+#include "core/model/platform/edge_device_spec.h"
 #include "core/results/measures/measures.h"
 
 namespace loom {
@@ -14,7 +18,7 @@ namespace {
 class RequestDigest final : public FeatureDigest {
 public:
     explicit RequestDigest(const RunMeasures& measures)
-        : outcome_(Text("%1 of %2 requests are answered."), {measures.edge()->requestTimes.size(), measures.edge()->requests}) {
+        : outcome_(Text("%1 of %2 requests are answered."), {measuredEdge(measures)->requestTimes.size(), measuredEdge(measures)->requests}) {
         const auto sentence = [&](const char* metric, const Text& pattern) {
             const Result<MeasureValue> value = measures.value(metric);
             return value ? Message(pattern, {formatMeasure(*value, *measures.run().scenario)}) : Message();
@@ -45,7 +49,7 @@ std::shared_ptr<const FeatureDigest> requestDigestOf(const Run& run) {
     if (records == 0 || (*run.trace)[records - 1].kind != RecordKind::runEnd) return nullptr;
     if (run.world == WorldKind::real || run.scenario->system != nullptr || !isEdgeScenario(*run.scenario)) return nullptr;
     const RunMeasures measures(run);
-    return measures.edge() != nullptr && measures.edge()->requests > 0 ? std::make_shared<const RequestDigest>(measures)
+    return measuredEdge(measures) != nullptr && measuredEdge(measures)->requests > 0 ? std::make_shared<const RequestDigest>(measures)
                                                                        : nullptr;
 }
 
@@ -54,10 +58,26 @@ QString requestTimeInLesson(const Run& run, bool) {
     return digest ? digest->costs(*run.scenario, Digest()).text : QString();
 }
 
+NodeCharges readBatteries(const Run& run) {
+    if (run.scenario->platform->edgeDevices() == nullptr) return {};
+    return [levels = batteryLevels(run)](NodeId node, Time time) -> std::optional<double> {
+        if (levels.empty() || levels[node.index()].time.empty()) return std::nullopt;
+        return batteryLevelAt(levels[node.index()], time);
+    };
+}
+
 }  // namespace
 
 Feature edgeFeature() {
-    return {.makeDigest = requestDigestOf, .remarkInLesson = requestTimeInLesson, .explainChange = explainChangedRequests};
+    Feature feature;
+    feature.makeDigest = requestDigestOf;
+    feature.of<LessonHooks>().remark = requestTimeInLesson;
+    feature.explainChange = explainChangedRequests;
+    feature.readCharges = readBatteries;
+    feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
+        if (file.of<EdgeDeviceSpecs>() != other.of<EdgeDeviceSpecs>()) phrases << QCoreApplication::translate("RunWords", "changed edge devices");
+    };
+    return feature;
 }
 
 }  // namespace loom

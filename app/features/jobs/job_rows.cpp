@@ -1,7 +1,8 @@
-#include "app/views/timeline/job_rows.h"
+#include "app/features/jobs/job_rows.h"
 
 #include <algorithm>
 
+#include "app/features/jobs/hold_text.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/style/theme.h"
 #include "app/text/job_messages.h"
@@ -12,8 +13,6 @@
 
 namespace loom {
 
-bool showsQueue(const Run& run) { return run.world == WorldKind::simulated && isOfJobs(*run.scenario); }
-
 JobRows::JobRows(const ScheduleIndex& index, const ScheduleIndex* thin, std::uint8_t firstLook, TimeOutline& outline)
     : index_(&index), thin_(thin), firstRow_(static_cast<std::uint32_t>(outline.rows.size())), firstLook_(firstLook) {
     constexpr double kLegibleJobRow = 3;  // pixels; the shapes of jobs matter more than the names of nodes
@@ -22,7 +21,7 @@ JobRows::JobRows(const ScheduleIndex& index, const ScheduleIndex* thin, std::uin
     outline.legibleRow = thin == nullptr ? kLegibleJobRow : 3 * kLegibleJobRow;
 }
 
-std::vector<BarLook> JobRows::looks() {
+std::vector<BarLook> JobRows::looks() const {
     const ThemeColors& colors = Theme::instance().colors();
     const auto pale = [&](const QColor& color) { return QColor(mixRgb(colors.panel.rgb(), color.rgb(), 90)); };
     return {{pale(colors.warning), colors.warning},

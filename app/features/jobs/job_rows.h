@@ -7,42 +7,37 @@
 
 #include <QCoreApplication>
 
+#include "app/views/timeline/feature_rows.h"
 #include "app/views/timeline/node_rows.h"
 #include "app/views/timeline/schedule_index.h"
-#include "app/views/timeline/schedule_part.h"
 #include "core/results/trace/explain/task_reasons.h"
 
 namespace loom {
 
-// A recorded run has no queue in its records.
-bool showsQueue(const Run& run);
-
 // Keeps pointers to the indexes. The queue of `thin`, which may be null, is drawn as a line. A bar's id indexes the pieces of the
 // selected job.
-class JobRows : public SchedulePart {
+class JobRows : public QueueRows {
     Q_DECLARE_TR_FUNCTIONS(JobRows)
 
 public:
     // Appends its rows to the outline. The looks of its bars are numbered from `firstLook`.
     JobRows(const ScheduleIndex& index, const ScheduleIndex* thin, std::uint8_t firstLook, TimeOutline& outline);
 
-    [[nodiscard]] bool has(std::uint32_t row) const { return row == firstRow_ || row == firstRow_ + 1; }
-    [[nodiscard]] static std::vector<BarLook> looks();
+    [[nodiscard]] bool has(std::uint32_t row) const override { return row == firstRow_ || row == firstRow_ + 1; }
+    [[nodiscard]] std::vector<BarLook> looks() const override;
 
-    // To be called again when more of the run has been read.
-    void select(TaskId job);
-    [[nodiscard]] TaskId selected() const { return job_; }
-    void bars(std::uint32_t row, std::vector<TimeBar>& out) const;
+    void select(TaskId job) override;
+    [[nodiscard]] TaskId selected() const override { return job_; }
+    void bars(std::uint32_t row, std::vector<TimeBar>& out) const override;
     [[nodiscard]] Selection thingOf(const TimeBar&) const override { return job_; }
     [[nodiscard]] QStringList namesOf(const TimeBar& bar) const override { return pieces_[bar.id].names; }
     [[nodiscard]] QString describe(const TimeBar& bar) const override;
 
-    void queue(const TimeScale& range, std::span<GroupLoad> columns) const;
-    [[nodiscard]] QString queueScale() const;
-    [[nodiscard]] QString describeQueue(Time time) const;
+    void queue(const TimeScale& range, std::span<GroupLoad> columns) const override;
+    [[nodiscard]] QString queueScale() const override;
+    [[nodiscard]] QString describeQueue(Time time) const override;
 
-    // The reservation that holds the selected job at `now`, else the one that held it longest.
-    [[nodiscard]] std::optional<TimeClaim> claim(const TaskReasons& reasons, Time now, const NodeRows::Side& rows) const;
+    [[nodiscard]] std::optional<TimeClaim> claim(const TaskReasons& reasons, Time now, const NodeRows::Side& rows) const override;
 
 private:
     enum class Look : std::uint8_t { waits, runs, estimate, deadline, missed };

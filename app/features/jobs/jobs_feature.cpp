@@ -5,9 +5,11 @@
 #include <QAction>
 #include <QLineEdit>
 
+#include "app/features/jobs/job_rows.h"
 #include "app/features/jobs/queue_panel.h"
 #include "app/features/jobs/wait_reason.h"
-#include "app/features/list.h"
+#include "app/features/jobs/wait_section.h"
+#include "app/frame/feature.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/session/studio/studio.h"
@@ -54,10 +56,19 @@ void extendWatchForJobs(WatchPage& page, QObject* owner) {
     followRun();
 }
 
+std::unique_ptr<QueueRows> makeJobRows(const ScheduleIndex& index, const ScheduleIndex* thin, std::uint8_t firstLook,
+                                       TimeOutline& outline) {
+    return std::make_unique<JobRows>(index, thin, firstLook, outline);
+}
+
 }  // namespace
 
 Feature jobsFeature() {
-    Feature feature{.extendWatch = extendWatchForJobs, .explainChange = explainChangedWaits};
+    Feature feature;
+    feature.extendWatch = extendWatchForJobs;
+    feature.explainChange = explainChangedWaits;
+    feature.makeQueueRows = makeJobRows;
+    feature.makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new WaitSection(&studio); };
     feature.addParts("watch", {{.key = "queue",
                                 .english = QT_TRANSLATE_NOOP("Views", "Queue of jobs"),
                                 .make = makeWithStudio<QueuePanel>,

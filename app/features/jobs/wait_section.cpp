@@ -1,4 +1,4 @@
-#include "app/views/inspector/wait_section.h"
+#include "app/features/jobs/wait_section.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,6 +10,7 @@
 #include <QPushButton>
 #include <QString>
 
+#include "app/features/jobs/hold_text.h"
 #include "app/frame/controls.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/session/studio/studio.h"
@@ -148,8 +149,8 @@ Facts WaitStory::facts() const {
 
 }  // namespace
 
-WaitSection::WaitSection(Studio* studio, QWidget* parent)
-    : QWidget(parent), studio_(studio), why_(inspectorLabel("whyWaited")), facts_(inspectorLabel("jobFacts")) {
+WaitSection::WaitSection(Studio* studio)
+    : studio_(studio), why_(inspectorLabel("whyWaited")), facts_(inspectorLabel("jobFacts")) {
     auto* links = new QHBoxLayout;
     links->setSpacing(2);
     for (std::size_t i = 0; i < kMaxOtherJobs; ++i) {
@@ -178,10 +179,10 @@ const JobEntry* WaitSection::selectedJob() const {
     return known ? &digest->jobs->jobs[job.index()] : nullptr;
 }
 
-void WaitSection::refresh() {
+std::optional<InspectorSection::Heading> WaitSection::refresh() {
     const JobEntry* job = selectedJob();
     setVisible(job != nullptr);
-    if (job == nullptr) return;
+    if (job == nullptr) return std::nullopt;
     const TaskReasons unknown;
     const WaitStory story(studio_->view(), *job, studio_->display().reasons() ? *studio_->display().reasons() : unknown);
     QString html = QStringLiteral("<p style='margin:0'><b>%1</b> %2</p>")
@@ -197,6 +198,7 @@ void WaitSection::refresh() {
     why_->setText(html);
     facts_->setText(story.facts().html());
     showOthers(std::move(others));
+    return std::nullopt;
 }
 
 void WaitSection::showOthers(std::vector<TaskId> others) {

@@ -3,8 +3,7 @@
 
 #include <vector>
 
-#include <QWidget>
-
+#include "app/views/inspector/inspector_section.h"
 #include "core/base/id.h"
 
 class QLabel;
@@ -15,14 +14,15 @@ namespace loom {
 class Studio;
 struct JobEntry;
 
-class WaitSection : public QWidget {
+class WaitSection : public InspectorSection {
     Q_OBJECT
 
 public:
-    explicit WaitSection(Studio* studio, QWidget* parent = nullptr);
+    explicit WaitSection(Studio* studio);
 
     // Hides itself unless a job is selected.
-    void refresh();
+    std::optional<Heading> refresh() override;
+    [[nodiscard]] bool showsJob() const override { return !isHidden(); }
 
 private:
     [[nodiscard]] const JobEntry* selectedJob() const;

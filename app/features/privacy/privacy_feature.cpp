@@ -1,7 +1,7 @@
 // The panel with a run's privacy rules, the checker's verdict and what the rules cost.
 #include <QTextBrowser>
 
-#include "app/features/list.h"
+#include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
@@ -47,6 +47,10 @@ private:
 
 Feature privacyFeature() {
     Feature feature;
+    feature.excludesNode = [](const Scenario& scenario, NodeId node) {
+        const Residency* rules = scenario.part<Residency>().get();
+        return rules != nullptr && rules->excludes(node);
+    };
     feature.addParts("watch", {{.key = "privacy",
                                 .english = QT_TRANSLATE_NOOP("Views", "Privacy"),
                                 .slot = ViewSlot::fold,

@@ -1,6 +1,7 @@
 // Pictures of processes for the shared pages Start, Failures and Lesson. See the hooks of Feature.
 #pragma once
 
+#include "app/features/lessons/lesson_hooks.h"
 #include "app/frame/feature.h"
 
 namespace loom {

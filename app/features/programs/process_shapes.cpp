@@ -1,6 +1,8 @@
-// The processes of programs, with their role, their variables and their next timer.
+#include "app/features/programs/process_shapes.h"
+
 #include <algorithm>
 #include <numbers>
+#include <tuple>
 
 #include "app/common/picture/cluster_frame.h"
 #include "core/base/ranges.h"
@@ -16,12 +18,71 @@ const Program& programAt(const ClusterFrame& frame, ProcessId process) {
     return *frame.run.scenario->population->programOf(process).program;
 }
 
+Fill fillOfTone(Tone tone) {
+    return {tone == Tone::active    ? Ink::accent
+            : tone == Tone::strong  ? Ink::done
+            : tone == Tone::trouble ? Ink::ready
+                                    : Ink::edge};
+}
+
+}  // namespace
+
+ProcessShapes::ProcessShapes(const Run& run, const Population& population)
+    : run_(run),
+      history_(population.processes.size(), *run.trace),
+      messages_(population, *run.trace),
+      onNode_(run.scenario->platform->nodeCount()),
+      timers_(population.processes.size()) {
+    for (const bool fixtures : {false, true})
+        for (std::size_t p = 0; p < population.processes.size(); ++p)
+            if (const Program* program = population.programOf(ProcessId(p)).program;
+                program != nullptr && program->isFixture == fixtures)
+                onNode_[population.processes[p].node.index()].emplace_back(p);
+}
+
+void ProcessShapes::update(std::size_t records) {
+    if (records > 0) {
+        history_.update(records);
+        messages_.update(records);
+    }
+    if (const TimerLog* log = run_.messages ? run_.messages->timers.get() : nullptr)
+        for (; timersRead_ < log->size(); ++timersRead_)
+            timers_[(*log)[timersRead_].process.index()].push_back(static_cast<std::uint32_t>(timersRead_));
+}
+
+Countdown ProcessShapes::countdownOf(ProcessId process, Time time) const {
+    const std::vector<std::uint32_t>& entries = timers_[process.index()];
+    const auto after =
+        ranges::upper_bound(entries, time, {}, [&](std::uint32_t entry) { return (*run_.messages->timers)[entry].time; });
+    return after == entries.begin() ? Countdown() : (*run_.messages->timers)[*(after - 1)].countdown;
+}
+
+std::vector<MessagePath> ProcessShapes::messagesSince(Time time, std::size_t position) const {
+    constexpr std::size_t kMaxFound = 20'000, kLookBack = 5'000;
+    std::vector<MessagePath> all;
+    if (position == 0) return all;
+    const std::size_t first = std::clamp(run_.trace->upperBound(time), position - std::min(position, kLookBack), position - 1);
+    const Time now = (*run_.trace)[position - 1].time;
+    for (const MessagePaths::Group group : {MessagePaths::Group::shown, MessagePaths::Group::hidden}) {
+        std::vector<MessagePath> found;
+        messages_.find(group, first, position, kMaxFound, found);
+        ranges::erase_if(found, [&](const MessagePath& path) {
+            return messages_.sendRecord(path.number) >= position || (path.lost ? path.ended < time : path.ended <= now);
+        });
+        std::sort(found.begin(), found.end(), [](const MessagePath& a, const MessagePath& b) {
+            return std::tie(a.number, a.ended) < std::tie(b.number, b.ended);
+        });
+        all.insert(all.end(), found.begin(), found.end());
+    }
+    return all;
+}
+
 // The role, and then the variables in the order in which the program has named them.
-std::vector<std::string> wordsOf(const ClusterFrame& frame, ProcessId process) {
+std::vector<std::string> ProcessShapes::wordsOf(const ClusterFrame& frame, ProcessId process) const {
     constexpr std::size_t kMaxWords = 8, kMaxValueBytes = 40;
     const Program& program = programAt(frame, process);
     const ProgramLabels& labels = labelsOf(program, frame.run.messages.get());
-    const ProcessHistory::State state = frame.history.processes().stateAt(process, frame.replay.position());
+    const ProcessHistory::State state = history_.stateAt(process, frame.replay.position());
     // The names in a user's program are code, and are not translated.
     const auto named = [&](const std::string& name) { return program.json ? name : frame.out.say(Message::ofRegistry(name)); };
     std::vector<std::string> words;
@@ -31,19 +92,19 @@ std::vector<std::string> wordsOf(const ClusterFrame& frame, ProcessId process) {
     // After its main value, a program in C++ records codes for its checker, such as sets of members.
     const std::size_t values = program.json ? labels.values.size() : std::min<std::size_t>(1, labels.values.size());
     for (std::size_t v = 0; v < values && words.size() < kMaxWords; ++v)
-        if (const auto value = frame.history.processes().valueAt(process, static_cast<std::uint16_t>(v), frame.replay.position()))
+        if (const auto value = history_.valueAt(process, static_cast<std::uint16_t>(v), frame.replay.position()))
             if (const std::string text = valueText(program, frame.run.messages.get(), *value); text.size() <= kMaxValueBytes)
                 words.push_back(named(labels.values[v]) + ' ' + text);
     return words;
 }
 
 // The share of its next timer that is left.
-double timeLeft(const ClusterFrame& frame, ProcessId process) {
-    const Countdown timer = frame.history.countdownOf(process, frame.now());
+double ProcessShapes::timeLeft(const ClusterFrame& frame, ProcessId process) const {
+    const Countdown timer = countdownOf(process, frame.now());
     return timer.due.isNever() ? 0 : 1 - frame.shareOf(timer.begin, timer.due);
 }
 
-void drawTimerArc(const ClusterFrame& frame, ProcessId process, const Rect& disc) {
+void ProcessShapes::drawTimerArc(const ClusterFrame& frame, ProcessId process, const Rect& disc) const {
     constexpr int kSteps = 40;
     const double left = timeLeft(frame, process), width = std::min(0.28 * frame.line(), disc.w / 14);
     Path arc;
@@ -54,26 +115,22 @@ void drawTimerArc(const ClusterFrame& frame, ProcessId process, const Rect& disc
     frame.out.line(std::move(arc), {Ink::muted, width}, {process});
 }
 
-}  // namespace
-
-Fill fillOfTone(Tone tone) {
-    return {tone == Tone::active    ? Ink::accent
-            : tone == Tone::strong  ? Ink::done
-            : tone == Tone::trouble ? Ink::ready
-                                    : Ink::edge};
-}
-
-Fill fillOfProcess(const ClusterFrame& frame, ProcessId process) {
+Fill ProcessShapes::fillOfProcess(const ClusterFrame& frame, ProcessId process) const {
     const std::vector<ProgramLabel>& states = labelsOf(programAt(frame, process), frame.run.messages.get()).states;
-    const ProcessHistory::State state = frame.history.processes().stateAt(process, frame.replay.position());
+    const ProcessHistory::State state = history_.stateAt(process, frame.replay.position());
     const Tone tone = state.up && state.state < states.size() ? states[state.state].tone : Tone::quiet;
     return tone == Tone::quiet ? Fill{Ink::panel} : fillOfTone(tone);
 }
 
-Rect boxOfProcess(const ClusterFrame& frame, ProcessId process) {
+Fill ProcessShapes::fillOf(const ClusterFrame& frame, NodeId node) const {
+    const std::vector<ProcessId>& processes = onNode_[node.index()];
+    return processes.empty() ? Fill{Ink::panel} : fillOfProcess(frame, processes.front());
+}
+
+Rect ProcessShapes::boxOfProcess(const ClusterFrame& frame, ProcessId process) const {
     const NodeId node = frame.run.scenario->population->processes[process.index()].node;
     const Rect& disc = frame.layout.box(node.value);
-    const std::vector<ProcessId>& all = frame.history.processesOn(node);
+    const std::vector<ProcessId>& all = onNode_[node.index()];
     const std::ptrdiff_t place = ranges::find(all, process) - all.begin();
     if (!frame.layout.request().isRing || place == 0 || place > kMaxOnRim) return disc;
     const Point inward = frame.layout.request().area.centre() - disc.centre();
@@ -81,10 +138,10 @@ Rect boxOfProcess(const ClusterFrame& frame, ProcessId process) {
     return Rect::around(disc.centre() + Point{std::cos(angle), std::sin(angle)} * (0.72 * disc.w), 0.3 * disc.w, 0.3 * disc.w);
 }
 
-void drawDisc(const ClusterFrame& frame, NodeId node) {
+void ProcessShapes::drawDisc(const ClusterFrame& frame, NodeId node) const {
     Drawing& out = frame.out;
     const Rect& disc = frame.layout.box(node.value);
-    const std::vector<ProcessId>& processes = frame.history.processesOn(node);
+    const std::vector<ProcessId>& processes = onNode_[node.index()];
     const bool isUp = frame.replay.nodes()[node.index()].up, runs = isUp && !processes.empty();
     const Fill fill = runs ? fillOfProcess(frame, processes.front()) : isUp ? Fill{Ink::panel} : Fill{Ink::failed, 0.12};
     out.box(disc, fill, isUp ? Stroke{Ink::edge} : Stroke{Ink::failed, 2, true}, disc.w,
@@ -110,7 +167,7 @@ void drawDisc(const ClusterFrame& frame, NodeId node) {
     }
 }
 
-void drawProcessRow(const ClusterFrame& frame, ProcessId process, const Rect& row) {
+void ProcessShapes::drawProcessRow(const ClusterFrame& frame, ProcessId process, const Rect& row) const {
     Fill fill = fillOfProcess(frame, process);
     if (fill.ink == Ink::panel) fill = {Ink::border, 0.3};
     const Rect bar = row.inset(1, row.h > 1.2 * frame.line() ? 1.5 : 0);
@@ -122,6 +179,45 @@ void drawProcessRow(const ClusterFrame& frame, ProcessId process, const Rect& ro
             text = std::move(longer);
     frame.out.text(bar.inset(3, 0), text.empty() ? frame.run.scenario->population->programOf(process).name : text,
                    {Ink::none, 0, false, fill});
+}
+
+void ProcessShapes::drawRows(const ClusterFrame& frame, NodeId node, Rect& room, double needed) const {
+    for (const ProcessId process : onNode_[node.index()])
+        if (room.h > needed) drawProcessRow(frame, process, room.takeTop(std::min(room.h, 1.35 * frame.line())));
+}
+
+// Its path is empty if it stays within one box.
+Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePath& message, const std::vector<Path>& partitions) const {
+    const Population& population = *frame.run.scenario->population;
+    if (!message.from.valid()) return {};
+    const Rect a = boxOfProcess(frame, message.from), b = boxOfProcess(frame, message.to);
+    if (a == b) return {};
+    Packet packet = frame.layout.request().isRing ? Packet{{edgeOf(a, b.centre(), true), edgeOf(b, a.centre(), true)}}
+                                                  : packetBetween(frame, population.processes[message.from.index()].node,
+                                                                  population.processes[message.to.index()].node, message.sent);
+    if (message.lost && message.reason != Reason::processIsDown && !packet.isBlocked) stopShort(packet, partitions);
+    if (!message.ended.isNever()) packet.share = frame.shareOf(message.sent, message.ended);
+    packet.isLost = message.lost && message.ended <= frame.now();
+    packet.target = {MessageKey(message.number)};
+    const ProgramLabel* word = messageWord(population, message.from, message.to, message.kind, frame.run.messages.get());
+    if (word == nullptr) return packet;
+    packet.ink = fillOfTone(word->tone).ink;
+    packet.label =
+        population.programOf(message.from).program->json ? Message::verbatim(word->name) : Message::ofRegistry(word->name);
+    if (packet.isLost) packet.label = Message("%1 lost", {packet.label});
+    return packet;
+}
+
+std::size_t ProcessShapes::addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions, std::vector<Packet>& packets) const {
+    constexpr double kSecondsOfCross = 0.5;  // of playback
+    std::size_t leftOut = 0;
+    for (const MessagePath& message : messagesSince(frame.pace.after(frame.now(), -kSecondsOfCross), frame.replay.position())) {
+        if (packets.size() >= kMaxPackets)
+            ++leftOut;
+        else if (Packet packet = packetOfMessage(frame, message, partitions); !packet.path.empty())
+            packets.push_back(std::move(packet));
+    }
+    return leftOut;
 }
 
 }  // namespace loom::picture

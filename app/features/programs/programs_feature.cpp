@@ -4,7 +4,10 @@
 #include <QMenu>
 #include <QSplitter>
 
-#include "app/features/list.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/features/programs/process_shapes.h"
+#include "app/frame/feature.h"
 #include "app/features/programs/debug_tools.h"
 #include "app/features/programs/process_pictures.h"
 #include "app/features/programs/program_code.h"
@@ -17,6 +20,7 @@
 #include "app/pages/watch/watch_page.h"
 #include "app/session/studio/network_cuts.h"
 #include "app/views/timecanvas/time_canvas.h"
+#include "core/features/programs/scenario/detector.h"
 #include "core/scenario/workload/shapes_in_use.h"
 
 namespace loom {
@@ -73,14 +77,24 @@ void extendWatchForPrograms(WatchPage& page, QObject* owner) {
                      [&page, heal] { heal->setVisible(page.showsScene("programs") && networkIsCut(page.studio())); });
 }
 
+std::unique_ptr<picture::ProcessLayer> makeProcessShapes(const Run& run) {
+    return run.scenario->population ? std::make_unique<picture::ProcessShapes>(run, *run.scenario->population) : nullptr;
+}
+
 }  // namespace
 
 Feature programsFeature() {
-    Feature feature{.extendWatch = extendWatchForPrograms,
-                    .makeMiniature = makeProcessMiniature,
-                    .makeCanvasWithoutTasks = makeProcessCanvas,
-                    .fillLessonPane = fillPaneWithProcesses,
-                    .explainChange = explainChangedProtocol};
+    Feature feature;
+    feature.extendWatch = extendWatchForPrograms;
+    feature.makeMiniature = makeProcessMiniature;
+    feature.of<EditorHooks>().makeCanvasWithoutTasks = makeProcessCanvas;
+    feature.of<LessonHooks>().fillPane = fillPaneWithProcesses;
+    feature.explainChange = explainChangedProtocol;
+    feature.of<EditorHooks>().detectors = [] { return &detectorEntries(); };
+    feature.makeProcessLayer = makeProcessShapes;
+    feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
+        if (file.programs != other.programs) phrases << QCoreApplication::translate("RunWords", "changed programs");
+    };
     feature.addParts("watch", {{.key = "programs",
                                 .english = QT_TRANSLATE_NOOP("Views", "Programs"),
                                 .kind = ViewKind::figure,

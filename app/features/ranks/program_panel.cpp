@@ -1,8 +1,9 @@
-#include "app/features/editor/drawing/program_panel.h"
+#include "app/features/ranks/program_panel.h"
 
 #include <utility>
 
 #include <QBoxLayout>
+#include <QCoreApplication>
 #include <QDir>
 #include <QFile>
 #include <QLabel>
@@ -11,14 +12,16 @@
 #include <QShortcut>
 
 #include "app/frame/controls.h"
+#include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/features/editor/script/code_edit.h"
 #include "app/features/editor/script/lua_highlighter.h"
+#include "core/scenario/own_system.h"
 
 namespace loom {
 
-ProgramPanel::ProgramPanel(QWidget* parent)
-    : QWidget(parent), edit_(new CodeEdit), words_(mutedLabel()), run_(new QPushButton(tr("Run it"))) {
+ProgramPanel::ProgramPanel(Studio* studio)
+    : studio_(studio), edit_(new CodeEdit), words_(mutedLabel()), run_(new QPushButton(tr("Run it"))) {
     edit_->setObjectName("rankProgram");
     edit_->setAccessibleName(tr("Program of the ranks"));
     new LuaHighlighter(edit_->document());
@@ -52,7 +55,7 @@ std::optional<QString> ProgramPanel::textOf(const ScenarioFile& file) {
     return QString::fromUtf8(read.read(kLongestEdited));
 }
 
-void ProgramPanel::showProgram(const ScenarioFile& file, const QString& problem) {
+void ProgramPanel::showWorkload(const ScenarioFile& file, const QString& problem) {
     const std::optional<QString> text = textOf(file);
     source_ = rankProgramOf(describedJobOf(file.workload)).value_or(RankProgramSource());
     edit_->setReadOnly(!text);
@@ -79,7 +82,13 @@ void ProgramPanel::apply() {
     RankProgramSource changed = source_;
     changed.path.clear();
     changed.text = shown_.toStdString();
-    emit edited(DescribedJob{describeRankProgram(changed)});
+    studio_->document().editFile(QCoreApplication::translate("loom::WorkflowPage", "program of the ranks"), [&](ScenarioFile& file) {
+        // A program with a mistake says nothing of whether the platform was made for it.
+        ScenarioFile before = file;
+        if (const RunPtr& last = studio_->view().run()) before.workload = last->scenario->file.workload;
+        file.workload = DescribedJob{describeRankProgram(changed)};
+        followWorkload(file, before);
+    });
 }
 
 }  // namespace loom

@@ -3,8 +3,7 @@
 
 #include <optional>
 
-#include <QWidget>
-
+#include "app/features/editor/drawing/workload_panel.h"
 #include "core/scenario/scenario.h"
 #include "core/features/ranks/workload/rank_fields.h"
 
@@ -14,25 +13,22 @@ class QPushButton;
 namespace loom {
 
 class CodeEdit;
+class Studio;
 
 // Edits go into the scenario; a file that the program was read from is never written.
-class ProgramPanel : public QWidget {
+class ProgramPanel : public WorkloadPanel {
     Q_OBJECT
 
 public:
-    explicit ProgramPanel(QWidget* parent = nullptr);
+    explicit ProgramPanel(Studio* studio);
 
     // The text of the file's program; none for other workloads, and for recorded traces.
     [[nodiscard]] static std::optional<QString> textOf(const ScenarioFile& file);
-    // What is being typed stays unless the program is another one. `problem` is why the scenario cannot run, if it cannot.
-    void showProgram(const ScenarioFile& file, const QString& problem);
-    // Emits `edited` if the text has changed.
-    void apply();
-
-signals:
-    void edited(const loom::WorkloadSource& workload);
+    void showWorkload(const ScenarioFile& file, const QString& problem) override;
+    void apply() override;
 
 private:
+    Studio* studio_;
     CodeEdit* edit_;
     QLabel* words_;
     QPushButton* run_;

@@ -6,7 +6,9 @@
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/features/ranks/model/rank_job.h"
 #include "core/systems/system.h"
+#include "sim/features/ranks/real/rank_findings.h"
 
 namespace loom {
 
@@ -28,7 +30,7 @@ public:
     [[nodiscard]] QString selectionHint() const override { return tr("Click a rank to see whom it waits for."); }
     [[nodiscard]] QString noDecision() const override { return tr("The system has recorded no decision about this rank."); }
     [[nodiscard]] QString whyFixed(const SystemJob& job) const override {
-        return job.ranks.exists()
+        return job.has<RankJob>()
                    ? tr("This job is a program that all ranks run under the system %1. Change it by its parameters or its text.")
                    : tr("This job trains a model, which the system %1 spreads over the cluster. Change it by its parameters.");
     }
@@ -74,8 +76,8 @@ public:
     }
 
     [[nodiscard]] QString calibration(const RealAnswer& real) const override {
-        if (!real.job.ranks) return tr("The formula and the simulation use the values that the saved run measured.");
-        const RankFindings& findings = *real.job.ranks;
+        if (rankFindingsOf(real.job) == nullptr) return tr("The formula and the simulation use the values that the saved run measured.");
+        const RankFindings& findings = *rankFindingsOf(real.job);
         const MachineCosts& costs = findings.costs;
         QStringList said;
         if (costs.beta > 0)
@@ -91,8 +93,8 @@ public:
     }
 
     [[nodiscard]] QString checkedResult(const RealAnswer& real) const override {
-        if (!real.job.ranks) return {};
-        const RankFindings& findings = *real.job.ranks;
+        if (rankFindingsOf(real.job) == nullptr) return {};
+        const RankFindings& findings = *rankFindingsOf(real.job);
         if (!findings.wrong.empty()) return labelled(tr("A result is wrong"), messageText(findings.wrong));
         if (!findings.learnt)
             return findings.verified.empty() ? QString() : tr("Every rank's result of the collectives is right.");

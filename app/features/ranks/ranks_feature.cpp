@@ -3,7 +3,12 @@
 #include <vector>
 
 #include <QPainter>
-#include "app/features/list.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/features/ranks/program_panel.h"
+#include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/study_hooks.h"
+#include "app/frame/feature.h"
 #include "app/features/ranks/rank_charts.h"
 #include "app/features/ranks/rank_ledger.h"
 #include "app/features/ranks/rank_records.h"
@@ -19,6 +24,7 @@
 #include "app/features/lessons/session/lesson_stage.h"
 #include "app/style/theme.h"
 #include "app/views/timeline/phase_looks.h"
+#include "core/features/ranks/model/rank_source.h"
 #include "core/results/prediction/three_answers.h"
 
 namespace loom {
@@ -56,7 +62,7 @@ QWidget* makeRankChartsInLesson(LessonStage& stage, RankCharts::Scope scope) {
 
 ChartBoard* makeComparedLoss(Studio& studio) {
     RankCharts* charts = newRankCharts(RankCharts::Scope::loss);
-    Comparison* comparison = &studio.comparison();
+    Comparison* comparison = &studio.part<Comparison>();
     const auto follow = [charts, comparison] {
         std::vector<ChartedRun> runs;
         for (const auto& side : comparison->sides()) runs.push_back({comparison->nameOf(*side), side->run, side->digest});
@@ -111,16 +117,20 @@ void extendWatchForRanks(WatchPage& page, QObject* owner) {
 }  // namespace
 
 Feature ranksFeature() {
-    Feature feature{
-        .extendWatch = extendWatchForRanks,
-        .makeTimelineRows = [](ScheduleCanvas& canvas) -> TimelineRows* { return new RankTimeline(canvas); },
-        .makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new RankSection(&studio); },
-        .makeDigest = rankLedgerOf,
-        .makeMiniature = makeRankMiniature,
-        .makeComparisonCharts = makeComparedLoss,
-        .jobTraits = rankJobTraits,
-        .answersWording = rankAnswersWording,
-    };
+    Feature feature;
+    feature.extendWatch = extendWatchForRanks;
+    feature.makeTimelineRows = [](ScheduleCanvas& canvas) -> TimelineRows* { return new RankTimeline(canvas); };
+    feature.makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new RankSection(&studio); };
+    feature.makeDigest = rankLedgerOf;
+    feature.makeMiniature = makeRankMiniature;
+    feature.of<StudyHooks>().makeComparisonCharts = makeComparedLoss;
+    feature.jobTraits = rankJobTraits;
+    feature.answersWording = rankAnswersWording;
+    EditorHooks& editor = feature.of<EditorHooks>();
+    editor.isWorkloadScript = [](std::string_view beginning) { return rankFormatOf(beginning) == RankFormat::lua; };
+    editor.workloadPanels = {{.key = "rank-program",
+                              .suits = [](const ScenarioFile& file) { return ProgramPanel::textOf(file).has_value(); },
+                              .make = [](Studio& studio) -> WorkloadPanel* { return new ProgramPanel(&studio); }}};
     feature.addParts("workflow", {panelRow("rank-program", QT_TRANSLATE_NOOP("Views", "Program of the ranks"))});
     feature.addParts("watch", {{.key = "breakdown",
                                 .english = QT_TRANSLATE_NOOP("Views", "Memory, step and loss"),
@@ -133,7 +143,7 @@ Feature ranksFeature() {
                        .side = {{"system-figures"}, {"inspector"}, {"cluster"}},
                        .opensWith = isOfRanks,
                        .opensZoomed = true}};
-    feature.lessonViews = {
+    feature.of<LessonHooks>().views = {
         {.key = "breakdown",
          .sight = LessonSight::uncovered,
          .height = 5,

@@ -1,5 +1,6 @@
 // Runs across tiers, regions and providers.
-#include "app/features/list.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/cluster/cluster_view.h"
@@ -56,7 +57,7 @@ Feature regionsFeature() {
                        .main = {{"regions", 11000}, {"timeline"}},
                        .side = {{"inspector"}},
                        .opensWith = isAboutSites}};
-    feature.lessonViews = {{.key = "regions", .height = 7}};
+    feature.of<LessonHooks>().views = {{.key = "regions", .height = 7}};
     return feature;
 }
 

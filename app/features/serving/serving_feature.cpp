@@ -1,7 +1,9 @@
 // The views of a served model, and the page that sizes its fleet.
 #include <QPainter>
 
-#include "app/features/list.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/features/planning/planning_hooks.h"
+#include "app/frame/feature.h"
 #include "app/features/serving/load_chart.h"
 #include "app/features/serving/request_view.h"
 #include "app/features/serving/serving_answers.h"
@@ -16,6 +18,7 @@
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
+#include "core/features/serving/model/serving_job.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -51,7 +54,7 @@ public:
 
 const JobTraits* servingJobTraits(const System& system) {
     static const ServingTraits traits;
-    return system.accepts.front() == JobFormKind::serving ? &traits : nullptr;
+    return system.accepts.front() == &ServingJob::kForm ? &traits : nullptr;
 }
 
 // The first lanes of each replica.
@@ -145,13 +148,14 @@ Message explainChangedService(const Run& run, const Run& baseline) {
 }  // namespace
 
 Feature servingFeature() {
-    Feature feature{.extendWatch = extendWatchForServing,
-                    .makeMiniature = makeRequestMiniature,
-                    .fillLessonPane = fillPaneWithRequests,
-                    .plannerOf = [](const ScenarioFile& file) { return asksAboutServing(file) ? "sizing" : nullptr; },
-                    .explainChange = explainChangedService,
-                    .jobTraits = servingJobTraits,
-                    .answersWording = servingAnswersWording};
+    Feature feature;
+    feature.extendWatch = extendWatchForServing;
+    feature.makeMiniature = makeRequestMiniature;
+    feature.of<LessonHooks>().fillPane = fillPaneWithRequests;
+    feature.of<PlanningHooks>().plannerOf = [](const ScenarioFile& file) { return asksAboutServing(file) ? "sizing" : nullptr; };
+    feature.explainChange = explainChangedService;
+    feature.jobTraits = servingJobTraits;
+    feature.answersWording = servingAnswersWording;
     feature.addParts("watch", {{.key = "requests",
                                 .english = QT_TRANSLATE_NOOP("Views", "Requests"),
                                 .kind = ViewKind::figure,

@@ -141,12 +141,12 @@ private:
 }  // namespace
 
 std::vector<EditableSentence> storeSentences(const ScenarioFile& file) {
-    return StoragePhrases::store(wholeFile(file).at("storage", &ScenarioFile::storage));
+    return StoragePhrases::store(wholeFile(file).of<Storage>("storage"));
 }
 
 std::vector<EditableSentence> storedFileSentences(const ScenarioFile& file, const std::string& node) {
     if (!file.of<Storage>().use) return {};
-    return StoragePhrases::files(wholeFile(file).at("storage", &ScenarioFile::storage), node);
+    return StoragePhrases::files(wholeFile(file).of<Storage>("storage"), node);
 }
 
 }  // namespace loom

@@ -12,6 +12,7 @@
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/study/figure_text.h"
 #include "core/base/ranges.h"
+#include "core/features/streams/stream_job.h"
 #include "core/workloads/system_job.h"
 
 namespace loom {
@@ -49,7 +50,7 @@ StreamView::StreamView(ViewState* state) : state_(state) {
 
 void StreamView::takeRun() {
     const SystemJob* job = state_->run() ? state_->run()->scenario->job.get() : nullptr;
-    job_ = job != nullptr && job->stream.exists() ? *job->stream.get() : nullptr;
+    job_ = job != nullptr && job->has<StreamJob>() ? *job->get<StreamJob>() : nullptr;
     places_.assign(job_ ? job_->operators.size() : 0, {});
     history_ = StreamHistory(places_.size());
     means_ = {};

@@ -3,7 +3,8 @@
 
 #include <QPainter>
 
-#include "app/features/list.h"
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/frame/feature.h"
 #include "app/features/streams/stream_view.h"
 #include "app/pages/start/miniature.h"
 #include "app/session/engine/change_factors.h"
@@ -11,6 +12,7 @@
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
 #include "app/views/study/figure_text.h"
+#include "core/features/streams/stream_job.h"
 #include "core/workloads/system_job.h"
 #include "core/features/streams/streaming_laws.h"
 #include "core/features/streams/streaming_plan.h"
@@ -19,7 +21,7 @@ namespace loom {
 
 namespace {
 
-bool hasStreamJob(const Scenario& scenario) { return scenario.job != nullptr && scenario.job->stream.exists(); }
+bool hasStreamJob(const Scenario& scenario) { return scenario.job != nullptr && scenario.job->has<StreamJob>(); }
 
 // The tasks of a stream job are its slots, which say nothing of its operators.
 class StreamTraits final : public JobTraits {
@@ -41,7 +43,7 @@ public:
 
 const JobTraits* streamJobTraits(const System& system) {
     static const StreamTraits traits;
-    return system.accepts.front() == JobFormKind::stream ? &traits : nullptr;
+    return system.accepts.front() == &StreamJob::kForm ? &traits : nullptr;
 }
 
 // Events per second at the initial parallelism.
@@ -109,7 +111,10 @@ std::shared_ptr<const MiniatureDrawing> makeStreamMiniature(const Run& run) {
 }  // namespace
 
 Feature streamsFeature() {
-    Feature feature{.makeMiniature = makeStreamMiniature, .explainChange = explainChangedStream, .jobTraits = streamJobTraits};
+    Feature feature;
+    feature.makeMiniature = makeStreamMiniature;
+    feature.explainChange = explainChangedStream;
+    feature.jobTraits = streamJobTraits;
     feature.addParts("watch", {{.key = "stream",
                                 .english = QT_TRANSLATE_NOOP("Views", "Operators and lag"),
                                 .kind = ViewKind::figure,
@@ -120,7 +125,7 @@ Feature streamsFeature() {
                        .main = {{"stream", 8000}},
                        .side = {{"system-figures", 4500, WhenFolded::yieldsToInspector}, {"inspector"}, {"cluster"}},
                        .opensWith = hasStreamJob}};
-    feature.lessonViews = {{.key = "stream", .sight = LessonSight::uncovered, .height = 12}};
+    feature.of<LessonHooks>().views = {{.key = "stream", .sight = LessonSight::uncovered, .height = 12}};
     return feature;
 }
 

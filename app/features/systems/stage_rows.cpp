@@ -1,4 +1,4 @@
-#include "app/views/timeline/stage_rows.h"
+#include "app/features/systems/stage_rows.h"
 
 #include <algorithm>
 
@@ -20,7 +20,7 @@ constexpr double kWidestStageGap = 5;   // pixels, within a bundle
 constexpr double kStageBundle = 110;    // pixels; narrow stages are merged up to this width, which holds two numbers
 }  // namespace
 
-std::vector<BarLook> StageRows::looks() {
+std::array<BarLook, StageBand::kLooks> StageRows::looks() const {
     const Theme& theme = Theme::instance();
     const ThemeColors& colors = theme.colors();
     const auto pale = [&](const QColor& color, unsigned share) { return QColor(mixRgb(colors.panel.rgb(), color.rgb(), share)); };
@@ -30,7 +30,7 @@ std::vector<BarLook> StageRows::looks() {
     return {look(colors.text, 48),
             look(colors.text, 34),
             look(theme.style(TaskState::retry).fill, 64),
-            {colors.down.fill, theme.isDark() ? colors.down.outline : colors.down.fill, BarShape::dashed}};
+            BarLook{colors.down.fill, theme.isDark() ? colors.down.outline : colors.down.fill, BarShape::dashed}};
 }
 
 StageRows::StageRows(const ScheduleIndex& index, bool isOpen, std::uint8_t firstLook, TimeOutline& outline)

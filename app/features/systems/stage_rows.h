@@ -5,33 +5,31 @@
 
 #include <QCoreApplication>
 
+#include "app/views/timeline/feature_rows.h"
 #include "app/views/timeline/schedule_index.h"
-#include "app/views/timeline/schedule_part.h"
 
 namespace loom {
 
-// Rebuild it when more of the run has been read. Concurrent stages have a row each, and the last row takes the rest. Stages that
+// Concurrent stages have a row each, and the last row takes the rest. Stages that
 // overlap there, or are too short for a name, share one bar.
-class StageRows : public SchedulePart {
+class StageRows : public StageBand {
     Q_DECLARE_TR_FUNCTIONS(StageRows)
 
 public:
-    static constexpr std::uint8_t kLooks = 4;
-    [[nodiscard]] static std::vector<BarLook> looks();
+    [[nodiscard]] std::array<BarLook, kLooks> looks() const override;
 
     // Adds its rows to `outline`. Its looks are numbered from `firstLook` on. The index outlives it.
     StageRows(const ScheduleIndex& index, bool isOpen, std::uint8_t firstLook, TimeOutline& outline);
 
-    [[nodiscard]] bool has(std::uint32_t row) const { return row >= firstRow_ && row - firstRow_ < rows_.size(); }
-    // Whether more stages run at once than the collapsed band has rows.
-    [[nodiscard]] bool folds() const { return folds_; }
-    void bars(std::uint32_t row, const TimeScale& range, std::vector<TimeBar>& out) const;
+    [[nodiscard]] bool has(std::uint32_t row) const override { return row >= firstRow_ && row - firstRow_ < rows_.size(); }
+    [[nodiscard]] bool folds() const override { return folds_; }
+    void bars(std::uint32_t row, const TimeScale& range, std::vector<TimeBar>& out) const override;
     // The longest task, for which the stage waits.
     [[nodiscard]] Selection thingOf(const TimeBar& bar) const override;
     [[nodiscard]] QStringList namesOf(const TimeBar& bar) const override;
     [[nodiscard]] QString describe(const TimeBar& bar) const override;
-    [[nodiscard]] std::size_t itemCount() const { return places_.size(); }
-    [[nodiscard]] TimeItem item(std::size_t index) const;
+    [[nodiscard]] std::size_t itemCount() const override { return places_.size(); }
+    [[nodiscard]] TimeItem item(std::size_t index) const override;
 
 private:
     enum class Look : std::uint8_t { plain, several, again, failed };

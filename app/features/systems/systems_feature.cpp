@@ -1,6 +1,7 @@
-// The curves, metrics and tables of any system, and the graph of a vertex job.
-#include "app/features/list.h"
-#include "app/features/pregel/frontier_view.h"
+// The curves, metrics and tables of any system.
+#include "app/features/lessons/lesson_hooks.h"
+#include "app/features/systems/stage_rows.h"
+#include "app/frame/feature.h"
 #include "app/features/systems/system_curves.h"
 #include "app/features/systems/system_figures_panel.h"
 #include "app/features/systems/system_tables_panel.h"
@@ -28,11 +29,6 @@ QWidget* makeSystemCurvesInLesson(LessonPlayer& player) {
     return curves;
 }
 
-QWidget* makeFrontierView(Studio& studio) {
-    auto* view = new FrontierView(&studio.view());
-    return ViewHooks::attach(view, {.finish = [view] { view->finishRendering(); }, .fit = [view] { view->fit(); }});
-}
-
 QWidget* makeSystemTables(Studio& studio) {
     auto* panel = new SystemTablesPanel(&studio);
     return ViewHooks::attach(panel, {.finish = [panel] { panel->finishReading(); }});
@@ -42,21 +38,22 @@ void extendWatchForSystems(WatchPage& page, QObject* /*owner*/) {
     qobject_cast<SystemCurves*>(page.view("system"))->standAbove(page.timeline()->canvas());
 }
 
+std::unique_ptr<StageBand> makeStageRows(const ScheduleIndex& index, bool isOpen, std::uint8_t firstLook, TimeOutline& outline) {
+    return std::make_unique<StageRows>(index, isOpen, firstLook, outline);
+}
+
 }  // namespace
 
 Feature systemsFeature() {
-    Feature feature{.extendWatch = extendWatchForSystems};
+    Feature feature;
+    feature.extendWatch = extendWatchForSystems;
+    feature.makeStageBand = makeStageRows;
     feature.addParts("watch", {
                                   {.key = "system",
                                    .english = QT_TRANSLATE_NOOP("Views", "Curves of the system"),
                                    .kind = ViewKind::figure,
                                    .make = makeSystemCurves,
                                    .manual = "how-to/run-a-system.md"},
-                                  {.key = "frontier",
-                                   .english = QT_TRANSLATE_NOOP("Views", "Graph and frontier"),
-                                   .kind = ViewKind::figure,
-                                   .make = makeFrontierView,
-                                   .manual = "explanations/pregel.md"},
                                   {.key = "system-figures",
                                    .english = QT_TRANSLATE_NOOP("Views", "System metrics"),
                                    .make = makeWithStudio<SystemFiguresPanel>},
@@ -73,14 +70,9 @@ Feature systemsFeature() {
          .side = {{"frontier", 5000, yields}, {"system-figures", 4500, yields}, {"inspector"}, {"cluster"}},
          .opensWith = [](const Scenario& scenario) { return scenario.system != nullptr; },
          .focus = "timeline"},
-        {.key = "frontier",
-         .english = QT_TRANSLATE_NOOP("Views", "Graph"),
-         .main = {{"frontier", 8000}, {"timeline"}},
-         .side = {{"inspector"}, {"cluster"}}},
     };
-    feature.lessonViews = {
+    feature.of<LessonHooks>().views = {
         {.key = "system", .sight = LessonSight::begun, .height = 5, .make = makeSystemCurvesInLesson},
-        {.key = "frontier", .height = 5},
     };
     return feature;
 }

@@ -1,7 +1,7 @@
 // The planning of a transformer's training. Its runs are runs of ranks.
 #include <QPainter>
 
-#include "app/features/list.h"
+#include "app/frame/feature.h"
 #include "app/features/training/training_page.h"
 #include "app/features/training/training_plan_study.h"
 #include "app/session/studio/studio.h"

@@ -12,9 +12,9 @@
 #include "app/session/document/file_place.h"
 #include "app/session/document/moved_path.h"
 #include "app/session/document/scenario_numbers.h"
+#include "app/state/view_extensions.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
-#include "core/features/crowd/model/given_answer.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload/job_sources.h"
 
@@ -44,8 +44,7 @@ public:
     bool mergeWith(const QUndoCommand* other) override {
         const auto* next = dynamic_cast<const ModelCommand*>(other);
         if (next == nullptr || next->mergeKey_ != mergeKey_) return false;
-        // The runs of a participant replace each other, but each answer is undone alone.
-        if (next->after_.file->of<YourAnswers>() != after_.file->of<YourAnswers>()) return false;
+        if (firstAnswer(viewExtensions(), &ViewExtensions::isOwnUndoStep, *after_.file, *next->after_.file)) return false;
         after_ = next->after_;
         removedSliders_.insert(removedSliders_.end(), next->removedSliders_.begin(), next->removedSliders_.end());
         setText(next->text());

@@ -44,4 +44,12 @@ QByteArray contentMark(const QString& path) {
     return contentMarkOf(file.readAll());
 }
 
+QString suggestedName(const QString& title) {
+    QString name;
+    for (const QChar letter : title.trimmed())
+        name += letter.isLetterOrNumber() || QStringLiteral("-_.+ ()").contains(letter) ? letter : QLatin1Char('-');
+    while (name.startsWith(QLatin1Char('.'))) name.remove(0, 1);
+    return name.isEmpty() ? QStringLiteral("clusterloom") : name.left(100);
+}
+
 }  // namespace loom

@@ -19,4 +19,7 @@ QString freePlace(const QString& folder, const QString& stem, const QString& end
 QByteArray contentMark(const QString& path);
 QByteArray contentMarkOf(const QByteArray& content);
 
+// Of a file without extension, safe in every file system.
+QString suggestedName(const QString& title);
+
 }  // namespace loom

@@ -2,16 +2,16 @@
 #pragma once
 
 #include <memory>
-#include <vector>
+#include <optional>
 
-#include "core/features/storage/storage_history.h"
 #include "core/results/trace/task_fates.h"
 
 namespace loom {
 
 struct FailureLedger {
     TaskFates fates{};
-    std::vector<LostFile> lostFiles{};
+    std::optional<Time> dataLostAt{};  // when stored data was first lost
+    bool dataMadeAgain = false;        // tasks wrote all of it again
     std::uint32_t lostBlocks = 0;
     double lostBytes = 0;
 };

@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/session/document/scenario_numbers.h"
+#include "app/state/difference_phrases.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 

@@ -21,7 +21,6 @@ public:
     static QString blocks(const ViewState& state);
     // The node's replicas and its state at the name server; empty without a file system.
     static QString blocksOn(const ViewState& state, NodeId node);
-    static QString blockCounts(std::uint32_t underReplicated, std::uint32_t missing, std::uint32_t lost);
 };
 
 }  // namespace loom

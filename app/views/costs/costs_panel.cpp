@@ -15,6 +15,7 @@
 #include "app/models/table_text.h"
 #include "app/session/studio/remedy_finder.h"
 #include "app/session/studio/studio.h"
+#include "app/state/difference_phrases.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"

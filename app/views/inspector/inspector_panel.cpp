@@ -25,11 +25,11 @@
 #include "app/views/inspector/rule_section.h"
 #include "app/views/inspector/task_section.h"
 #include "app/views/inspector/task_story.h"
-#include "app/views/inspector/wait_section.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/scenario/task_workload.h"
 #include "core/systems/system.h"
 
@@ -84,7 +84,6 @@ InspectorPanel::InspectorPanel(Studio* studio, QWidget* parent)
       caption_(mutedLabel()),
       title_(inspectorLabel("inspectorTitle")),
       facts_(new FactsLabel),
-      wait_(new WaitSection(studio, this)),
       rules_(new RuleSection(studio, this)),
       task_(new TaskSection(studio, this)),
       crash_(new QPushButton(this)),
@@ -100,7 +99,6 @@ InspectorPanel::InspectorPanel(Studio* studio, QWidget* parent)
     layout->setContentsMargins(12, 10, 8, 10);
     layout->addWidget(caption_);
     layout->addWidget(title_);
-    layout->addWidget(wait_);
     for (const Feature& feature : features()) {
         if (feature.makeInspectorSection == nullptr) continue;
         sections_.push_back(feature.makeInspectorSection(*studio));
@@ -165,13 +163,16 @@ void InspectorPanel::askForNetwork() {
     studio_->network().setWanted(this, isVisible() && anything);
 }
 
+bool InspectorPanel::showsJob() const {
+    return ranges::any_of(sections_, [](const InspectorSection* section) { return section->showsJob(); });
+}
+
 void InspectorPanel::refresh() {
     askForNetwork();
     const ViewState& view = studio_->view();
     const Selection& selected = view.selection();
     if (!selected.node().valid()) crash_->hide();
     break_->setVisible(!selected.empty() && !selected.message().valid());
-    wait_->refresh();
     rules_->refresh();
     std::optional<InspectorSection::Heading> heading;
     for (InspectorSection* section : sections_)
@@ -179,7 +180,7 @@ void InspectorPanel::refresh() {
     if (heading.has_value()) return showSection(*heading);
     task_->setVisible(selected.task().valid());
     facts_->setVisible(!selected.task().valid() || task_->showsDetails());
-    caption_->setText(!wait_->isHidden()            ? tr("Selected job")
+    caption_->setText(showsJob()            ? tr("Selected job")
                       : selected.task().valid()     ? tr("Selected task")
                       : selected.node().valid()     ? tr("Selected node")
                       : selected.link().valid()     ? tr("Selected link")
@@ -249,7 +250,7 @@ void InspectorPanel::showTask() {
     const TaskStatus& status = view.replay()->tasks()[task.index()];
     const TaskReasons unknown;
     const TaskStory story(view, studio_->display().reasons() ? *studio_->display().reasons() : unknown);
-    const bool wideJob = !wait_->isHidden() && graph.terms(task).parts > 1;  // no one node is its place
+    const bool wideJob = showsJob() && graph.terms(task).parts > 1;  // no one node is its place
     const QString title = wideJob ? labelled(toQString(graph.name(task)), RecordText::state(status.state, graph)) : story.title();
     title_->setText(QStringLiteral("<b>%1</b>").arg(title.toHtmlEscaped()));
     task_->tell(story);

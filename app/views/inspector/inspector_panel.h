@@ -17,7 +17,6 @@ class NetworkSection;
 class Studio;
 class RuleSection;
 class TaskSection;
-class WaitSection;
 
 class InspectorPanel : public QWidget {
     Q_OBJECT
@@ -37,6 +36,7 @@ private:
     void showNode();
     void showSection(const InspectorSection::Heading& heading);
     void showRun();
+    [[nodiscard]] bool showsJob() const;
     [[nodiscard]] QString runTitleHtml() const;
 
     Studio* studio_;
@@ -44,7 +44,6 @@ private:
     QLabel* title_;
     QLabel* facts_;
     std::vector<InspectorSection*> sections_;  // of the features
-    WaitSection* wait_;
     RuleSection* rules_;
     TaskSection* task_;
     QPushButton *crash_, *break_;

@@ -22,6 +22,8 @@ public:
 
     // Shows or hides the section. Returns a heading if the section replaces the inspector's own facts.
     virtual std::optional<Heading> refresh() = 0;
+    // Whether the last refresh() has shown the selected task as a job.
+    [[nodiscard]] virtual bool showsJob() const { return false; }
 
 signals:
     // Asks for refresh().

@@ -4,6 +4,7 @@
 #include <cassert>
 #include <cmath>
 
+#include "app/state/difference_phrases.h"
 #include "app/state/run_figure.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"

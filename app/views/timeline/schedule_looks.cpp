@@ -5,12 +5,11 @@
 #include "app/session/engine/job_ledger.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/pixels.h"
-#include "app/views/timeline/job_rows.h"
 #include "app/views/timeline/phase_looks.h"
 
 namespace loom {
 
-std::vector<BarLook> ScheduleLooks::all(bool isOfJobs) {
+std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows* jobs) {
     const Theme& theme = Theme::instance();
     const ThemeColors& colors = theme.colors();
     const auto fill = [&](TaskState state) { return theme.style(state).fill; };
@@ -37,15 +36,16 @@ std::vector<BarLook> ScheduleLooks::all(bool isOfJobs) {
     looks[kWrongLook] = {fill(TaskState::ready), colors.warning, BarShape::box, running, future};
     for (std::size_t phase = 0; phase < kAttemptPhases; ++phase)
         looks[kPhaseLooks + phase] = phaseLook(static_cast<AttemptPhase>(phase));
-    std::ranges::copy(StageRows::looks(), looks.begin() + kStageLooks);
+    if (stages != nullptr) std::ranges::copy(stages->looks(), looks.begin() + kStageLooks);
     std::ranges::copy(TroubleRows::looks(), looks.begin() + kTroubleLooks);
     looks[kAdditionLook] = {colors.text, {}, BarShape::triangle};
     for (std::uint8_t group = 0; group <= kOtherGroup; ++group) {
         const QColor color = colorBy() == ColorBy::wait ? waitColor(group) : groupColor(group);
-        looks[std::size_t{kGroupLooks} + group] = {color, {}, BarShape::box, {}, pale(color, isOfJobs ? 150 : 80)};
+        looks[std::size_t{kGroupLooks} + group] = {color, {}, BarShape::box, {}, pale(color, jobs != nullptr ? 150 : 80)};
         looks[std::size_t{kAdditionGroupLooks} + group] = {groupColor(group), {}, BarShape::triangle};
     }
-    for (const BarLook& look : JobRows::looks()) looks.push_back(look);
+    if (jobs != nullptr)
+        for (const BarLook& look : jobs->looks()) looks.push_back(look);
     return looks;
 }
 

@@ -1,7 +1,7 @@
 // The numbers of the looks of all bars in a schedule.
 #pragma once
 
-#include "app/views/timeline/stage_rows.h"
+#include "app/views/timeline/feature_rows.h"
 #include "app/views/timeline/trouble_rows.h"
 
 namespace loom {
@@ -18,9 +18,9 @@ struct ScheduleLooks {
     static constexpr std::uint8_t kGroupLooks = kAdditionLook + 1, kAdditionGroupLooks = kGroupLooks + kOtherGroup + 1;
     static constexpr std::uint8_t kWrongLook = kAdditionGroupLooks + kOtherGroup + 1;
     static constexpr std::uint8_t kPhaseLooks = kWrongLook + 1;                     // by AttemptPhase
-    static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;       // of StageRows
-    static constexpr std::uint8_t kTroubleLooks = kStageLooks + StageRows::kLooks;  // of TroubleRows
-    static constexpr std::uint8_t kJobLooks = kTroubleLooks + TroubleRows::kLooks;  // of JobRows
+    static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;       // of StageBand
+    static constexpr std::uint8_t kTroubleLooks = kStageLooks + StageBand::kLooks;  // of TroubleRows
+    static constexpr std::uint8_t kJobLooks = kTroubleLooks + TroubleRows::kLooks;  // of QueueRows
 
     // Useful work has the colour of its group, if any. Lost work and waiting keep their own looks.
     static std::uint8_t lookOf(SlotUse use, std::uint8_t group) {
@@ -33,8 +33,8 @@ struct ScheduleLooks {
                                                 : static_cast<std::uint8_t>(kPhaseLooks + static_cast<int>(phase));
     }
 
-    // The looks by number, in the present theme.
-    static std::vector<BarLook> all(bool isOfJobs);
+    // The looks by number, in the present theme. Both parts may be null.
+    static std::vector<BarLook> all(const StageBand* stages, const QueueRows* jobs);
 };
 
 }  // namespace loom

@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "app/models/record_text.h"
+#include "app/state/view_extensions.h"
 #include "app/style/theme.h"
 #include "app/text/system_text.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/canvas/trouble_text.h"
 #include "app/views/timeline/fault_marks.h"
 #include "app/views/timeline/phase_looks.h"
-#include "app/views/timeline/stage_rows.h"
 #include "app/views/timeline/trouble_rows.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -28,7 +28,7 @@ void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline) {
     if (!run) return;
     outline_.clock = run->scenario->begins();
     notes_ = std::make_unique<NoteRows>(*runs_.main(), outline_);
-    if (showsQueue(*run)) jobs_ = std::make_unique<JobRows>(*runs_.main(), runs_.thin(), kJobLooks, outline_);
+    if (showsQueue(*run)) jobs_ = firstAnswer(viewExtensions(), &ViewExtensions::makeQueueRows, *runs_.main(), runs_.thin(), kJobLooks, outline_);
     plainRows_ = outline_.rows.size();
     remakeStagesAndTroubles();
 }
@@ -201,7 +201,7 @@ void ScheduleSource::remakeStagesAndTroubles() {
     outline_.rows.resize(plainRows_);
     outline_.needsLegend = runs_.main()->phases() != nullptr;
     if (runs_.main()->stages() != nullptr)
-        stages_ = std::make_unique<StageRows>(*runs_.main(), stagesAreOpen_, kStageLooks, outline_);
+        stages_ = firstAnswer(viewExtensions(), &ViewExtensions::makeStageBand, *runs_.main(), stagesAreOpen_, kStageLooks, outline_);
     troubles_ = std::make_unique<TroubleRows>(*runs_.main(), runs_.nodes().main, kTroubleLooks, outline_);
 }
 

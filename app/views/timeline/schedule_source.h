@@ -1,7 +1,7 @@
 // A schedule as a time canvas draws it: a row for each node, a lane for each core, a bar for each attempt of a task.
 #pragma once
 
-#include "app/views/timeline/job_rows.h"
+#include "app/views/timeline/feature_rows.h"
 #include "app/views/timeline/note_rows.h"
 #include "app/views/timeline/schedule_bars.h"
 #include "app/views/timeline/schedule_text.h"
@@ -22,14 +22,14 @@ public:
     bool showJob(TaskId job, const TaskReasons* reasons, Time now);
     // Folds or unfolds the band of stages; false where there is nothing to fold.
     bool toggleStages();
-    [[nodiscard]] const StageRows* stages() const { return stages_.get(); }  // null without a system
+    [[nodiscard]] const StageBand* stages() const { return stages_.get(); }  // null without a system
     [[nodiscard]] bool stagesAreOpen() const { return stagesAreOpen_; }
 
     [[nodiscard]] const GanttModel* model() const { return runs_.model(); }
     [[nodiscard]] std::uint32_t rowOf(NodeId node) const { return runs_.rowOf(node); }
 
     [[nodiscard]] const TimeOutline& outline() const override { return outline_; }
-    [[nodiscard]] std::vector<BarLook> barLooks() const override { return ScheduleLooks::all(jobs_ != nullptr); }
+    [[nodiscard]] std::vector<BarLook> barLooks() const override { return ScheduleLooks::all(stages_.get(), jobs_.get()); }
     [[nodiscard]] std::vector<ArrowLook> arrowLooks() const override;
     [[nodiscard]] std::vector<TimeLegendEntry> legend(LegendScope scope) const override;
     [[nodiscard]] std::size_t barCount(std::uint32_t row, const TimeScale& range) const override {
@@ -74,9 +74,9 @@ private:
     ScheduleBars bars_{runs_};
     ScheduleText text_{runs_, outline_};
     std::unique_ptr<NoteRows> notes_;  // null without a run, as is `troubles_`
-    std::unique_ptr<JobRows> jobs_;    // null unless the run is of jobs
+    std::unique_ptr<QueueRows> jobs_;    // null unless the run is of jobs
     std::size_t plainRows_ = 0;        // the number of rows before those of stages and troubles
-    std::unique_ptr<StageRows> stages_;
+    std::unique_ptr<StageBand> stages_;
     bool stagesAreOpen_ = false;
     std::unique_ptr<TroubleRows> troubles_;
 };

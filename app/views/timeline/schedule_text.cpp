@@ -13,7 +13,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/canvas/trouble_text.h"
-#include "app/views/timeline/job_rows.h"
+#include "app/views/timeline/feature_rows.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"

@@ -12,7 +12,6 @@
 #include "app/views/canvas/trouble_text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/storage/storage_history.h"
 #include "core/scenario/task_workload.h"
 
 namespace loom {
@@ -28,13 +27,6 @@ QString nameOfTroubleRow(Trouble trouble) {
                           TroubleRows::tr("name server"), TroubleRows::tr("breaker"), TroubleRows::tr("data lost"),
                           TroubleRows::tr("dropped"),     TroubleRows::tr("wrong")};
     return names[static_cast<int>(trouble) - static_cast<int>(Trouble::cutOff)];
-}
-
-std::uint32_t lackingIn(const StorageSample& sample) { return sample.underReplicated + sample.missing + sample.lost; }
-
-// The history always has a sample at time zero.
-const StorageSample& storageSampleAt(const StorageHistory& history, Time time) {
-    return *std::prev(std::ranges::upper_bound(history.series.begin() + 1, history.series.end(), time, {}, &StorageSample::time));
 }
 
 }  // namespace
@@ -84,8 +76,7 @@ void TroubleRows::addNoteRows(TimeOutline& outline) {
         outline.rows.push_back(std::move(row));
         return static_cast<std::uint32_t>(outline.rows.size() - 1);
     };
-    if (const StorageHistory* storage = index_->failures().storage())
-        for (const StorageSample& sample : storage->series) maxLacking_ = std::max(maxLacking_, lackingIn(sample));
+    if (const StoreHistory* store = index_->failures().store()) maxLacking_ = store->maxLacking();
     if (maxLacking_ > 0)
         addRow({.name = tr("under-replicated"),
                 .isCurve = true,
@@ -99,11 +90,9 @@ void TroubleRows::addNoteRows(TimeOutline& outline) {
     }
     std::size_t count = 0;
     for (auto& [rule, tracks] : rules) {
-        AlertMark ofRule;
-        ofRule.rule = rule;
         const bool shares = ++count >= kMaxAlertRows && rules.size() > kMaxAlertRows;
         if (count <= kMaxAlertRows)
-            addRow({.name = shares ? tr("other alerts") : toQString(alertName(index_->scenario(), ofRule))});
+            addRow({.name = shares ? tr("other alerts") : toQString(index_->failures().alerts()->nameOfRule(rule))});
         for (Track& track : tracks) {
             track.row = static_cast<std::uint32_t>(outline.rows.size() - 1);
             tracks_.push_back(track);
@@ -158,7 +147,7 @@ const TroubleSpan& TroubleRows::spanOf(const TimeBar& bar) const {
 Selection TroubleRows::thingOf(const TimeBar& bar) const {
     const Trouble trouble = trackOf(bar.id).trouble;
     const std::uint32_t subject = spanOf(bar).subject;
-    if (isAlertTrouble(trouble)) return alertNode(index_->scenario(), index_->failures().alert(subject));
+    if (isAlertTrouble(trouble)) return index_->failures().alerts()->nodeOf(subject);
     if (trouble == Trouble::dropped || trouble == Trouble::wrong) return TaskId(subject);
     if (trouble == Trouble::linkCut) return LinkId(subject);
     return trouble == Trouble::breakerOpen || subject >= index_->scenario().platform->nodeCount() ? NodeId::none()
@@ -171,7 +160,7 @@ QString TroubleRows::subjectOf(Trouble trouble, const TroubleSpan& span) const {
     if (trouble == Trouble::breakerOpen)
         return span.subject < std::max<std::size_t>(1, scenario.members.size()) ? RecordText::scheduler(span.subject, scenario)
                                                                                 : QString();
-    const QString first = isAlertTrouble(trouble)       ? toQString(alertName(scenario, index_->failures().alert(span.subject)))
+    const QString first = isAlertTrouble(trouble)       ? toQString(index_->failures().alerts()->nameOf(span.subject))
                           : isInstantTrouble(trouble)   ? RecordText::task(TaskId(span.subject), *scenario.graph)
                           : trouble == Trouble::linkCut ? RecordText::link(LinkId(span.subject), *scenario.platform)
                                                         : RecordText::node(NodeId(span.subject), *scenario.platform);
@@ -210,20 +199,18 @@ TimeItem TroubleRows::item(std::size_t index) const {
 
 // A column has the larger of the counts at its two edges.
 void TroubleRows::curve(const TimeScale& range, std::span<GroupLoad> columns) const {
-    const StorageHistory& history = *index_->failures().storage();
+    const StoreHistory& store = *index_->failures().store();
     const TimeScale grid{range.begin, range.end, 0, static_cast<double>(columns.size())};
     for (std::size_t i = 0; i < columns.size(); ++i) {
         const Time begin = grid.time(static_cast<double>(i)), end = grid.time(static_cast<double>(i + 1));
         if (begin > index_->model().readEnd()) return;
-        const std::uint32_t lacking =
-            std::max(lackingIn(storageSampleAt(history, begin)), lackingIn(storageSampleAt(history, end)));
+        const std::uint32_t lacking = std::max(store.lackingAt(begin), store.lackingAt(end));
         columns[i].busy = static_cast<float>(lacking) / static_cast<float>(maxLacking_);
     }
 }
 
 QString TroubleRows::describeCurve(Time time) const {
-    const StorageSample& sample = storageSampleAt(*index_->failures().storage(), time);
-    return labelled(momentText(time), TroubleText::blockCounts(sample.underReplicated, sample.missing, sample.lost));
+    return labelled(momentText(time), listed(messageTexts(index_->failures().store()->troublesAt(time))));
 }
 
 }  // namespace loom

@@ -7,12 +7,11 @@
 
 #include "app/session/document/question_curve.h"
 #include "app/session/document/scenario_numbers.h"
+#include "app/state/view_extensions.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/storage/storage.h"
-#include "core/features/storage/storage_registry.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/scenario/failures/failure_keys_readable.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -167,8 +166,7 @@ std::vector<std::string> failureSliderKeys(const ScenarioFile& file) {
     std::vector<std::string> keys{file.failures.random.empty() ? "failure" : "failures.random.0.mttf"};
     if (!hasNoTasks(file) && !file.system) keys.insert(keys.end(), {"copies.count", kSaveIntervalSlider});
     if (file.savePoints.save.isOn()) keys.emplace_back("savePoints.cost");
-    if (const std::optional<Spec>& store = file.of<Storage>().use; store && store->name == kFileSystemName)
-        keys.emplace_back(store->find("code") != nullptr && *store->find("code") == "rs" ? "storage.parity" : "storage.replicas");
+    callEach(viewExtensions(), &ViewExtensions::addFailureSliders, file, keys);
     return keys;
 }
 

@@ -2,6 +2,7 @@
 #include <QTest>
 
 #include "app/common/picture/cluster_picture.h"
+#include "app/features/programs/process_shapes.h"
 #include "app/session/engine/network_moment.h"
 #include "core/base/ranges.h"
 #include "sim/session/session.h"
@@ -37,6 +38,9 @@ struct Stage {
         return texts.join(u'|');
     }
     [[nodiscard]] QString textOf(std::uint32_t node) const { return textIn(picture.layout().box(node)); }
+    [[nodiscard]] const ProcessShapes& processes() const {
+        return dynamic_cast<const ProcessShapes&>(*picture.history().processes());
+    }
     [[nodiscard]] Shape shapeOf(const Selection& thing) const {
         const auto found = ranges::find_if(shapes, [&](const Shape& shape) { return shape.target.thing == thing; });
         return found == shapes.end() ? Shape() : *found;
@@ -159,14 +163,14 @@ private slots:
         Stage stage(kPartedRaft);
         const Record request = stage.first([](const Record& record) { return record.kind == RecordKind::messageSent; });
         stage.goTo(request.time.seconds() / 2);
-        QVERIFY(std::abs((stage.picture.history().countdownOf(ProcessId(request.a), stage.replay.time()).due - request.time)
+        QVERIFY(std::abs((stage.processes().countdownOf(ProcessId(request.a), stage.replay.time()).due - request.time)
                              .seconds()) < 0.02);
         stage.goTo(request.time.seconds() + 0.001);
         QVERIFY(stage.textOf(request.a).contains("candidate|term 1"));
         QVERIFY(!stage.shapeOf(MessageKey(request.subject)).rect.empty());
         for (const double seconds : {2.0, 3.0, 4.0}) {
             stage.goTo(seconds);
-            const Countdown timer = stage.picture.history().countdownOf(ProcessId((request.a + 1) % 5), stage.replay.time());
+            const Countdown timer = stage.processes().countdownOf(ProcessId((request.a + 1) % 5), stage.replay.time());
             QVERIFY(timer.begin.seconds() > seconds - 0.16 && (timer.due - timer.begin).seconds() >= 0.6);
         }
     }

@@ -1,9 +1,11 @@
-// Label sets, and the planning of a labelling job.
+#include "app/features/crowd/labels/label_rows.h"
+
 #include "app/features/crowd/labels/label_set_study.h"
 #include "app/features/crowd/labels/labelling_page.h"
 #include "app/features/crowd/labels/labelling_plan_study.h"
 #include "app/features/crowd/labels/labels_page.h"
-#include "app/features/list.h"
+#include "app/features/planning/planning_hooks.h"
+#include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "core/features/crowd/workload/label_file.h"
 
@@ -25,14 +27,15 @@ Status statusOfLabelFile(Studio& studio) {
 
 }  // namespace
 
-Feature labelsFeature() {
-    Feature feature{.plannerOf = [](const ScenarioFile& file) { return asksPeople(file) ? "labelling" : nullptr; }};
+void addLabelPages(Feature& feature) {
+    feature.of<PlanningHooks>().plannerOf = [](const ScenarioFile& file) { return asksPeople(file) ? "labelling" : nullptr; };
     feature.addPage(MainTab::answers,
                     {.key = "labels",
                      .english = QT_TRANSLATE_NOOP("Views", "Label sets"),
                      .make = makeWithStudio<LabelsPage>,
                      .needsDocument = false,
-                     .manual = "how-to/analyse-labels.md"},
+                     .manual = "how-to/analyse-labels.md",
+                     .after = "durability"},
                     {figureRow("label-skills", QT_TRANSLATE_NOOP("Views", "Who is good at what")),
                      figureRow("label-forecast", QT_TRANSLATE_NOOP("Views", "Forecast for more answers")),
                      panelRow("label-methods", QT_TRANSLATE_NOOP("Views", "Aggregation methods")),
@@ -52,7 +55,6 @@ Feature labelsFeature() {
                       .open = openLabelFile,
                       .isBusy = [](Studio& studio) { return studio.part<LabelSetStudy>().busy(); },
                       .status = statusOfLabelFile}};
-    return feature;
 }
 
 }  // namespace loom

@@ -11,7 +11,6 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "app/features/formats/export_items.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/save/save_dialog.h"
 #include "core/base/function.h"

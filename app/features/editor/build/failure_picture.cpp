@@ -1,5 +1,6 @@
 #include "app/features/editor/build/failure_picture.h"
 
+#include "app/features/editor/editor_hooks.h"
 #include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/session/studio/studio.h"
@@ -19,7 +20,7 @@ FailurePicture::FailurePicture(Studio* studio, QWidget* parent)
 void FailurePicture::followRun() {
     const bool lacksTasks = state_->run() && state_->run()->scenario->graph->taskCount() == 0;
     if (lacksTasks && withoutTasks_ == nullptr) {
-        withoutTasks_ = askFeatures(&Feature::makeCanvasWithoutTasks, *state_);
+        withoutTasks_ = askFeatures(&EditorHooks::makeCanvasWithoutTasks, *state_);
         addWidget(withoutTasks_);
     }
     setCurrentIndex(lacksTasks ? 1 : 0);

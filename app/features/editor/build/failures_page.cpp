@@ -12,6 +12,7 @@
 #include <QStackedWidget>
 #include <QTimer>
 
+#include "app/features/editor/editor_hooks.h"
 #include "app/frame/controls.h"
 #include "app/frame/feature.h"
 #include "app/features/editor/build/change_list.h"
@@ -20,7 +21,6 @@
 #include "app/features/editor/build/failure_sentences.h"
 #include "app/features/editor/build/safeguard_sentences.h"
 #include "app/features/editor/build/sentence_list.h"
-#include "app/features/storage/storage_sentences.h"
 #include "app/features/editor/build/typical_failures.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
@@ -35,11 +35,6 @@ namespace loom {
 namespace {
 constexpr std::size_t kFailuresAtOnce = 10;
 constexpr int kLongestTypedLine = 400;  // characters
-
-std::string firstComputingName(const ScenarioPtr& scenario) {
-    const std::vector<std::string> names = scenario ? computingNames(*scenario->platform) : std::vector<std::string>();
-    return names.empty() ? "n0" : names.front();
-}
 }  // namespace
 
 FailuresPage::FailuresPage(Studio* studio, QWidget* parent)
@@ -71,10 +66,15 @@ FailuresPage::FailuresPage(Studio* studio, QWidget* parent)
     setBody(split);
 }
 
+std::string FailuresPage::exampleNode() const {
+    const ScenarioPtr scenario = scenarioForNames(studio());
+    const std::vector<std::string> names = scenario ? computingNames(*scenario->platform) : std::vector<std::string>();
+    return names.empty() ? "n0" : names.front();
+}
+
 QWidget* FailuresPage::makeForms() {
     makeFailureForm(addForm("failures", tr("Faults")));
     QBoxLayout* safeguards = addForm("safeguards", tr("Fault tolerance"));
-    QBoxLayout* storage = addForm("store", tr("Storage"));
     QLabel* ownMeasures =
         warningLabel(tr("A system has its own retries, speculative execution and checkpoints. Set them as its parameters on the "
                         "Scheduler page; the settings below cannot be used with it."));
@@ -89,12 +89,7 @@ QWidget* FailuresPage::makeForms() {
     addSection(safeguards, tr("Checkpoints and lineage"), savingSentences);
     addSection(safeguards, tr("Failure detection and failover"), takeoverSentences);
     addSection(safeguards, tr("Load shedding"), sheddingSentences);
-    addSection(storage, tr("Data storage"), storeSentences);
-    addSection(storage, {}, [this](const ScenarioFile& shown) {
-        return storedFileSentences(shown, firstComputingName(scenarioForNames(studio())));
-    });
-    for (const Feature& feature : features())
-        if (feature.addFailureForm != nullptr) feature.addFailureForm(*this);
+    callEach(featureHooks<EditorHooks>(), &EditorHooks::addFailureForm, *this);
 
     switch_ = new Segments(formTitles_);
     switch_->setObjectName("failureForms");
@@ -297,7 +292,7 @@ void FailuresPage::showUnderstood() {
         understood_->setText(
             tr("Or: “%1 crashes at 10 s”, “the rack's power at 02:00”, “%1 pauses for 20 s at 5 min”, “a disk fails "
                "every 2 years, Weibull”, “1 % of attempts fail”.")
-                .arg(toQString(firstComputingName(scenarioForNames(studio()))).left(40)));
+                .arg(toQString(exampleNode()).left(40)));
     else if (const Result<TypedFailure> read = readTyped())
         understood_->setText(tr("Enter adds: %1").arg(typedFailureText(*read).left(kLongestTypedLine)));
     else

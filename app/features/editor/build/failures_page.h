@@ -33,11 +33,13 @@ public:
     [[nodiscard]] bool idle() const override;
     void finishRendering() override;
 
-    // For Feature::addFailureForm. A form's key is that of its row in the view table.
+    // For EditorHooks::addFailureForm. A form's key is that of its row in the view table.
     using Sentences = Function<std::vector<EditableSentence>(const ScenarioFile&)>;
     QBoxLayout* addForm(const char* key, const QString& title);
     SentenceList* addSection(QBoxLayout* column, const QString& heading, Sentences sentences);
     void addTypingLine(QBoxLayout* column, const QString& heading, QLineEdit* line, QLabel* answer, const Function<void()>& add);
+    // The name of the first node that computes.
+    [[nodiscard]] std::string exampleNode() const;
     // Refuses a change after which the file could not be opened again.
     bool change(const QString& what, const ScenarioChange& how);
 

@@ -51,6 +51,15 @@ struct FilePart {
         const Member& held = now->*member;
         return {keyOf(name), &held, {reach.toMember(now, &held)}, held != absent.*member};
     }
+    // A feature's settings. The part must be the whole file.
+    template <class Settings>
+    [[nodiscard]] FilePart<Settings> of(const std::string& name) const {
+        const PartPath::Step step = [](void* outer, std::size_t) -> void* {
+            return &static_cast<Value*>(outer)->template of<Settings>();
+        };
+        const Settings& held = now->template of<Settings>();
+        return {keyOf(name), &held, {reach.then(step, 0)}, held != Settings()};
+    }
     // The part must be a list.
     [[nodiscard]] auto element(std::size_t i) const {
         const PartPath::Step step = [](void* outer, std::size_t index) -> void* {

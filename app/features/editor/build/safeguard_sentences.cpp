@@ -4,6 +4,8 @@
 
 #include <QCoreApplication>
 
+#include "app/features/editor/editor_hooks.h"
+#include "app/frame/feature.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/scenario/failures/attempts_file.h"
@@ -129,9 +131,9 @@ public:
             {part.choice(tr("Lineage"), {tr("its workload starts again"), tr("it is recomputed from its lineage")})});
     }
 
-    static EditableSentence detection(const FilePart<FailureDetection>& part) {
+    static EditableSentence detection(const FilePart<FailureDetection>& part, const std::vector<RegistryEntry>& detectors) {
         const auto use = part.at({}, &FailureDetection::use);
-        SentenceBlank kind = entryBlank(use, tr("Failure detector"), detectorEntries(), tr("none"));
+        SentenceBlank kind = entryBlank(use, tr("Failure detector"), detectors, tr("none"));
         kind.set = [choose = kind.set](ScenarioFile& file, const QString& chosen) {
             choose(file, chosen);
             FailureDetection& changed = file.detection;
@@ -143,7 +145,7 @@ public:
             said.note = tr("Schedulers know of a crash at once.");
             return said;
         }
-        said.details = parameterSentences(use.value(), detectorEntries());
+        said.details = parameterSentences(use.value(), detectors);
         ranges::erase_if(said.details,
                          [](const EditableSentence& detail) { return detail.key == "detection.to" && !detail.stated(); });
         said.details.push_back(part.sentence(
@@ -307,7 +309,9 @@ std::vector<EditableSentence> savingSentences(const ScenarioFile& file) {
 
 std::vector<EditableSentence> takeoverSentences(const ScenarioFile& file) {
     const FilePart<ScenarioFile> whole = wholeFile(file);
-    std::vector<EditableSentence> all{SafeguardPhrases::detection(whole.at("detection", &ScenarioFile::detection))};
+    std::vector<EditableSentence> all;
+    if (const std::vector<RegistryEntry>* detectors = askFeatures(&EditorHooks::detectors))
+        all.push_back(SafeguardPhrases::detection(whole.at("detection", &ScenarioFile::detection), *detectors));
     if (usesOwnScheduler(file)) appendSentences(all, schedulerHostSentences(whole.at("scheduler", &ScenarioFile::schedulerHost)));
     return all;
 }

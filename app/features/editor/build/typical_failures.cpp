@@ -8,7 +8,6 @@
 #include <QCoreApplication>
 
 #include "app/session/document/number_range.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -120,7 +119,7 @@ private:
     bool corruption(Corruption::Of what) {
         const bool ofDisks = what == Corruption::Of::disks;
         plan_.corruption.push_back({what, ofDisks ? 0 : 0.05, ofDisks ? twiceAmong(nodes_.size()) : 0});
-        return ofDisks ? scenario_.part<StorageLayout>() != nullptr : hasTasks();
+        return ofDisks ? scenario_.hasStore : hasTasks();
     }
     bool randomCuts() {
         plan_.randomCuts.push_back({"*", twiceAmong(platform_.linkCount()), share(0.1)});

@@ -3,6 +3,7 @@
 #include <limits>
 #include <unordered_map>
 
+#include "app/features/editor/editor_hooks.h"
 #include "app/frame/feature.h"
 #include "app/features/editor/edits/cluster_edits.h"
 #include "app/text/text.h"
@@ -140,8 +141,7 @@ void addNodeProperties(const ClusterDraft& draft, std::vector<DraftProperty>& pr
         fails,
         nodeGpus({"gpus", ClusterDraft::tr("GPUs"), kCountRange, ClusterDraft::tr("none")}, draft.cluster())};
 
-    for (const Feature& feature : features())
-        if (feature.addNodeProperties != nullptr) feature.addNodeProperties(draft, properties);
+    callEach(featureHooks<EditorHooks>(), &EditorHooks::addNodeProperties, draft, properties);
 }
 
 void addCableProperties(const ClusterDraft& draft, std::vector<DraftProperty>& properties) {

@@ -6,8 +6,10 @@
 #include <QComboBox>
 #include <QFileInfo>
 
+#include "app/features/editor/drawing/workload_panel.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/frame/feature.h"
 #include "app/frame/panel_bar.h"
-#include "app/features/editor/drawing/program_panel.h"
 #include "app/features/editor/drawing/workflow_draft.h"
 #include "app/features/editor/edits/workflow_edits.h"
 #include "app/session/studio/studio.h"
@@ -70,8 +72,7 @@ WorkflowPage::WorkflowPage(Studio* studio)
     connect(canvas(), &DiagramCanvas::nudgeRequested, this, [this](QPointF offset) { moveTasks(offset, nudges_); });
     connect(canvas(), &DiagramCanvas::selectionChanged, this, [this, studio] { nudges_ = studio->newDrag(); });
     addPanel("templates", [this] { return makeTemplates(); });
-    addPanel("rank-program", [this] { return makeProgram(); });
-    panelBar()->offer("rank-program", false);
+    addWorkloadPanels();
     connect(workloads_, &QComboBox::activated, this, [this](int index) {
         flushParameters();
         canvas()->fitNextDiagram();
@@ -102,39 +103,43 @@ QWidget* WorkflowPage::makeTemplates() {
     return templates_;
 }
 
-QWidget* WorkflowPage::makeProgram() {
-    program_ = new ProgramPanel;
-    connect(program_, &ProgramPanel::edited, this, [this](const WorkloadSource& source) {
-        studio().document().editFile(tr("program of the ranks"), [&](ScenarioFile& file) {
-            // A program with a mistake says nothing of whether the platform was made for it.
-            ScenarioFile before = file;
-            if (const RunPtr& last = studio().view().run()) before.workload = last->scenario->file.workload;
-            file.workload = source;
-            followWorkload(file, before);
-        });
-    });
-    if (draft()) program_->showProgram(*draft()->source, draft()->problem);
-    return program_;
+void WorkflowPage::addWorkloadPanels() {
+    for (const EditorHooks& hooks : featureHooks<EditorHooks>()) {
+        for (const WorkloadPanelInfo& info : hooks.workloadPanels) {
+            addPanel(info.key, [this, make = info.make]() -> QWidget* {
+                WorkloadPanel* panel = panels_.emplace_back(make(studio()));
+                if (draft()) panel->showWorkload(*draft()->source, draft()->problem);
+                return panel;
+            });
+            panelBar()->offer(info.key, false);
+        }
+    }
 }
 
-// A job of ranks has little to draw, so the page opens with what can be changed of it.
-void WorkflowPage::showJobOfRanks() {
+// A job with a system of its own has little to draw, so the page opens with what can be changed of it.
+void WorkflowPage::showWorkloadPanels() {
     const ScenarioFile& shown = *draft()->source;
-    const bool isProgram = ProgramPanel::textOf(shown).has_value();
-    panelBar()->offer("rank-program", isProgram || panelBar()->opened() == "rank-program");
-    if (program_ != nullptr) program_->showProgram(shown, draft()->problem);
+    const char* best = "templates";
+    for (const EditorHooks& hooks : featureHooks<EditorHooks>()) {
+        for (const WorkloadPanelInfo& info : hooks.workloadPanels) {
+            const bool suits = info.suits(shown);
+            if (suits) best = info.key;
+            panelBar()->offer(info.key, suits || panelBar()->opened() == info.key);
+        }
+    }
+    for (WorkloadPanel* panel : panels_) panel->showWorkload(shown, draft()->problem);
     const bool needsSystem = ownSystemOf(shown.workload) != nullptr;
     if (!std::exchange(neededSystem_, needsSystem) && needsSystem && panelBar()->opened().isEmpty())
-        panelBar()->open(isProgram ? "rank-program" : "templates");
+        panelBar()->open(best);
 }
 
 bool WorkflowPage::applyEdits() {
-    if (program_ != nullptr) program_->apply();
+    for (WorkloadPanel* panel : panels_) panel->apply();
     return EditorPage::applyEdits();
 }
 
 void WorkflowPage::showSource() {
-    showJobOfRanks();
+    showWorkloadPanels();
     const ScenarioFile& shown = *draft()->source;
     workloads_->clear();
     for (const WorkloadSpec& workload : shown.workloads) workloads_->addItem(shortName(workload.name));

@@ -7,7 +7,7 @@ class QComboBox;
 
 namespace loom {
 
-class ProgramPanel;
+class WorkloadPanel;
 
 class WorkflowPage : public EditorPage {
     Q_OBJECT
@@ -28,14 +28,14 @@ protected:
 private:
     static EditorSetup setup();
     QWidget* makeTemplates();
-    QWidget* makeProgram();
-    void showJobOfRanks();
+    void addWorkloadPanels();
+    void showWorkloadPanels();
     void moveTasks(QPointF offset, int mergeKey);
     void tidyUp();
     void useWorkload(const QString& title, const WorkloadSource& source);
 
     SourcePanel* templates_ = nullptr;
-    ProgramPanel* program_ = nullptr;
+    std::vector<WorkloadPanel*> panels_;  // those that have been opened
     bool neededSystem_ = false;
     QComboBox* workloads_;
     QAction* workloadField_;

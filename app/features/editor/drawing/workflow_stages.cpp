@@ -75,7 +75,7 @@ void drawStageBoxes(Draft& draft) {
 
 bool drawJobStages(Draft& draft) {
     const SystemJob* job = draft.scenario->job.get();
-    const bool hasStages = job != nullptr && (job->dataflow.exists() || job->vertices.exists() || job->calls.exists());
+    const bool hasStages = job != nullptr && job->tasks.exists() && !job->forms.empty();
     if (!hasStages && ownSystemOf(draft.file.workload) == nullptr) {
         // The system's own graph may have other tasks than the file.
         ScenarioFile plain = draft.file;

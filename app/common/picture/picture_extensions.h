@@ -1,0 +1,40 @@
+// The part of a feature's window row that the live picture reads. It needs no Qt.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <span>
+
+#include "core/base/function.h"
+#include "core/base/id.h"
+#include "core/base/time.h"
+#include "core/extension/rows.h"
+
+namespace loom {
+
+class AlertHistory;
+class StoreHistory;
+struct Run;
+struct Scenario;
+
+namespace picture {
+class ProcessLayer;
+}
+
+// From 0 to 1; none for a node without a battery.
+using NodeCharges = Function<std::optional<double>(NodeId, Time)>;
+
+// The first answer counts, and any thread may ask. The run outlives what is made of it.
+struct PictureExtensions {
+    std::unique_ptr<StoreHistory> (*makeStoreHistory)(const Run&) = nullptr;
+    std::unique_ptr<AlertHistory> (*makeAlertHistory)(const Run&) = nullptr;
+    std::unique_ptr<picture::ProcessLayer> (*makeProcessLayer)(const Run&) = nullptr;
+    NodeCharges (*readCharges)(const Run&) = nullptr;
+    // Whether some data may not go to the node.
+    bool (*excludesNode)(const Scenario&, NodeId) = nullptr;
+};
+
+// Defined in app/frame/view_extensions.cpp, where the whole rows are known.
+std::span<const PictureExtensions> pictureExtensions();
+
+}  // namespace loom
