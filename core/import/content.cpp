@@ -3,12 +3,13 @@
 #include <filesystem>
 #include <system_error>
 
+#include "core/extension/core_feature.h"
+#include "core/import/importer.h"
+#include "core/import/log_importer.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/text/plain_text.h"
 #include "core/base/units.h"
-#include "core/import/formats.h"
 #include "core/import/unpacked_pieces.h"
-#include "core/import/workbook.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_encoding.h"
 
@@ -64,13 +65,31 @@ void forgetXmlEncoding(std::string& content) {
     content.replace(key, begin + encoding.size() + 1 - key, begin + encoding.size() + 1 - key, ' ');
 }
 
+Result<std::string> readRolledLog(const std::string& folder, const ImportLimits& limits) {
+    const Result<RolledLogParts> parts = partsOfRolledLog(folder);
+    if (!parts) return parts.error();
+    std::string all;
+    for (const std::string& part : parts->paths) {
+        ImportLimits left = limits;
+        left.bytes = limits.bytes - std::min<std::uint64_t>(all.size(), limits.bytes);
+        const Result<std::string> content = readContent(part, left);
+        if (!content) return content.error();
+        all += *content;
+        if (!all.ends_with('\n')) all += '\n';
+    }
+    return all;
+}
+
 }  // namespace
 
 Result<std::string> unpackContent(std::string packed, const ImportLimits& limits) {
     Result<std::string> content = isPacked(packed) ? unpack(packed, std::min(limits.bytes, maxUnpacked(packed.size())))
                                                    : Result<std::string>(std::move(packed));
-    if (!content || isBinaryFormat(*content)) return content;
-    if (isWorkbook(*content)) return workbookAsCsv(*content, std::min(limits.bytes, maxUnpacked(content->size())));
+    if (!content) return content;
+    if (const std::optional<Status> decoded = firstAnswer(coreFeatures(), &CoreFeature::decodeBinary, *content, std::min(limits.bytes, maxUnpacked(content->size())))) {
+        if (!*decoded) return decoded->error();
+        return content;
+    }
     if (content->starts_with("PK") && content->substr(0, 100).find("opendocument.spreadsheet") != std::string::npos)
         return failure("an OpenDocument spreadsheet is not read; save it as .xlsx or CSV");
     if (const char* packing = foreignPacking(*content))

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/base/typed_text.h"
-#include "core/features/jobs/clusters/slurm_cluster.h"
+#include "core/extension/core_feature.h"
 #include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 
@@ -51,7 +51,7 @@ Message foreignKind(std::string_view content) {
     for (const Kind& kind : kBinary)
         if (content.starts_with(kind.magic)) return kind.name;
     const std::string_view text = withoutLeadingBlanks(content);
-    if (!slurmClusterKind(content).empty()) return Message("a platform; it is given with --platform");
+    if (Message kind = firstAnswer(coreFeatures(), &CoreFeature::foreignKind, content); !kind.empty()) return kind;
     if (text.starts_with("{")) {
         if (!firstTopLevelKey(text, {"clusterloom-answers"}).empty())
             return Message("a student's answers to a lesson; 'clusterloom lesson results FOLDER' judges a folder of such files");

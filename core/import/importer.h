@@ -4,25 +4,26 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/base/wall_time.h"
 #include "core/model/graph/task_graph.h"
 #include "core/import/assumptions.h"
 #include "core/import/import_report.h"
-#include "core/features/jobs/clusters/logged_cluster.h"
+#include "core/import/logged_cluster.h"
 #include "core/import/recorded_run.h"
 #include "core/model/platform/platform.h"
 
 namespace loom {
 
 class TextWindow;
-class WorkloadDraft;
-struct DataflowSpec;
+struct SystemJob;
 
 // Bounds on what one file may make us allocate.
 struct ImportLimits {
@@ -37,6 +38,11 @@ struct UnknownValues {
     std::uint64_t runtimes = 0, sizes = 0, cores = 0;
 };
 
+struct LoggedExecutors {
+    std::uint32_t executors = 1;
+    std::uint32_t cores = 1;  // of all executors
+};
+
 // What a file turned out to hold, with the facts an importer learns that a graph does not carry.
 struct ImportedWorkload {
     std::string format;  // "wfformat 1.5", "task list"
@@ -48,11 +54,12 @@ struct ImportedWorkload {
     std::vector<std::pair<std::string, double>> facts;  // what only this format has, under plain names: jobs, stages, wall
     std::optional<WallTime> begins;                     // of time 0, the first submission, where the file says it
     std::optional<LoggedCluster> cluster;               // of a log of jobs
+    std::optional<LoggedExecutors> executors;           // of a system's log
     bool spansNodes = false;                            // its tasks are jobs whose processors may be those of several nodes
     ImportReport report;
     Messages warnings;  // the lines of the report that change what is simulated
-    std::shared_ptr<const DataflowSpec> dataflow;  // of a Spark log: what systems run in place of `graph`
-    Messages dataflowWarnings;     // in place of what the report says was assumed, then
+    Function<Result<SystemJob>()> makeJob;  // of a system's log: what systems run in place of `graph`, with its own warnings
+    Message withoutSystem;  // a warning for a run of `graph` under a scheduler
 
     // s, as the file declares it.
     [[nodiscard]] std::optional<double> recordedMakespan() const {
@@ -60,18 +67,28 @@ struct ImportedWorkload {
     }
 };
 
-// One format. Stateless; thread-safe. To add one: a row, declared in formats.h and listed in `importers()`.
+struct ImportInput {
+    const char* format;
+    TextWindow& text;  // shows the whole content unless the importer streams
+    const ImportLimits& limits;
+    const Assumptions& assume;
+    Message missing = {};  // what the text is known to lack
+};
+
+// One format. Stateless; thread-safe.
 struct WorkloadImporter {
     const char* name = "";
     // True when the beginning of the (unpacked, BOM-less) content is this format. Must not be fooled by the file's name.
     bool (*recognises)(std::string_view content) = nullptr;
-    // Puts into the draft what the content says; what it leaves out is the draft's business.
-    Status (*fill)(std::string_view content, WorkloadDraft& draft) = nullptr;
+    Result<ImportedWorkload> (*parse)(const ImportInput& input) = nullptr;
     std::size_t probeBytes = std::string_view::npos;  // how much of the content importerOf() shows to `recognises`
-    // Replaces `fill` for logs that may be too large for the memory.
-    Status (*stream)(TextWindow& text, WorkloadDraft& draft) = nullptr;
-    // Replaces both for a format that is recognised but not read.
+    bool streams = false;  // its files may be too large for the memory
+    bool namesWorkers = false;  // its machines are the default platform under a system
+    bool outgrowsPlatforms = false;  // given as the platform, it may be far longer than any platform file
+    // Replaces `parse` for a format that is recognised but not read.
     Text refusal = {};
+    // What unrecognised content lacks, if it comes close to this format.
+    Message (*advise)(std::string_view content) = nullptr;
 
     // Errors carry a place (line:column, JSON path or task id). Never throws.
     [[nodiscard]] Result<ImportedWorkload> read(std::string_view content, const ImportLimits& limits = {},
@@ -86,14 +103,21 @@ inline constexpr Text kNoTaskHeading(
     "a table of tasks needs a heading with the columns 'task' and 'duration', and may have 'depends on, cores, memory, output "
     "size'");
 
-// Whether a folder is one that can be read as a file: a rolled Spark event log. The error says what is missing.
-Status checkRolledLog(const std::string& folder);
+// A kind of table that a feature reads by itself. The importers know it only to choose the sheet of a workbook, and to explain
+// why a file is no workload.
+struct TableKind {
+    bool (*isHeading)(const std::vector<std::string>& titles) = nullptr;
+    bool (*isMisplaced)(std::string_view content) = nullptr;  // if so, `advice` is the error; may be null
+    Text advice = {};
+};
+// All kinds, in the order in which a workbook's sheets are preferred.
+std::span<const TableKind> featureTables();
+
 // Reads a whole file within limits; unpacks gzip, zstd and Spark's LZ4; gives plain text (core/io/text/plain_text.h). Of a
-// folder, the parts of a rolled Spark event log. Errors name the file.
+// folder, the parts of a rolled log. Errors name the file.
 Result<std::string> readContent(const std::string& path, const ImportLimits& limits = {});
-// By the beginning of a file or rolled log; false if it cannot be read.
-bool isSparkLog(const std::string& path);
-bool isDaskStream(const std::string& path);
+// What readContent does after reading: unpacks, makes plain text of it, refuses nothing at all.
+Result<std::string> unpackContent(std::string packed, const ImportLimits& limits);
 // Detects and reads. Errors name the file, the place and the cause; an unknown format lists the known ones.
 Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptions& assume = {}, const ImportLimits& limits = {});
 

@@ -1,4 +1,4 @@
-#include "core/features/jobs/logs/log_importer.h"
+#include "core/import/log_importer.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/base/file.h"
-#include "core/import/formats.h"
+#include "core/extension/core_feature.h"
+#include "core/import/importer.h"
 #include "core/import/unpacked_pieces.h"
-#include "core/import/workload_draft.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/text/plain_text.h"
 #include "core/io/text/recognise.h"
@@ -100,11 +100,8 @@ std::optional<Result<ImportedWorkload>> readLog(TextPieces& pieces, const Assump
     // The streaming reader cannot split lines that end in a carriage return alone.
     if (text.rest().find('\n') == std::string_view::npos && text.rest().find('\r') != std::string_view::npos) return {};
     const WorkloadImporter* importer = importerOf(text.rest());
-    if (importer == nullptr || importer->stream == nullptr) return {};
-    WorkloadDraft draft(importer->name, limits, assume);
-    if (!missing.empty()) draft.tellDropped(missing);
-    if (const Status filled = importer->stream(text, draft); !filled) return filled.error();
-    return draft.build();
+    if (importer == nullptr || !importer->streams) return {};
+    return importer->parse({importer->name, text, limits, assume, missing});
 }
 
 }  // namespace
@@ -113,11 +110,10 @@ std::optional<Result<ImportedWorkload>> importLog(const std::string& path, const
                                                   const ImportLimits& limits) {
     std::error_code failed;
     if (std::filesystem::is_directory(path, failed)) {
-        Result<std::vector<std::string>> parts = partsOfRolledLog(path);
+        Result<RolledLogParts> parts = partsOfRolledLog(path);
         if (!parts) return parts.error();
-        const Message gap = gapInRolledLog(*parts);
-        RolledLog log(std::move(*parts), limits);
-        return readLog(log, assume, limits, gap);
+        RolledLog log(std::move(parts->paths), limits);
+        return readLog(log, assume, limits, parts->gap);
     }
     if (!std::filesystem::is_regular_file(path, failed) || std::filesystem::file_size(path, failed) < kLong || failed) return {};
     const Result<std::unique_ptr<LogFile>> log = LogFile::open(path, limits);
@@ -142,12 +138,15 @@ bool mayHoldJsonObject(const std::string& path) {
     return text.empty() || text.starts_with('{');
 }
 
-bool isSparkLog(const std::string& path) {
-    std::error_code failed;
-    if (std::filesystem::is_directory(path, failed)) return checkRolledLog(path).ok();
-    return importerOf(readBeginning(path)) == &kSparkImporter;
+Result<RolledLogParts> partsOfRolledLog(const std::string& folder) {
+    return firstAnswer(coreFeatures(), &CoreFeature::partsOfLog, folder).value_or(Error{folder, {}, Message("unknown format")});
 }
 
-bool isDaskStream(const std::string& path) { return importerOf(readBeginning(path)) == &kDaskImporter; }
+const WorkloadImporter* importerOfFile(const std::string& path) {
+    std::error_code failed;
+    if (!std::filesystem::is_directory(path, failed)) return importerOf(readBeginning(path));
+    const Result<RolledLogParts> parts = partsOfRolledLog(path);
+    return parts ? parts->importer : nullptr;
+}
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-#include "core/features/jobs/clusters/logged_cluster.h"
+#include "core/import/logged_cluster.h"
 
 #include <algorithm>
 #include <cmath>

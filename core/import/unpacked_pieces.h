@@ -1,4 +1,4 @@
-// Packed texts, unpacked piece by piece. Inside core/import only.
+// Packed texts, unpacked piece by piece.
 #pragma once
 
 #include <cstdint>

@@ -3,12 +3,10 @@
 #include <utility>
 
 #include "core/base/units.h"
-#include "core/features/crowd/model/given_answer.h"
-#include "core/features/storage/storage.h"
+#include "core/extension/core_feature.h"
 #include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/cluster/compute_models.h"
-#include "core/features/crowd/workload/label_fields.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/failures/recovery_file.h"
@@ -82,15 +80,12 @@ std::size_t changingLinks(const Platform& platform) {
     return count;
 }
 
-}  // namespace
-
-Messages modelsInUse(const Scenario& scenario) {
-    Messages out;
+void addSystemModel(const Scenario& scenario, Messages& out) {
     if (scenario.file.system && !isForPeople(scenario.file.workload))
         out.push_back(Message("the system %1 runs the workload, in place of a scheduler", {scenario.file.system->text()}));
-    addCrowdModels(*scenario.platform, scenario.job.get(), jobMayNameNodes(scenario.file), out);
-    if (const std::size_t yours = scenario.file.of<YourAnswers>().size(); yours > 0)
-        out.push_back(Message("%1 %plural{answer of yours is|answers of yours are}1 recorded", {yours}));
+}
+
+void addTaskAndNodeModels(const Scenario& scenario, Messages& out) {
     const std::size_t tasks = scalingTasks(*scenario.graph);
     if (tasks > 0) out.push_back(Message("%1 %plural{task scales|tasks scale}1 with the number of cores", {tasks}));
     addShapeModels(scenario, out);
@@ -116,15 +111,25 @@ Messages modelsInUse(const Scenario& scenario) {
     if (links > 0) out.push_back(Message("%1 %plural{link changes|links change}1 over time", {links}));
     if (!scenario.file.of<EdgeDeviceSpecs>().empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
     if (scenario.platform->hasMovingNodes()) out.emplace_back(Text("devices move from site to site"));
+}
+
+void addClusterChangeModels(const Scenario& scenario, Messages& out) {
     const FailurePlan& failures = scenario.file.failures;
-    if (const std::optional<Spec>& store = scenario.file.of<Storage>().use)
-        out.push_back(Message("data are stored in %1", {store->text()}));
     if (const std::optional<Spec>& rule = scenario.file.autoscaling.rule)
         out.push_back(Message("the cluster grows and shrinks by %1", {rule->text()}));
     if (!failures.spot.empty()) out.emplace_back(Text("spot nodes are interrupted with notice"));
     if (!failures.cuts.empty() || !failures.randomCuts.empty())
         out.push_back(Message("links fail, and transfers stall for up to %1",
                               {formatQuantity(failures.stallTimeout, Dimension::time)}));
+}
+
+}  // namespace
+
+Messages modelsInUse(const Scenario& scenario) {
+    static const std::vector<ModelPhrases> all = collectItems(coreFeatures(), &CoreFeature::addModelPhrases,
+        {{"system", addSystemModel}, {"tasks and nodes", addTaskAndNodeModels}, {"changes", addClusterChangeModels}}, [](const ModelPhrases& row) { return row.name; });
+    Messages out;
+    for (const ModelPhrases& row : all) row.add(scenario, out);
     return out;
 }
 

@@ -9,6 +9,11 @@
 
 namespace loom {
 
+struct ModelPhrases {
+    const char* name;
+    void (*add)(const Scenario& scenario, Messages& out);
+};
+
 // One phrase a model beside the network's: multi-core tasks, shared cores, disks, profiles, links that fail. Empty for a plain
 // scenario.
 Messages modelsInUse(const Scenario& scenario);

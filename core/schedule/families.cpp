@@ -1,31 +1,41 @@
 #include "core/schedule/families.h"
 
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
+#include "core/extension/core_feature.h"
+#include "core/schedule/batch/batch_rules.h"
 
 namespace loom {
 
-const std::vector<std::string>& offloadingPolicies() {
-    static const std::vector<std::string> names{"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"};
-    return names;
+const std::vector<SchedulerFamily>& schedulerFamilies() {
+    static const std::vector<SchedulerFamily> families = [] {
+        const std::vector<SchedulerFamily> shared{
+            {"list schedulers", {"heft"}},
+            {"online policies", {"fifo", "list", "priority-queue", "power-of-d", "work-stealing"}},
+            {"baselines", {"round-robin", "random", "fastest-node"}}};
+        const auto titleOf = [](const SchedulerFamily& family) { return std::string_view(family.title); };
+        std::vector<SchedulerFamily> merged;
+        for (const SchedulerFamily& part : collectItems(coreFeatures(), &CoreFeature::addSchedulerFamilies, shared, titleOf)) {
+            if (const auto same = ranges::find(merged, titleOf(part), titleOf); same != merged.end())
+                same->members.insert(same->members.end(), part.members.begin(), part.members.end());
+            else
+                merged.push_back(part);
+        }
+        return merged;
+    }();
+    return families;
 }
 
-const std::vector<SchedulerFamily>& schedulerFamilies() {
-    static const std::vector<SchedulerFamily> families = {
-        {"list schedulers",
-         {"heft", "cpop", "peft", "lookahead-heft", "ippts", "sdbats", "pets", "hcpt", "hbmct", "dls", "gdl", "etf", "hlfet", "ish", "mcp",
-          "bil", "fcp", "flb", "parametric"}},
-        {"clustering", {"dsc"}},
-        {"batch heuristics", {"min-min", "max-min", "duplex", "sufferage", "mct", "met", "olb", "wba"}},
-        {"online policies", {"fifo", "list", "priority-queue", "power-of-d", "work-stealing", "device-eft", "delay-scheduling"}},
-        {"batch queues", {"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines", "sjf", "multifactor", "kube-scheduler"}},
-        {"named systems", {"dask", "ray", "spark", "hadoop"}},
-        {"offloading policies", offloadingPolicies()},
-        {"searches", {"annealing", "tabu", "genetic", "grasp"}},
-        {"exact", {"branch-and-bound"}},
-        {"choosers among others", {"portfolio", "bandit"}},
-        {"baselines", {"round-robin", "random", "fastest-node"}},
-    };
-    return families;
+const std::vector<std::string>& offloadingPolicies() {
+    static const std::vector<std::string> none;
+    for (const SchedulerFamily& family : schedulerFamilies())
+        if (family.offloads) return family.members;
+    return none;
+}
+
+bool isBatchPolicy(const Spec& scheduler) {
+    const auto isNamed = [&](const std::string& member) { return sameWord(member, scheduler.name); };
+    return ranges::any_of(schedulerFamilies(), [&](const SchedulerFamily& family) { return family.readsBatchRules && ranges::any_of(family.members, isNamed); });
 }
 
 std::string familyOf(const std::string& scheduler) {

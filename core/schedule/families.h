@@ -12,6 +12,8 @@ namespace loom {
 struct SchedulerFamily {
     const char* title;                // plural, lower case
     std::vector<std::string> members; // names of the registry
+    bool readsBatchRules = false;
+    bool offloads = false;  // they choose between a device and the servers
 };
 
 // Every registered scheduler in exactly one family; families and members in the order to be shown.

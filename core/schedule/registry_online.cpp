@@ -39,15 +39,6 @@ void addOnlineRows(std::vector<SchedulerRow>& rows) {
          [](const Params& p) {
              return makeWorkStealing(p.boolean("half"), p.boolean("locality"), Time::fromSeconds(p.number("latency")));
          }},
-        {{"delay-scheduling",
-          "online: a node passes a few times before it takes a task whose data is elsewhere",
-          "Zaharia et al., EuroSys 2010",
-          {integerParam("skips", "5", 0, 1e9, "scheduling opportunities to skip before a task runs anywhere"),
-           timeOf("wait", "", 0, 1e9, "time to wait before a task runs anywhere; if given, skips is ignored")}},
-         [](const Params& p) {
-             const std::optional<Time> wait = p.has("wait") ? std::optional(Time::fromSeconds(p.number("wait"))) : std::nullopt;
-             return makeDelayScheduling(static_cast<std::uint64_t>(p.integer("skips")), wait);
-         }},
     };
     for (SchedulerRow& row : added) rows.push_back(std::move(row));
 }

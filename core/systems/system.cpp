@@ -4,45 +4,31 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/extension/core_feature.h"
 #include "core/systems/system_text.h"
 
 namespace loom {
 
 namespace {
 
-struct JobFormText {
-    Text name, examples = {};
-};
-
-// Indexed by JobFormKind.
-constexpr JobFormText kJobFormTexts[]{
-    {Text("a program of ranks"), Text("'collective' or 'stencil'")},
-    {Text("a training job"), Text("'transformer' or 'training'")},
-    {Text("a set of items to label"), Text("'labelling' or 'digits'")},
-    {Text("a loop of quantum circuits"), Text("'variational'")},
-    {Text("a graph of stream operators"), Text("'stream'")},
-    {Text("a model with requests to serve"), Text("'llm' or 'inference'")},
-    {Text("a dataflow"), Text("'sort', 'word-count' or 'pagerank'")},
-    {Text("a program of remote calls")},
-    {Text("a graph and its algorithm"), Text("'pagerank'")},
-    {Text("a task graph")},
-};
-
 bool acceptsJob(const System& system, const SystemJob& job) {
-    return ranges::any_of(system.accepts, [&](JobFormKind kind) { return job.has(kind); });
+    return ranges::any_of(system.accepts, [&](const JobFormKind* kind) { return job.has(kind); });
 }
 
 Message whatRuns(const SystemJob& job) {
-    std::size_t kind = 0;
-    while (kind + 1 < std::size(kJobFormTexts) && !job.has(static_cast<JobFormKind>(kind))) ++kind;
     Messages names;
     for (const System& system : systemRegistry())
         if (acceptsJob(system, job)) names.push_back(Message::verbatim(system.entry.name));
     return Message("this workload is %1, which runs under %2%select{|, or without a system}3",
-                   {kJobFormTexts[kind].name, joinAsList(names), job.has(JobFormKind::tasks)});
+                   {job.kind().name, joinAsList(names), job.tasks.exists()});
 }
 
 }  // namespace
+
+const std::vector<System>& systemRegistry() {
+    static const std::vector<System> systems = collectItems(coreFeatures(), &CoreFeature::addSystems, {}, [](const System& row) { return row.entry.name; });
+    return systems;
+}
 
 const System* findSystem(std::string_view name) {
     for (const System& system : systemRegistry())
@@ -56,7 +42,7 @@ const System* systemOfLog(const std::string& path) {
     return nullptr;
 }
 
-const System* firstSystemFor(JobFormKind kind) {
+const System* firstSystemFor(const JobFormKind* kind) {
     for (const System& system : systemRegistry())
         if (system.accepts.front() == kind) return &system;
     return nullptr;
@@ -69,7 +55,7 @@ std::optional<double> SystemPlan::expected(std::string_view name) const {
 }
 
 Result<std::shared_ptr<const TaskGraph>> taskGraphOfJob(const SystemJob& job) {
-    return job.has(JobFormKind::tasks) ? job.tasks.get() : failure(whatRuns(job));
+    return job.tasks.exists() ? job.tasks.get() : failure(whatRuns(job));
 }
 
 const std::vector<RegistryEntry>& systemEntries() {
@@ -90,7 +76,7 @@ Result<std::shared_ptr<const SystemPlan>> planSystem(const Spec& spec, const Sys
     if (!params) return params.error();
     const System& system = systemRegistry()[static_cast<std::size_t>(*entry - systemEntries().data())];
     if (!acceptsJob(system, job)) {
-        const JobFormText& taken = kJobFormTexts[static_cast<std::size_t>(system.accepts.front())];
+        const JobFormKind& taken = *system.accepts.front();
         const Message what = *taken.examples.english == 0 ? taken.name : Message("%1, such as %2", {taken.name, taken.examples});
         return failure("%1 runs %2; %3", {system.entry.name, what, whatRuns(job)});
     }

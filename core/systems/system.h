@@ -1,5 +1,5 @@
 // One system, such as Spark: its parameters and presets, the tasks that it makes of a job, and what can be said about a run under
-// it. A system is one folder under core/systems, one row in registry.cpp, and a driver under sim/features/systems.
+// it. A feature lists it through `addSystems`, and has its driver in sim.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,6 @@
 #include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
-#include "core/features/crowd/model/given_answer.h"
 #include "core/workloads/system_job.h"
 #include "core/model/process/program.h"
 #include "core/io/report/evidence.h"
@@ -23,8 +22,10 @@
 
 namespace loom {
 
+struct Scenario;
 struct System;
 struct SystemTotals;
+class TypedValues;
 
 // A plan refuses a job that would take longer. This is about thirty years, and a ninth of the range of Time.
 inline constexpr double kMaxJobSeconds = 1e9;
@@ -137,7 +138,7 @@ struct GangCrashes {
 struct SystemSetting {
     NetworkFactors network = {};
     WallTime begins = {};
-    std::span<const GivenAnswer> yourAnswers = {};
+    const TypedValues* features = nullptr;  // those of the ScenarioFile; null without one
     // The text of the file that System::fileParameter names, by the path as written.
     Function<Result<std::string>(const std::string& path)> read = {};
     // What the failure plan does to these nodes. Empty if there is none.
@@ -171,7 +172,7 @@ struct System {
     SystemTexts words;
     // Called for a job that has one of the accepted forms. Errors name what of the job or the cluster the system cannot take.
     Result<std::shared_ptr<SystemPlan>> (*plan)(const SystemInput& input) = nullptr;
-    std::vector<JobFormKind> accepts = {JobFormKind::tasks};
+    std::vector<const JobFormKind*> accepts = {&kTasksForm};
     SystemFamily family = SystemFamily::data;
     std::vector<SystemRemedy> remedies = {};
     // A comparison with few systems also tries these values of one parameter. The first is the default.
@@ -186,6 +187,10 @@ struct System {
     bool (*wroteLog)(const std::string& path) = nullptr;  // whether the file is a log of one of its real runs
     const char* fileParameter = nullptr;                  // a parameter whose value may be a file; see namesJobFile()
     std::uint32_t savedFormat = 0;  // the oldest format of saved runs whose readers know it; 0 for the first with systems
+    // Refuses, or warns of, the keys that have no effect under it. The scenario has its plan and graph.
+    Status (*checkScenario)(Scenario& scenario) = nullptr;
+    // Whether two scenarios agree in what its plan reads of SystemSetting::features. Null if that is nothing.
+    bool (*hasSameSettings)(const TypedValues& a, const TypedValues& b) = nullptr;
 };
 
 const std::vector<System>& systemRegistry();
@@ -194,7 +199,7 @@ const std::vector<RegistryEntry>& systemEntries();
 // These give null where there is none.
 const System* findSystem(std::string_view name);  // in any letter case
 const System* systemOfLog(const std::string& path);
-const System* firstSystemFor(JobFormKind kind);
+const System* firstSystemFor(const JobFormKind* kind);
 
 // The tasks of a job, or an error that names the systems which can run it.
 Result<std::shared_ptr<const TaskGraph>> taskGraphOfJob(const SystemJob& job);

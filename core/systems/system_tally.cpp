@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

@@ -32,4 +32,10 @@ TaskId addTask(GraphBuilder& builder, std::string name, std::string kind, double
     return builder.addTask(task);
 }
 
+std::vector<Generator> savedSince(std::uint32_t format, std::vector<Generator> rows) {
+    for (Generator& row : rows)
+        if (row.entry.savedFormat == 0) row.entry.savedFormat = format;
+    return rows;
+}
+
 }  // namespace loom

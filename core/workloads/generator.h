@@ -1,4 +1,4 @@
-// What the generators share. Inside core/workloads only.
+// What the generators share.
 #pragma once
 
 #include <cstdint>
@@ -37,32 +37,14 @@ Generator forkJoinGenerator();
 Generator layeredGenerator();
 Generator choleskyGenerator();
 Generator montageGenerator();
-Generator mapReduceGenerator();
 Generator imageRecognitionGenerator();
-Generator arrivalsGenerator();
-Generator requestsGenerator();
-Generator jobsGenerator();
 Generator broadcastGenerator();
-Generator floodGenerator();
-Generator anomalyGenerator();
-Generator backlogGenerator();
-Generator deviceKernelsGenerator();
-Generator streamGenerator();
-Generator labellingGenerator();
-Generator digitsGenerator();
-Generator variationalGenerator();
-std::vector<Generator> dataflowGenerators();
-std::vector<Generator> remoteGenerators();
-std::vector<Generator> vertexGenerators();
-std::vector<Generator> rankGenerators();
-std::vector<Generator> trainingGenerators();
-std::vector<Generator> servingGenerators();
+
+// Gives the format of saved runs to the rows that state none.
+std::vector<Generator> savedSince(std::uint32_t format, std::vector<Generator> rows);
 
 // The graph of fork-join, with the parameters `work`, `join-work` and `bytes`.
 Result<TaskGraph> forkJoinStages(const Params& params, std::int64_t width, std::int64_t stages);
-
-// Warns if `spread` is given and neither `gaps` nor `sizes` takes one.
-Messages unusedArrivalSpread(const Params& params);
 
 // Largest graph a generator makes; also the range of parameters that count tasks.
 inline constexpr double kMostTasks = 4e6;

@@ -2,27 +2,13 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/extension/core_feature.h"
 #include "core/io/fields/fields.h"
-#include "core/features/crowd/workload/label_fields.h"
-#include "core/features/dataflow/workload/dataflow_fields.h"
-#include "core/features/ranks/workload/rank_fields.h"
-#include "core/features/ray/workload/remote_fields.h"
-#include "core/features/streams/stream_fields.h"
-#include "core/features/pregel/workload/vertex_fields.h"
 
 namespace loom {
 
 std::span<const JobKind> jobKinds() {
-    static constexpr JobKind kinds[]{
-        {"datasets", "dataflow", describeDataflowJob},
-        {"calls", "remoteJob", describeRemoteJob},
-        {"labels", "labelJob", describeLabelJob, "labels", true, labelJobOfFile},
-        {"program", "rankJob", describeRankJob, "program", true, rankJobOfFile},
-        {"ranks", "rankJob", describeRankJob, "program", true},
-        {"operators", "streamJob", describeStreamJob, nullptr, true},
-        {"algorithm", "vertexJob", describeVertexJob, "graph"},
-        {"graph", "vertexJob", describeVertexJob, "graph"},
-    };
+    static const std::vector<JobKind> kinds = collectItems(coreFeatures(), &CoreFeature::addJobKinds, {}, [](const JobKind& kind) { return kind.key; });
     return kinds;
 }
 

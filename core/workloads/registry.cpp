@@ -1,8 +1,6 @@
-// The table of workload generators. To add one: a file with its generator, its declaration in generator.h, a row here.
 #include "core/workloads/registry.h"
 
-#include <utility>
-
+#include "core/extension/core_feature.h"
 #include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
@@ -10,27 +8,9 @@ namespace loom {
 namespace {
 
 const std::vector<Generator>& generators() {
-    static const std::vector<Generator> all = [] {
-        std::vector<Generator> rows{chainGenerator(),           forkJoinGenerator(), layeredGenerator(),
-                                    choleskyGenerator(),        montageGenerator(),  mapReduceGenerator(),
-                                    imageRecognitionGenerator()};
-        // `format` is that of saved runs, for the rows that state none.
-        const auto add = [&](std::uint32_t format, std::vector<Generator> more) {
-            for (Generator& row : more) {
-                if (row.entry.savedFormat == 0) row.entry.savedFormat = format;
-                rows.push_back(std::move(row));
-            }
-        };
-        add(kWithJobs, {arrivalsGenerator(), jobsGenerator(), broadcastGenerator(), floodGenerator()});
-        add(kWithSystems, {anomalyGenerator(), backlogGenerator()});
-        rows.push_back(deviceKernelsGenerator());
-        for (const auto family : {dataflowGenerators, vertexGenerators, remoteGenerators}) add(kWithSystems, family());
-        for (const auto family : {rankGenerators, trainingGenerators}) add(kWithPeople, family());
-        add(kWithPeople, {labellingGenerator(), digitsGenerator()});
-        add(kWithSites, {variationalGenerator(), requestsGenerator(), streamGenerator()});
-        add(kWithServing, servingGenerators());
-        return rows;
-    }();
+    static const std::vector<Generator> all = collectItems(coreFeatures(), &CoreFeature::addGenerators,
+        {chainGenerator(), forkJoinGenerator(), layeredGenerator(), choleskyGenerator(), montageGenerator(), imageRecognitionGenerator(), savedSince(kWithJobs, {broadcastGenerator()}).front()},
+        [](const Generator& row) { return row.entry.name; });
     return all;
 }
 

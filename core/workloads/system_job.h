@@ -1,6 +1,7 @@
 // A workload in all the forms that it has. A system takes the one it runs, and the others are never made.
 #pragma once
 
+#include <cassert>
 #include <cstdint>
 #include <memory>
 #include <mutex>
@@ -12,18 +13,11 @@
 
 #include "core/base/function.h"
 #include "core/base/result.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
-struct Dataflow;
-struct LabelJob;
-struct QuantumJob;
-struct RankJob;
-struct RemoteJob;
-struct ServingJob;
-struct StreamJob;
-struct TrainingJob;
-struct VertexJob;
+struct JobDescription;
 class TaskGraph;
 
 // One form of a job, made when it is first asked for. Thread-safe; copies share what is made.
@@ -55,35 +49,45 @@ private:
     std::shared_ptr<State> state_;
 };
 
-// The forms of a job, from the most to the least specific.
-enum class JobFormKind : std::uint8_t { ranks, training, labels, circuits, stream, serving, dataflow, calls, vertices, tasks };
+inline constexpr JobFormKind kTasksForm{Text("a task graph")};
 
 // A job depends on neither platform nor system, so all runs of a sweep or a comparison share it.
 struct SystemJob {
-    JobForm<VertexJob> vertices = {};
-    JobForm<RemoteJob> calls = {};
-    JobForm<Dataflow> dataflow = {};
-    JobForm<RankJob> ranks = {};
-    JobForm<TrainingJob> training = {};
-    JobForm<LabelJob> labels = {};
-    JobForm<QuantumJob> circuits = {};
-    JobForm<StreamJob> stream = {};
-    JobForm<ServingJob> serving = {};
+    // The forms other than `tasks`, each a JobForm of its kind's type. Messages call the job by the first.
+    std::vector<std::pair<const JobFormKind*, std::shared_ptr<const void>>> forms = {};
     JobForm<TaskGraph> tasks = {};  // absent from jobs that only a system can run
     Messages warnings = {};
     std::optional<double> recordedMakespan = {};  // seconds that the real run took, if the job comes from a trace
     // The files that were read for the job, each with a hash of its text: the named one and others in its folder.
     std::vector<std::pair<std::string, std::size_t>> files = {};
     std::vector<std::pair<std::string, double>> facts = {};  // what `info` shows of the job, in place of the figures of its tasks
+    // Set for a job that was made of a log. It gives the same job without the file.
+    std::shared_ptr<const JobDescription> (*describe)(const SystemJob& job) = nullptr;
 
-    [[nodiscard]] bool has(JobFormKind kind) const;
+    [[nodiscard]] const void* find(const JobFormKind* kind) const;
+    [[nodiscard]] bool has(const JobFormKind* kind) const { return find(kind) != nullptr; }
+    [[nodiscard]] const JobFormKind& kind() const { return forms.empty() ? kTasksForm : *forms.front().first; }
+
+    template <class Form>
+    [[nodiscard]] bool has() const { return has(&Form::kForm); }
+    template <class Form>
+    [[nodiscard]] typename JobForm<Form>::Made get() const {
+        assert(has<Form>());
+        return static_cast<const JobForm<Form>*>(find(&Form::kForm))->get();
+    }
+    template <class Form>
+    void add(JobForm<Form> form) {
+        assert(form.exists() && !has<Form>());
+        forms.emplace_back(&Form::kForm, std::make_shared<const JobForm<Form>>(std::move(form)));
+    }
 };
 
-// The job's tasks are the explicit graph of the dataflow.
-SystemJob jobOfDataflow(JobForm<Dataflow> dataflow);
-SystemJob jobOfRanks(std::shared_ptr<const RankJob> ranks);
-SystemJob jobOfTraining(std::shared_ptr<const TrainingJob> training);
-SystemJob jobOfLabels(std::shared_ptr<const LabelJob> labels);
+template <class Form>
+SystemJob jobOfForm(std::shared_ptr<const Form> form) {
+    SystemJob job;
+    job.add(JobForm<Form>(std::move(form)));
+    return job;
+}
 
 // Whether a value such as that of `graph` is a path: it holds '.', '/' or '\' before any '['.
 bool namesJobFile(std::string_view text);

@@ -12,7 +12,6 @@
 
 namespace loom {
 
-struct ImportedWorkload;
 struct Scenario;
 struct ScenarioFile;
 struct Setting;
@@ -21,12 +20,6 @@ struct Setting;
 struct SweptMetrics {
     bool matter = false;
     std::vector<std::string> names;
-};
-
-// The cluster on which a log was recorded.
-struct LoggedExecutors {
-    std::uint32_t executors = 1;
-    std::uint32_t cores = 1;  // of all executors
 };
 
 using ScenarioChange = std::shared_ptr<const Scenario> (*)(const std::shared_ptr<const Scenario>&, const Setting&);
@@ -44,7 +37,6 @@ struct PlanHooks {
     ScenarioChange (*changeOfPath)(std::string_view path) = nullptr;
     // Removes the settings that a plan asks about, and that were no part of a recorded log.
     void (*removeUnrecorded)(ScenarioFile&) = nullptr;
-    std::optional<LoggedExecutors> (*executorsOfLog)(const ImportedWorkload&) = nullptr;
 };
 
 }  // namespace loom

@@ -18,7 +18,7 @@ void pregelSupersteps(benchmark::State& state, const std::string& algorithm, con
                              algorithm + R"(graph=power-law,vertices=1e6,degree=10,directed=true]"})";
     const ScenarioPtr first = resolveScenario(parseScenario(json, "bench").value()).value();
     const auto& plan = static_cast<const PregelPlan&>(*first->system);
-    const SystemJob job{.vertices = JobForm<VertexJob>(plan.job)};
+    const SystemJob job = jobOfForm(plan.job);
     double alone = 0;
     double simulated = 0;
     for ([[maybe_unused]] auto round : state) {

@@ -6,8 +6,10 @@
 #include <initializer_list>
 #include <string>
 
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/log_formats.h"
+#include "core/features/spark/import/rolled_log.h"
 #include "core/model/graph/graph_summary.h"
-#include "core/import/formats.h"
 #include "core/features/jobs/clusters/recorded_platform.h"
 
 namespace {

@@ -1,4 +1,5 @@
-#include "core/model/platform/builders/graph_draft.h"
+#include "core/features/edge/edge_platform.h"
+#include "core/features/regions/graph_draft.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/topologies.h"

@@ -10,6 +10,7 @@
 #include "core/model/platform/edge_device_spec.h"
 #include "core/features/edge/server_classes.h"
 #include "core/schedule/online/queue_scheduler.h"
+#include "core/schedule/registry_row.h"
 
 namespace loom {
 
@@ -101,5 +102,7 @@ private:
 };
 
 std::unique_ptr<Scheduler> makeCutOffloading(double secondsPerJoule);
+
+void addOffloadingRows(std::vector<SchedulerRow>& rows);
 
 }  // namespace loom

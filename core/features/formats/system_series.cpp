@@ -1,12 +1,12 @@
-#include "core/systems/system_series.h"
+#include "core/features/formats/system_series.h"
 
 #include <algorithm>
 #include <cmath>
 #include <map>
 #include <utility>
 
-#include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
+#include "core/extension/core_feature.h"
+#include "core/model/record/storage_records.h"
 #include "core/systems/system_flows.h"
 
 namespace loom {
@@ -62,8 +62,8 @@ private:
 
 class SystemSeriesFold {
 public:
-    SystemSeriesFold(const SystemPlan& plan, const StorageLayout* store, const StepMeans& empty)
-        : plan_(plan), store_(store), rates_(kFlowPurposes, empty), gauges_(plan.system->words.gauges.size(), empty) {}
+    SystemSeriesFold(const SystemPlan& plan, std::vector<double> fileBytes, const StepMeans& empty)
+        : plan_(plan), fileBytes_(std::move(fileBytes)), rates_(kFlowPurposes, empty), gauges_(plan.system->words.gauges.size(), empty) {}
 
     void read(const Record& record) {
         if (const std::optional<SystemFlow> flow = flows_.read(record); flow && flow->arrived)
@@ -109,9 +109,9 @@ private:
     }
 
     void readWrite(const Record& record) {
-        if (store_ == nullptr || record.subject >= store_->files.size() || !store_->files[record.subject].data.valid()) return;
+        if (record.subject >= fileBytes_.size()) return;
         if (fileChangeOf(record) == FileChange::writeBegins)
-            writes_[record.subject] = {record.time, store_->files[record.subject].bytes,
+            writes_[record.subject] = {record.time, fileBytes_[record.subject],
                                        static_cast<std::size_t>(FlowPurpose::output)};
         if (fileChangeOf(record) != FileChange::written) return;
         if (const auto write = writes_.extract(record.subject)) count(write.mapped(), record.time);
@@ -124,7 +124,7 @@ private:
     }
 
     const SystemPlan& plan_;
-    const StorageLayout* store_;
+    std::vector<double> fileBytes_;
     std::vector<StepMeans> rates_, gauges_;
     FlowReader flows_;
     std::map<std::uint32_t, Moving> writes_;                               // by file
@@ -134,7 +134,7 @@ private:
 
 }  // namespace
 
-SystemSeries systemSeries(const SystemPlan& plan, const Trace& trace, std::size_t steps, const StorageLayout* store) {
+SystemSeries systemSeries(const SystemPlan& plan, const Trace& trace, std::size_t steps, const Scenario* scenario) {
     SystemSeries series;
     series.gauges.resize(plan.system->words.gauges.size());
     const std::size_t count = trace.size();
@@ -142,7 +142,9 @@ SystemSeries systemSeries(const SystemPlan& plan, const Trace& trace, std::size_
     if (steps == 0 || end <= Time::zero()) return series;
     series.steps = steps;
     series.step = end.seconds() / static_cast<double>(steps);
-    SystemSeriesFold fold(plan, store, StepMeans(series.step, steps));
+    std::vector<double> fileBytes;
+    if (scenario != nullptr) fileBytes = firstAnswer(coreFeatures(), &CoreFeature::storedObjectBytes, *scenario);
+    SystemSeriesFold fold(plan, std::move(fileBytes), StepMeans(series.step, steps));
     for (std::size_t i = 0; i < count; ++i) fold.read(trace[i]);
     fold.fill(series);
     std::vector<StepMeans> attempts(kAttemptPhases, StepMeans(series.step, steps));

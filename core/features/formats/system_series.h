@@ -11,7 +11,7 @@
 
 namespace loom {
 
-struct StorageLayout;
+struct Scenario;
 
 // Means over equal steps from time 0 to the end of the run. Step i begins at i x `step`. What never occurs has no values.
 struct SystemSeries {
@@ -24,9 +24,8 @@ struct SystemSeries {
     std::vector<std::vector<double>> gauges = {};                // by gauge; of one by node, the sum of all nodes
 };
 
-// O(records + steps). Records that do not fit the plan are skipped. `store` is the scenario's: without it, its writes are left
-// out.
-SystemSeries systemSeries(const SystemPlan& plan, const Trace& trace, std::size_t steps, const StorageLayout* store = nullptr);
+// O(records + steps). Records that do not fit the plan are skipped. Without `scenario`, writes to its store are left out.
+SystemSeries systemSeries(const SystemPlan& plan, const Trace& trace, std::size_t steps, const Scenario* scenario = nullptr);
 
 // A gauge has this value from then on.
 struct GaugePoint {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/dataflow/model/dataflow.h"
 #include "core/workloads/system_job.h"
 #include "core/features/mapreduce/mapreduce_messages.h"
 #include "core/features/mapreduce/mapreduce_totals.h"
@@ -37,7 +38,7 @@ Status countMapReduceSlots(MapReducePlan& plan, const Platform& platform) {
 Result<std::shared_ptr<SystemPlan>> planMapReduce(const SystemInput& input) {
     const Result<MapReduceSettings> settings = mapReduceSettings(input.params, input.platform);
     if (!settings) return settings.error();
-    const Result<std::shared_ptr<const Dataflow>> flow = input.job.dataflow.get();
+    const Result<std::shared_ptr<const Dataflow>> flow = input.job.get<Dataflow>();
     if (!flow) return flow.error();
     Result<MapReduceChain> chain = chainOfJobs(*flow, *settings, input.platform);
     if (!chain) return chain.error();
@@ -73,7 +74,7 @@ System mapReduceSystem() {
                   "Dean, Ghemawat, OSDI 2004; Apache Hadoop", mapReduceParams()},
         .words = mapReduceTexts(),
         .plan = planMapReduce,
-        .accepts = {JobFormKind::dataflow},
+        .accepts = {&Dataflow::kForm},
         .remedies = {{kShorterTimeout, {{"expiry", "10s"}}},
                      {Text("Use speculative execution for every task that remains near the end"), {{"speculation", "remaining"}}},
                      {kMoreAttempts, {{"maxAttempts", "12"}}}},

@@ -3,10 +3,14 @@
 
 #include <cstdint>
 
+#include "core/workloads/job_form_kind.h"
+
 namespace loom {
 
 // The sizes are those after cutting, so a circuit may be a subcircuit of the user's.
 struct QuantumJob {
+    static constexpr JobFormKind kForm{Text("a loop of quantum circuits"), Text("'variational'")};
+
     std::uint32_t iterations = 1;
     std::uint32_t circuits = 1;  // of one iteration
     double shots = 1;            // of one circuit

@@ -6,6 +6,7 @@
 
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
+#include "core/features/quantum/quantum_job.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/qpu_label.h"
@@ -83,7 +84,7 @@ Result<TaskGraph> quantumGraph(const QuantumPlan& plan, const Platform& platform
 }
 
 Result<std::shared_ptr<SystemPlan>> planQuantum(const SystemInput& input) {
-    const auto plan = std::make_shared<QuantumPlan>(**input.job.circuits.get(), input.params);
+    const auto plan = std::make_shared<QuantumPlan>(**input.job.get<QuantumJob>(), input.params);
     for (std::size_t n = 0; n < input.platform.nodeCount(); ++n)
         if (const NodeInfo& node = input.platform.node(NodeId(n)); node.cores > 0)
             (ranges::count(node.labels, kQpuLabel) > 0 ? plan->qpus : plan->hosts).emplace_back(n);
@@ -146,7 +147,7 @@ System quantumSystem() {
     return {.entry = quantumEntry(),
             .words = quantumTexts(),
             .plan = planQuantum,
-            .accepts = {JobFormKind::circuits},
+            .accepts = {&QuantumJob::kForm},
             .family = SystemFamily::quantum,
             .remedies = {{kShorterTimeout, {{"timeout", "10s"}}},
                          {Text("Submit batches of jobs with five circuits each"), {{"mode", "batch"}, {"maxCircuits", "5"}}}},

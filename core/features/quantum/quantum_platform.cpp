@@ -1,4 +1,5 @@
 // The builder `quantum`: classical hosts and remote quantum processors.
+#include "core/features/quantum/quantum_rows.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/platform/qpu_label.h"
 

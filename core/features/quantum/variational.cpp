@@ -4,6 +4,7 @@
 #include <numbers>
 
 #include "core/features/quantum/quantum_job.h"
+#include "core/features/quantum/quantum_rows.h"
 #include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
@@ -35,7 +36,7 @@ Result<SystemJob> buildVariationalJob(const std::string& /*name*/, const Params&
         return failure("'gateCuts' must not exceed the circuit's 'gates' (%1)", {params.count("gates")});
     if (parts > qubits) return failure("the circuit has too few 'qubits' for %1 subcircuits", {parts});
     SystemJob made;
-    made.circuits = JobForm<QuantumJob>(std::make_shared<const QuantumJob>(
+    made.add(JobForm<QuantumJob>(std::make_shared<const QuantumJob>(
         QuantumJob{.iterations = params.count("iterations"),
                    .circuits = params.count("circuits") * parts,
                    .shots = shots,
@@ -43,7 +44,7 @@ Result<SystemJob> buildVariationalJob(const std::string& /*name*/, const Params&
                    .gates = static_cast<double>(params.count("gates")) / parts,
                    .circuitTime = params.number("circuitTime"),
                    .classicalWork = (params.number("classical") + recombination) * kOptimiserSpeed,
-                   .samplingOverhead = overhead}));
+                   .samplingOverhead = overhead})));
     for (const auto& [key, used] : {std::pair("cutAngle", gateCuts), {"communication", wireCuts}, {"recombination", cuts}})
         if (used == 0 && params.isGiven(key))
             made.warnings.push_back(Message("variational: '%1' has no effect, because there is no cut that it applies to", {key})

@@ -1,4 +1,5 @@
-#include "core/model/platform/builders/graph_draft.h"
+#include "core/features/regions/graph_draft.h"
+#include "core/features/regions/wide_area_builders.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/topologies.h"
 

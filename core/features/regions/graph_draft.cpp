@@ -1,4 +1,4 @@
-#include "core/model/platform/builders/graph_draft.h"
+#include "core/features/regions/graph_draft.h"
 
 #include "core/model/platform/zones/cable_router.h"
 #include "core/model/platform/zones/zone_tree.h"

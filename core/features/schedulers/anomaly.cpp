@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "core/features/schedulers/scheduler_rows.h"
 #include "core/workloads/generator.h"
 
 namespace loom {

@@ -1,4 +1,4 @@
-#include "core/schedule/planning/candidates.h"
+#include "core/features/schedulers/candidates.h"
 
 #include "core/base/ranges.h"
 #include "core/schedule/search_report.h"

@@ -2,6 +2,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/features/schedulers/scheduler_rows.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/workloads/generator.h"

@@ -1,4 +1,4 @@
-#include "core/schedule/planning/plan_bounds.h"
+#include "core/features/schedulers/plan_bounds.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 #include <algorithm>
 #include <cmath>

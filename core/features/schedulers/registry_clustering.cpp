@@ -1,4 +1,4 @@
-#include "core/schedule/registry_row.h"
+#include "core/features/schedulers/scheduler_rows.h"
 
 namespace loom {
 

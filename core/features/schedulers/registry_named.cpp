@@ -2,7 +2,7 @@
 
 #include "core/base/units.h"
 #include "core/features/schedulers/frameworks/named_schedulers.h"
-#include "core/schedule/registry_row.h"
+#include "core/features/schedulers/scheduler_rows.h"
 
 namespace loom {
 
@@ -31,6 +31,15 @@ Result<SchedulerPtr> makeDaskFrom(const Params& params) {
 
 void addNamedRows(std::vector<SchedulerRow>& rows) {
     std::vector<SchedulerRow> added = {
+        {{"delay-scheduling",
+          "online: a node passes a few times before it takes a task whose data is elsewhere",
+          "Zaharia et al., EuroSys 2010",
+          {integerParam("skips", "5", 0, 1e9, "scheduling opportunities to skip before a task runs anywhere"),
+           timeOf("wait", "", 0, 1e9, "time to wait before a task runs anywhere; if given, skips is ignored")}},
+         [](const Params& p) {
+             const std::optional<Time> wait = p.has("wait") ? std::optional(Time::fromSeconds(p.number("wait"))) : std::nullopt;
+             return makeDelayScheduling(static_cast<std::uint64_t>(p.integer("skips")), wait);
+         }},
         {{"dask",
           "online: Dask distributed - places tasks near their inputs, queues root tasks, and lets idle workers steal",
           "github.com/dask/distributed, scheduler.py and stealing.py",

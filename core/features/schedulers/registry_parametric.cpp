@@ -1,6 +1,6 @@
 #include "core/base/ranges.h"
 #include "core/features/schedulers/heuristics/parametric.h"
-#include "core/schedule/registry_row.h"
+#include "core/features/schedulers/scheduler_rows.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/schedule/rehearsal.h"
+#include "core/features/schedulers/rehearsal.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "core/schedule/user_scheduler.h"
+#include "core/features/schedulers/user_scheduler.h"
 
 #include <algorithm>
 

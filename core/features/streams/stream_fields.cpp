@@ -66,7 +66,7 @@ void describeStreamSpec(Fields& f, StreamSpec& spec) {
 Result<SystemJob> jobOfStream(const StreamSpec& spec) {
     const Result<std::shared_ptr<const StreamJob>> job = makeStreamJob(spec);
     if (!job) return job.error();
-    return SystemJob{.stream = JobForm<StreamJob>(*job)};
+    return jobOfForm<StreamJob>(*job);
 }
 
 struct StreamDescription final : JobDescription {

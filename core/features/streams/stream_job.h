@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/result.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -79,6 +80,8 @@ struct StreamExecution {
 };
 
 struct StreamJob {
+    static constexpr JobFormKind kForm{Text("a graph of stream operators"), Text("'stream'")};
+
     double duration = 0;
     bool isExponential = false;
     std::vector<StreamOperator> operators = {};  // in topological order

@@ -3,6 +3,8 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
+#include "core/features/storage/storage.h"
+#include "core/features/streams/stream_job.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/features/streams/stream_traffic.h"
@@ -10,6 +12,8 @@
 #include "core/features/streams/streaming_laws.h"
 #include "core/features/streams/streaming_rules.h"
 #include "core/features/streams/streaming_sizing.h"
+#include "core/model/platform/location.h"
+#include "core/scenario/scenario.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -280,7 +284,7 @@ Result<TaskGraph> buildStreamSlots(StreamingPlan& plan, const NodeInfo& slowest)
 Result<std::shared_ptr<SystemPlan>> planStreaming(const SystemInput& input) {
     const auto plan = std::make_shared<StreamingPlan>();
     plan->settings = streamingSettings(input.params, input.setting.modelRevision, plan->warnings);
-    if (const Status chosen = chooseStreamParallelism(*plan, **input.job.stream.get(), input.platform); !chosen)
+    if (const Status chosen = chooseStreamParallelism(*plan, **input.job.get<StreamJob>(), input.platform); !chosen)
         return chosen.error();
     std::vector<std::uint32_t> cores(input.platform.nodeCount());
     const NodeInfo* slowest = &input.platform.node(NodeId(0));
@@ -313,6 +317,33 @@ Result<std::shared_ptr<SystemPlan>> planStreaming(const SystemInput& input) {
     return std::shared_ptr<SystemPlan>(plan);
 }
 
+// Events move as rates and subtasks never finish, so what acts on single transfers or on a task's result cannot apply.
+Status checkContinuousRun(Scenario& scenario) {
+    const ScenarioFile& file = scenario.file;
+    if (!file.failures.taskErrors.empty())
+        return failureAt("failures.taskErrors", "cannot be used with the system %1; %2",
+                         {file.system->name, Text("a crash of a node restarts the job")});
+    if (!file.billing.prices.empty())
+        scenario.warnings.emplace_back(
+            Text("the bill of a stream job covers its nodes and the traffic between them, but not its checkpoints"));
+    const Platform& platform = *scenario.platform;
+    for (std::size_t n = 1; n < platform.nodeCount(); ++n) {
+        if (boundaryBetween(locationOf(platform.node(NodeId(0))), locationOf(platform.node(NodeId(n)))) == Boundary::none)
+            continue;
+        scenario.warnings.emplace_back(
+            Text("the subtasks of a stream job are placed without regard to sites, and events reach its sources without delay or "
+                 "cost"));
+        break;
+    }
+    if (file.of<Storage>() != Storage())
+        scenario.warnings.emplace_back(
+            Text("a stream job does not use 'storage'; `stateBandwidth` sets the time of its checkpoints"));
+    if (file.network != Spec{"max-min", {}})
+        scenario.warnings.emplace_back(
+            Text("a stream job takes latency and usable bandwidth from 'network', but shares links by its own rule"));
+    return Done{};
+}
+
 }  // namespace
 
 std::vector<Figure> StreamingPlan::figures(const SystemTotals& totals) const {
@@ -341,13 +372,14 @@ System streamingSystem() {
     return {.entry = streamingEntry(),
             .words = streamingTexts(),
             .plan = planStreaming,
-            .accepts = {JobFormKind::stream},
+            .accepts = {&StreamJob::kForm},
             .family = SystemFamily::streams,
             .remedies = {{kShorterTimeout, {{"timeout", "10s"}}}},
             .variedParameter = "autoscaler",
             .variedValues = {"none", "ds2", "flink"},
             .runsContinuously = true,
-            .savedFormat = kWithSlotSharing};
+            .savedFormat = kWithSlotSharing,
+            .checkScenario = checkContinuousRun};
 }
 
 }  // namespace loom

@@ -11,12 +11,20 @@
 
 #include "core/base/progress.h"
 #include "core/base/result.h"
-#include "core/features/formats/export/report.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
 
 struct RunBackground;
+
+struct ReportOptions {
+    Language language = Language::english;
+    std::string version;  // of the program, for the reproducibility block
+    std::string command;  // that makes the run again; may be empty
+};
+
+// "en" or "zh".
+Result<Language> parseReportLanguage(const std::string& word);
 
 enum class ExportSubject : std::uint8_t { workload, platform, run };
 
@@ -45,7 +53,7 @@ struct Exported {
     Messages warnings;  // what the format does not carry, a sentence each
 };
 
-// One format. To add one: a writer in writers.h, a row in exporter.cpp, tests in tests/core/files/export.
+// One format.
 struct Exporter {
     std::string name;                     // "wfformat"
     std::string title;                    // "WfFormat 1.5 (WfCommons JSON)"

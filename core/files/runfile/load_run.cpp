@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
-#include "core/features/programs/protocols/program_figures.h"
 #include "core/io/archive/run_schema.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/systems/system_figures.h"
@@ -231,10 +231,8 @@ Result<RunPtr> readRun(const std::string& path) {
         Result<std::shared_ptr<MessageLog>> messages = readMessages(opened->file, opened->version);
         if (!messages) return messages.error();
         run->messages = std::move(*messages);
-        ProgramFigures figures(*run->scenario->population, run->messages.get());
-        for (std::size_t i = 0; i < run->trace->size(); ++i) figures.read(i, (*run->trace)[i]);
-        run->figures = figures.at(run->trace->end());
     }
+    callEach(coreFeatures(), &CoreFeature::completeLoadedRun, *run);
     if (const SystemPlan* system = run->scenario->system.get())
         run->systemFigures = systemFigures(*system, systemTotals(*system, *run->trace));
     if (const Status status = readSearch(*parts, *run); !status) return status.error();

@@ -6,16 +6,15 @@
 #include <utility>
 
 #include "core/base/file.h"
-#include "core/features/programs/protocols/script/lua_program.h"
+#include "core/extension/core_feature.h"
 #include "core/files/runfile/run_file.h"
 #include "core/import/importer.h"
-#include "core/features/jobs/logs/log_importer.h"
+#include "core/import/log_importer.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/io/text/plain_text.h"
 #include "core/io/text/recognise.h"
 #include "core/scenario/cluster/default_network.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
@@ -57,7 +56,7 @@ void followWorkloadFile(ScenarioFile& file, std::string_view text) {
 Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     std::error_code failed;
     if (fs::is_directory(path, failed)) {
-        if (const Status log = checkRolledLog(path); !log) return log.error();
+        if (const Result<RolledLogParts> log = partsOfRolledLog(path); !log) return log.error();
         return aroundWorkload(fs::path(path).has_filename() ? path : folderOf(path));
     }
     if (isKeptInRun(path)) return aroundWorkload(path);
@@ -69,7 +68,8 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     if (!text) return text.error();
     text = plainText(std::move(*text));
     if (!text) return text.error().in(path);
-    if (namesScript({path, {}}) && looksLikeNodeProgram(*text)) return protocolScenario(ProgramSpec{{}, {path, {}}, {}, {}});
+    if (namesScript({path, {}}))
+        if (auto around = firstAnswer(coreFeatures(), &CoreFeature::scenarioOfScript, path, *text)) return std::move(*around);
     bool scenario = false, tournament = false, namesWorkloads = false;
     eachTopLevelKey(*text, [&](std::string_view key) {
         scenario = key == "clusterloom";

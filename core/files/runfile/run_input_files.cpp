@@ -8,11 +8,11 @@
 #include <variant>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
+#include "core/import/importer.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/archive/packed.h"
 #include "core/base/file.h"
-#include "core/import/formats.h"
-#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/system_file.h"
@@ -104,11 +104,11 @@ std::vector<std::string> namesReadBeside(const std::string& named, const Workloa
 Status takeProfiles(const std::string& platform, std::vector<RunInputFile>& inputs) {
     const Result<std::string> content = unpackContent(inputs.back().content, {});
     if (!content) return content.error().in(platform);
-    if (!isSimgridPlatform(*content)) return Done{};
     const std::string folder = folderOf(platform);
-    const Result<std::vector<std::string>> names = simgridProfileFiles(*content, folder);
-    if (!names) return names.error().in(platform);
-    for (const std::string& name : *names) {
+    const auto names = firstAnswer(coreFeatures(), &CoreFeature::filesOfPlatform, *content, folder);
+    if (!names) return Done{};
+    if (!*names) return names->error().in(platform);
+    for (const std::string& name : **names) {
         Result<std::string> profile = readInputFile(besideFile(folder, name), ImportLimits{}.bytes);
         if (!profile) return profile.error();
         inputs.push_back({kPlatform + name, std::move(*profile)});

@@ -4,8 +4,7 @@
 #include <variant>
 
 #include "core/base/stable_sort.h"
-#include "core/features/crowd/model/crowd_platform.h"
-#include "core/features/storage/storage_layout.h"
+#include "core/extension/core_feature.h"
 #include "core/files/runfile/revised_models.h"
 #include "core/io/archive/run_file_seal.h"
 #include "core/io/archive/run_schema.h"
@@ -19,10 +18,10 @@
 #include "core/files/runfile/run_input_files.h"
 #include "core/io/fields/saved_format.h"
 #include "core/model/cost/device_cost.h"
+#include "core/model/platform/computing_nodes.h"
 #include "core/results/bill/bill.h"
 #include "core/results/measures/measures.h"
 #include "core/results/trace/run.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/cluster/former_gpu_memory.h"
@@ -60,7 +59,7 @@ std::uint32_t formatOfResolved(const Scenario& scenario) {
     needs(kWithShapes, shapesInUse(scenario).any());
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) needs(kWithShapes, !platform.node(NodeId(n)).labels.empty());
     needs(kWithJobs, isBilled(scenario) || statesJobFacts(graph));
-    needs(kWithFailures, scenario.part<StorageLayout>() != nullptr || hasNewerFailures(scenario.file.failures, platform));
+    needs(kWithFailures, scenario.hasStore || hasNewerFailures(scenario.file.failures, platform));
     needs(kWithSystems, scenario.system != nullptr || scenario.job != nullptr);
     needs(kWithPeople, peopleCount(platform) > 0);
     needs(kWithSites, usesDeviceModel(graph, platform));
@@ -177,10 +176,9 @@ Result<StandingAlone> standingAlone(const Scenario& scenario, const std::string&
         listed.file.failures = failuresWithoutLogFile(scenario);
         return standingAlone(listed, folder);
     }
-    if (std::vector<ProgramSpec> programs = programsWithSources(scenario); programs != scenario.file.programs) {
-        // A program stays what it was when its file, or a protocol that ships, changes.
+    if (std::optional<ScenarioFile> embedded = firstAnswer(coreFeatures(), &CoreFeature::withEmbeddedFiles, scenario)) {
         Scenario whole = scenario;
-        whole.file.programs = std::move(programs);
+        whole.file = std::move(*embedded);
         return standingAlone(whole, folder);
     }
     Result<StandingAlone> written = asWritten(scenario, folder);

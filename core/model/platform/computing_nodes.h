@@ -21,4 +21,10 @@ inline std::vector<std::string> computingNames(const Platform& platform) {
     return names;
 }
 
+inline std::size_t peopleCount(const Platform& platform) {
+    std::size_t count = 0;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) count += platform.node(NodeId(n)).person ? 1 : 0;
+    return count;
+}
+
 }  // namespace loom

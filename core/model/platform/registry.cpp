@@ -1,6 +1,7 @@
-// The table of platform builders. To add one: a file in builders/, a declaration in builders/builder.h, a row here.
+// The table of platform builders.
 #include "core/base/ranges.h"
 #include "core/base/unused_params.h"
+#include "core/extension/core_feature.h"
 #include "core/model/platform/builders/builder.h"
 
 namespace loom {
@@ -8,11 +9,7 @@ namespace loom {
 namespace {
 
 const std::vector<PlatformBuilder>& builders() {
-    static const std::vector<PlatformBuilder> table{
-        starBuilder(),    twoTierBuilder(), fullBuilder(),      clusterBuilder(),  leafSpineBuilder(), fatTreeBuilder(),
-        torusBuilder(),   dragonflyBuilder(), dumbbellBuilder(), wanBuilder(),     edgeBuilder(), gpuClusterBuilder(),
-        crowdBuilder(), quantumBuilder(),
-    };
+    static const std::vector<PlatformBuilder> table = collectItems(coreFeatures(), &CoreFeature::addPlatformBuilders, {starBuilder(), twoTierBuilder(), fullBuilder(), gpuClusterBuilder()}, [](const PlatformBuilder& row) { return row.entry.name; });
     return table;
 }
 

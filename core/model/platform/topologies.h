@@ -32,4 +32,6 @@ Result<Platform> twoTierPlatform(std::vector<NodeInfo> nodes, const std::vector<
 inline constexpr std::size_t kMostNodes = 100'000;
 inline constexpr std::size_t kMostFullNodes = 1024;
 
+inline constexpr double kUsualGpuSpeed = 1e13;  // flop/s, as star[] has it
+
 }  // namespace loom

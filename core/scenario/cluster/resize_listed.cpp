@@ -4,7 +4,7 @@
 #include <map>
 
 #include "core/base/ranges.h"
-#include "core/features/jobs/clusters/recorded_platform.h"
+#include "core/model/platform/topologies.h"
 #include "core/scenario/cluster/cluster_settings.h"
 
 namespace loom {

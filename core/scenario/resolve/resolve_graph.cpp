@@ -1,6 +1,7 @@
 #include "core/scenario/resolve/resolve_graph.h"
 
 #include <algorithm>
+#include <cassert>
 #include <filesystem>
 #include <memory>
 #include <set>
@@ -11,7 +12,6 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/dataflow/model/dataflow.h"
 #include "core/import/importer.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_joiner.h"
@@ -162,20 +162,16 @@ private:
         return graph;
     }
 
-    // A log as the dataflow that it recorded.
+    // A log as the job that it recorded.
     Result<SharedGraph> loadRecordedJob(ImportedWorkload& imported, const std::string& path) {
-        const JobForm<Dataflow>::Made flow = makeDataflow(*imported.dataflow);
-        if (!flow) return flow.error().in(path);
-        SystemJob job = jobOfDataflow(JobForm<Dataflow>(*flow));
-        job.warnings = std::move(imported.dataflowWarnings);
-        job.warnings.insert(job.warnings.end(), imported.report.dropped.begin(), imported.report.dropped.end());
+        Result<SystemJob> job = imported.makeJob();
+        if (!job) return job.error().in(path);
+        assert(job->describe != nullptr);
+        job->warnings.insert(job->warnings.end(), imported.report.dropped.begin(), imported.report.dropped.end());
         keepRecording(imported);
         scenario_.recorded = nullptr;
-        // A run ends with its last job; the application went on.
-        scenario_.recordedMakespan = 0;
-        for (const DataflowAction& action : (*flow)->actions)
-            if (action.recorded) scenario_.recordedMakespan = std::max(*scenario_.recordedMakespan, action.recorded->lastTask);
-        return tasksOfJob(std::make_shared<const SystemJob>(std::move(job)), "workload");
+        scenario_.recordedMakespan = job->recordedMakespan;
+        return tasksOfJob(std::make_shared<const SystemJob>(std::move(*job)), "workload");
     }
 
     SharedGraph fitted(SharedGraph graph, bool spansNodes, Messages& warnings) {
@@ -189,11 +185,8 @@ private:
         Result<ImportedWorkload> imported =
             imports_ != nullptr ? imports_->read(path, reference.assume) : importWorkload(path, reference.assume);
         if (!imported) return imported.error();
-        if (file_.system && imported->dataflow != nullptr) return loadRecordedJob(*imported, path);
-        if (imported->dataflow != nullptr && imported->dataflow->actions.size() > 1)
-            imported->warnings.emplace_back(
-                Text("the jobs of this log keep their recorded submission times; to predict another cluster, use the system "
-                     "'spark', under which each job follows the earlier ones"));
+        if (file_.system && imported->makeJob) return loadRecordedJob(*imported, path);
+        if (!imported->withoutSystem.empty()) imported->warnings.push_back(imported->withoutSystem);
         SharedGraph graph = fitted(imported->graph, imported->spansNodes, imported->warnings);
         for (const Message& warning : imported->warnings)
             scenario_.warnings.push_back(hasOneSource(file_) ? warning : Message("%1: %2", {reference.path, warning}));

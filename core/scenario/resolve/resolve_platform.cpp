@@ -4,13 +4,9 @@
 #include <system_error>
 #include <utility>
 
-#include "core/base/file.h"
-#include "core/features/crowd/model/crowd_platform.h"
-#include "core/features/jobs/clusters/recorded_platform.h"
-#include "core/features/jobs/clusters/slurm_cluster.h"
+#include "core/extension/core_feature.h"
 #include "core/import/foreign_kind.h"
 #include "core/import/importer.h"
-#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/io/text/json_fault.h"
 #include "core/scenario/cluster/platform_preset.h"
 #include "core/scenario/cluster/stock_platforms.h"
@@ -19,71 +15,35 @@
 #include "core/scenario/json_document.h"
 #include "core/scenario/resolve/resolve_inline.h"
 #include "core/scenario/sites/sites.h"
-#include "core/scenario/workload/import_cache.h"
-#include "core/features/crowd/workload/label_file.h"
-#include "core/features/crowd/workload/people_file.h"
 
 namespace loom {
 namespace {
-
-constexpr ImportLimits kPlatformLimits{.bytes = 64ull << 20};
 
 std::string pathFrom(const std::string& baseFolder, const std::string& path) {
     return (std::filesystem::path(baseFolder) / path).string();
 }
 
-// The machines on which a workload was recorded.
-Result<Platform> platformOfTrace(const Result<ImportedWorkload>& workload, const std::string& path) {
-    if (!workload) return workload.error().in(path);
-    Result<Platform> platform = platformOfWorkload(*workload);
-    if (!platform) return platform.error().in(path);
-    return platform;
+std::optional<Result<Platform>> readPresetPlatform(const PlatformText& input) {
+    if (!isPlatformPreset(input.text)) return {};
+    const Result<PlatformPreset> preset = parsePlatformPreset(input.text, input.path);
+    if (!preset) return preset.error();
+    Result<Platform> made = buildPlatform(preset->builder, input.seed);
+    if (!made) return failureAt("builder", made.error().cause).in(input.path);
+    return made;
 }
 
-Result<Platform> platformOfPeopleFile(std::string_view text, const std::string& path) {
-    Result<PeopleFile> table = parsePeopleFile(text);
-    if (!table) return table.error().in(path);
-    Result<Platform> platform = platformOfPeople(std::move(table->people));
-    if (!platform) return platform.error().in(path);
-    platform->setWarnings(std::move(table->warnings));
-    return platform;
+std::string presetKind(std::string_view content) { return isPlatformPreset(content) ? "clusterloom platform preset" : ""; }
+
+std::span<const PlatformFormat> platformFormats() {
+    static const std::vector<PlatformFormat> all = collectItems(coreFeatures(), &CoreFeature::addPlatformFormats, {{"preset", readPresetPlatform, presetKind}}, [](const PlatformFormat& row) { return row.name; });
+    return all;
 }
 
-// `path` is where the text comes from, for errors and for files that it names.
 Result<Platform> platformOf(std::string_view text, const std::string& path, std::uint64_t seed, Bystanders& bystanders,
                             ImportCache* imports = nullptr) {
-    if (isSimgridPlatform(text)) {
-        Result<Platform> platform = readSimgridPlatform(text, folderOf(path), {}, &bystanders);
-        if (!platform) return platform.error().in(path);
-        return platform;
-    }
-    if (isPlatformPreset(text)) {
-        const Result<PlatformPreset> preset = parsePlatformPreset(text, path);
-        if (!preset) return preset.error();
-        Result<Platform> made = buildPlatform(preset->builder, seed);
-        if (!made) return failureAt("builder", made.error().cause).in(path);
-        return made;
-    }
-    if (isPeopleFile(text)) return platformOfPeopleFile(text, path);
-    if (!hasTopLevelKey(text, "nodes"))
-        if (const WorkloadImporter* importer = importerOf(text)) {
-            Result<Platform> recorded =
-                platformOfTrace(imports != nullptr ? imports->read(path, {}) : importer->read(text, kPlatformLimits), path);
-            if (!recorded && mayBePeopleFile(text)) return platformOfPeopleFile(text, path);
-            return recorded;
-        }
-    if (!slurmClusterKind(text).empty()) {
-        Result<Platform> platform = readSlurmCluster(text);
-        if (!platform) return platform.error().in(path);
-        return platform;
-    }
+    const PlatformText input{text, path, seed, bystanders, imports};
+    if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::read, input)) return std::move(*read);
     if (!meansJson(text)) {
-        if (isLabelSet(text))
-            return Error{
-                path,
-                {},
-                Message(
-                    "no platform: this is a label set; 'clusterloom labels FILE --table people' writes a table of its workers")};
         const Message kind = foreignKind(text);
         return Error{path,
                      {},
@@ -100,8 +60,7 @@ Result<Platform> platformOf(std::string_view text, const std::string& path, std:
 }
 
 Result<Platform> loadPlatform(const std::string& path, std::uint64_t seed, Bystanders& bystanders, ImportCache* imports) {
-    if (isSparkLog(path))  // it may be far longer than any platform
-        return platformOfTrace(imports != nullptr ? imports->read(path, {}) : importWorkload(path), path);
+    if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::readLong, path, imports)) return std::move(*read);
     const Result<std::string> text = readContent(path, kPlatformLimits);
     if (!text) return text.error();
     std::error_code failed;
@@ -141,10 +100,7 @@ Result<Platform> resolvePlatform(const PlatformSource& source, const std::string
 }
 
 std::string platformKind(std::string_view content) {
-    if (isSimgridPlatform(content)) return "SimGrid platform XML";
-    if (isPlatformPreset(content)) return "clusterloom platform preset";
-    if (std::string slurm = slurmClusterKind(content); !slurm.empty() && importerOf(content) == nullptr) return slurm;
-    if (isPeopleFile(content)) return "table of people";
+    if (std::string kind = firstAnswer(platformFormats(), &PlatformFormat::kind, content); !kind.empty()) return kind;
     const auto has = [&](const char* key) { return hasTopLevelKey(content, key); };
     return (has("nodes") || has("sites")) && !has("clusterloom") && !has("workflow") && !has("tasks") &&
                    importerOf(content) == nullptr

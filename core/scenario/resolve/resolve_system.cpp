@@ -4,12 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/alerts/scenario/monitoring.h"
-#include "core/features/crowd/model/given_answer.h"
-#include "core/features/storage/storage.h"
 #include "core/workloads/system_job.h"
-#include "core/model/platform/computing_nodes.h"
-#include "core/model/platform/location.h"
 #include "core/scenario/cluster/network_factors.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/scenario/resolve/resolve_graph.h"
@@ -42,7 +37,7 @@ GangCrashes gangCrashesOf(const Scenario& scenario, const std::vector<NodeId>& s
 SystemSetting settingOf(const Scenario& scenario) {
     return {.network = networkFactors(scenario.file.network),
             .begins = scenario.begins().value_or(WallTime{}),
-            .yourAnswers = scenario.file.of<YourAnswers>(),
+            .features = &scenario.file.features,
             .read = [&scenario](const std::string& path) { return readJobFile(scenario.file.baseFolder, path); },
             .crashesOf = [&scenario](const std::vector<NodeId>& seats) { return gangCrashesOf(scenario, seats); },
             .modelRevision = scenario.file.modelRevision};
@@ -55,69 +50,12 @@ Status checkGangStops(const Scenario& scenario) {
         "system", "`interruptions` cannot be used with an autoscaler or spot nodes; give the servers 'failures.random' instead");
 }
 
-// Events move as rates and subtasks never finish, so what acts on single transfers or on a task's result cannot apply.
-Status checkContinuousRun(Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    if (!file.failures.taskErrors.empty())
-        return failureAt("failures.taskErrors", "cannot be used with the system %1; %2",
-                         {file.system->name, Text("a crash of a node restarts the job")});
-    if (!file.billing.prices.empty())
-        scenario.warnings.emplace_back(
-            Text("the bill of a stream job covers its nodes and the traffic between them, but not its checkpoints"));
-    const Platform& platform = *scenario.platform;
-    for (std::size_t n = 1; n < platform.nodeCount(); ++n) {
-        if (boundaryBetween(locationOf(platform.node(NodeId(0))), locationOf(platform.node(NodeId(n)))) == Boundary::none)
-            continue;
-        scenario.warnings.emplace_back(
-            Text("the subtasks of a stream job are placed without regard to sites, and events reach its sources without delay or "
-                 "cost"));
-        break;
-    }
-    if (file.of<Storage>() != Storage())
-        scenario.warnings.emplace_back(
-            Text("a stream job does not use 'storage'; `stateBandwidth` sets the time of its checkpoints"));
-    if (file.network != Spec{"max-min", {}})
-        scenario.warnings.emplace_back(
-            Text("a stream job takes latency and usable bandwidth from 'network', but shares links by its own rule"));
-    return Done{};
-}
-
-bool breaksNetwork(const FailurePlan& plan) { return !plan.cuts.empty() || !plan.randomCuts.empty() || !plan.partitions.empty(); }
-
-bool scalesEveryNode(const Autoscaling& autoscaling) {
-    if (!autoscaling.rule) return false;
-    if (!autoscaling.pools.empty()) return ranges::count(autoscaling.pools, "*", &NodePool::nodes) > 0;
-    const std::string* nodes = autoscaling.rule->find("nodes");
-    return nodes == nullptr || *nodes == "*";
-}
-
-// Requests are no tasks, and only data between replicas moves as flows.
-Status checkReplicatedRun(Scenario& scenario) {
-    const ScenarioFile& file = scenario.file;
-    const FailurePlan& failures = file.failures;
-    if (!failures.taskErrors.empty())
-        return failureAt("failures.taskErrors", "cannot be used with the system %1; %2",
-                         {file.system->name, Text("a crash of a node makes the requests of its replica fail")});
-    const auto warnIf = [&](bool applies, Text warning) {
-        if (applies) scenario.warnings.emplace_back(warning);
-    };
-    warnIf(breaksNetwork(failures), Text("cuts and partitions affect only the data that moves between replicas"));
-    warnIf(file.of<MonitoringSettings>().has_value(),
-           Text("alerts see requests only in queue_length; the other series of tasks describe the workers of the replicas"));
-    warnIf(file.of<Storage>() != Storage(), Text("replicas do not use 'storage'; the system's parameters set the time to start one"));
-    warnIf(file.billing != ScenarioFile().billing &&
-               std::cmp_less(scenario.graph->taskCount(), computingNodeCount(*scenario.platform)),
-           Text("the bill includes nodes that no replica uses"));
-    warnIf(file.autoscaling.rule && scenario.system->replicas.size() == 1,
-           Text("the autoscaler can have only one replica; `replicas` and the platform set the maximum"));
-    return Done{};
-}
-
 // A script may have changed under the same name.
 bool hasSamePlan(const Scenario& scenario, const Scenario& like) {
     const ScenarioFile& file = scenario.file;
     if (like.job != scenario.job || like.platform != scenario.platform || like.file.system != file.system) return false;
-    if (like.file.seed != file.seed || like.file.begins != file.begins || like.file.of<YourAnswers>() != file.of<YourAnswers>()) return false;
+    if (like.file.seed != file.seed || like.file.begins != file.begins) return false;
+    if (const auto same = like.system->system->hasSameSettings; same != nullptr && !same(like.file.features, file.features)) return false;
     if (!systemPathOf(file.system).empty()) return false;
     if (like.system->dependsOnNetwork && like.file.network != file.network) return false;
     return !like.system->dependsOnFailures || like.file.failures == file.failures;
@@ -142,7 +80,7 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
         Result<std::shared_ptr<const SystemPlan>> plan =
             planSystem(*file.system, *scenario.job, scenario.platform, file.seed, settingOf(scenario));
         if (!plan && !plan.error().file.empty() &&
-            (scenario.job->ranks.exists() || plan.error().file == systemPathOf(file.system)))
+            (scenario.job->kind().failsInFiles || plan.error().file == systemPathOf(file.system)))
             return fromFolder(plan.error(), file.baseFolder);
         if (!plan)
             return plan.error().place.empty() && plan.error().file.empty() ? failureAt("system", plan.error().cause)
@@ -156,18 +94,10 @@ Status resolveSystem(Scenario& scenario, const Scenario* like) {
     scenario.warnings = scenario.platform->warnings();
     for (const Messages* more : {&scenario.job->warnings, &scenario.system->warnings})
         scenario.warnings.insert(scenario.warnings.end(), more->begin(), more->end());
-    if (scenario.system->system->pinsTasks && file.of<Storage>() != Storage())
-        scenario.warnings.push_back(
-            Message("the system %1 keeps its data on the nodes, and does not use 'storage'", {file.system->name}));
-    if (scenario.system->system->family == SystemFamily::people && breaksNetwork(file.failures))
-        scenario.warnings.emplace_back(Text("cuts and partitions do not hold up items and answers, which use no network"));
-    if (scenario.system->system->family == SystemFamily::people && scalesEveryNode(file.autoscaling))
-        scenario.warnings.emplace_back(
-            Text("the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write "
-                 "nodes=people if you intend this"));
-    if (!scenario.system->replicas.empty()) return checkReplicatedRun(scenario);
-    if (scenario.system->system->runsContinuously) return checkContinuousRun(scenario);
-    return Done{};
+    const auto check = scenario.system->system->checkScenario;
+    return check != nullptr ? check(scenario) : Done{};
 }
+
+bool breaksNetwork(const FailurePlan& plan) { return !plan.cuts.empty() || !plan.randomCuts.empty() || !plan.partitions.empty(); }
 
 }  // namespace loom

@@ -13,4 +13,7 @@ Status resolveJob(Scenario& scenario, const Scenario* like, ImportCache* imports
 // if all that the plan was made from is the same.
 Status resolveSystem(Scenario& scenario, const Scenario* like);
 
+// Whether it has cuts or partitions, which mean little under some systems.
+bool breaksNetwork(const FailurePlan& plan);
+
 }  // namespace loom

@@ -6,11 +6,9 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/dataflow/model/dataflow.h"
 #include "core/import/importer.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/json_document.h"
-#include "core/features/dataflow/workload/dataflow_fields.h"
 #include "core/workloads/registry.h"
 
 namespace loom {
@@ -109,7 +107,7 @@ bool filesAreUnchanged(const SystemJob& job, const std::string& baseFolder) {
 WorkloadSource inlineJob(const Scenario& scenario) {
     if (isJobSource(scenario.file.workload, true)) return scenario.file.workload;
     // Both forms were made when the file was read.
-    if (scenario.job->dataflow.exists()) return DescribedJob{describeDataflow((*scenario.job->dataflow.get())->spec)};
+    if (scenario.job->describe != nullptr) return DescribedJob{scenario.job->describe(*scenario.job)};
     Scenario plain = scenario;
     plain.graph = *scenario.job->tasks.get();
     inlineWorkloads(plain, plain.file);

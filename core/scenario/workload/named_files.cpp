@@ -10,8 +10,8 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/extension/core_feature.h"
 #include "core/import/importer.h"
-#include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/io/archive/input_file.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"
@@ -27,11 +27,11 @@ namespace fs = std::filesystem;
 // An unreadable platform adds no profiles.
 void addProfiles(const std::string& platform, std::vector<NamedFile>& files) {
     const Result<std::string> content = readContent(platform, {.bytes = 64u << 20});
-    if (!content || !isSimgridPlatform(*content)) return;
+    if (!content) return;
     const std::string folder = folderOf(platform);
-    const Result<std::vector<std::string>> names = simgridProfileFiles(*content, folder);
-    if (!names) return;
-    for (const std::string& name : *names) files.push_back({FileRole::profile, besideFile(folder, name)});
+    const auto names = firstAnswer(coreFeatures(), &CoreFeature::filesOfPlatform, *content, folder);
+    if (!names || !*names) return;
+    for (const std::string& name : **names) files.push_back({FileRole::profile, besideFile(folder, name)});
 }
 
 // Whether the file is one of those that are read from an input folder.

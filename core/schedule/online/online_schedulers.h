@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 
 #include "core/schedule/schedulers.h"
 
@@ -12,7 +11,6 @@ enum class QueueKey : std::uint8_t { rankU, bLevel, staticLevel, user };
 
 SchedulerPtr makePriorityQueue(QueueKey key, bool byFinish);
 SchedulerPtr makePowerOfD(std::size_t d, bool queues);
-SchedulerPtr makeDelayScheduling(std::uint64_t skips, std::optional<Time> wait);  // with a wait, skips do not count
 SchedulerPtr makeWorkStealing(bool half, bool locality, Time latency);
 
 }  // namespace loom

@@ -1,4 +1,5 @@
 // Pegasus DAX in a few lines each.
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

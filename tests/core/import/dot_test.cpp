@@ -1,4 +1,5 @@
 // DOT's grammar and SimGrid's meaning of it.
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

@@ -1,4 +1,5 @@
 // GraphML as graph libraries write it. Round trips are in writers_test.cpp.
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/import/formats.h"
+#include "core/import/importer.h"
 
 namespace loom::test {
 

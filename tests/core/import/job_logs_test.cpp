@@ -1,6 +1,8 @@
 // Logs that programs write: sacct, Nextflow, Google's task events, Batsim; and Slurm's lists of nodes.
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_cluster.h"
 #include "core/features/jobs/clusters/slurm_words.h"
+#include "core/features/jobs/log_formats.h"
 #include "tests/core/import/job_text.h"
 
 namespace loom::test {

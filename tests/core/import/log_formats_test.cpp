@@ -1,6 +1,8 @@
 // Recorded runs in JSON: Spark event logs, Dask task streams, Chrome traces.
 #include <cmath>
 
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/spark/import/rolled_log.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

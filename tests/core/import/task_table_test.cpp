@@ -3,6 +3,7 @@
 
 #include "core/base/file.h"
 #include "core/base/units.h"
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "tests/core/import/import_text.h"
 #include "tests/support/paths.h"
 

@@ -5,7 +5,7 @@
 #include <zlib.h>
 #include <zstd.h>
 
-#include "core/import/formats.h"
+#include "core/import/importer.h"
 
 namespace loom {
 namespace {

@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "core/import/formats.h"
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/import/formats.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

@@ -1,6 +1,8 @@
 // Formats of lines and words: .dag of the Cloud Workflow Simulator, the Standard Task Graph Set, SWF, Alibaba's batch_task.
 #include <cmath>
 
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/log_formats.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

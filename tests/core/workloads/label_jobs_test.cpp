@@ -14,7 +14,7 @@ namespace loom {
 namespace {
 
 std::shared_ptr<const LabelJob> labelsOf(const std::string& text, std::uint64_t seed = 1) {
-    return *buildJob(*parseSpec(text), {seed})->labels.get();
+    return *buildJob(*parseSpec(text), {seed})->get<LabelJob>();
 }
 
 std::string whyNoLabels(const std::string& text) {
@@ -99,7 +99,7 @@ TEST(Digits, BeyondTheLastOnePicturesComeAgainWithAWarning) {
     EXPECT_TRUE(buildJob(*parseSpec("digits[items=20]"), {})->warnings.empty());
     const Result<SystemJob> made = buildJob(*parseSpec("digits[items=1698]"), {});
     ASSERT_EQ(made->warnings.size(), 1U);
-    const std::span<const std::uint8_t> ink = (*made->labels.get())->pictures.ink;
+    const std::span<const std::uint8_t> ink = (*made->get<LabelJob>())->pictures.ink;
     EXPECT_TRUE(std::ranges::equal(ink.first(kDigitPixels), ink.last(kDigitPixels)));
 }
 

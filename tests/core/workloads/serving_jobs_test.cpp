@@ -8,6 +8,7 @@
 
 #include "core/base/file.h"
 #include "core/features/serving/model/serving_cluster.h"
+#include "core/features/serving/model/serving_job.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/workloads/registry.h"
 #include "core/features/serving/workload/request_file.h"
@@ -31,7 +32,7 @@ protected:
     }
     ServingJob job(const std::string& spec) {
         made_ = *build(spec);
-        return **made_.serving.get();
+        return **made_.get<ServingJob>();
     }
     // Of the last job.
     [[nodiscard]] double fact(const std::string& name) const {

@@ -72,12 +72,6 @@ Result<Platform> platformOfWorkers(const Spec& crowd, std::uint64_t seed, const 
     return crowdPlatformOf(recordedPeople(*params, seed, workers), *params, crowd.text());
 }
 
-std::size_t peopleCount(const Platform& platform) {
-    std::size_t count = 0;
-    for (std::size_t n = 0; n < platform.nodeCount(); ++n) count += platform.node(NodeId(n)).person ? 1 : 0;
-    return count;
-}
-
 std::string peopleByKind(const Platform& platform) {
     std::string text;
     for (const RegistryEntry& kind : personRegistry()) {

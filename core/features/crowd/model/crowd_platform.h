@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "core/features/crowd/model/people_draw.h"
+#include "core/model/platform/builders/builder.h"
+#include "core/model/platform/computing_nodes.h"
 #include "core/model/platform/platform.h"
 
 namespace loom {
@@ -18,8 +20,9 @@ Result<Platform> platformOfPeople(std::vector<NamedPerson> people);
 // The text form `crowd`, whose people are the workers of a label set.
 Result<Platform> platformOfWorkers(const Spec& crowd, std::uint64_t seed, const std::vector<std::string>& workers);
 
-std::size_t peopleCount(const Platform& platform);
 // "12 normal, 2 expert, 1 you"; empty without people.
 std::string peopleByKind(const Platform& platform);
+
+PlatformBuilder crowdBuilder();
 
 }  // namespace loom

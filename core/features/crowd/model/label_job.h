@@ -9,6 +9,7 @@
 
 #include "core/base/function.h"
 #include "core/features/crowd/model/label_set.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -48,6 +49,8 @@ struct Retraining {
 
 // Immutable.
 struct LabelJob {
+    static constexpr JobFormKind kForm{Text("a set of items to label"), Text("'labelling' or 'digits'")};
+
     std::vector<std::string> classes;
     std::vector<LabelItem> items;
     std::vector<ModelLabels> models = {};  // models see every item before people do

@@ -9,7 +9,10 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
+#include "core/features/crowd/model/given_answer.h"
+#include "core/features/crowd/model/label_job.h"
 #include "core/features/crowd/model/person_answer.h"
+#include "core/scenario/resolve/resolve_system.h"
 #include "core/workloads/system_job.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/features/crowd/system/crowd_figures.h"
@@ -98,7 +101,8 @@ Status keepYourAnswers(CrowdPlan& plan, std::span<const GivenAnswer> answers) {
 Status keepAnswers(CrowdPlan& plan, const SystemInput& input) {
     plan.kept.resize(plan.items());
     if (plan.job->recorded != nullptr) keepRecordedAnswers(plan, input.platform);
-    if (Status yours = keepYourAnswers(plan, input.setting.yourAnswers); !yours) return yours;
+    if (const TypedValues* features = input.setting.features)
+        if (Status yours = keepYourAnswers(plan, features->of<YourAnswers>()); !yours) return yours;
     std::size_t repeated = 0;
     for (std::vector<KeptAnswer>& answers : plan.kept) {
         stableSort(answers, {}, &KeptAnswer::person);
@@ -264,7 +268,7 @@ Status readCrowdScript(CrowdPlan& plan, const SystemSetting& setting) {
 }
 
 Result<std::shared_ptr<SystemPlan>> planCrowd(const SystemInput& input) {
-    const JobForm<LabelJob>::Made job = input.job.labels.get();
+    const JobForm<LabelJob>::Made job = input.job.get<LabelJob>();
     if (!job) return job.error();
     Result<CrowdSettings> settings = crowdSettings(input.params);
     if (!settings) return settings.error();
@@ -288,6 +292,24 @@ Result<std::shared_ptr<SystemPlan>> planCrowd(const SystemInput& input) {
     warnOfCrowdPlan(*plan);
     plan->keyFigures = crowdKeyFigures(*plan);
     return std::shared_ptr<SystemPlan>(std::move(plan));
+}
+
+bool scalesEveryNode(const Autoscaling& autoscaling) {
+    if (!autoscaling.rule) return false;
+    if (!autoscaling.pools.empty()) return ranges::count(autoscaling.pools, "*", &NodePool::nodes) > 0;
+    const std::string* nodes = autoscaling.rule->find("nodes");
+    return nodes == nullptr || *nodes == "*";
+}
+
+Status checkCrowdRun(Scenario& scenario) {
+    const ScenarioFile& file = scenario.file;
+    if (breaksNetwork(file.failures))
+        scenario.warnings.emplace_back(Text("cuts and partitions do not hold up items and answers, which use no network"));
+    if (scalesEveryNode(file.autoscaling))
+        scenario.warnings.emplace_back(
+            Text("the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write "
+                 "nodes=people if you intend this"));
+    return Done{};
 }
 
 }  // namespace
@@ -326,14 +348,16 @@ System crowdSystem() {
     return {.entry = crowdEntry(),
             .words = crowdTexts(),
             .plan = planCrowd,
-            .accepts = {JobFormKind::labels},
+            .accepts = {&LabelJob::kForm},
             .family = SystemFamily::people,
             .remedies = {{Text("Let a lease expire after 3 min"), {{"lease", "3min"}}},
                          {Text("Lease one item at a time, for 2 min"), {{"batch", "1"}, {"lease", "2min"}}}},
             .variedParameter = "redundancy",
             .variedValues = {"fixed", "first-to", "lead", "posterior"},
             .variesByDefault = true,
-            .fileParameter = "ask"};
+            .fileParameter = "ask",
+            .checkScenario = checkCrowdRun,
+            .hasSameSettings = [](const TypedValues& a, const TypedValues& b) { return a.of<YourAnswers>() == b.of<YourAnswers>(); }};
 }
 
 }  // namespace loom

@@ -124,7 +124,7 @@ Result<SystemJob> buildDigitsJob(const std::string& /*name*/, const Params& para
     }
     for (std::size_t label = 0; label < kDigitClasses; ++label) job.classes.push_back(std::to_string(label));
     addDigitItems(job, params, unseen);
-    SystemJob made = jobOfLabels(std::make_shared<const LabelJob>(std::move(job)));
+    SystemJob made = jobOfForm(std::make_shared<const LabelJob>(std::move(job)));
     if (items > unseen)
         made.warnings.push_back(
             Message("digits: of the %1 digits there are, the network has not seen %2; from item d%3 on their pictures come "

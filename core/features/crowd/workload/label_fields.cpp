@@ -32,7 +32,7 @@ void describeLabelSource(Fields& f, std::string& path, LabelFileOptions& options
 Result<SystemJob> jobOfGuessTable(std::string_view content, const std::string& path) {
     Result<GuessTable> table = parseGuessTable(content);
     if (!table) return table.error().in(path);
-    SystemJob job = jobOfLabels(std::make_shared<const LabelJob>(std::move(table->job)));
+    SystemJob job = jobOfForm(std::make_shared<const LabelJob>(std::move(table->job)));
     job.warnings = std::move(table->warnings);
     return job;
 }
@@ -58,7 +58,7 @@ struct LabelSetDescription final : JobDescription {
         Result<LabelSet> set = readLabelSet(path, placed, read);
         if (!set) return set.error();
         const auto recorded = std::make_shared<const LabelSet>(std::move(*set));
-        SystemJob job = jobOfLabels(std::make_shared<const LabelJob>(labelJobOf(recorded)));
+        SystemJob job = jobOfForm(std::make_shared<const LabelJob>(labelJobOf(recorded)));
         job.warnings = recorded->warnings;
         return job;
     }
@@ -72,7 +72,7 @@ struct LabelSetDescription final : JobDescription {
 
     [[nodiscard]] Result<std::shared_ptr<const Platform>> buildNamedNodes(const SystemJob& job, const Spec& crowd,
                                                                           std::uint64_t seed) const override {
-        const std::shared_ptr<const LabelJob> labels = *job.labels.get();
+        const std::shared_ptr<const LabelJob> labels = *job.get<LabelJob>();
         if (labels->recorded == nullptr) return std::shared_ptr<const Platform>();  // predictions have no workers
         std::vector<std::string> workers;
         for (const Labeller& worker : labels->recorded->workers)
@@ -104,8 +104,8 @@ JobDefaults labelJobDefaults() { return {.system = "crowd", .platform = kCrowdPl
 
 void addCrowdModels(const Platform& platform, const SystemJob* job, bool mayNameNodes, Messages& out) {
     if (peopleCount(platform) == 0) return;
-    const bool hasItems = job != nullptr && job->labels.exists();
-    const bool isRecorded = hasItems && mayNameNodes && (*job->labels.get())->recorded != nullptr;
+    const bool hasItems = job != nullptr && job->has<LabelJob>();
+    const bool isRecorded = hasItems && mayNameNodes && (*job->get<LabelJob>())->recorded != nullptr;
     out.push_back(isRecorded ? Message("the workers of the label set give their recorded answers")
                              : Message("people: %1", {peopleByKind(platform)}));
     if (!hasItems)

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "core/workloads/generator.h"
 #include "core/workloads/job_description.h"
 
 namespace loom {
@@ -14,5 +15,8 @@ JobDefaults labelJobDefaults();
 
 // Says who answers on the platform, if it has people. `job` may be null; see JobDescription::mayNameNodesOf() for `mayNameNodes`.
 void addCrowdModels(const Platform& platform, const SystemJob* job, bool mayNameNodes, Messages& out);
+
+Generator labellingGenerator();
+Generator digitsGenerator();
 
 }  // namespace loom

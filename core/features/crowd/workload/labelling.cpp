@@ -136,7 +136,7 @@ Result<SystemJob> buildLabellingJob(const std::string& /*name*/, const Params& p
     if (const Status drawn = drawModels(job, params, sources.seed); !drawn) return drawn.error();
     drawDifficultiesAndLengths(job, params, sources.seed);
     for (ModelLabels& model : job.models) model.work = params.number("modelWork");
-    return jobOfLabels(std::make_shared<const LabelJob>(std::move(job)));
+    return jobOfForm(std::make_shared<const LabelJob>(std::move(job)));
 }
 
 }  // namespace

@@ -11,12 +11,11 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/features/crowd/model/person.h"
-#include "core/import/formats.h"
 #include "core/import/importer.h"
-#include "core/features/jobs/logs/job_heading.h"
-#include "core/import/table/log_table.h"
-#include "core/import/task_heading.h"
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/job_heading.h"
+#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/jobs/import/task_heading.h"
+#include "core/features/jobs/import/column_matcher.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
 #include "core/model/platform/topologies.h"
@@ -244,14 +243,6 @@ std::string formatPeople(const std::vector<NamedPerson>& people) {
         }
     }
     return text + "\n";
-}
-
-std::span<const TableKind> crowdTables() {
-    static constexpr TableKind kinds[]{
-        {isLabelHeading},
-        {isPeopleHeading, isPeopleFile, Text("no workload: this is a table of people; give it as the platform")},
-        {isTruthHeading}};
-    return kinds;
 }
 
 }  // namespace loom

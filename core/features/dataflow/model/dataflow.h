@@ -9,6 +9,7 @@
 
 #include "core/base/result.h"
 #include "core/features/dataflow/model/dataflow_spec.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -53,6 +54,8 @@ struct DataflowStage {
 
 // Immutable. Datasets, actions and stages refer to earlier ones only. Datasets that no action needs are in no stage.
 struct Dataflow {
+    static constexpr JobFormKind kForm{.name = Text("a dataflow"), .examples = Text("'sort', 'word-count' or 'pagerank'"), .storesResults = true};
+
     DataflowSpec spec;                    // as written
     std::vector<Dataset> datasets;        // with `partitions` filled in
     std::vector<DataflowAction> actions;  // at least one, all with names

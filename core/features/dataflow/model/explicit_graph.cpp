@@ -151,4 +151,17 @@ Result<TaskGraph> explicitGraph(const Dataflow& flow) {
     return ExplicitGraphMaker(flow).make(needs, edges);
 }
 
+SystemJob jobOfDataflow(JobForm<Dataflow> dataflow) {
+    SystemJob job;
+    job.add(dataflow);
+    job.tasks = JobForm<TaskGraph>([dataflow = std::move(dataflow)]() -> JobForm<TaskGraph>::Made {
+        const JobForm<Dataflow>::Made flow = dataflow.get();
+        if (!flow) return flow.error();
+        Result<TaskGraph> graph = explicitGraph(**flow);
+        if (!graph) return graph.error();
+        return std::make_shared<const TaskGraph>(std::move(*graph));
+    });
+    return job;
+}
+
 }  // namespace loom

@@ -4,6 +4,7 @@
 #include "core/base/result.h"
 #include "core/features/dataflow/model/dataflow.h"
 #include "core/model/graph/task_graph.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 
@@ -14,5 +15,8 @@ inline constexpr double kMaxExplicitEdges = 4e6;
 // stored or collected an object too. Submit times are release times; pauses between actions and pools are left out. Refuses more
 // than kMaxExplicitEdges dependencies before any is made.
 Result<TaskGraph> explicitGraph(const Dataflow& flow);
+
+// The job's tasks are the explicit graph of the dataflow.
+SystemJob jobOfDataflow(JobForm<Dataflow> dataflow);
 
 }  // namespace loom

@@ -9,8 +9,8 @@ namespace loom {
 
 // explicitGraph() calls them DATASET.splitN and STAGE.partN.
 PlannedFiles plannedFiles(const SystemJob& job, const TaskGraph& graph, const Platform& platform) {
-    if (!job.dataflow.exists() || !job.dataflow.get()) return {};
-    const Dataflow& flow = **job.dataflow.get();
+    if (!job.has<Dataflow>() || !job.get<Dataflow>()) return {};
+    const Dataflow& flow = **job.get<Dataflow>();
     std::map<std::string, PlannedFile, std::less<>> named;
     for (const Dataset& dataset : flow.datasets)
         for (std::uint32_t p = 0; dataset.isStored() && p < dataset.sizes.size(); ++p) {

@@ -7,6 +7,7 @@
 
 #include "core/base/nearest.h"
 #include "core/features/dataflow/model/dataflow.h"
+#include "core/features/dataflow/model/explicit_graph.h"
 #include "core/io/fields/fields.h"
 
 namespace loom {

@@ -7,6 +7,8 @@
 
 #include "core/base/ranges.h"
 #include "core/features/dataflow/model/dataflow.h"
+#include "core/features/dataflow/model/explicit_graph.h"
+#include "core/features/dataflow/workload/dataflow_fields.h"
 #include "core/workloads/generator.h"
 
 namespace loom {

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "core/features/dataflow/model/dataflow.h"
+#include "core/features/dataflow/workload/dataflow_fields.h"
 #include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 
@@ -51,8 +52,9 @@ Result<SystemJob> buildMapReduceJob(const std::string&, const Params& params, co
         if (!graph) return graph.error();
         return std::make_shared<const TaskGraph>(std::move(*graph));
     };
-    return SystemJob{.dataflow = JobForm<Dataflow>([params] { return makeDataflow(describeMapReduce(params)); }),
-                     .tasks = JobForm<TaskGraph>(tasks)};
+    SystemJob job{.tasks = JobForm<TaskGraph>(tasks)};
+    job.add(JobForm<Dataflow>([params] { return makeDataflow(describeMapReduce(params)); }));
+    return job;
 }
 
 }  // namespace

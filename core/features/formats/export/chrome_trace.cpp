@@ -8,15 +8,14 @@
 
 #include "core/base/file.h"
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/task_workload.h"
 #include "core/systems/system_flows.h"
-#include "core/systems/system_series.h"
+#include "core/features/formats/system_series.h"
 #include "core/io/text/text_escape.h"
 #include "core/results/trace/metrics/link_use.h"
 #include "core/results/trace/metrics/metrics.h"
-#include "core/features/ranks/results/rank_messages.h"
+#include "core/features/formats/export/rank_messages.h"
 #include "core/results/trace/timeline.h"
 #include "core/results/trace/words.h"
 
@@ -155,7 +154,7 @@ private:
             movement(each.to, jsonText(flowPurposeText(each.purpose).name), "f" + std::to_string(index++), each.begin, each.end, arguments);
         }
         for (const RankMessage& message : rankMessages(run_, timeline_.bars())) arrow(message, index++);
-        const SystemSeries series = systemSeries(plan, *run_.trace, kSystemCounterSteps, run_.scenario->part<StorageLayout>().get());
+        const SystemSeries series = systemSeries(plan, *run_.trace, kSystemCounterSteps, run_.scenario.get());
         const auto steps = [&](const std::string& name, const char* unit, const std::vector<double>& values) {
             for (std::size_t i = 0; i < values.size(); ++i) {
                 if (i > 0 && values[i] == values[i - 1]) continue;

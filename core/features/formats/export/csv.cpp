@@ -1,4 +1,4 @@
-#include "core/files/export/csv.h"
+#include "core/features/formats/export/csv.h"
 
 #include <array>
 #include <filesystem>

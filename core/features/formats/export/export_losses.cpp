@@ -1,10 +1,10 @@
-#include "core/files/export/export_losses.h"
+#include "core/features/formats/export/export_losses.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "core/base/join.h"
-#include "core/features/crowd/model/crowd_platform.h"
+#include "core/model/platform/computing_nodes.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/platform/edge_devices.h"
 

@@ -7,12 +7,12 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/files/export/kind_colors.h"
+#include "core/features/formats/export/kind_colors.h"
 #include "core/features/formats/export/writers.h"
 #include "core/systems/system_flows.h"
 #include "core/systems/system_messages.h"
 #include "core/io/text/text_escape.h"
-#include "core/features/ranks/results/rank_messages.h"
+#include "core/features/formats/export/rank_messages.h"
 #include "core/results/trace/timeline.h"
 
 namespace loom {

@@ -1,4 +1,4 @@
-#include "core/features/ranks/results/rank_messages.h"
+#include "core/features/formats/export/rank_messages.h"
 
 #include <map>
 #include <optional>

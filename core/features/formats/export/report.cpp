@@ -65,7 +65,7 @@ std::string runSectionsHtml(const ReportView& view) {
 }
 
 std::string reportBody(const ReportView& view) {
-    const std::string timeline = heading(view.say(Text("Timeline of the nodes"))) + ganttSvg(view) + processesSvg(view);
+    const std::string timeline = heading(view.say(Text("Timeline of the nodes"))) + ganttSvg(view) + belowTimelineSvg(view);
     if (hasKeyMeasures(*view.run.scenario)) return keyFigureTiles(view) + runSectionsHtml(view) + timeline;
     std::string out =
         overviewHtml(view) + timeline + heading(view.say(Text("Utilisation and throughput"))) + courseSvg(view) + runSectionsHtml(view);
@@ -74,12 +74,6 @@ std::string reportBody(const ReportView& view) {
 }
 
 }  // namespace
-
-Result<Language> parseReportLanguage(const std::string& word) {
-    if (word == "en") return Language::english;
-    if (word == "zh") return Language::chinese;
-    return failure("unknown language '%1'; known: en, zh", {word});
-}
 
 std::string writeReport(const Run& run, const ReportOptions& options) {
     const ReportView view(run, options.language);

@@ -4,19 +4,10 @@
 #include <string>
 
 #include "core/base/result.h"
+#include "core/files/export/exporter.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
-
-
-struct ReportOptions {
-    Language language = Language::english;
-    std::string version;  // of the program, for the reproducibility block
-    std::string command;  // that makes the run again; may be empty
-};
-
-// "en" or "zh".
-Result<Language> parseReportLanguage(const std::string& word);
 
 // The whole document, UTF-8. Tables are bounded and say what they leave out; runs of more than 2,000 attempts are drawn as
 // how busy each node or group of nodes was.

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/features/formats/export/report_parts.h"
 #include "core/scenario/task_workload.h"
 #include "core/systems/system.h"
@@ -39,7 +40,6 @@ constexpr const char* kWorkFill = "#b9b4c7";
 
 using LaneKey = std::pair<NodeId, std::uint32_t>;
 
-bool isOfRanks(const ReportView& view) { return view.run.scenario->system != nullptr && view.run.scenario->system->ofRanks; }
 bool isByWorkload(const ReportView& view) { return view.run.scenario->members.size() > 1; }
 
 std::string box(double x, double y, double width, double height, const std::string& fill, const std::string& title) {
@@ -322,7 +322,7 @@ std::string legend(const ReportView& view, bool receiving = false) {
 
 std::string bareGanttSvg(const ReportView& view) {
     if (ranges::none_of(view.bars, isComputing)) return {};
-    if (isOfRanks(view)) return ranksSvg(view, false);
+    if (std::optional<std::string> own = firstAnswer(coreFeatures(), &CoreFeature::ownTimeline, view, false)) return std::move(*own);
     Bars bars(view);
     bars.addIdleNodes();
     bars.leaveOutInstants();
@@ -337,7 +337,7 @@ std::string bareGanttSvg(const ReportView& view) {
 std::string ganttSvg(const ReportView& view) {
     if (ranges::none_of(view.bars, isComputing))
         return view.graph.taskCount() == 0 && view.run.scenario->population ? "" : paragraph(view.say(Text("Nothing ran.")));
-    if (isOfRanks(view)) return ranksSvg(view, true);
+    if (std::optional<std::string> own = firstAnswer(coreFeatures(), &CoreFeature::ownTimeline, view, true)) return std::move(*own);
     Bars bars(view);
     if (bars.fit())
         return paragraph(view.say(isByWorkload(view) ? Text("Each row is a lane and each bar an attempt, coloured by workload.")

@@ -3,15 +3,12 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/extension/core_feature.h"
 #include "core/features/formats/export/report_parts.h"
-#include "core/features/storage/storage_layout.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 #include "core/io/text/text_escape.h"
-#include "core/features/storage/storage_history.h"
 #include "core/systems/system.h"
-#include "core/features/alerts/results/alert_records.h"
 #include "core/results/trace/path_split.h"
 #include "core/results/trace/explain/task_account.h"
 #include "core/results/trace/task_fates.h"
@@ -43,26 +40,16 @@ std::string chainSentences(const ReportView& view) {
 
 // What a reader must not miss, whatever the makespan.
 std::string harmParagraphs(const ReportView& view) {
-    const Scenario& scenario = *view.run.scenario;
-    std::string out;
-    if (view.measures.storage() != nullptr) {
-        const StorageHistory& history = *view.measures.storage();
-        std::vector<std::string> files;
-        for (const LostFile& lost : history.lostFiles) files.push_back(scenario.part<StorageLayout>()->fileName(lost.file));
-        if (!files.empty())
-            out +=
-                paragraph(view.say(Message("Data was lost. Blocks: %1. Files: %2.", {history.lostBlocks, listedNames(files)})));
-    }
-    if (triesMatter(scenario.file)) {
+    Listing<Message> harms;
+    if (triesMatter(view.run.scenario->file)) {
         const TaskFates& fates = view.measures.fates();
-        if (fates.dropped > 0) out += paragraph(view.say(Message("Tasks that were dropped: %1.", {fates.dropped})));
-        if (fates.wrong > 0) out += paragraph(view.say(Message("Results that are wrong: %1.", {fates.wrong})));
+        if (fates.dropped > 0) harms.add(kAtEnd, {Message("Tasks that were dropped: %1.", {fates.dropped})});
+        if (fates.wrong > 0) harms.add(kAtEnd, {Message("Results that are wrong: %1.", {fates.wrong})});
     }
-    if (scenario.part<AlertPlan>() == nullptr) return out;
-    std::vector<std::string> fired;
-    for (const AlertSpan& alert : alertSpans(view.run))
-        if (!alert.firing.isNever()) fired.push_back(alertName(scenario, alert) + " @ " + secondsText(alert.firing));
-    return fired.empty() ? out : out + paragraph(view.say(Message("Alerts that fired: %1 (%2).", {fired.size(), listedNames(fired)})));
+    callEach(coreFeatures(), &CoreFeature::addHarms, view, harms);
+    std::string out;
+    for (const Message& harm : harms.ordered([](const Message&) { return ""; })) out += paragraph(view.say(harm));
+    return out;
 }
 
 }  // namespace

@@ -3,7 +3,8 @@
 #include <cmath>
 
 #include "core/base/units.h"
-#include "core/files/export/kind_colors.h"
+#include "core/extension/core_feature.h"
+#include "core/features/formats/export/kind_colors.h"
 #include "core/io/report/write_html.h"
 #include "core/io/text/text_escape.h"
 
@@ -47,22 +48,6 @@ std::string axis(double length, double step, double top, double height, Label la
 constexpr Text kWhereAllRowsAre("All of them: clusterloom convert RUN.loom FOLDER --to csv");
 
 }  // namespace
-
-ReportView::ReportView(const Run& ofRun, Language inLanguage)
-    : run(ofRun),
-      graph(*ofRun.scenario->graph),
-      platform(*ofRun.scenario->platform),
-      language(inLanguage),
-      measures(ofRun),
-      metrics(measures.metrics()),
-      timeline(graph, platform, *ofRun.trace, TransferBars::no),
-      bars(timeline.bars()) {
-    timeline.update();
-}
-
-std::string ReportView::percent(double share, int digits) const {
-    return say(Message("%1 %", {formatNumber(share * 100, digits)}));
-}
 
 std::string sectionHtml(const ReportView& view, const ReportSection& section, const std::string& drawings) {
     if (section.blocks.empty()) return {};
@@ -135,6 +120,13 @@ std::string timeAxis(double seconds, double top, double height) {
 
 std::string countAxis(double count, double top, double height) {
     return count > 0 ? axis(count, stepOf(count), top, height, [](double value) { return formatNumber(value, 6); }) : "";
+}
+
+std::string belowTimelineSvg(const ReportView& view) {
+    std::string out;
+    for (const CoreFeature& feature : coreFeatures())
+        if (feature.belowTimeline != nullptr) out += feature.belowTimeline(view);
+    return out;
 }
 
 }  // namespace loom

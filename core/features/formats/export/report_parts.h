@@ -1,4 +1,4 @@
-// The pieces the report is made of. Inside core/files/export only.
+// The pieces the report is made of.
 #pragma once
 
 #include <algorithm>
@@ -6,28 +6,12 @@
 #include <vector>
 
 #include "core/features/formats/export/report.h"
+#include "core/files/export/report_view.h"
 #include "core/results/measures/measures.h"
 #include "core/io/report/report.h"
 #include "core/results/trace/timeline.h"
 
 namespace loom {
-
-// What every piece looks at.
-struct ReportView {
-    explicit ReportView(const Run& ofRun, Language inLanguage);
-    const Run& run;
-    const TaskGraph& graph;
-    const Platform& platform;
-    Language language;
-    RunMeasures measures;
-    const Metrics& metrics;
-    Timeline timeline;             // of the whole run, without transfers
-    const std::vector<Bar>& bars;  // its bars
-    double leastEnd = 0;           // s that the time axis has at least
-    [[nodiscard]] std::string say(const Message& message) const { return message.render({language}); }
-    [[nodiscard]] std::string percent(double share, int digits = 3) const;                       // "12.3 %" of 0.123
-    [[nodiscard]] double end() const { return std::max(leastEnd, run.trace->end().seconds()); }  // s
-};
 
 // With its heading, and with `drawings` (HTML) below that. Empty where the section shows people nothing.
 std::string sectionHtml(const ReportView& view, const ReportSection& section, const std::string& drawings = {});
@@ -47,7 +31,6 @@ inline constexpr double kCurveTop = 12, kCurveHeight = 110;
 // report_gantt.cpp: the nodes' time line with its legend; report_charts.cpp: the curves. SVG without script.
 std::string ganttSvg(const ReportView& view);
 std::string bareGanttSvg(const ReportView& view);  // without the note, with idle nodes and incoming data
-std::string ranksSvg(const ReportView& view, bool withNote);  // report_ranks.cpp: in the place of both, of a run of ranks
 std::string courseSvg(const ReportView& view);
 std::string queueSvg(const ReportView& view, double most);
 // A step function up to `top`; steps narrower than a unit of the drawing are one, the highest.
@@ -56,8 +39,8 @@ std::string peakChart(const ReportView& view, const std::string& title, const Se
 // report_charts.cpp: empty where the run has no bill.
 std::string billTiles(const ReportView& view);
 std::string billCurvesSvg(const ReportView& view);
-// report_processes.cpp: the states and messages of processes; empty where there are none.
-std::string processesSvg(const ReportView& view);
+// What the features draw below the timeline of the nodes.
+std::string belowTimelineSvg(const ReportView& view);
 // report_charts.cpp: the shortest plan so far over the evaluations; empty where nothing was gained.
 std::string searchSvg(const ReportView& view);
 // report_overview.cpp: the figures to remember, and what they say in a sentence or two.

@@ -4,7 +4,7 @@
 
 #include "core/features/formats/export/writers.h"
 #include "core/io/text/text_escape.h"
-#include "core/io/text/unique_names.h"
+#include "core/features/formats/export/unique_names.h"
 
 namespace loom {
 

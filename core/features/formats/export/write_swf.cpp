@@ -9,7 +9,7 @@
 #include "core/base/join.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/files/export/export_losses.h"
+#include "core/features/formats/export/export_losses.h"
 #include "core/model/graph/job_cores.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/trace/committed_spans.h"

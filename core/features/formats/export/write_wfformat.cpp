@@ -9,7 +9,7 @@
 #include "core/features/formats/export/writers.h"
 #include "core/model/graph/graph_measures.h"
 #include "core/io/text/text_escape.h"
-#include "core/io/text/unique_names.h"
+#include "core/features/formats/export/unique_names.h"
 
 namespace loom {
 
@@ -24,7 +24,7 @@ double runtimeOf(const TaskGraph& graph, TaskId task) {
     return seconds;
 }
 
-std::string wholeNumber(double value) {
+std::string roundedText(double value) {
     char buffer[512];
     const auto [end, problem] = std::to_chars(buffer, buffer + sizeof buffer, std::round(value), std::chars_format::fixed, 0);
     return std::string(buffer, problem == std::errc{} ? end : buffer);
@@ -61,7 +61,7 @@ public:
         section("tasks", graph_.taskCount(), [&](std::size_t t) { specify(TaskId(t)); });
         out_ += ",\n";
         section("files", graph_.dataCount(), [&](std::size_t d) {
-            out_ += "{\"id\": " + files_.ids[d] + files_.label(d) + ", \"sizeInBytes\": " + wholeNumber(graph_.dataBytes(DataId(d))) + "}";
+            out_ += "{\"id\": " + files_.ids[d] + files_.label(d) + ", \"sizeInBytes\": " + roundedText(graph_.dataBytes(DataId(d))) + "}";
         });
         // The schema wants a time of execution; a simulated one has no date.
         out_ += "\n    },\n    \"execution\": {\n      \"makespanInSeconds\": " + finiteNumber(makespan) +

@@ -1,9 +1,10 @@
 #include "core/features/formats/simgrid/simgrid_clusters.h"
 
-#include "core/model/platform/zones/dragonfly.h"
-#include "core/model/platform/zones/fat_tree.h"
+#include "core/features/formats/topologies/dragonfly.h"
+#include "core/features/formats/topologies/fat_tree.h"
+#include "core/features/formats/topologies/simgrid_zones.h"
 #include "core/model/platform/zones/shape_text.h"
-#include "core/model/platform/zones/torus.h"
+#include "core/features/formats/topologies/torus.h"
 
 namespace loom::simgrid {
 

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <cmath>
 
+#include "core/features/formats/topologies/simgrid_zones.h"
+
 namespace loom::simgrid {
 
 namespace {

@@ -9,6 +9,7 @@
 
 #include "core/features/formats/simgrid/simgrid_attributes.h"
 #include "core/features/formats/simgrid/simgrid_xml.h"
+#include "core/features/formats/topologies/simgrid_zones.h"
 #include "core/model/platform/zones/zone_tree.h"
 #include "core/model/platform/zones/zones.h"
 

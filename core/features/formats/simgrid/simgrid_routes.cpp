@@ -1,6 +1,7 @@
 #include "core/features/formats/simgrid/simgrid_routes.h"
 
 #include "core/base/ranges.h"
+#include "core/features/formats/topologies/simgrid_zones.h"
 
 namespace loom::simgrid {
 

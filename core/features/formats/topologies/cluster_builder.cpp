@@ -1,3 +1,5 @@
+#include "core/features/formats/topologies/simgrid_zones.h"
+#include "core/features/formats/topologies/topology_builders.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/topologies.h"
 #include "core/model/platform/zones/zone_tree.h"

@@ -1,4 +1,4 @@
-#include "core/model/platform/zones/dragonfly.h"
+#include "core/features/formats/topologies/dragonfly.h"
 
 #include <algorithm>
 

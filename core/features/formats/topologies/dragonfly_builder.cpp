@@ -1,5 +1,6 @@
-#include "core/model/platform/zones/dragonfly.h"
+#include "core/features/formats/topologies/dragonfly.h"
 
+#include "core/features/formats/topologies/topology_builders.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/builders/shapes.h"
 #include "core/model/platform/zones/zone_tree.h"

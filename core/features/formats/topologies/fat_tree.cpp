@@ -1,4 +1,4 @@
-#include "core/model/platform/zones/fat_tree.h"
+#include "core/features/formats/topologies/fat_tree.h"
 
 #include <array>
 

@@ -1,12 +1,23 @@
+#include "core/features/formats/topologies/topology_builders.h"
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/builders/shapes.h"
 #include "core/model/platform/topologies.h"
-#include "core/model/platform/zones/fat_tree.h"
+#include "core/features/formats/topologies/fat_tree.h"
 #include "core/model/platform/zones/zone_tree.h"
 
 namespace loom {
 
 namespace {
+
+// Children;parents;cables, or with the number of levels before them as SimGrid writes it.
+Result<FatTreeShape> fatTreeShapeOf(const std::string& text) {
+    const Result<std::vector<std::vector<std::uint32_t>>> lists = crossedLists(text);
+    if (!lists) return lists.error();
+    const bool counted = lists->size() == 4 && lists->front().size() == 1 && lists->front()[0] == (*lists)[1].size();
+    if (lists->size() != 3 && !counted) return failure("must be children;parents;cables, each one number a level, as 4x4;1x2;1x2");
+    const std::size_t first = counted ? 1 : 0;
+    return FatTreeShape{(*lists)[first], (*lists)[first + 1], (*lists)[first + 2]};
+}
 
 UpChoice upChoice(const Params& params) { return params.text("routing") == "ecmp" ? UpChoice::hash : UpChoice::dModK; }
 

@@ -2,6 +2,7 @@
 #include <cmath>
 #include <span>
 
+#include "core/features/formats/topologies/simgrid_zones.h"
 #include "core/model/platform/zones/zones.h"
 
 namespace loom {

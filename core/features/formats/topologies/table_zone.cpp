@@ -2,6 +2,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/formats/topologies/simgrid_zones.h"
 #include "core/model/platform/heaviest_group.h"
 #include "core/model/platform/zones/zones.h"
 

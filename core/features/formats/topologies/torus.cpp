@@ -1,4 +1,4 @@
-#include "core/model/platform/zones/torus.h"
+#include "core/features/formats/topologies/torus.h"
 
 #include <algorithm>
 

@@ -1,4 +1,5 @@
-#include "core/model/platform/zones/torus.h"
+#include "core/features/formats/topologies/topology_builders.h"
+#include "core/features/formats/topologies/torus.h"
 
 #include "core/model/platform/builders/params.h"
 #include "core/model/platform/builders/shapes.h"

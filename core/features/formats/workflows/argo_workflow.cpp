@@ -6,8 +6,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/kubernetes.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
@@ -194,6 +195,6 @@ std::vector<std::string> ArgoWorkflow::ignoredKeys() const {
     return {found.begin(), found.end()};
 }
 
-const WorkloadImporter kArgoImporter{"Argo workflow", looksLikeArgo, importArgo};
+const WorkloadImporter kArgoImporter{"Argo workflow", looksLikeArgo, byDraft<importArgo>};
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-// An Argo workflow (argoproj.io/v1alpha1, docs/fields.md of argoproj/argo-workflows) and its templates. Inside core/import only.
+// An Argo workflow (argoproj.io/v1alpha1, docs/fields.md of argoproj/argo-workflows) and its templates.
 #pragma once
 
 #include <functional>
@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/import/document_tree.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/document_tree.h"
+#include "core/features/jobs/import/workload_draft.h"
 
 namespace loom {
 

@@ -9,12 +9,12 @@
 
 #include "core/base/stable_sort.h"
 #include "core/features/formats/workflows/chrome_slices.h"
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
-#include "core/io/text/json_records.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/formats/workflows/json_records.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_window.h"
-#include "core/import/table/text_table.h"
+#include "core/features/jobs/import/table/text_table.h"
 
 namespace loom {
 namespace {
@@ -305,6 +305,6 @@ Status importChrome(TextWindow& text, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kChromeImporter{.name = "Chrome trace", .recognises = looksLikeChrome, .stream = importChrome};
+const WorkloadImporter kChromeImporter{.name = "Chrome trace", .recognises = looksLikeChrome, .parse = byDraft<importChrome>, .streams = true};
 
 }  // namespace loom

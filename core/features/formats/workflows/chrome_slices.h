@@ -1,5 +1,4 @@
 // The slices of a Chrome trace: what ran when on which thread, and arrows between them. Times are microseconds, as in the file.
-// Inside core/import only.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +7,8 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/import/case_tally.h"
-#include "core/import/table/text_table.h"
+#include "core/features/jobs/import/case_tally.h"
+#include "core/features/jobs/import/table/text_table.h"
 #include "core/io/text/json_value.h"
 
 namespace loom {

@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
-#include "core/io/text/json_records.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/formats/workflows/json_records.h"
 #include "core/io/text/text_window.h"
 
 namespace loom {
@@ -134,6 +134,6 @@ Status importDask(TextWindow& text, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kDaskImporter{.name = "Dask task stream", .recognises = looksLikeDask, .stream = importDask};
+const WorkloadImporter kDaskImporter{.name = "Dask task stream", .recognises = looksLikeDask, .parse = byDraft<importDask>, .streams = true, .namesWorkers = true};
 
 }  // namespace loom

@@ -1,11 +1,11 @@
 // Pegasus DAX, versions 2.1 to 3.x: jobs that use files, and control dependencies as children with parents.
 #include "core/base/trim.h"
-#include "core/import/formats.h"
 #include "core/features/formats/workflows/pegasus_profiles.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
-#include "core/io/text/xml_tree.h"
+#include "core/features/jobs/import/xml_tree.h"
 
 namespace loom {
 namespace {
@@ -212,6 +212,6 @@ Status importDax(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kDaxImporter{"Pegasus DAX", looksLikeDax, importDax};
+const WorkloadImporter kDaxImporter{"Pegasus DAX", looksLikeDax, byDraft<importDax>};
 
 }  // namespace loom

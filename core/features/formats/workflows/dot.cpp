@@ -6,8 +6,8 @@
 #include "core/base/stable_sort.h"
 #include "core/features/formats/workflows/dot_lexer.h"
 #include "core/features/formats/workflows/dot_parser.h"
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/place.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_encoding.h"
@@ -144,6 +144,6 @@ Status importDot(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kDotImporter{"DOT", looksLikeDot, importDot};
+const WorkloadImporter kDotImporter{"DOT", looksLikeDot, byDraft<importDot>};
 
 }  // namespace loom

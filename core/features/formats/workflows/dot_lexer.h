@@ -1,4 +1,4 @@
-// The words of a DOT file: ids, punctuation, comments left out. Inside core/import only.
+// The words of a DOT file: ids, punctuation, comments left out.
 #pragma once
 
 #include <cstddef>

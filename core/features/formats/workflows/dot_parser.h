@@ -1,4 +1,4 @@
-// DOT's grammar: a file becomes nodes, edges and their sizes. Inside core/import only.
+// DOT's grammar: a file becomes nodes, edges and their sizes.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,7 @@
 
 #include "core/base/result.h"
 #include "core/import/importer.h"
-#include "core/import/table/text_table.h"
+#include "core/features/jobs/import/table/text_table.h"
 
 namespace loom {
 

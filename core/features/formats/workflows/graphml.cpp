@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
-#include "core/io/text/xml_tree.h"
+#include "core/features/jobs/import/xml_tree.h"
 
 namespace loom {
 namespace {
@@ -178,6 +178,6 @@ Status importGraphml(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kGraphmlImporter{"GraphML", looksLikeGraphml, importGraphml};
+const WorkloadImporter kGraphmlImporter{"GraphML", looksLikeGraphml, byDraft<importGraphml>};
 
 }  // namespace loom

@@ -5,10 +5,11 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/logs/job_log.h"
-#include "core/import/table/log_table.h"
+#include "core/features/jobs/import/table/log_table.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -163,6 +164,6 @@ Status importNextflow(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kNextflowImporter{"Nextflow trace", looksLikeNextflow, importNextflow};
+const WorkloadImporter kNextflowImporter{"Nextflow trace", looksLikeNextflow, byDraft<importNextflow>};
 
 }  // namespace loom

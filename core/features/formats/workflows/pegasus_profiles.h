@@ -1,11 +1,11 @@
-// What the profiles of a Pegasus job ask for, in DAX and in YAML. Inside core/import only.
+// What the profiles of a Pegasus job ask for, in DAX and in YAML.
 #pragma once
 
 #include <optional>
 #include <string_view>
 #include <utility>
 
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/workload_draft.h"
 
 namespace loom {
 

@@ -2,9 +2,10 @@
 // dependencies as parents with children, and catalogues of files and programs.
 #include <algorithm>
 
+#include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/import/document_tree.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/document_tree.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/formats/workflows/pegasus_profiles.h"
 #include "core/io/text/lines.h"
 
@@ -155,6 +156,6 @@ Status importPegasus(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kPegasusImporter{"Pegasus 5 workflow", looksLikePegasus, importPegasus};
+const WorkloadImporter kPegasusImporter{"Pegasus 5 workflow", looksLikePegasus, byDraft<importPegasus>};
 
 }  // namespace loom

@@ -1,6 +1,6 @@
 // .dag of the Cloud Workflow Simulator: FILE, TASK, INPUTS, OUTPUTS and EDGE, one statement a line, in any order.
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
@@ -113,6 +113,6 @@ Status importSimulatorDag(std::string_view content, WorkloadDraft& draft) { retu
 
 }  // namespace
 
-const WorkloadImporter kSimulatorDagImporter{"Cloud Workflow Simulator .dag", looksLikeSimulatorDag, importSimulatorDag};
+const WorkloadImporter kSimulatorDagImporter{"Cloud Workflow Simulator .dag", looksLikeSimulatorDag, byDraft<importSimulatorDag>};
 
 }  // namespace loom

@@ -3,28 +3,28 @@
 // own. The count may leave out the two dummy tasks, so rows are read to the end.
 #include <algorithm>
 
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
 namespace loom {
 namespace {
 
-using Words = std::vector<std::string_view>;
+using StgWords = std::vector<std::string_view>;
 
 // Of a row over several lines, whose count may ask for all the file holds.
 constexpr std::size_t kMostWords = 1'000'000;
 
 // Whether a row's number of words agrees with the number of predecessors that stands at `at`.
-bool fits(const Words& row, std::size_t at) {
+bool fits(const StgWords& row, std::size_t at) {
     if (row.size() <= at) return false;
     const std::optional<std::uint64_t> count = wholeNumber(row[at]);
     return count && *count == row.size() - at - 1;
 }
 
 // Whether a row whose predecessors have costs is whole: as many pairs as it counts.
-bool isCosted(const Words& row) {
+bool isCosted(const StgWords& row) {
     if (row.size() < 3) return false;
     const std::optional<std::uint64_t> count = wholeNumber(row[2]);
     return count && (row.size() - 3) / 2 >= *count;
@@ -46,11 +46,11 @@ public:
     }
 
 private:
-    Status eachRow(Status (StgReader::*take)(const Lines&, const Words&));
-    Status choose(const Lines& lines, const Words& row);
-    Status chooseCosted(const Lines& lines, const Words& row);
-    Status addTask(const Lines& lines, const Words& row);
-    Status addEdges(const Lines& lines, const Words& row);
+    Status eachRow(Status (StgReader::*take)(const Lines&, const StgWords&));
+    Status choose(const Lines& lines, const StgWords& row);
+    Status chooseCosted(const Lines& lines, const StgWords& row);
+    Status addTask(const Lines& lines, const StgWords& row);
+    Status addEdges(const Lines& lines, const StgWords& row);
     Status say();
     void remark(std::string_view line);
 
@@ -64,9 +64,9 @@ private:
     std::optional<double> realEdges_, dummyEdges_, criticalPath_;
 };
 
-Status StgReader::eachRow(Status (StgReader::*take)(const Lines&, const Words&)) {
+Status StgReader::eachRow(Status (StgReader::*take)(const Lines&, const StgWords&)) {
     Lines lines(content_);
-    Words words, row;
+    StgWords words, row;
     bool headerSeen = false;
     for (std::string_view line; lines.next(line) && !draft_.failed();) {
         const std::size_t comment = line.find('#');
@@ -106,20 +106,20 @@ void StgReader::remark(std::string_view line) {
     if (key.size() == 2 && key[0] == "CP" && key[1] == "Length") criticalPath_ = numberBehind(line.substr(colon + 1));
 }
 
-Status StgReader::choose(const Lines& lines, const Words& row) {
+Status StgReader::choose(const Lines& lines, const StgWords& row) {
     plain_ = plain_ && fits(row, 2);
     deadline_ = deadline_ && fits(row, 3);
     if (plain_ || deadline_) return Done{};
     return lines.wrong(row[0], Message("task %1: the number of predecessors does not agree with those listed", {shown(row[0])}));
 }
 
-Status StgReader::chooseCosted(const Lines& lines, const Words& row) {
+Status StgReader::chooseCosted(const Lines& lines, const StgWords& row) {
     const std::optional<std::uint64_t> count = wholeNumber(row[2]);
     if (count && row.size() == 3 + 2 * *count) return Done{};
     return lines.wrong(row[0], Message("task %1: the number of predecessors does not agree with those listed", {shown(row[0])}));
 }
 
-Status StgReader::addTask(const Lines& lines, const Words& row) {
+Status StgReader::addTask(const Lines& lines, const StgWords& row) {
     if (!wholeNumber(row[0])) return lines.wrong(row[0], Message("expected a task's number, not %1", {shown(row[0])}));
     if (ids_.find(row[0]) != TextTable::kNone) return lines.wrong(row[0], Message("duplicate task %1", {shown(row[0])}));
     const std::optional<double> time = finiteNumber(row[1]);
@@ -129,7 +129,7 @@ Status StgReader::addTask(const Lines& lines, const Words& row) {
     return Done{};
 }
 
-Status StgReader::addEdges(const Lines& lines, const Words& row) {
+Status StgReader::addEdges(const Lines& lines, const StgWords& row) {
     const std::uint32_t task = ids_.find(row[0]);
     for (std::size_t i = counted_ + 1; i < row.size(); i += costed_ ? 2 : 1) {
         const std::uint32_t parent = ids_.find(row[i]);
@@ -167,9 +167,9 @@ Status StgReader::say() {
 // A count, perhaps with a number of processors, over a row of at least three numbers that count its last ones. The task
 // list's first row has two: its work and no parents.
 bool looksLikeStg(std::string_view content) {
-    std::vector<Words> rows;
+    std::vector<StgWords> rows;
     for (std::string_view line : firstLines(content, 50)) {
-        const Words row = words(line.substr(0, line.find('#')), 100'000);
+        const StgWords row = words(line.substr(0, line.find('#')), 100'000);
         if (!row.empty()) rows.push_back(row);
         if (rows.size() == 2) break;
     }
@@ -182,6 +182,6 @@ Status importStg(std::string_view content, WorkloadDraft& draft) { return StgRea
 
 }  // namespace
 
-const WorkloadImporter kStgImporter{"Standard Task Graph (STG)", looksLikeStg, importStg};
+const WorkloadImporter kStgImporter{"Standard Task Graph (STG)", looksLikeStg, byDraft<importStg>};
 
 }  // namespace loom

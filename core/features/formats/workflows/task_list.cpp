@@ -5,8 +5,8 @@
 #include <limits>
 
 #include "core/base/units.h"
-#include "core/import/formats.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/place.h"
 #include "core/io/text/recognise.h"
 
@@ -117,6 +117,6 @@ Status importTaskList(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kTaskListImporter{"task list", looksLikeTaskList, importTaskList};
+const WorkloadImporter kTaskListImporter{"task list", looksLikeTaskList, byDraft<importTaskList>};
 
 }  // namespace loom

@@ -9,12 +9,12 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/import/formats.h"
-#include "core/import/table/log_table.h"
-#include "core/import/table/sheet_numbers.h"
-#include "core/import/table/total_rows.h"
-#include "core/import/task_heading.h"
-#include "core/import/workload_draft.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/jobs/import/table/sheet_numbers.h"
+#include "core/features/jobs/import/table/total_rows.h"
+#include "core/features/jobs/import/task_heading.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -257,6 +257,7 @@ Status importTaskTable(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kTaskTableImporter{"table of tasks (CSV, .xlsx)", looksLikeTaskTable, importTaskTable};
+const WorkloadImporter kTaskTableImporter{.name = "table of tasks (CSV, .xlsx)", .recognises = looksLikeTaskTable, .parse = byDraft<importTaskTable>,
+    .advise = [](std::string_view content) { return looksLikeTable(content) ? Message(kNoTaskHeading) : Message(); }};
 
 }  // namespace loom

@@ -3,7 +3,8 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
-#include "core/import/formats.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/formats/workflows/wfformat_document.h"
 #include "core/io/text/recognise.h"
 
@@ -42,6 +43,6 @@ Status importWfformat(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kWfformatImporter{"wfformat", looksLikeWfformat, importWfformat};
+const WorkloadImporter kWfformatImporter{"wfformat", looksLikeWfformat, byDraft<importWfformat>};
 
 }  // namespace loom

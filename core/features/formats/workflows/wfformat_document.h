@@ -1,4 +1,4 @@
-// What a WfFormat file says, before it is judged. Inside core/import only.
+// What a WfFormat file says, before it is judged.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +9,8 @@
 
 #include "core/base/result.h"
 #include "core/import/importer.h"
-#include "core/import/table/text_table.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/jobs/import/workload_draft.h"
 
 namespace loom {
 

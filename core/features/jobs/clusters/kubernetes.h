@@ -1,11 +1,11 @@
-// Objects of the Kubernetes API as kubectl prints them, in JSON or YAML. Inside core/import only.
+// Objects of the Kubernetes API as kubectl prints them, in JSON or YAML.
 #pragma once
 
 #include <optional>
 #include <string_view>
 #include <vector>
 
-#include "core/import/document_tree.h"
+#include "core/features/jobs/import/document_tree.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include "core/base/units.h"
 #include "core/features/jobs/clusters/kubernetes.h"
 #include "core/features/jobs/clusters/slurm_tables.h"
-#include "core/import/table/log_table.h"
+#include "core/features/jobs/import/table/log_table.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

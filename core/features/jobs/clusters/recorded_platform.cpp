@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-#include "core/import/case_tally.h"
+#include "core/features/jobs/import/case_tally.h"
 
 namespace loom {
 namespace {

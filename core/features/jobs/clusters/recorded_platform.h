@@ -12,8 +12,6 @@
 
 namespace loom {
 
-inline constexpr double kUsualGpuSpeed = 1e13;  // flop/s, as star[] has it
-
 inline constexpr PortInfo kUsualPort{10e9 / 8, 50e-6};  // as star[] has it
 
 // One node a machine, on a star of the usual cables: traces say nothing of the network. What a machine does not state is one

@@ -1,4 +1,4 @@
-// Other forms of Slurm's records, and other lists of nodes, as the tables that sacct and sinfo print. Inside core/import only.
+// Other forms of Slurm's records, and other lists of nodes, as the tables that sacct and sinfo print.
 #pragma once
 
 #include <initializer_list>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/import/document_tree.h"
+#include "core/features/jobs/import/document_tree.h"
 
 namespace loom {
 

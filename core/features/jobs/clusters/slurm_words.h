@@ -1,4 +1,4 @@
-// How Slurm's commands write times, sizes, resources and lists of hosts. Inside core/import only.
+// How Slurm's commands write times, sizes, resources and lists of hosts.
 #pragma once
 
 #include <optional>

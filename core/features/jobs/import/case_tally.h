@@ -1,4 +1,4 @@
-// Counting what happens many times in a file. Inside core/import only.
+// Counting what happens many times in a file.
 #pragma once
 
 #include <cstdint>

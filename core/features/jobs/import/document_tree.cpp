@@ -1,4 +1,4 @@
-#include "core/import/document_tree.h"
+#include "core/features/jobs/import/document_tree.h"
 
 #include <yaml.h>
 

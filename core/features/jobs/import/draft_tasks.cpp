@@ -1,4 +1,4 @@
-#include "core/import/draft_tasks.h"
+#include "core/features/jobs/import/draft_tasks.h"
 
 #include <algorithm>
 #include <cassert>

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "core/import/import_context.h"
-#include "core/import/table/text_table.h"
+#include "core/features/jobs/import/import_context.h"
+#include "core/features/jobs/import/table/text_table.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/string_pool.h"
 

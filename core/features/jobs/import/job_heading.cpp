@@ -1,12 +1,12 @@
-#include "core/features/jobs/logs/job_heading.h"
+#include "core/features/jobs/import/job_heading.h"
 
 #include <optional>
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/import/task_heading.h"
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/task_heading.h"
+#include "core/features/jobs/import/column_matcher.h"
 
 namespace loom {
 namespace {
@@ -30,7 +30,7 @@ constexpr ColumnDef unitlessJobColumn(std::string_view synonyms) { return {.syno
 
 // Indexed by field. Among the synonyms are the names of SWF's definition, of Batsim's out_jobs.csv and of the accounting of PBS,
 // LSF and Grid Engine.
-constexpr ColumnDef kJobColumns[JobHeading::kFields]{
+constexpr ColumnDef kJobHeadingColumns[JobHeading::kFields]{
     recordedJobTime(" submit submittime submissiontime submission submitted submittedat submittedtime submitdate submissiondate"
                     " timesubmit subtime arrival arrivaltime arrived arrive release releasetime releasedate queued queuedat"
                     " qtime created createdat ctime 提交时间 提交 到达时间 eingereicht einreichung ankunft ankunftszeit"
@@ -77,7 +77,7 @@ JobHeading::JobHeading(const std::vector<std::string>& titles) {
     if (listed != std::string::npos && placeOfTitle(titles, {"starting_time"}) != std::string::npos &&
         placeOfTitle(titles, {"requested_number_of_processors", "requested_number_of_resources"}) != std::string::npos)
         candidates[listed].clear();
-    const MatchedColumns matched = matchColumns(candidates, kJobColumns);
+    const MatchedColumns matched = matchColumns(candidates, kJobHeadingColumns);
     for (std::size_t field = 0; field < kFields; ++field) {
         columns[field].index = matched.columns[field].index;
         setUnit(static_cast<Field>(field), matched.columns[field].unit);

@@ -1,4 +1,4 @@
-// The heading of a table of jobs: which column says what, in which unit. Inside core/import only.
+// The heading of a table of jobs: which column says what, in which unit.
 #pragma once
 
 #include <array>
@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/import/table/log_table.h"
+#include "core/features/jobs/import/table/log_table.h"
 
 namespace loom {
 

@@ -1,5 +1,5 @@
 // Formats that are told apart only to say what is wrong with giving them as a workload.
-#include "core/import/formats.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 

@@ -1,4 +1,4 @@
-// The heading of a table of tasks: which column says what, in which unit. Inside core/import only.
+// The heading of a table of tasks: which column says what, in which unit.
 #pragma once
 
 #include <array>
@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/import/table/sheet_rows.h"
+#include "core/features/jobs/import/table/sheet_rows.h"
 
 namespace loom {
 

@@ -1,10 +1,12 @@
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/workload_draft.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 
 #include "core/base/join.h"
 #include "core/base/units.h"
+#include "core/io/text/text_window.h"
 #include "core/model/graph/graph_measures.h"
 
 namespace loom {
@@ -188,6 +190,20 @@ std::string UniqueNames::take(const std::string& name) {
     if (number != first) repeated_.add(name);
     copies_.push_back(1);
     return unique;
+}
+
+Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(std::string_view content, WorkloadDraft& draft)) {
+    assert(input.text.ended() && input.missing.empty());
+    WorkloadDraft draft(input.format, input.limits, input.assume);
+    if (const Status filled = fill(input.text.rest(), draft); !filled) return filled.error();
+    return draft.build();
+}
+
+Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(TextWindow& text, WorkloadDraft& draft)) {
+    WorkloadDraft draft(input.format, input.limits, input.assume);
+    if (!input.missing.empty()) draft.tellDropped(input.missing);
+    if (const Status filled = fill(input.text, draft); !filled) return filled.error();
+    return draft.build();
 }
 
 }  // namespace loom

@@ -1,6 +1,5 @@
 // What an importer collects of a workload before it is judged: tasks of which things may be unknown, files with readers and
 // writers, dependencies, the recorded run. One place fills what is missing and makes the graph, for every format.
-// Inside core/import only.
 #pragma once
 
 #include <cstdint>
@@ -9,8 +8,8 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include "core/import/draft_files.h"
-#include "core/import/draft_tasks.h"
+#include "core/features/jobs/import/draft_files.h"
+#include "core/features/jobs/import/draft_tasks.h"
 
 namespace loom {
 
@@ -64,10 +63,11 @@ public:
     void spanNodes() { result_.spansNodes = true; }
 
     // What systems run in place of the graph. What is dropped is said of both.
-    void setDataflow(std::shared_ptr<const DataflowSpec> dataflow, Messages warnings) {
-        result_.dataflow = std::move(dataflow);
-        result_.dataflowWarnings = std::move(warnings);
+    void setJob(Function<Result<SystemJob>()> make, Message withoutSystem) {
+        result_.makeJob = std::move(make);
+        result_.withoutSystem = std::move(withoutSystem);
     }
+    void setExecutors(std::uint32_t count, std::uint32_t cores) { result_.executors = LoggedExecutors{count, cores}; }
 
     // What a clock beside the cluster shows at second 0 of releases and records.
     void setClock(WallTime zero) { tasks_.setClock(zero); }
@@ -105,6 +105,15 @@ private:
     std::set<std::string, std::less<>> ignoredKeys_;
     TextTable machineNames_;
 };
+
+// `fill` puts into the draft what the content says; what it leaves out is the draft's business.
+Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(std::string_view content, WorkloadDraft& draft));
+Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(TextWindow& text, WorkloadDraft& draft));
+// The `parse` of an importer.
+template <auto fill>
+Result<ImportedWorkload> byDraft(const ImportInput& input) {
+    return importByDraft(input, fill);
+}
 
 // A task's kind without the number that tells it from its siblings: "mProject_ID0000001" is an mProject.
 std::string kindOfName(std::string name);

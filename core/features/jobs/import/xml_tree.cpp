@@ -1,4 +1,4 @@
-#include "core/io/text/xml_tree.h"
+#include "core/features/jobs/import/xml_tree.h"
 
 #include <algorithm>
 #include <pugixml.hpp>

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/features/jobs/logs/job_log.h"
-#include "core/import/table/log_clock.h"
+#include "core/features/jobs/import/table/log_clock.h"
 
 namespace loom {
 

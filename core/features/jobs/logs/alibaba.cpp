@@ -7,11 +7,11 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/alibaba_table.h"
-#include "core/import/formats.h"
-#include "core/features/jobs/logs/job_heading.h"
-#include "core/import/task_heading.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/job_heading.h"
+#include "core/features/jobs/import/task_heading.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
@@ -254,6 +254,6 @@ Status importAlibaba(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kAlibabaImporter{"Alibaba batch_task", looksLikeAlibaba, importAlibaba};
+const WorkloadImporter kAlibabaImporter{"Alibaba batch_task", looksLikeAlibaba, byDraft<importAlibaba>};
 
 }  // namespace loom

@@ -4,8 +4,9 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
-#include "core/import/document_tree.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/document_tree.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -206,6 +207,6 @@ Status importBatsim(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kBatsimImporter{"Batsim workload", looksLikeBatsim, importBatsim};
+const WorkloadImporter kBatsimImporter{"Batsim workload", looksLikeBatsim, byDraft<importBatsim>};
 
 }  // namespace loom

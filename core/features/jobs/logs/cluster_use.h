@@ -1,9 +1,9 @@
-// How large a cluster must have been, from the jobs that ran on it. Inside core/import only.
+// How large a cluster must have been, from the jobs that ran on it.
 #pragma once
 
 #include <vector>
 
-#include "core/features/jobs/clusters/logged_cluster.h"
+#include "core/import/logged_cluster.h"
 #include "core/import/recorded_run.h"
 
 namespace loom {

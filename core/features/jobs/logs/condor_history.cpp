@@ -5,8 +5,9 @@
 
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/import/document_tree.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/document_tree.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -84,6 +85,6 @@ bool isCondorHistory(std::string_view content) {
 
 }  // namespace
 
-const WorkloadImporter kCondorImporter{"HTCondor history", isCondorHistory, readCondorHistory, kAccountingProbeBytes};
+const WorkloadImporter kCondorImporter{"HTCondor history", isCondorHistory, byDraft<readCondorHistory>, kAccountingProbeBytes};
 
 }  // namespace loom

@@ -4,7 +4,8 @@
 #include <map>
 
 #include "core/base/stable_sort.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -169,6 +170,6 @@ Status importGoogleEvents(std::string_view content, WorkloadDraft& draft) { retu
 
 }  // namespace
 
-const WorkloadImporter kGoogleEventsImporter{"Google 2011 task events", looksLikeGoogleEvents, importGoogleEvents};
+const WorkloadImporter kGoogleEventsImporter{"Google 2011 task events", looksLikeGoogleEvents, byDraft<importGoogleEvents>};
 
 }  // namespace loom

@@ -4,7 +4,8 @@
 
 #include "core/base/ranges.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -88,7 +89,7 @@ bool isGridEngineAccounting(std::string_view content) {
 
 }  // namespace
 
-const WorkloadImporter kGridEngineImporter{"Grid Engine accounting", isGridEngineAccounting, readGridEngineAccounting,
+const WorkloadImporter kGridEngineImporter{"Grid Engine accounting", isGridEngineAccounting, byDraft<readGridEngineAccounting>,
                                            kAccountingProbeBytes};
 
 }  // namespace loom

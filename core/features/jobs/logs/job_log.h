@@ -1,5 +1,4 @@
 // What all logs of jobs have in common: from a job as a line states it to a task, its record and the cluster's size.
-// Inside core/import only.
 #pragma once
 
 #include <optional>
@@ -8,7 +7,7 @@
 
 #include "core/features/jobs/clusters/logged_nodes.h"
 #include "core/features/jobs/logs/cluster_use.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/workload_draft.h"
 
 namespace loom {
 

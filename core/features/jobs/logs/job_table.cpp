@@ -6,8 +6,9 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/import/formats.h"
-#include "core/features/jobs/logs/job_heading.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/import/job_heading.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
 #include "core/io/text/lines.h"
 
@@ -216,6 +217,6 @@ Status importJobTable(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kJobTableImporter{"table of jobs (CSV, .xlsx)", looksLikeJobTable, importJobTable};
+const WorkloadImporter kJobTableImporter{"table of jobs (CSV, .xlsx)", looksLikeJobTable, byDraft<importJobTable>};
 
 }  // namespace loom

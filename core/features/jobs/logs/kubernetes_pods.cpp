@@ -6,9 +6,10 @@
 
 #include "core/base/ranges.h"
 #include "core/features/jobs/clusters/kubernetes.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
-#include "core/import/table/log_table.h"
+#include "core/features/jobs/import/table/log_table.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -134,11 +135,11 @@ Status readPodList(std::string_view content, WorkloadDraft& draft) {
 
 const WorkloadImporter kKubernetesPodsImporter{"Kubernetes pods",
                                                [](std::string_view content) { return firstKubernetesKind(content) == "Pod"; },
-                                               readKubernetesPods, kAccountingProbeBytes};
+                                               byDraft<readKubernetesPods>, kAccountingProbeBytes};
 
 const WorkloadImporter kPodListImporter{
     "Alibaba pod list",
     [](std::string_view content) { return findHeadingRow(content.substr(0, 1 << 16), &isPodListHeading).has_value(); },
-    readPodList, kAccountingProbeBytes};
+    byDraft<readPodList>, kAccountingProbeBytes};
 
 }  // namespace loom

@@ -5,7 +5,8 @@
 #include <cstdint>
 
 #include "core/base/ranges.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -106,6 +107,6 @@ bool isLsfAccounting(std::string_view content) {
 
 }  // namespace
 
-const WorkloadImporter kLsfImporter{"LSF lsb.acct", isLsfAccounting, readLsfAccounting, kAccountingProbeBytes};
+const WorkloadImporter kLsfImporter{"LSF lsb.acct", isLsfAccounting, byDraft<readLsfAccounting>, kAccountingProbeBytes};
 
 }  // namespace loom

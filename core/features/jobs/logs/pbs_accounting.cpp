@@ -7,7 +7,8 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/import/formats.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -125,6 +126,6 @@ bool isPbsAccounting(std::string_view content) { return ranges::any_of(firstLine
 
 }  // namespace
 
-const WorkloadImporter kPbsImporter{"PBS or Torque accounting", isPbsAccounting, readPbsAccounting, kAccountingProbeBytes};
+const WorkloadImporter kPbsImporter{"PBS or Torque accounting", isPbsAccounting, byDraft<readPbsAccounting>, kAccountingProbeBytes};
 
 }  // namespace loom

@@ -10,10 +10,11 @@
 #include "core/base/trim.h"
 #include "core/features/jobs/clusters/slurm_tables.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/import/formats.h"
-#include "core/features/jobs/logs/job_heading.h"
+#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/import/job_heading.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
-#include "core/import/table/log_table.h"
+#include "core/features/jobs/import/table/log_table.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/model/platform/topologies.h"
@@ -359,6 +360,6 @@ Status importSacct(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kSacctImporter{"Slurm sacct", looksLikeSacct, importSacct};
+const WorkloadImporter kSacctImporter{"Slurm sacct", looksLikeSacct, byDraft<importSacct>};
 
 }  // namespace loom

@@ -4,7 +4,7 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/features/jobs/clusters/slurm_tables.h"
-#include "core/import/table/log_clock.h"
+#include "core/features/jobs/import/table/log_clock.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
+#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/cluster_use.h"
-#include "core/import/formats.h"
 #include "core/features/jobs/logs/swf_header.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
@@ -342,6 +342,6 @@ Status importSwf(std::string_view content, WorkloadDraft& draft) { return SwfRea
 
 }  // namespace
 
-const WorkloadImporter kSwfImporter{"Standard Workload Format (SWF)", looksLikeSwf, importSwf};
+const WorkloadImporter kSwfImporter{"Standard Workload Format (SWF)", looksLikeSwf, byDraft<importSwf>};
 
 }  // namespace loom

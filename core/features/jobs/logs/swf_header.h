@@ -1,11 +1,11 @@
-// The "; Key: value" lines of the Standard Workload Format. Inside core/import only.
+// The "; Key: value" lines of the Standard Workload Format.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/workload_draft.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/scenario/workload/batch_file.h"
+#include "core/features/jobs/schedule/batch_file.h"
 
 #include <nlohmann/json.hpp>
 

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "core/schedule/registry_row.h"
 #include "core/schedule/schedulers.h"
 
 namespace loom {
@@ -40,5 +41,7 @@ struct BatchOptions {
 
 SchedulerPtr makeEasy(const BatchOptions& options);  // also makes the policies without backfilling
 SchedulerPtr makeConservative(const BatchOptions& options);
+
+void addBatchRows(std::vector<SchedulerRow>& rows);
 
 }  // namespace loom

@@ -13,7 +13,7 @@
 #include "core/features/jobs/schedule/expected_runtimes.h"
 #include "core/features/jobs/schedule/job_accounts.h"
 #include "core/schedule/batch/nodes_left.h"
-#include "core/schedule/online/queue_nodes.h"
+#include "core/features/jobs/schedule/queue_nodes.h"
 #include "core/schedule/online/ready_book.h"
 #include "core/schedule/planning/gang_index.h"
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/schedule/online/queue_nodes.h"
+#include "core/features/jobs/schedule/queue_nodes.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,7 +2,6 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "core/base/typed_text.h"
 #include "core/io/archive/run_schema.h"
 #include "core/features/jobs/schedule/batch_options.h"
 #include "core/schedule/batch/batch_rules.h"
@@ -108,12 +107,6 @@ SchedulerRow conservativeRow(const char* name, const char* summary, Backfill bac
 }
 
 }  // namespace
-
-bool isBatchPolicy(const Spec& scheduler) {
-    std::vector<SchedulerRow> rows;
-    addBatchRows(rows);
-    return ranges::any_of(rows, [&](const SchedulerRow& row) { return sameWord(row.entry.name, scheduler.name); });
-}
 
 void addBatchRows(std::vector<SchedulerRow>& rows) {
     rows.push_back(easyRow("fcfs", "batch: first come first served; no job passes another",

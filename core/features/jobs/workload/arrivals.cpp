@@ -4,8 +4,9 @@
 
 #include "core/base/rng.h"
 #include "core/base/time.h"
+#include "core/features/jobs/workload/job_generators.h"
 #include "core/workloads/generator.h"
-#include "core/workloads/unit_distribution.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 
 namespace loom {
 namespace {

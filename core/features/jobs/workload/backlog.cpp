@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/units.h"
+#include "core/features/jobs/workload/job_generators.h"
 #include "core/io/text/lines.h"
 #include "core/workloads/generator.h"
 

@@ -1,4 +1,4 @@
-#include "core/workloads/job_draws.h"
+#include "core/features/jobs/workload/job_draws.h"
 
 #include <algorithm>
 #include <array>

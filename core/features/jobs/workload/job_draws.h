@@ -9,7 +9,7 @@
 #include "core/base/result.h"
 #include "core/base/rng.h"
 #include "core/base/spec.h"
-#include "core/workloads/unit_distribution.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 
 namespace loom {
 

@@ -3,10 +3,11 @@
 #include <string>
 
 #include "core/base/time.h"
+#include "core/features/jobs/workload/job_generators.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/workloads/generator.h"
-#include "core/workloads/unit_distribution.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 
 namespace loom {
 namespace {

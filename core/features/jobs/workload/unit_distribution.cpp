@@ -1,4 +1,4 @@
-#include "core/workloads/unit_distribution.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 
 #include "core/base/ranges.h"
 #include "core/workloads/generator.h"

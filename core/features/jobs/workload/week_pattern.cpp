@@ -1,4 +1,4 @@
-#include "core/workloads/week_pattern.h"
+#include "core/features/jobs/workload/week_pattern.h"
 
 #include <algorithm>
 #include <cmath>

@@ -11,6 +11,7 @@
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/features/pregel/model/vertex_graph.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -40,6 +41,8 @@ struct FrontierSize {
 
 // Immutable once made.
 struct VertexJob {
+    static constexpr JobFormKind kForm{Text("a graph and its algorithm"), Text("'pagerank'")};
+
     VertexAlgorithm algorithm = VertexAlgorithm::bfs;
     std::uint32_t source = 0;      // bfs, sssp: a vertex's number
     std::uint32_t iterations = 0;  // pagerank, cdlp

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/unused_params.h"
+#include "core/features/pregel/model/vertex_job.h"
 #include "core/workloads/system_job.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/features/pregel/system/pregel_messages.h"
@@ -80,7 +81,7 @@ void warnOfPregelPlan(PregelPlan& plan, const PregelPlacement& placement, const 
 }
 
 Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
-    const JobForm<VertexJob>::Made job = input.job.vertices.get();
+    const JobForm<VertexJob>::Made job = input.job.get<VertexJob>();
     if (!job) return job.error();
     auto plan = std::make_shared<PregelPlan>();
     const Result<PregelSettings> settings = pregelSettings(input, **job, *plan);
@@ -115,7 +116,7 @@ System pregelSystem() {
     return {.entry = pregelEntry(),
             .words = pregelTexts(),
             .plan = planPregel,
-            .accepts = {JobFormKind::vertices},
+            .accepts = {&VertexJob::kForm},
             .remedies = {{Text("Write a checkpoint after every fifth superstep"), {{"checkpointEvery", "5"}}},
                          {Text("Write a checkpoint after every fifth superstep, and recover only what is lost"),
                           {{"checkpointEvery", "5"}, {"recovery", "confined"}}}}};

@@ -7,6 +7,7 @@
 
 #include "core/features/pregel/model/graph_generators.h"
 #include "core/features/pregel/model/vertex_programs.h"
+#include "core/features/pregel/workload/vertex_fields.h"
 #include "core/workloads/generator.h"
 
 namespace loom {

@@ -9,6 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/base/result.h"
 #include "core/features/dataflow/model/dataflow.h"
+#include "core/features/dataflow/model/explicit_graph.h"
 #include "core/workloads/system_job.h"
 #include "core/features/pregel/model/vertex_dataflow.h"
 #include "core/features/pregel/model/vertex_job.h"
@@ -27,7 +28,7 @@ Result<SystemJob> jobOfVertices(const Result<std::shared_ptr<const VertexJob>>& 
         if (!spec) return spec.error();
         return makeDataflow(std::move(*spec));
     }));
-    job.vertices = JobForm<VertexJob>(*vertices);
+    job.add(JobForm<VertexJob>(*vertices));
     job.warnings = (*vertices)->warnings;
     return job;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/features/programs/protocols/history.h"
+#include "core/features/programs/results/program_exports.h"
 #include "core/model/process/json_body.h"
 #include "core/model/process/message_paths.h"
 #include "core/features/formats/export/report_parts.h"

@@ -10,6 +10,7 @@
 #include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/features/ranks/collectives/collective.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -54,6 +55,8 @@ struct RankPrograms {
 
 // Immutable. Like an MPI program, it may run on any number of ranks.
 struct RankJob {
+    static constexpr JobFormKind kForm{.name = Text("a program of ranks"), .examples = Text("'collective' or 'stencil'"), .failsInFiles = true};
+
     std::string name;                    // the name of its file or generator, for messages
     std::optional<std::uint32_t> ranks;  // if unset, the system chooses
     // Thread-safe. Errors name the line.

@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/unused_params.h"
+#include "core/features/ranks/model/rank_job.h"
 #include "core/workloads/system_job.h"
 #include "core/io/archive/run_schema.h"
 #include "core/features/ranks/gang/gang_servers.h"
@@ -109,7 +110,7 @@ Status placeMpiRanks(MpiPlan& plan, const std::vector<NodeId>& nodes, const Syst
 }
 
 Result<std::shared_ptr<SystemPlan>> planMpi(const SystemInput& input) {
-    const JobForm<RankJob>::Made job = input.job.ranks.get();
+    const JobForm<RankJob>::Made job = input.job.get<RankJob>();
     if (!job) return job.error();
     const Result<GangSettings> gang = gangSettings("mpi", input.params, kMpiGangDefaults, {});
     if (!gang) return gang.error();
@@ -164,7 +165,7 @@ System mpiSystem() {
     return {.entry = mpiEntry(),
             .words = mpiTexts(),
             .plan = planMpi,
-            .accepts = {JobFormKind::ranks},
+            .accepts = {&RankJob::kForm},
             .family = SystemFamily::ranks,
             .remedies = gangRemedies(),
             .variedParameter = "library",

@@ -1,4 +1,6 @@
 // The time line of a run of ranks as SVG: a row a rank, its phases, and its messages as lines.
+#include "core/features/ranks/results/report_ranks.h"
+
 #include <algorithm>
 #include <array>
 #include <map>
@@ -8,8 +10,8 @@
 #include "core/base/ranges.h"
 #include "core/features/formats/export/report_parts.h"
 #include "core/io/text/text_escape.h"
-#include "core/features/ranks/results/rank_messages.h"
-#include "core/systems/rank_rules.h"
+#include "core/features/formats/export/rank_messages.h"
+#include "core/features/ranks/gang/rank_rules.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -132,8 +134,9 @@ double untilStepsAreRepeated(const Run& run) {
 
 }  // namespace
 
-std::string ranksSvg(const ReportView& view, bool withNote) {
-    if (!(view.end() > 0)) return {};
+std::optional<std::string> ranksSvg(const ReportView& view, bool withNote) {
+    if (view.run.scenario->system == nullptr || !view.run.scenario->system->ofRanks) return std::nullopt;
+    if (!(view.end() > 0)) return std::string();
     const RankRows rows(view);
     std::string out = (withNote ? paragraph(view.say(kRankRowsNote)) : "") + rows.legend() + rows.draw(view.end());
     if (const double simulated = untilStepsAreRepeated(view.run); simulated > 0 && simulated < view.end() / 2)

@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "core/base/typed_text.h"
+#include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/model/rank_source.h"
-#include "core/features/jobs/logs/log_importer.h"
+#include "core/import/log_importer.h"
 #include "core/io/fields/fields.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -75,7 +76,7 @@ struct RankDescription final : JobDescription {
             const Result<std::shared_ptr<const RankPrograms>> programs = record(ranks);
             return programs ? programs : placedInProgram(programs.error(), path, "workload.program");
         };
-        SystemJob job = jobOfRanks(std::make_shared<const RankJob>(*made));
+        SystemJob job = jobOfForm(std::make_shared<const RankJob>(*made));
         job.warnings = std::move(made->warnings);
         job.recordedMakespan = made->recordedSeconds;
         return job;
@@ -94,7 +95,7 @@ bool listsTraceFiles(std::string_view beginning, const std::filesystem::path& li
 }
 
 std::optional<Spec> starForRanks(const SystemJob& job, const Spec&) {
-    const JobForm<RankJob>::Made made = job.ranks.get();
+    const JobForm<RankJob>::Made made = job.get<RankJob>();
     if (!made || !(*made)->ranks) return std::nullopt;
     const std::size_t ranks = *(*made)->ranks;
     if (ranks < kMostNodes) return Spec{"star", {{"nodes", std::to_string(ranks)}}};

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "core/workloads/generator.h"
 #include "core/workloads/job_description.h"
 
 namespace loom {
@@ -28,5 +29,7 @@ JobDefaults rankJobDefaults();
 JobPointer describeRankProgram(RankProgramSource source);
 // Returns nothing if `job` is null or of another kind.
 std::optional<RankProgramSource> rankProgramOf(const JobDescription* job);
+
+std::vector<Generator> rankGenerators();
 
 }  // namespace loom

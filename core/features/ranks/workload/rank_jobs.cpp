@@ -22,7 +22,7 @@ ParamDef ranksParam() {
 
 Result<SystemJob> generatedRankJob(const std::string& name, const Params& params, Function<void(RankRecorder&)> calls) {
     const auto ranks = params.has("ranks") ? std::optional(static_cast<std::uint32_t>(params.integer("ranks"))) : std::nullopt;
-    return jobOfRanks(std::make_shared<const RankJob>(jobOfProgram(name, ranks, [calls = std::move(calls)](RankRecorder& mpi) {
+    return jobOfForm(std::make_shared<const RankJob>(jobOfProgram(name, ranks, [calls = std::move(calls)](RankRecorder& mpi) {
         calls(mpi);
         return mpi.status();
     })));

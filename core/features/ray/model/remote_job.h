@@ -9,6 +9,7 @@
 #include "core/base/result.h"
 #include "core/features/ray/model/remote_description.h"
 #include "core/model/graph/task_graph.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -64,6 +65,8 @@ struct RemoteCall {
 };
 
 struct RemoteJob {
+    static constexpr JobFormKind kForm{Text("a program of remote calls")};
+
     // The graph has no task for the driver, and put objects have no producer.
     std::shared_ptr<const TaskGraph> graph;
     std::vector<RemoteFunction> functions;  // includes actor classes; the steps are cleared

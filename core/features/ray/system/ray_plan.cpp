@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/ray/model/remote_job.h"
 #include "core/workloads/system_job.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
@@ -24,7 +25,7 @@ constexpr double kRayMaxStore = 200e9;               // DEFAULT_OBJECT_STORE_MAX
 constexpr double kRayMaxInlined = 10.0 * (1 << 20);  // task_rpc_inlined_bytes_limit
 
 Result<std::shared_ptr<const RemoteJob>> rayJobOf(const SystemJob& job) {
-    if (job.calls.exists()) return job.calls.get();
+    if (job.has<RemoteJob>()) return job.get<RemoteJob>();
     const Result<std::shared_ptr<const TaskGraph>> graph = job.tasks.get();
     if (!graph) return graph.error();
     if (!(*graph)->additions().empty()) return failure("ray takes no additions: write tasks that start tasks as \"calls\"");
@@ -327,7 +328,7 @@ System raySystem() {
         .entry = rayEntry(),
         .words = rayTexts(),
         .plan = planRay,
-        .accepts = {JobFormKind::tasks, JobFormKind::calls},
+        .accepts = {&kTasksForm, &RemoteJob::kForm},
         .remedies = {{kShorterTimeout, {{"deadAfter", "10s"}, {"hungAfter", "10s"}}}, {kMoreAttempts, {{"maxRetries", "11"}}}}};
 }
 

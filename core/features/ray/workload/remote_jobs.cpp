@@ -159,7 +159,9 @@ JobForm<Form> remoteForm(Result<Form> (*make)(const RemoteDescription&, std::uin
 }  // namespace
 
 SystemJob jobOfRemote(const std::shared_ptr<const RemoteDescription>& description, std::uint64_t seed) {
-    return {.calls = remoteForm(unrollRemote, description, seed), .tasks = remoteForm(remoteTaskGraph, description, seed)};
+    SystemJob job{.tasks = remoteForm(remoteTaskGraph, description, seed)};
+    job.add(remoteForm(unrollRemote, description, seed));
+    return job;
 }
 
 std::vector<Generator> remoteGenerators() {

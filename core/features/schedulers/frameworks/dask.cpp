@@ -15,7 +15,7 @@
 #include "core/features/schedulers/frameworks/dask_placement.h"
 #include "core/features/schedulers/frameworks/dask_stealing.h"
 #include "core/features/schedulers/frameworks/named_schedulers.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "core/schedule/online/queue_scheduler.h"
 #include "core/schedule/online/ready_book.h"
 

@@ -4,7 +4,7 @@
 #include <cassert>
 
 #include "core/base/ranges.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

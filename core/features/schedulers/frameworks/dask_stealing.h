@@ -5,7 +5,7 @@
 
 #include "core/base/function.h"
 #include "core/features/schedulers/frameworks/dask_workers.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

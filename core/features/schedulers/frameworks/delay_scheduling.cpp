@@ -9,8 +9,8 @@
 #include <optional>
 
 #include "core/features/schedulers/frameworks/locality.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/online/online_scheduler.h"
-#include "core/schedule/online/online_schedulers.h"
 #include "core/schedule/online/ready_book.h"
 
 namespace loom {

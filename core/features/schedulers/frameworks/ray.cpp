@@ -25,7 +25,7 @@
 #include "core/base/rng.h"
 #include "core/features/schedulers/frameworks/named_schedulers.h"
 #include "core/schedule/online/online_scheduler.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "core/schedule/online/queue_scheduler.h"
 #include "core/features/schedulers/frameworks/ray_view.h"
 #include "core/schedule/online/ready_book.h"

@@ -1,5 +1,5 @@
 #include "core/features/schedulers/heuristics/critical_pin.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -10,7 +10,7 @@
 #include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/schedule/online/ready_book.h"
-#include "core/schedule/registry_row.h"
+#include "core/features/schedulers/scheduler_rows.h"
 
 namespace loom {
 

@@ -10,7 +10,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kNone = ~std::size_t{0};
+constexpr std::size_t kNoDscIndex = ~std::size_t{0};
 
 class Dsc {
 public:
@@ -24,7 +24,7 @@ public:
           last_(work_.size()) {
         for (std::size_t e = 0; e < transfer_.size(); ++e) transfer_[e] = estimate.meanTransferByPairs(EdgeId(e));
         out_.blevels = meanUpwardRanks(estimate, Averaging::pairs);
-        out_.clusterOf.assign(work_.size(), kNone);
+        out_.clusterOf.assign(work_.size(), kNoDscIndex);
         for (std::size_t i = 0; i < work_.size(); ++i) {
             missing_[i] = graph_.predecessors(TaskId(i)).size();
             if (missing_[i] == 0) free_.insert(entry(TaskId(i)));
@@ -55,7 +55,7 @@ private:
     };
     // The message that gives an unexamined task its tlevel.
     struct LastArrival {
-        std::size_t cluster = kNone;  // of its sender
+        std::size_t cluster = kNoDscIndex;  // of its sender
         double fromOthers = 0;        // the last arrival from any other cluster
     };
     struct Merge {
@@ -70,12 +70,12 @@ private:
     }
     [[nodiscard]] double arrival(EdgeId edge) const { return finish_[graph_.source(edge).index()] + transfer_[edge.index()]; }
 
-    // The cluster that must be kept for the most important partially free task; kNone if there is none to spare.
+    // The cluster that must be kept for the most important partially free task; kNoDscIndex if there is none to spare.
     [[nodiscard]] std::size_t spared() const {
-        if (partial_.empty() || !(*partial_.begin() < *free_.begin())) return kNone;
+        if (partial_.empty() || !(*partial_.begin() < *free_.begin())) return kNoDscIndex;
         const TaskId task = partial_.begin()->task;
         const LastArrival& last = last_[task.index()];
-        return std::max(endOf(last.cluster), last.fromOthers) < tlevel_[task.index()] ? last.cluster : kNone;
+        return std::max(endOf(last.cluster), last.fromOthers) < tlevel_[task.index()] ? last.cluster : kNoDscIndex;
     }
 
     // When `cluster` would end if `movers` joined it.
@@ -96,13 +96,13 @@ private:
     void examine(TaskId task, std::size_t forbidden) {
         std::vector<EdgeId> edges(graph_.inEdges(task).begin(), graph_.inEdges(task).end());
         std::stable_sort(edges.begin(), edges.end(), [&](EdgeId a, EdgeId b) { return arrival(a) > arrival(b); });
-        std::size_t cluster = edges.empty() ? kNone : clusterOf(graph_.source(edges.front()));
+        std::size_t cluster = edges.empty() ? kNoDscIndex : clusterOf(graph_.source(edges.front()));
         Merge best{{}, tlevel_[task.index()]};
         bool joins = false;
         const auto runsBefore = [&](TaskId a, TaskId b) { return std::pair(tlevel_[a.index()], a) < std::pair(tlevel_[b.index()], b); };
         ranges::erase_if(edges, [&](EdgeId edge) { return clusterOf(graph_.source(edge)) == cluster; });
         std::vector<TaskId> movers;  // the senders of the edges before `next`
-        for (auto next = edges.begin(); cluster != kNone && cluster != forbidden; ++next) {
+        for (auto next = edges.begin(); cluster != kNoDscIndex && cluster != forbidden; ++next) {
             if (const double rest = next == edges.end() ? 0 : arrival(*next); rest < best.tlevel) {
                 const double end = endWith(cluster, movers);
                 if (end >= best.tlevel) break;  // further movers only make it later
@@ -140,7 +140,7 @@ private:
             double& tlevel = tlevel_[child.index()];
             LastArrival& last = last_[child.index()];
             if (last.cluster != clusterOf(task)) last.fromOthers = std::max(last.fromOthers, std::min(tlevel, arrival(edge)));
-            if (last.cluster == kNone || arrival(edge) > tlevel) last.cluster = clusterOf(task);
+            if (last.cluster == kNoDscIndex || arrival(edge) > tlevel) last.cluster = clusterOf(task);
             tlevel = std::max(tlevel, arrival(edge));
             (--missing_[child.index()] == 0 ? free_ : partial_).insert(entry(child));
         }

@@ -11,7 +11,7 @@
 #include "core/base/stable_sort.h"
 #include "core/features/schedulers/heuristics/dominant_sequence.h"
 #include "core/features/schedulers/heuristics/last_message.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

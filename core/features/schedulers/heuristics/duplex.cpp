@@ -1,6 +1,6 @@
 // Duplex: Braun et al., JPDC 61(6), 2001. The shorter of the plans of min-min and max-min; min-min on a tie. Their cost twice.
-#include "core/schedule/rehearsal.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
+#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -8,7 +8,7 @@
 
 #include "core/features/schedulers/heuristics/last_message.h"
 #include "core/features/schedulers/heuristics/ready_count.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -11,7 +11,7 @@
 #include "core/features/schedulers/heuristics/cheapest_transfer.h"
 #include "core/features/schedulers/heuristics/ready_count.h"
 #include "core/features/schedulers/heuristics/ready_tree.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/search_budget.h"
 #include "core/schedule/planning/static_scheduler.h"
 
@@ -16,7 +16,7 @@ namespace loom {
 namespace {
 
 // The part of a group on one node, in the order it runs: by when the inputs are there, then by index.
-struct Part {
+struct HbmctPart {
     std::vector<std::size_t> members;
     // On a node that runs one task after another: when it is idle before each member and after the last, and what the members from
     // each on make of the time x at which the first of them could start: max(x + length, least). So what a task more or less
@@ -108,7 +108,7 @@ private:
     // When the node would complete its part with one member more; not before `limit` if it would not be sooner.
     [[nodiscard]] Time endWith(std::size_t worker, std::size_t member, Time limit) {
         if (!isSerial(worker)) return runThrough(worker, member, kNowhere, limit);
-        const Part& part = summed(worker);
+        const HbmctPart& part = summed(worker);
         const std::size_t place = placeOf(worker, member);
         const Time idle = part.members.empty() ? idleAtFirst(worker) : part.idle[place];
         const Time end = std::max(idle, members_[member].ready[worker]) + duration(member, worker);
@@ -118,7 +118,7 @@ private:
     [[nodiscard]] Time endWithout(std::size_t worker, std::size_t place, Time limit) {
         if (parts_[worker].members.size() == 1) return Time::zero();
         if (!isSerial(worker)) return runThrough(worker, kNowhere, parts_[worker].members[place], limit);
-        const Part& part = summed(worker);
+        const HbmctPart& part = summed(worker);
         if (place + 1 == part.members.size()) return part.idle[place];
         return std::max(part.idle[place] + part.length[place + 1], part.least[place + 1]);
     }
@@ -127,7 +127,7 @@ private:
     }
     // The part has changed from `place` on.
     void renew(std::size_t worker, std::size_t place) {
-        Part& part = parts_[worker];
+        HbmctPart& part = parts_[worker];
         const std::size_t count = part.members.size();
         part.isSummed = false;
         if (!isSerial(worker) || count == 0) {
@@ -140,8 +140,8 @@ private:
             part.idle[i + 1] = std::max(part.idle[i], members_[part.members[i]].ready[worker]) + duration(part.members[i], worker);
         ends_[worker] = part.idle[count];
     }
-    const Part& summed(std::size_t worker) {
-        Part& part = parts_[worker];
+    const HbmctPart& summed(std::size_t worker) {
+        HbmctPart& part = parts_[worker];
         if (std::exchange(part.isSummed, true)) return part;
         part.length.resize(part.members.size());
         part.least.resize(part.members.size());
@@ -213,7 +213,7 @@ private:
     const std::vector<NodeId>& workers_;
     std::vector<Member> members_;
     std::vector<Time> durations_;  // by worker, then by member
-    std::vector<Part> parts_;  // by worker
+    std::vector<HbmctPart> parts_;  // by worker
     std::vector<Time> ends_;   // by worker; zero without a part
 };
 

@@ -1,6 +1,6 @@
 // Immediate-mode heuristics: tasks one after another in index order (topological order where indices are not topological).
 // Braun et al., JPDC 61(6), 2001.
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/base/stable_sort.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

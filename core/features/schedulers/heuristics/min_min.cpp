@@ -1,6 +1,6 @@
 #include "core/features/schedulers/heuristics/ready_count.h"
 #include "core/features/schedulers/heuristics/ready_pool.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

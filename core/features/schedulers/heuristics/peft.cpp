@@ -2,7 +2,7 @@
 #include <limits>
 
 #include "core/features/schedulers/heuristics/optimistic_cost.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

@@ -2,8 +2,8 @@
 #include <cmath>
 #include <tuple>
 
+#include "core/features/schedulers/makers.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/schedule/schedulers.h"
 #include "core/schedule/planning/static_scheduler.h"
 
 namespace loom {

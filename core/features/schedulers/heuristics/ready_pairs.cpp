@@ -8,7 +8,7 @@
 namespace loom {
 
 namespace {
-constexpr std::size_t kMostKinds = 64;  // each is looked at for every placement
+constexpr std::size_t kMaxPairKinds = 64;  // each is looked at for every placement
 }  // namespace
 
 ReadyPairs::ReadyPairs(const PartialSchedule& schedule, Order order)
@@ -22,7 +22,7 @@ ReadyPairs::Waiting ReadyPairs::entry(TaskId task, double key, Time start) const
 std::vector<ReadyPairs::Queue>& ReadyPairs::queuesFor(TaskId task) {
     PartialSchedule::Needed kind = schedule_.needed(task);
     // Measured memory differs for every task: beyond some kinds those of one power of two pass for alike.
-    if (const double memory = std::get<1>(kind); memory > 0 && kinds_.size() >= kMostKinds && !kinds_.contains(kind))
+    if (const double memory = std::get<1>(kind); memory > 0 && kinds_.size() >= kMaxPairKinds && !kinds_.contains(kind))
         std::get<1>(kind) = -2000.0 - std::ilogb(memory);
     const auto [it, isNew] = kinds_.try_emplace(kind, task, std::vector<Queue>());
     if (!isNew) return it->second.second;

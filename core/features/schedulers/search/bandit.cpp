@@ -7,11 +7,12 @@
 #include <cstdio>
 #include <memory>
 
+#include "core/features/schedulers/makers.h"
 #include "core/model/graph/graph_builder.h"
-#include "core/schedule/online/bandit_policy.h"
-#include "core/schedule/planning/candidates.h"
-#include "core/schedule/planning/plan_bounds.h"
-#include "core/schedule/rehearsal.h"
+#include "core/features/schedulers/search/bandit_policy.h"
+#include "core/features/schedulers/candidates.h"
+#include "core/features/schedulers/plan_bounds.h"
+#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/search_budget.h"
 #include "core/schedule/search_report.h"
 

@@ -1,8 +1,8 @@
-#include "core/schedule/online/bandit_policy.h"
+#include "core/features/schedulers/search/bandit_policy.h"
 
 #include <algorithm>
 
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

@@ -16,10 +16,10 @@
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/stable_sort.h"
+#include "core/features/schedulers/makers.h"
 #include "core/features/schedulers/search/exact_state.h"
 #include "core/schedule/planning/gang_index.h"
-#include "core/schedule/rehearsal.h"
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/search_report.h"
 #include "core/schedule/planning/static_scheduler.h"
 
@@ -27,8 +27,8 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMostTasks = 2000;
-constexpr std::uint64_t kStates = 1'000'000;       // where the user leaves it open, if they
+constexpr std::size_t kMaxExactTasks = 2000;
+constexpr std::uint64_t kExactStates = 1'000'000;       // where the user leaves it open, if they
 constexpr std::uint64_t kMostLooks = 400'000'000;  // look at no more tasks on nodes and edges than this in all
 constexpr std::uint64_t kMostRemembered = 20'000'000;  // where only a time is given: a gigabyte
 constexpr std::uint64_t kMostProbed = 50'000;      // states of perturbed list schedules
@@ -36,12 +36,12 @@ constexpr std::size_t kMostTransfers = 50'000'000;  // edges x pairs of nodes th
 
 bool isSearchable(const Estimator& estimate) {
     const std::size_t m = estimate.workers().size();
-    return estimate.graph().taskCount() <= kMostTasks && estimate.graph().edgeCount() * m * m <= kMostTransfers;
+    return estimate.graph().taskCount() <= kMaxExactTasks && estimate.graph().edgeCount() * m * m <= kMostTransfers;
 }
 
 std::uint64_t statesFor(const ExactProblem& problem) {
     const std::uint64_t looks = problem.graph.taskCount() * problem.m + problem.graph.edgeCount();
-    return std::clamp<std::uint64_t>(kMostLooks / (looks + 1), 1000, kStates);
+    return std::clamp<std::uint64_t>(kMostLooks / (looks + 1), 1000, kExactStates);
 }
 
 class Search {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/schedule/planning/plan_bounds.h"
+#include "core/features/schedulers/plan_bounds.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 // to a neighbour mutates it. The best plan of a generation lives on.
 #include <algorithm>
 
-#include "core/schedule/schedulers.h"
+#include "core/features/schedulers/makers.h"
 #include "core/features/schedulers/search/search_scheduler.h"
 
 namespace loom {

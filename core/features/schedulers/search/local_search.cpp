@@ -4,8 +4,8 @@
 #include <map>
 
 #include "core/base/ranges.h"
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/priority_order.h"
-#include "core/schedule/schedulers.h"
 #include "core/features/schedulers/search/search_scheduler.h"
 
 namespace loom {

@@ -1,10 +1,10 @@
-#include "core/schedule/planning/plan_decoder.h"
+#include "core/features/schedulers/search/plan_decoder.h"
 
 #include <algorithm>
 
 #include "core/base/ranges.h"
 #include "core/schedule/planning/gang_index.h"
-#include "core/schedule/rehearsal.h"
+#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/schedulers.h"
 
 namespace loom {

@@ -1,9 +1,10 @@
 // An algorithm portfolio after Huberman, Lukose, Hogg, Science 275, 1997: every candidate plans on the estimates, the shortest
 // plan is taken, the first on a tie. Costs as much as all candidates together, so of "all" those that compare every pair of task and
 // node are left out of large graphs.
-#include "core/schedule/planning/candidates.h"
-#include "core/schedule/planning/plan_bounds.h"
-#include "core/schedule/rehearsal.h"
+#include "core/features/schedulers/candidates.h"
+#include "core/features/schedulers/makers.h"
+#include "core/features/schedulers/plan_bounds.h"
+#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/search_report.h"
 #include "core/schedule/planning/static_scheduler.h"
 

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "core/features/schedulers/makers.h"
 #include "core/schedule/planning/gang_index.h"
-#include "core/schedule/planning/plan_bounds.h"
+#include "core/features/schedulers/plan_bounds.h"
 #include "core/schedule/planning/priority_order.h"
 
 namespace loom {

@@ -3,7 +3,8 @@
 
 #include <string>
 
-#include "core/schedule/planning/plan_decoder.h"
+#include "core/features/schedulers/makers.h"
+#include "core/features/schedulers/search/plan_decoder.h"
 #include "core/schedule/search_budget.h"
 #include "core/schedule/search_report.h"
 #include "core/schedule/planning/static_scheduler.h"

@@ -10,6 +10,7 @@
 
 #include "core/base/spec.h"
 #include "core/features/training/model/training_job.h"
+#include "core/workloads/job_form_kind.h"
 
 namespace loom {
 
@@ -83,6 +84,8 @@ struct RecordedEngine {
 
 // Immutable once it is shared.
 struct ServingJob {
+    static constexpr JobFormKind kForm{Text("a model with requests to serve"), Text("'llm' or 'inference'")};
+
     std::string name;  // the model's name
     std::variant<LanguageModel, BatchedModel> model;
     std::vector<ServingRequest> requests = {};  // in order of arrival; never empty

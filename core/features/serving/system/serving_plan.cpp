@@ -1,11 +1,18 @@
 #include "core/features/serving/system/serving_plan.h"
 
+#include <utility>
+
+#include "core/features/alerts/scenario/monitoring.h"
 #include "core/features/serving/model/serving_cluster.h"
+#include "core/features/serving/model/serving_job.h"
+#include "core/features/storage/storage.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/features/serving/system/serving_figures.h"
 #include "core/features/serving/system/serving_laws.h"
 #include "core/features/serving/system/serving_rules.h"
+#include "core/model/platform/computing_nodes.h"
+#include "core/scenario/resolve/resolve_system.h"
 #include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 
@@ -114,7 +121,7 @@ void scaleBatchedModelTimes(ServingPlan& plan, const SystemInput& input) {
 
 Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     const auto plan = std::make_shared<ServingPlan>();
-    const auto job = input.job.serving.get();
+    const auto job = input.job.get<ServingJob>();
     if (!job) return job.error();
     plan->job = *job;
     scaleBatchedModelTimes(*plan, input);
@@ -141,6 +148,28 @@ Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
         plan->tabulatedFigures.emplace_back(
             latencyMetricText(static_cast<LatencyKind>(i / kLatencyStatistics), i % kLatencyStatistics).name);
     return std::shared_ptr<SystemPlan>(plan);
+}
+
+// Requests are no tasks, and only data between replicas moves as flows.
+Status checkReplicatedRun(Scenario& scenario) {
+    const ScenarioFile& file = scenario.file;
+    const FailurePlan& failures = file.failures;
+    if (!failures.taskErrors.empty())
+        return failureAt("failures.taskErrors", "cannot be used with the system %1; %2",
+                         {file.system->name, Text("a crash of a node makes the requests of its replica fail")});
+    const auto warnIf = [&](bool applies, Text warning) {
+        if (applies) scenario.warnings.emplace_back(warning);
+    };
+    warnIf(breaksNetwork(failures), Text("cuts and partitions affect only the data that moves between replicas"));
+    warnIf(file.of<MonitoringSettings>().has_value(),
+           Text("alerts see requests only in queue_length; the other series of tasks describe the workers of the replicas"));
+    warnIf(file.of<Storage>() != Storage(), Text("replicas do not use 'storage'; the system's parameters set the time to start one"));
+    warnIf(file.billing != ScenarioFile().billing &&
+               std::cmp_less(scenario.graph->taskCount(), computingNodeCount(*scenario.platform)),
+           Text("the bill includes nodes that no replica uses"));
+    warnIf(file.autoscaling.rule && scenario.system->replicas.size() == 1,
+           Text("the autoscaler can have only one replica; `replicas` and the platform set the maximum"));
+    return Done{};
 }
 
 }  // namespace
@@ -181,13 +210,14 @@ System servingSystem() {
     return {.entry = servingEntry(),
             .words = servingTexts(),
             .plan = planServing,
-            .accepts = {JobFormKind::serving},
+            .accepts = {&ServingJob::kForm},
             .family = SystemFamily::serving,
             .variedParameter = "router",
             .variedValues = {"least-tokens", "round-robin", "random", "shortest-queue", "prefix"},
             .variesByDefault = true,
             .runsContinuously = true,
-            .savedFormat = kWithServing};
+            .savedFormat = kWithServing,
+            .checkScenario = checkReplicatedRun};
 }
 
 }  // namespace loom

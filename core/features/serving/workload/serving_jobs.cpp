@@ -6,6 +6,8 @@
 
 #include "core/base/ranges.h"
 #include "core/features/serving/model/serving_cluster.h"
+#include "core/features/serving/model/serving_job.h"
+#include "core/features/serving/workload/serving_jobs.h"
 #include "core/features/training/model/transformer.h"
 #include "core/model/platform/gpu_catalogue.h"
 #include "core/workloads/generator.h"
@@ -79,7 +81,7 @@ void addServingFacts(const ServingJob& job, SystemJob& made) {
 SystemJob jobOfRequestLoad(RequestFile&& load) {
     SystemJob made{.warnings = std::move(load.warnings)};
     addServingFacts(load.job, made);
-    made.serving = JobForm<ServingJob>(std::make_shared<const ServingJob>(std::move(load.job)));
+    made.add(JobForm<ServingJob>(std::make_shared<const ServingJob>(std::move(load.job))));
     return made;
 }
 
@@ -128,7 +130,7 @@ Result<SystemJob> buildBatchedModelJob(const std::string& name, const Params& pa
 Generator servingGeneratorOf(RegistryEntry entry, bool hasTokens) {
     for (ParamDef& param : requestLoadParams(hasTokens)) entry.params.push_back(std::move(param));
     const auto fit = [](const SystemJob& job, const Spec& system) -> std::optional<Spec> {
-        return clusterForServing(**job.serving.get(), system);
+        return clusterForServing(**job.get<ServingJob>(), system);
     };
     return {.entry = std::move(entry),
             .buildJob = hasTokens ? buildLanguageModelJob : buildBatchedModelJob,

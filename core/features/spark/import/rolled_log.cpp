@@ -8,7 +8,7 @@
 #include <system_error>
 
 #include "core/base/ranges.h"
-#include "core/import/formats.h"
+#include "core/features/spark/import/rolled_log.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -56,24 +56,6 @@ Result<std::map<std::uint64_t, LogPart>> partsOf(const std::string& folder) {
     return parts;
 }
 
-}  // namespace
-
-Status checkRolledLog(const std::string& folder) {
-    const Result<std::map<std::uint64_t, LogPart>> parts = partsOf(folder);
-    if (!parts) return parts.error();
-    return Done{};
-}
-
-Result<std::vector<std::string>> partsOfRolledLog(const std::string& folder) {
-    const Result<std::map<std::uint64_t, LogPart>> parts = partsOf(folder);
-    if (!parts) return parts.error();
-    std::uint64_t from = 0;
-    for (const auto& [number, part] : *parts) from = part.compact ? number : from;
-    std::vector<std::string> paths;
-    for (auto part = parts->lower_bound(from); part != parts->end(); ++part) paths.push_back(part->second.path);
-    return paths;
-}
-
 // Spark numbers the parts from 1, and refuses a log with a gap (EventLogFileReaders.scala).
 Message gapInRolledLog(const std::vector<std::string>& parts) {
     std::uint64_t expected = 1;
@@ -88,19 +70,16 @@ Message gapInRolledLog(const std::vector<std::string>& parts) {
     return {};
 }
 
-Result<std::string> readRolledLog(const std::string& folder, const ImportLimits& limits) {
-    const Result<std::vector<std::string>> parts = partsOfRolledLog(folder);
+}  // namespace
+
+std::optional<Result<RolledLogParts>> partsOfSparkLog(const std::string& folder) {
+    const Result<std::map<std::uint64_t, LogPart>> parts = partsOf(folder);
     if (!parts) return parts.error();
-    std::string all;
-    for (const std::string& part : *parts) {
-        ImportLimits left = limits;
-        left.bytes = limits.bytes - std::min<std::uint64_t>(all.size(), limits.bytes);
-        const Result<std::string> content = readContent(part, left);
-        if (!content) return content.error();
-        all += *content;
-        if (!all.ends_with('\n')) all += '\n';
-    }
-    return all;
+    std::uint64_t from = 0;
+    for (const auto& [number, part] : *parts) from = part.compact ? number : from;
+    std::vector<std::string> paths;
+    for (auto part = parts->lower_bound(from); part != parts->end(); ++part) paths.push_back(part->second.path);
+    return RolledLogParts{&kSparkImporter, paths, gapInRolledLog(paths)};
 }
 
 }  // namespace loom

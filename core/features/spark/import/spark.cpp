@@ -6,18 +6,33 @@
 
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/import/formats.h"
+#include "core/features/dataflow/model/explicit_graph.h"
+#include "core/features/dataflow/workload/dataflow_fields.h"
+#include "core/features/spark/import/rolled_log.h"
 #include "core/features/spark/import/spark_log.h"
 #include "core/features/spark/import/spark_replay.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_window.h"
 
 namespace loom {
 namespace {
 
+Result<SystemJob> jobOfSparkLog(const DataflowSpec& spec, const Messages& warnings) {
+    const JobForm<Dataflow>::Made flow = makeDataflow(spec);
+    if (!flow) return flow.error();
+    SystemJob job = jobOfDataflow(JobForm<Dataflow>(*flow));
+    job.warnings = warnings;
+    job.describe = [](const SystemJob& made) { return describeDataflow((*made.get<Dataflow>())->spec); };
+    // A run ends with its last job; the application went on.
+    job.recordedMakespan = 0;
+    for (const DataflowAction& action : (*flow)->actions)
+        if (action.recorded) job.recordedMakespan = std::max(*job.recordedMakespan, action.recorded->lastTask);
+    return job;
+}
+
 // Beyond this many dependencies between two stages, or between all, a task without work stands between two stages.
-constexpr std::uint64_t kMostPairs = 1'000'000, kMostPairsInAll = 4'000'000;
+constexpr std::uint64_t kMaxSparkPairs = 1'000'000, kMaxSparkPairsInAll = 4'000'000;
 
 constexpr Text kUnfinishedSparkLog("the log stops before the application ended; its last event counts as the end");
 
@@ -85,7 +100,13 @@ void SparkJudge::addDataflow() {
         draft_.ignoreKey("spark.task.resource.gpu.amount");
         warnings.push_back(Message("the tasks ask for GPUs, which are not modelled: only cores limit how many run at once"));
     }
-    if (!dataflow.datasets.empty()) draft_.setDataflow(std::make_shared<const DataflowSpec>(std::move(dataflow)), std::move(warnings));
+    if (dataflow.datasets.empty()) return;
+    if (dataflow.recorded && dataflow.recorded->cluster) draft_.setExecutors(dataflow.recorded->cluster->executors, dataflow.recorded->cluster->cores);
+    Message withoutSystem;
+    if (dataflow.actions.size() > 1)
+        withoutSystem = Text("the jobs of this log keep their recorded submission times; to predict another cluster, use the system "
+                             "'spark', under which each job follows the earlier ones");
+    draft_.setJob([spec = std::make_shared<const DataflowSpec>(std::move(dataflow)), warnings] { return jobOfSparkLog(*spec, warnings); }, std::move(withoutSystem));
 }
 
 // Of several attempts at a task the first that succeeded is the task; one that never succeeded counts with its last attempt.
@@ -172,7 +193,7 @@ void SparkJudge::connect(std::uint64_t fromStage, std::uint64_t toStage) {
     const std::string pair = "stage" + std::to_string(fromStage) + " -> stage" + std::to_string(toStage);
     const std::uint64_t pairs = std::uint64_t{from.count} * to.count;
     pairs_ += pairs;
-    if (pairs > kMostPairs || pairs_ > kMostPairsInAll) {
+    if (pairs > kMaxSparkPairs || pairs_ > kMaxSparkPairsInAll) {
         barriers_.add(pair);
         DraftTask barrier;
         barrier.name = pair;
@@ -278,6 +299,6 @@ Status importSpark(TextWindow& text, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kSparkImporter{.name = "Spark event log", .recognises = looksLikeSpark, .stream = importSpark};
+const WorkloadImporter kSparkImporter{.name = "Spark event log", .recognises = looksLikeSpark, .parse = byDraft<importSpark>, .streams = true, .namesWorkers = true, .outgrowsPlatforms = true};
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-// What a Spark event log says, gathered from its lines; times are milliseconds of an epoch. Inside core/import only.
+// What a Spark event log says, gathered from its lines; times are milliseconds of an epoch.
 #pragma once
 
 #include <cstdint>
@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/import/case_tally.h"
-#include "core/import/table/text_table.h"
+#include "core/features/jobs/import/case_tally.h"
+#include "core/features/jobs/import/table/text_table.h"
 #include "core/io/text/text_window.h"
 
 namespace loom {

@@ -1,4 +1,4 @@
-// What ran in a Spark log, in the terms in which it is replayed. Times are ms of the log's clock. Inside core/import only.
+// What ran in a Spark log, in the terms in which it is replayed. Times are ms of the log's clock.
 #pragma once
 
 #include <cstdint>

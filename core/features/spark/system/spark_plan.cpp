@@ -8,7 +8,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/unused_params.h"
+#include "core/features/dataflow/model/dataflow.h"
 #include "core/features/dataflow/model/stage_graph.h"
+#include "core/features/spark/import/rolled_log.h"
 #include "core/workloads/system_job.h"
 #include "core/import/importer.h"
 #include "core/model/graph/graph_builder.h"
@@ -194,7 +196,7 @@ void warnOfUnusedSparkSettings(const Params& params, SparkPlan& plan) {
 }
 
 Result<std::shared_ptr<SystemPlan>> planSpark(const SystemInput& input) {
-    Result<std::shared_ptr<const Dataflow>> flow = input.job.dataflow.get();
+    Result<std::shared_ptr<const Dataflow>> flow = input.job.get<Dataflow>();
     if (!flow) return flow.error();
     Result<SparkSettings> settings = sparkSettings(input.params, (*flow)->spec, input.platform);
     if (!settings) return settings.error();
@@ -272,7 +274,7 @@ System sparkSystem() {
     return {.entry = sparkEntry(),
             .words = sparkTexts(),
             .plan = planSpark,
-            .accepts = {JobFormKind::dataflow},
+            .accepts = {&Dataflow::kForm},
             .remedies = {{kShorterTimeout, {{"timeout", "10s"}}},
                          {Text("Use speculative execution for slow tasks"), {{"speculation", "true"}}},
                          {kMoreAttempts, {{"maxFailures", "12"}}},

@@ -8,6 +8,7 @@
 #include "core/base/portable.h"
 #include "core/base/rng.h"
 #include "core/base/unused_params.h"
+#include "core/features/training/model/training_job.h"
 #include "core/workloads/system_job.h"
 #include "core/features/training/learning/learner.h"
 #include "core/features/training/model/transformer.h"
@@ -144,7 +145,7 @@ void warnOfUnusedWorkerParams(const Params& params, const DataParallelSettings& 
 
 Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSettings>& settings, const SystemInput& input) {
     if (!settings) return settings.error();
-    const JobForm<TrainingJob>::Made job = input.job.training.get();
+    const JobForm<TrainingJob>::Made job = input.job.get<TrainingJob>();
     if (!job) return job.error();
     auto plan = std::make_shared<DataParallelPlan>();
     plan->job = *job;
@@ -286,7 +287,7 @@ System ddpSystem() {
     return {.entry = ddpEntry(),
             .words = dataParallelTexts(),
             .plan = [](const SystemInput& input) { return planDataParallel(ddpSettings(input.params), input); },
-            .accepts = {JobFormKind::training},
+            .accepts = {&TrainingJob::kForm},
             .family = SystemFamily::training,
             .remedies = gangRemedies({{Text("Continue with the remaining workers"), {{"minWorkers", "1"}}}})};
 }
@@ -295,7 +296,7 @@ System parameterServerSystem() {
     return {.entry = parameterServerEntry(),
             .words = dataParallelTexts(),
             .plan = [](const SystemInput& input) { return planDataParallel(parameterServerSettings(input.params), input); },
-            .accepts = {JobFormKind::training},
+            .accepts = {&TrainingJob::kForm},
             .family = SystemFamily::training,
             .remedies = gangRemedies({{Text("Let no worker wait for another"), {{"consistency", "async"}}}}),
             .variedParameter = "consistency",

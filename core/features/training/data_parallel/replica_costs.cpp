@@ -4,6 +4,7 @@
 
 #include "core/features/training/model/gpu_memory.h"
 #include "core/features/training/model/step_model.h"
+#include "core/features/training/model/timed_model.h"
 #include "core/systems/stated_times.h"
 
 namespace loom {

@@ -10,6 +10,8 @@
 #include "core/base/portable.h"
 #include "core/base/rng.h"
 #include "core/features/training/learning/models.h"
+#include "core/features/training/model/timed_model.h"
+#include "core/features/training/model/training_job.h"
 #include "core/model/cost/places.h"
 #include "core/systems/stated_times.h"
 
@@ -181,7 +183,7 @@ RegistryEntry federatedEntry() {
 }
 
 Result<FederatedJob> makeFederatedJob(const SystemInput& input, SystemPlan& plan) {
-    const JobForm<TrainingJob>::Made made = input.job.training.get();
+    const JobForm<TrainingJob>::Made made = input.job.get<TrainingJob>();
     if (!made) return made.error();
     const TrainingJob& training = **made;
     const auto* model = std::get_if<TimedModel>(&training.model);

@@ -5,9 +5,12 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/features/storage/storage.h"
+#include "core/features/training/model/training_job.h"
 #include "core/io/archive/run_schema.h"
 #include "core/io/report/number_formats.h"
 #include "core/model/graph/graph_builder.h"
+#include "core/scenario/scenario.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -138,6 +141,14 @@ Result<std::shared_ptr<SystemPlan>> planFederated(const SystemInput& input) {
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 
+Status checkFederatedRun(Scenario& scenario) {
+    const ScenarioFile& file = scenario.file;
+    if (file.of<Storage>() != Storage())
+        scenario.warnings.push_back(
+            Message("the system %1 keeps its data on the nodes, and does not use 'storage'", {file.system->name}));
+    return Done{};
+}
+
 }  // namespace
 
 const FederatedPlan::Baselines& FederatedPlan::baselines() const {
@@ -263,7 +274,7 @@ System federatedSystem() {
     return {.entry = federatedEntry(),
             .words = std::move(texts),
             .plan = planFederated,
-            .accepts = {JobFormKind::training},
+            .accepts = {&TrainingJob::kForm},
             .family = SystemFamily::federated,
             .remedies = {{Text("Invite every site, and average however few updates arrive"),
                           {{"participation", "1"}, {"minSites", "1"}}}},
@@ -271,7 +282,8 @@ System federatedSystem() {
             .variedValues = {"fedavg", "pooled"},
             .variesByDefault = true,
             .pinsTasks = true,
-            .savedFormat = kWithSites};
+            .savedFormat = kWithSites,
+            .checkScenario = checkFederatedRun};
 }
 
 }  // namespace loom

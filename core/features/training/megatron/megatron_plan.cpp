@@ -10,6 +10,7 @@
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
 #include "core/base/unused_params.h"
+#include "core/features/training/model/timed_model.h"
 #include "core/workloads/system_job.h"
 #include "core/features/training/model/gpu_memory.h"
 #include "core/features/training/model/group_times.h"
@@ -211,7 +212,7 @@ void warnOfMegatronPlan(const TrainingJob& job, const Params& params, std::size_
 }
 
 Result<std::shared_ptr<SystemPlan>> planMegatron(const SystemInput& input) {
-    const JobForm<TrainingJob>::Made job = input.job.training.get();
+    const JobForm<TrainingJob>::Made job = input.job.get<TrainingJob>();
     if (!job) return job.error();
     const Params& params = input.params;
     const Result<GangSettings> gang = gangSettings("megatron", params, kMegatronDefaults, megatronStateOf(**job));
@@ -261,7 +262,7 @@ System megatronSystem() {
     return {.entry = megatronEntry(),
             .words = megatronTexts(),
             .plan = planMegatron,
-            .accepts = {JobFormKind::training},
+            .accepts = {&TrainingJob::kForm},
             .family = SystemFamily::training,
             .remedies = gangRemedies(),
             .runsOnlyOwnJobs = true,

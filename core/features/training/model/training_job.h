@@ -6,6 +6,8 @@
 #include <string>
 #include <variant>
 
+#include "core/workloads/job_form_kind.h"
+
 namespace loom {
 
 // A model whose times follow from its shape and the GPU.
@@ -63,6 +65,8 @@ struct Learning {
 
 // Immutable.
 struct TrainingJob {
+    static constexpr JobFormKind kForm{Text("a training job"), Text("'transformer' or 'training'")};
+
     std::string name;  // the model's name
     std::variant<Transformer, TimedModel> model;
     // Samples or sequences per step over all workers; if unset, it grows with the workers.

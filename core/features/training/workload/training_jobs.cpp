@@ -7,7 +7,9 @@
 #include "core/base/typed_text.h"
 #include "core/features/training/learning/learner.h"
 #include "core/features/training/model/training_cluster.h"
+#include "core/features/training/model/training_job.h"
 #include "core/features/training/model/transformer.h"
+#include "core/features/training/workload/training_jobs.h"
 #include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
 #include "core/features/training/workload/model_config.h"
@@ -141,7 +143,7 @@ Result<SystemJob> buildTransformerJob(const std::string& /*name*/, const Params&
     if (*tokens && params.has("steps")) return failure("give either 'steps' or 'tokens'");
     job.tokens = *tokens;
     if (!job.tokens) job.steps = params.has("steps") ? static_cast<std::uint64_t>(params.integer("steps")) : 10;
-    SystemJob made = jobOfTraining(std::make_shared<const TrainingJob>(std::move(job)));
+    SystemJob made = jobOfForm(std::make_shared<const TrainingJob>(std::move(job)));
     made.warnings = std::move(warnings);
     return made;
 }
@@ -246,7 +248,7 @@ Result<SystemJob> buildTimedTrainingJob(const std::string& /*name*/, const Param
     }
     if (params.has("batch")) job.batch = static_cast<std::uint32_t>(params.integer("batch"));
     job.steps = params.has("steps") ? static_cast<std::uint64_t>(params.integer("steps")) : job.learning ? 200 : 20;
-    return jobOfTraining(std::make_shared<const TrainingJob>(std::move(job)));
+    return jobOfForm(std::make_shared<const TrainingJob>(std::move(job)));
 }
 
 RegistryEntry timedTrainingEntry() {
@@ -281,7 +283,7 @@ RegistryEntry timedTrainingEntry() {
 
 std::vector<Generator> trainingGenerators() {
     const auto fit = [](const SystemJob& job, const Spec& system) -> std::optional<Spec> {
-        return clusterForTraining(**job.training.get(), system);
+        return clusterForTraining(**job.get<TrainingJob>(), system);
     };
     return {{.entry = transformerEntry(),
              .buildJob = buildTransformerJob,

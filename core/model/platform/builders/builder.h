@@ -23,16 +23,6 @@ const PlatformBuilder* findPlatformBuilder(const std::string& name);
 PlatformBuilder starBuilder();
 PlatformBuilder twoTierBuilder();
 PlatformBuilder fullBuilder();
-PlatformBuilder clusterBuilder();
-PlatformBuilder leafSpineBuilder();
-PlatformBuilder fatTreeBuilder();
-PlatformBuilder torusBuilder();
-PlatformBuilder dragonflyBuilder();
-PlatformBuilder dumbbellBuilder();
-PlatformBuilder wanBuilder();
-PlatformBuilder edgeBuilder();
 PlatformBuilder gpuClusterBuilder();
-PlatformBuilder crowdBuilder();
-PlatformBuilder quantumBuilder();
 
 }  // namespace loom

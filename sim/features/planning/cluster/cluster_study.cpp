@@ -14,7 +14,6 @@
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
-#include "sim/extension/sim_feature.h"
 #include "sim/features/planning/calibrate/past_jobs.h"
 #include "sim/features/planning/log_subject.h"
 #include "sim/features/planning/plan_evidence.h"
@@ -52,7 +51,7 @@ Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, 
     for (const std::string& path : all) {
         const Result<ImportedWorkload> log = importWorkload(path);
         if (!log) return log.error();
-        const std::optional<LoggedExecutors> logged = firstAnswer(simFeatures(), &SimFeature::executorsOfLog, *log);
+        const std::optional<LoggedExecutors>& logged = log->executors;
         const double recorded = log->recordedMakespan().value_or(0);
         if (!logged || !(recorded > 0))
             return Error{path, {}, Message("is not a Spark log of a whole application with its executors")};

@@ -6,7 +6,7 @@
 #include "core/features/storage/storage_layout.h"
 #include "core/results/bill/bill.h"
 #include "core/results/trace/metrics/link_use.h"
-#include "core/systems/system_series.h"
+#include "core/features/formats/system_series.h"
 #include "sim/world/flow/network_snapshot.h"
 #include "sim/world/flow/rate_series.h"
 #include "tests/sim/features/systems/bench_sort.h"
@@ -130,7 +130,7 @@ TEST(JobFiles, WithAStoreTheyAreItsFiles) {
     const RunPtr run = BenchSort{8, {1, 1}, 1e8, 5, Shuffle::kMaxExactPairs, 1, true}.run(
         benchRacks(2, 2, ",disk=100MBps") + R"(, "storage": {"use": "hdfs", "outputs": "final"})");
     ASSERT_EQ(run->outcome, Outcome::finished) << run->failure;
-    const SystemSeries series = systemSeries(*run->scenario->system, *run->trace, 50, run->scenario->part<StorageLayout>().get());
+    const SystemSeries series = systemSeries(*run->scenario->system, *run->trace, 50, run->scenario.get());
     for (const FlowPurpose purpose : {FlowPurpose::input, FlowPurpose::shuffle, FlowPurpose::output})
         EXPECT_NEAR(sumOfSteps(series, series.rates[static_cast<std::size_t>(purpose)]), 8e8, 1);
     EXPECT_TRUE(series.rates[static_cast<std::size_t>(FlowPurpose::replica)].empty());  // those are the store's blocks

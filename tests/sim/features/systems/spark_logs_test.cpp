@@ -44,7 +44,7 @@ RunPtr replayedLog(const std::string& path, std::vector<Setting> settings = {}) 
 
 // s by the name of the job, from the trace alone.
 std::map<std::string, double> replayedSpans(const Run& run) {
-    const Dataflow& flow = **run.scenario->job->dataflow.get();
+    const Dataflow& flow = **run.scenario->job->get<Dataflow>();
     const SystemTotals totals = systemTotals(*run.scenario->system, *run.trace);
     std::map<std::string, std::pair<Time, Time>> times;
     for (std::size_t s = 0; s < flow.stages.size(); ++s) {
@@ -232,7 +232,7 @@ TEST(SparkLogs, AResubmittedTaskRanOnce) {
     const test::ScratchFolder folder;
     const std::string log =
         loggedExecutor("0", 1) + loggedJob(0, 10) + loggedEnd(0, 0, 10, 110, "0") + loggedEnd(0, 0, 10, 110, "0", "Resubmitted");
-    EXPECT_EQ((*replayedLog(folder.write("log", log).string())->scenario->job->dataflow.get())->tasks, 1U);
+    EXPECT_EQ((*replayedLog(folder.write("log", log).string())->scenario->job->get<Dataflow>())->tasks, 1U);
 }
 
 TEST(SparkLogs, RealOnesAreReplayedWithinATenth) {
@@ -240,7 +240,7 @@ TEST(SparkLogs, RealOnesAreReplayedWithinATenth) {
     for (const char* name : {"rp_sql_eventlog.zstd", "udf_func_eventlog"}) {
         const RunPtr run = replayedLog((test::sharedFolder() / "data/spark" / name).string());
         const std::map<std::string, double> spans = replayedSpans(*run);
-        for (const DataflowAction& job : (*run->scenario->job->dataflow.get())->actions) {
+        for (const DataflowAction& job : (*run->scenario->job->get<Dataflow>())->actions) {
             const double recorded = job.recorded->lastTask - job.recorded->firstTask;
             EXPECT_NEAR(spans.at(job.name), recorded, recorded / 10) << name << ", " << job.name;
         }

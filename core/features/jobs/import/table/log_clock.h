@@ -1,4 +1,4 @@
-// Points in time as logs and spreadsheets write them. Inside core/import only.
+// Points in time as logs and spreadsheets write them.
 #pragma once
 
 #include <optional>

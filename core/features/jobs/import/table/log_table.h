@@ -1,4 +1,4 @@
-// The rows of a log that is a table under a heading, with its cells as numbers and moments. Inside core/import only.
+// The rows of a log that is a table under a heading, with its cells as numbers and moments.
 #pragma once
 
 #include <optional>
@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "core/base/message.h"
-#include "core/import/table/log_clock.h"
-#include "core/import/table/sheet_numbers.h"
-#include "core/import/table/sheet_rows.h"
-#include "core/import/workload_draft.h"
+#include "core/features/jobs/import/table/log_clock.h"
+#include "core/features/jobs/import/table/sheet_numbers.h"
+#include "core/features/jobs/import/table/sheet_rows.h"
+#include "core/features/jobs/import/workload_draft.h"
 #include "core/io/fields/function_ref.h"
 
 namespace loom {

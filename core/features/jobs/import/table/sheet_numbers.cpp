@@ -1,11 +1,11 @@
-#include "core/import/table/sheet_numbers.h"
+#include "core/features/jobs/import/table/sheet_numbers.h"
 
 #include <algorithm>
 
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/column_matcher.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

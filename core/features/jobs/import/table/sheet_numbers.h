@@ -1,4 +1,4 @@
-// Quantities in the cells of one table, whose decimal mark is told from all of them. Inside core/import only.
+// Quantities in the cells of one table, whose decimal mark is told from all of them.
 #pragma once
 
 #include <optional>

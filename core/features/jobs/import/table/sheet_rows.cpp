@@ -1,4 +1,4 @@
-#include "core/import/table/sheet_rows.h"
+#include "core/features/jobs/import/table/sheet_rows.h"
 
 #include <algorithm>
 

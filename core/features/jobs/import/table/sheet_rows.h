@@ -1,4 +1,4 @@
-// The rows of delimited text as spreadsheets save it (RFC 4180: a quoted cell may span lines). Inside core/import only.
+// The rows of delimited text as spreadsheets save it (RFC 4180: a quoted cell may span lines).
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Each distinct text once, under a number. Inside core/import only.
+// Each distinct text once, under a number.
 #pragma once
 
 #include <cstdint>

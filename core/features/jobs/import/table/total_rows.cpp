@@ -1,4 +1,4 @@
-#include "core/import/table/total_rows.h"
+#include "core/features/jobs/import/table/total_rows.h"
 
 #include <algorithm>
 #include <array>

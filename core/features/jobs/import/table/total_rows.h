@@ -1,4 +1,4 @@
-// Tells the totals and subtotals of a table from its tasks. Inside core/import only.
+// Tells the totals and subtotals of a table from its tasks.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,4 @@
-#include "core/import/table/zip_archive.h"
+#include "core/features/jobs/import/table/zip_archive.h"
 
 #include <mutex>
 

@@ -1,4 +1,4 @@
-// Reads the members of a zip archive in memory, with libzip. Inside core/import only.
+// Reads the members of a zip archive in memory, with libzip.
 #pragma once
 
 #include <cstdint>

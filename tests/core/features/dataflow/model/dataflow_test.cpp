@@ -35,7 +35,7 @@ Result<FlowPtr> flowOrError(const std::string& text) {
     } else {
         job = buildJob(*parseSpec(text), {});
     }
-    return job ? job->dataflow.get() : job.error();
+    return job ? job->get<Dataflow>() : job.error();
 }
 
 FlowPtr flowOf(const std::string& text) {
@@ -178,7 +178,7 @@ TEST(Dataflow, ATerabyteSortHasFewEdgesAndNoExplicitGraph) {
 
 TEST(Dataflow, MapReduceIsTheSameInBothForms) {
     const SystemJob job = *buildJob(*parseSpec("map-reduce[skew=1,combiner=0.5,selectivity=2]"), {});
-    const TaskGraph &direct = **job.tasks.get(), derived = *explicitGraph(**job.dataflow.get());
+    const TaskGraph &direct = **job.tasks.get(), derived = *explicitGraph(**job.get<Dataflow>());
     ASSERT_EQ(derived.edgeCount(), direct.edgeCount());
     for (std::size_t t = 0; t < direct.taskCount(); ++t) EXPECT_NEAR(derived.work(TaskId(t)), direct.work(TaskId(t)), 1e-3);
     for (std::size_t e = 0; e < direct.edgeCount(); ++e)

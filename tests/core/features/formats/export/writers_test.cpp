@@ -7,14 +7,14 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "core/files/export/export_losses.h"
+#include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/formats/export/export_losses.h"
 #include "core/files/export/exporter.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/import/formats.h"
 #include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/model/platform/topologies.h"
-#include "core/io/text/xml_tree.h"
+#include "core/features/jobs/import/xml_tree.h"
 
 namespace loom {
 namespace {

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "core/features/ranks/model/loop_folder.h"
+#include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/model/rank_summary.h"
 #include "core/workloads/registry.h"
 #include "tests/core/features/ranks/model/rank_lines.h"
@@ -32,7 +33,7 @@ std::vector<RankOperation> unrolledRank(const std::vector<RankOperation>& operat
 }
 
 std::shared_ptr<const RankPrograms> generatedRanks(const std::string& text, std::uint32_t ranks) {
-    return *(*buildJob(*parseSpec(text), {})->ranks.get())->programs(ranks);
+    return *(*buildJob(*parseSpec(text), {})->get<RankJob>())->programs(ranks);
 }
 
 RC_GTEST_PROP(LoopFolder, UnrolledIsWhatWentIn, ()) {

@@ -10,13 +10,14 @@
 #include <sstream>
 #include <tuple>
 
-#include "core/features/training/model/goodput.h"
+#include "core/features/ranks/gang/goodput.h"
 #include "core/features/training/model/gpu_memory.h"
 #include "core/features/training/model/group_times.h"
 #include "core/features/training/model/roofline.h"
 #include "core/features/training/model/split_search.h"
 #include "core/features/training/model/step_model.h"
 #include "core/features/training/model/training_cluster.h"
+#include "core/features/training/model/training_job.h"
 #include "core/workloads/registry.h"
 #include "sim/features/training/plan/published_errors.h"
 #include "tests/support/paths.h"
@@ -28,7 +29,7 @@ namespace {
 Result<TrainingJob> trainingJobOf(const std::string& text) {
     const Result<SystemJob> job = buildJob(*parseSpec(text), {});
     if (!job) return job.error();
-    return **job->training.get();
+    return **job->get<TrainingJob>();
 }
 
 GpuCluster clusterWith(const std::string& arguments) { return *gpuClusterOf(*parseSpec("gpu-cluster[" + arguments + "]")); }
