@@ -82,6 +82,7 @@ function(loom_shareable target)
 endfunction()
 
 include(resources/cmake/unity.cmake)
+include(resources/cmake/features.cmake)
 if(LOOM_LARGE_UNITS)
   target_compile_options(loom_options INTERFACE -Wno-shadow)  # a local name may hide a constant of another folder's file
 endif()

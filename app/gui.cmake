@@ -1,9 +1,6 @@
 # The desktop face. Everything but main.cpp is a library, so that the tests can click it.
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets PrintSupport Svg Concurrent Test LinguistTools)
 find_package(QCustomPlotQt6 CONFIG REQUIRED)
-file(GLOB_RECURSE LOOM_GUI_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-file(GLOB_RECURSE others ${CMAKE_CURRENT_SOURCE_DIR}/cli/* ${CMAKE_CURRENT_SOURCE_DIR}/course/* ${CMAKE_CURRENT_SOURCE_DIR}/python/*)
-list(REMOVE_ITEM LOOM_GUI_SOURCES ${others} ${CMAKE_CURRENT_SOURCE_DIR}/window/entry_point.cpp)
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
 # loom_moc(TARGET SOURCE OUTPUT [OPTION...]): runs moc without include paths. AUTOMOC has it read Qt's headers for each file, which
@@ -13,18 +10,6 @@ function(loom_moc target source output)
   target_sources(${target} PRIVATE ${output})
 endfunction()
 
-add_library(loom_gui STATIC ${LOOM_GUI_SOURCES})
-set(headers ${LOOM_GUI_SOURCES})
-list(FILTER headers INCLUDE REGEX "\\.h$")
-foreach(header ${headers})
-  file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${header})
-  string(MAKE_C_IDENTIFIER ${path} name)
-  loom_moc(loom_gui ${header} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc -f ${path})
-  string(APPEND meta_objects "#include \"${name}.moc\"\n")
-endforeach()
-file(CONFIGURE OUTPUT meta_objects.cpp CONTENT "${meta_objects}" @ONLY)
-target_link_libraries(loom_gui PUBLIC loom_course loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6)
-target_sources(loom_gui PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
 list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
 if(LOOM_LESS_OPTIMISED AND LOOM_LARGE_UNITS)
   # This saves 6 % of these units' compile time. An exception that reaches the window's code ends the program in any case.
@@ -35,29 +20,50 @@ option(LOOM_GUI_ASSERTIONS "Keep the assertions in the window's large cold units
 if(LOOM_GUI_ASSERTIONS AND LOOM_LARGE_UNITS)
   list(APPEND LOOM_COLD_LEVEL -UNDEBUG)
 endif()
-loom_unite(loom_gui)
-if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
-  loom_precompile_headers(loom_gui <QtWidgets> <app/session/studio/studio.h>)
-endif()
-loom_link_hot_first(loom_gui INTERFACE loom_gui)
-set_target_properties(loom_gui PROPERTIES OPTIMIZE_DEPENDENCIES ON)  # moc, and so its units, need not wait for the engine
+loom_add_library(loom_gui Feature ${LOOM_APP_SOURCES})
+foreach(target loom_gui_shared loom_gui)
+  get_target_property(headers ${target} SOURCES)
+  list(FILTER headers INCLUDE REGEX "\\.h$")
+  set(meta_objects "")
+  foreach(header ${headers})
+    file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${header})
+    string(MAKE_C_IDENTIFIER ${path} name)
+    loom_moc(${target} ${header} ${CMAKE_CURRENT_BINARY_DIR}/${name}.moc -f ${path})
+    string(APPEND meta_objects "#include \"${name}.moc\"\n")
+  endforeach()
+  set(source ${CMAKE_CURRENT_BINARY_DIR}/${target}_meta_objects.cpp)
+  file(CONFIGURE OUTPUT ${source} CONTENT "${meta_objects}" @ONLY)
+  target_sources(${target} PRIVATE ${source})
+  set_source_files_properties(${source} PROPERTIES COMPILE_OPTIONS "${LOOM_COLD_LEVEL}")
+  target_link_libraries(${target} PUBLIC loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6
+                        INTERFACE $<TARGET_OBJECTS:loom_gui_resources>)
+  if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
+    loom_precompile_headers(${target} <QtWidgets> <app/session/studio/studio.h>)
+  endif()
+endforeach()
+target_link_libraries(loom_gui INTERFACE loom_course)
+loom_link_hot_first(loom_gui INTERFACE loom_gui_shared loom_gui)
 
-qt_add_resources(loom_gui loom_icons PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${LOOM_RESOURCE_FILES})
+add_library(loom_gui_resources OBJECT)
+target_link_libraries(loom_gui_resources PRIVATE Qt6::Core)
+qt_add_resources(loom_gui_resources loom_icons PREFIX "/" BASE ${PROJECT_SOURCE_DIR}/resources FILES ${LOOM_RESOURCE_FILES})
 # The first window is never empty, not even where only the program was copied to; scripts are what new ones start from.
 file(GLOB LOOM_EXAMPLE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/examples/*/scenario.json
      ${PROJECT_SOURCE_DIR}/examples/gallery/*/scenario.json
      ${PROJECT_SOURCE_DIR}/examples/*/*.lua
      ${PROJECT_SOURCE_DIR}/examples/*/README*.md)
 if(LOOM_EXAMPLE_FILES)
-  qt_add_resources(loom_gui loom_examples PREFIX "/" BASE ${PROJECT_SOURCE_DIR} FILES ${LOOM_EXAMPLE_FILES})
+  qt_add_resources(loom_gui_resources loom_examples PREFIX "/" BASE ${PROJECT_SOURCE_DIR} FILES ${LOOM_EXAMPLE_FILES})
 endif()
 # English has a file for its plural forms only. `ninja update_translations` reads the sources again.
 set(LOOM_TRANSLATIONS ${PROJECT_SOURCE_DIR}/resources/translations/clusterloom_zh_CN.ts
                       ${PROJECT_SOURCE_DIR}/resources/translations/clusterloom_en.ts)
-qt_add_lupdate(loom_gui TS_FILES ${LOOM_TRANSLATIONS})
-qt_add_lrelease(loom_gui TS_FILES ${LOOM_TRANSLATIONS}
+qt_add_lupdate(loom_gui TS_FILES ${LOOM_TRANSLATIONS} SOURCES ${LOOM_APP_SOURCES})
+qt_add_lrelease(loom_gui_resources TS_FILES ${LOOM_TRANSLATIONS}
                 QM_FILES_OUTPUT_VARIABLE LOOM_QM_FILES)
-qt_add_resources(loom_gui loom_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${LOOM_QM_FILES})
+qt_add_resources(loom_gui_resources loom_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${LOOM_QM_FILES})
 
 add_executable(clusterloom-gui ${CMAKE_CURRENT_SOURCE_DIR}/window/entry_point.cpp)
 target_link_libraries(clusterloom-gui PRIVATE loom_gui loom_version)
+add_executable(clusterloom-gui-minimal ${CMAKE_CURRENT_SOURCE_DIR}/window/entry_point.cpp)
+target_link_libraries(clusterloom-gui-minimal PRIVATE loom_gui_shared loom_minimal)

@@ -1,33 +1,26 @@
 # What makes time pass: the loop, the simulated world, flows, faults, the coordinator. No Qt.
 file(GLOB_RECURSE LOOM_SIM_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-file(GLOB LOOM_REAL_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/real/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/real/*/*.cpp)
-file(GLOB_RECURSE LOOM_SIM_API_SOURCES CONFIGURE_DEPENDS api/*.cpp study/*.cpp plan/*_study.cpp plan/*_report.cpp
-     plan/plan_data.cpp plan/plan_input.cpp plan/plan_request.cpp)
-list(REMOVE_ITEM LOOM_SIM_SOURCES ${LOOM_REAL_SOURCES} ${LOOM_SIM_API_SOURCES})
+loom_take(LOOM_REAL_SOURCES LOOM_SIM_SOURCES /real/)
 find_package(Threads REQUIRED)
 find_package(Lua 5.4 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
-# As in core, the window does not wait for the public library's functions, nor for the studies behind them.
-add_library(loom_sim_objects OBJECT ${LOOM_SIM_SOURCES})
-add_library(loom_sim STATIC ${LOOM_SIM_API_SOURCES} $<TARGET_OBJECTS:loom_sim_objects>)
+loom_add_library(loom_sim SimFeature ${LOOM_SIM_SOURCES})
 add_library(clusterloom::sim ALIAS loom_sim)
 set_target_properties(loom_sim PROPERTIES EXPORT_NAME sim OUTPUT_NAME clusterloom_sim)
 target_link_libraries(loom_sim PUBLIC loom_core)
-foreach(target loom_sim_objects loom_sim)
+foreach(target loom_sim_shared loom_sim)
   target_include_directories(${target} SYSTEM PRIVATE ${LUA_INCLUDE_DIR})
-  target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:loom_options> Threads::Threads ${CMAKE_DL_LIBS}
+  target_link_libraries(${target} PRIVATE Threads::Threads ${CMAKE_DL_LIBS}
                         $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>
                         "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
   loom_precompile(${target})
-  loom_unite(${target})
 endforeach()
 if(NOT LOOM_PROGRAMS)
   return()
 endif()
 
-# Real kernels on real threads are for our programs alone: they need OpenCV, and they replace operator new. This archive also
-# holds the objects of core and sim.
+# Real kernels on real threads are for our programs alone: they need OpenCV, and they replace operator new.
 # Debian's libopencv-dnn-dev has neither a CMake config nor a pkg-config file.
 find_path(LOOM_OPENCV_INCLUDE opencv2/dnn.hpp PATH_SUFFIXES opencv4 REQUIRED)
 find_library(LOOM_OPENCV_CORE opencv_core REQUIRED)
@@ -37,13 +30,17 @@ find_path(LOOM_XNNPACK_INCLUDE xnnpack.h REQUIRED)
 find_library(LOOM_XNNPACK XNNPACK REQUIRED)
 find_path(LOOM_STB_INCLUDE stb_image.h PATH_SUFFIXES stb REQUIRED)
 
-add_library(loom_real STATIC ${LOOM_REAL_SOURCES})
-target_include_directories(loom_real SYSTEM PRIVATE ${LOOM_OPENCV_INCLUDE} ${LOOM_XNNPACK_INCLUDE} ${LOOM_STB_INCLUDE})
-target_link_libraries(loom_real PRIVATE loom_sim_objects loom_core_objects loom_options Threads::Threads
-                      ${LOOM_OPENCV_DNN} ${LOOM_OPENCV_IMGPROC} ${LOOM_OPENCV_CORE} ${LOOM_XNNPACK})
-loom_precompile(loom_real)
-loom_unite(loom_real "/(aligned_new|embedded)\\.cpp$")  # one replaces operator new, one has definitions of its own
-loom_link_hot_first(loom_real INTERFACE loom_sim_objects loom_core_objects)
+loom_take(apart LOOM_REAL_SOURCES "/(aligned_new|embedded)\\.cpp$")  # one replaces operator new, one has definitions of its own
+loom_add_library(loom_real RealFeature ${LOOM_REAL_SOURCES})
+target_sources(loom_real_shared PRIVATE ${apart})
+set_source_files_properties(${apart} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+target_link_libraries(loom_real PUBLIC loom_sim)
+foreach(target loom_real_shared loom_real)
+  target_include_directories(${target} SYSTEM PRIVATE ${LOOM_OPENCV_INCLUDE} ${LOOM_XNNPACK_INCLUDE} ${LOOM_STB_INCLUDE})
+  target_link_libraries(${target} PRIVATE Threads::Threads ${LOOM_OPENCV_DNN} ${LOOM_OPENCV_IMGPROC} ${LOOM_OPENCV_CORE} ${LOOM_XNNPACK})
+  loom_precompile(${target})
+endforeach()
+loom_link_hot_first(loom_real INTERFACE loom_sim_shared loom_core_shared loom_sim loom_core)
 
 # The demo's network and its labelled images live inside the program.
 set(LOOM_EMBEDDED ${PROJECT_SOURCE_DIR}/resources/kernels/digits.onnx ${PROJECT_SOURCE_DIR}/resources/kernels/digits_heldout.bin)

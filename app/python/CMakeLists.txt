@@ -52,7 +52,7 @@ if(-O3 IN_LIST LOOM_HOT_LEVEL)
 endif()
 loom_shareable(loom_python)
 loom_unite(loom_python)
-loom_link_hot_first(loom_python PRIVATE loom_sim_objects loom_core_objects loom_core)
+loom_link_hot_first(loom_python PRIVATE loom_sim_shared loom_core_shared loom_sim loom_core)
 
 # Links, so that an edit shows without a build. Those to files that are gone must go.
 file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/clusterloom clusterloom/*.py clusterloom/*.pyi

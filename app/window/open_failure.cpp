@@ -1,4 +1,4 @@
-#include "app/features/formats/open_failure.h"
+#include "app/window/open_failure.h"
 
 #include <QApplication>
 #include <QClipboard>

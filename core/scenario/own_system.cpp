@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "core/base/typed_text.h"
-#include "core/features/jobs/logs/log_importer.h"
+#include "core/import/log_importer.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/job_sources.h"

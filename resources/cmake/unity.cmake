@@ -114,21 +114,19 @@ function(loom_precompile target)
   target_precompile_headers(${target} REUSE_FROM loom_headers)
 endfunction()
 
-# loom_unite(TARGET [REGEX...]): compiles the target's files in units. Files that match a REGEX stay apart, and like generated
-# ones they get the flags of the build type.
+# loom_unite(TARGET): compiles the files that the target has now in units. Generated ones get the flags of the build type.
 function(loom_unite target)
   if(NOT LOOM_UNITY)
     return()
   endif()
   get_target_property(sources ${target} SOURCES)
-  list(JOIN ARGN "|" apart)
   foreach(source ${sources})
     if(source MATCHES "^\\$<")
       continue()
     endif()
     get_source_file_property(generated ${source} GENERATED)
     file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${source})
-    if(generated OR NOT path MATCHES "\\.cpp$" OR (apart AND path MATCHES "${apart}"))
+    if(generated OR NOT path MATCHES "\\.cpp$")
       set_source_files_properties(${source} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
       continue()
     endif()

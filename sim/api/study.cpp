@@ -7,7 +7,7 @@
 #include "sim/api/json_table.h"
 #include "sim/api/study_tables.h"
 #include "sim/api/watched_threads.h"
-#include "sim/parallel/farm/run_farm.h"
+#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/studies/study/sweep_study.h"
 #include "sim/features/studies/study/system_comparison.h"
 #include "sim/features/studies/sweep/contest_report.h"

@@ -13,7 +13,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "core/base/ranges.h"
 #include "core/systems/system.h"
 

@@ -22,7 +22,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "core/base/function.h"
 #include "core/base/money_text.h"
 

@@ -13,7 +13,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/study/study_figure.h"
+#include "app/features/studies/study_figure.h"
 #include "core/io/text/shell_text.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include <QString>
 
 #include "app/session/document/document.h"
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 #include "core/features/durability/durability_report.h"
 #include "core/features/durability/scenario_durability.h"
 

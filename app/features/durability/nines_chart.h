@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/views/study/figure_text.h"
 
 namespace loom {

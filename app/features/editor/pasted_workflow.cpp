@@ -1,4 +1,4 @@
-#include "app/session/engine/pasted_workflow.h"
+#include "app/features/editor/pasted_workflow.h"
 
 #include "app/session/engine/open_files.h"
 #include "core/import/importer.h"

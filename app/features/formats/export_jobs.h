@@ -6,7 +6,7 @@
 #include "app/models/table_text.h"
 #include "app/session/engine/exports.h"
 #include "app/features/formats/figure_inputs.h"
-#include "app/features/formats/figure_page.h"
+#include "app/views/save/figure_page.h"
 
 namespace loom {
 

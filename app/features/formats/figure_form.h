@@ -5,7 +5,7 @@
 
 #include "app/views/canvas/latest_job.h"
 #include "app/features/formats/figure_order.h"
-#include "app/features/formats/figure_page.h"
+#include "app/views/save/figure_page.h"
 
 class QCheckBox;
 class QComboBox;

@@ -4,8 +4,8 @@
 #include <QCoreApplication>
 
 #include "app/features/planning/plan_answer.h"
-#include "app/views/study/frontier_chart.h"
-#include "app/views/study/heat_map.h"
+#include "app/features/studies/frontier_chart.h"
+#include "app/features/studies/heat_map.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 
 #include "app/features/planning/plan_answer.h"
 #include "app/text/headline.h"
-#include "app/views/study/frontier_chart.h"
+#include "app/features/studies/frontier_chart.h"
 
 namespace loom {
 

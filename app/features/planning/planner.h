@@ -6,7 +6,7 @@
 
 #include <QMap>
 
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 #include "app/features/planning/plan_answer.h"
 #include "core/base/function.h"
 

@@ -1,4 +1,4 @@
-#include "app/session/study/scenario_study.h"
+#include "app/features/planning/scenario_study.h"
 
 #include <utility>
 

@@ -4,7 +4,7 @@
 #include <QMap>
 
 #include "app/session/document/document.h"
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <QFileInfo>
 
 #include "core/features/pregel/model/vertex_job.h"
-#include "core/import/graph_edges.h"
+#include "core/features/pregel/workload/graph_edges.h"
 #include "core/import/importer.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"

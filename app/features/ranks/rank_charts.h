@@ -6,7 +6,7 @@
 
 #include "app/session/engine/digest.h"
 #include "app/views/canvas/latest_job.h"
-#include "app/views/study/chart_board.h"
+#include "app/features/studies/chart_board.h"
 
 namespace loom {
 

@@ -17,7 +17,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/systems/rank_rules.h"
+#include "core/features/ranks/gang/rank_rules.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "core/systems/rank_rules.h"
+#include "core/features/ranks/gang/rank_rules.h"
 #include "core/systems/system.h"
 #include "core/systems/system_flows.h"
 

@@ -14,7 +14,7 @@
 #include "app/views/timeline/fault_marks.h"
 #include "app/views/timeline/phase_looks.h"
 #include "core/base/ranges.h"
-#include "core/systems/rank_rules.h"
+#include "core/features/ranks/gang/rank_rules.h"
 
 namespace loom {
 

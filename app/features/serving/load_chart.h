@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "app/session/engine/background_job.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
 #include "core/scenario/scenario.h"

@@ -10,7 +10,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "app/views/study/study_figure.h"
+#include "app/features/studies/study_figure.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/io/report/write_html.h"
 #include "core/model/platform/gpu_catalogue.h"

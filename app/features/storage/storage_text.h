@@ -4,7 +4,7 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "core/model/record/record.h"
 #include "core/scenario/scenario.h"
 

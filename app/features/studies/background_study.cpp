@@ -1,4 +1,4 @@
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 
 #include <utility>
 

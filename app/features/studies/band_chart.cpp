@@ -1,4 +1,4 @@
-#include "app/views/study/band_chart.h"
+#include "app/features/studies/band_chart.h"
 
 #include <algorithm>
 #include <cmath>

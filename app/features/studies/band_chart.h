@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/views/study/figure_text.h"
 #include "core/base/wall_time.h"
 

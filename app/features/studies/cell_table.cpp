@@ -1,4 +1,4 @@
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 
 #include <algorithm>
 #include <cassert>

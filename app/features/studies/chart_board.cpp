@@ -1,4 +1,4 @@
-#include "app/views/study/chart_board.h"
+#include "app/features/studies/chart_board.h"
 
 #include <algorithm>
 #include <utility>
@@ -10,7 +10,7 @@
 #include "app/text/marks.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "core/base/ranges.h"
 
 namespace loom {

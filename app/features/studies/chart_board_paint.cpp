@@ -14,7 +14,7 @@
 #include "app/text/system_text.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/task_groups.h"
-#include "app/views/study/chart_board.h"
+#include "app/features/studies/chart_board.h"
 #include "app/views/study/plot_frame.h"
 #include "core/base/stable_sort.h"
 

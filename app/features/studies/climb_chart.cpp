@@ -1,4 +1,4 @@
-#include "app/views/charts/climb_chart.h"
+#include "app/features/studies/climb_chart.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "app/views/study/frontier_chart.h"
+#include "app/features/studies/frontier_chart.h"
 
 #include <algorithm>
 #include <cmath>

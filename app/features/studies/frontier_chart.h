@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/views/study/band_chart.h"
+#include "app/features/studies/band_chart.h"
 #include "core/base/function.h"
 
 namespace loom {

@@ -1,4 +1,4 @@
-#include "app/views/study/heat_map.h"
+#include "app/features/studies/heat_map.h"
 
 #include <algorithm>
 #include <cmath>

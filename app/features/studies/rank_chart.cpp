@@ -1,4 +1,4 @@
-#include "app/views/study/rank_chart.h"
+#include "app/features/studies/rank_chart.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/views/study/figure_text.h"
 
 namespace loom {

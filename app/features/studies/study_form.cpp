@@ -9,7 +9,7 @@
 #include <QFormLayout>
 #include <QToolButton>
 
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 #include "app/views/form/field_edit.h"
 
 namespace loom {

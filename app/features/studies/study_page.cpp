@@ -13,7 +13,7 @@
 #include "app/frame/panel_bar.h"
 #include "app/frame/sentence_bar.h"
 #include "app/session/studio/studio.h"
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

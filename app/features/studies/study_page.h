@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "app/frame/page.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "core/base/function.h"
 #include "core/io/report/report.h"
 

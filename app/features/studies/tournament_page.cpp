@@ -21,7 +21,7 @@
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/save/save_dialog.h"
-#include "app/views/study/study_figure.h"
+#include "app/features/studies/study_figure.h"
 #include "core/base/ranges.h"
 #include "core/scenario/own_system.h"
 

@@ -5,8 +5,8 @@
 
 #include "app/features/studies/tournament_study.h"
 #include "app/text/headline.h"
-#include "app/views/study/heat_map.h"
-#include "app/views/study/rank_chart.h"
+#include "app/features/studies/heat_map.h"
+#include "app/features/studies/rank_chart.h"
 
 namespace loom {
 

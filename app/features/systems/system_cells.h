@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/session/engine/digest.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "core/systems/system.h"
 
 namespace loom {

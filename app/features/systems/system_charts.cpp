@@ -14,7 +14,7 @@
 #include "app/views/timeline/phase_looks.h"
 #include "core/base/ranges.h"
 #include "core/systems/system_figures.h"
-#include "core/systems/system_series.h"
+#include "core/features/formats/system_series.h"
 
 namespace loom {
 

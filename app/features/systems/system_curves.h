@@ -7,7 +7,7 @@
 
 #include "app/features/systems/system_charts.h"
 #include "app/views/canvas/latest_job.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/views/timecanvas/time_canvas.h"
 
 class QToolButton;

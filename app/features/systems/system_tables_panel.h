@@ -7,7 +7,7 @@
 #include <QWidget>
 
 #include "app/views/canvas/latest_job.h"
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 
 class QLabel;
 class QTabBar;

@@ -15,9 +15,9 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "app/views/study/band_chart.h"
-#include "app/views/study/chart_board.h"
-#include "app/views/study/study_figure.h"
+#include "app/features/studies/band_chart.h"
+#include "app/features/studies/chart_board.h"
+#include "app/features/studies/study_figure.h"
 #include "core/model/platform/gpu_catalogue.h"
 
 namespace loom {

@@ -3,7 +3,7 @@
 
 #include <memory>
 
-#include "app/session/study/scenario_study.h"
+#include "app/features/planning/scenario_study.h"
 #include "sim/features/training/plan/training_levers.h"
 #include "sim/features/training/plan/training_messages.h"
 #include "sim/features/training/plan/training_tables.h"

@@ -1,10 +1,10 @@
-#include "app/features/overview/real_run_panel.h"
+#include "app/pages/overview/real_run_panel.h"
 
 #include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 
-#include "app/features/overview/throughput_chart.h"
+#include "app/pages/overview/throughput_chart.h"
 #include "app/frame/controls.h"
 #include "app/frame/view_hooks.h"
 #include "app/session/studio/studio.h"

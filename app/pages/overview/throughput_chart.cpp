@@ -1,4 +1,4 @@
-#include "app/features/overview/throughput_chart.h"
+#include "app/pages/overview/throughput_chart.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "app/features/formats/export_widget.h"
+#include "app/views/save/export_widget.h"
 
 #include <QCoreApplication>
 #include <QPainter>

@@ -1,4 +1,4 @@
-#include "app/features/formats/figure_page.h"
+#include "app/views/save/figure_page.h"
 
 #include <algorithm>
 #include <cmath>

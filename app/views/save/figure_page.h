@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/features/formats/recording.h"
+#include "app/views/save/recording.h"
 #include "core/base/result.h"
 
 namespace loom {

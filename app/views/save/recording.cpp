@@ -1,4 +1,4 @@
-#include "app/features/formats/recording.h"
+#include "app/views/save/recording.h"
 
 #include <algorithm>
 #include <cmath>

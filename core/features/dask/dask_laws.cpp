@@ -8,7 +8,7 @@
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
 #include "core/features/schedulers/frameworks/dask_groups.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "core/features/dask/dask_plan.h"
 
 namespace loom {

@@ -13,7 +13,7 @@
 #include "core/model/cost/estimator.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/features/schedulers/frameworks/dask_groups.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "core/features/dask/dask_messages.h"
 
 namespace loom {

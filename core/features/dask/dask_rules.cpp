@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "core/features/dask/dask_messages.h"
 #include "core/features/dask/dask_plan.h"
 #include "core/features/dataflow/model/shuffle_rules.h"

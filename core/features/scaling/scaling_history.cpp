@@ -1,4 +1,4 @@
-#include "core/results/trace/scaling_history.h"
+#include "core/features/scaling/scaling_history.h"
 
 namespace loom {
 

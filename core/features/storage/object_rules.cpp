@@ -4,7 +4,7 @@
 
 #include "core/features/storage/object_event.h"
 #include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 
 namespace loom {
 

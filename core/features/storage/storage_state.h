@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/features/storage/replica_table.h"
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "core/model/record/trace.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 
 #include "core/base/file.h"
 #include "core/base/hash.h"
-#include "core/features/jobs/logs/log_importer.h"
+#include "core/import/log_importer.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/text/plain_text.h"
 #include "core/io/text/text_escape.h"

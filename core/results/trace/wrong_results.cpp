@@ -1,6 +1,6 @@
 #include "core/results/trace/wrong_results.h"
 
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 
 namespace loom {
 

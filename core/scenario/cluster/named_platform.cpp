@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/file.h"
-#include "core/features/jobs/logs/log_importer.h"
+#include "core/import/log_importer.h"
 #include "core/io/text/plain_text.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/scenario/json_document.h"

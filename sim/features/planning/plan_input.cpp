@@ -4,7 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/features/jobs/clusters/logged_cluster.h"
+#include "core/import/logged_cluster.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload/import_cache.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/parallel/farm/run_farm.h"
+#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/planning/question.h"
 
 namespace loom {

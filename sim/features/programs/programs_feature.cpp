@@ -1,7 +1,7 @@
 #include <memory>
 #include <utility>
 
-#include "core/features/programs/results/timer_log.h"
+#include "core/model/process/timer_log.h"
 #include "core/results/trace/run.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/programs/host/program_host.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

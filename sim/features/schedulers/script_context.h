@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "core/schedule/user_scheduler.h"
+#include "core/features/schedulers/user_scheduler.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/features/storage/replica_table.h"
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "sim/features/storage/file_system_agenda.h"
 #include "sim/logic/hosting/node_reach.h"
 

@@ -7,7 +7,7 @@
 #include "app/views/canvas/task_groups.h"
 #include "app/features/formats/figure_inputs.h"
 #include "app/features/formats/record_figure.h"
-#include "app/views/study/heat_map.h"
+#include "app/features/studies/heat_map.h"
 #include "core/features/crowd/model/given_answer.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"

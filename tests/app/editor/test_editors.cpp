@@ -8,7 +8,7 @@
 #include "app/features/editor/edits/read_back.h"
 #include "app/session/engine/open_files.h"
 #include "app/session/studio/studio.h"
-#include "app/views/form/spec_editor.h"
+#include "app/features/editor/build/spec_editor.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/network_models.h"
 #include "tests/app/support/qt_test.h"

@@ -6,7 +6,7 @@
 #include <QTextBrowser>
 
 #include "app/features/planning/plan_charts.h"
-#include "app/session/engine/pasted_workflow.h"
+#include "app/features/editor/pasted_workflow.h"
 #include "app/session/study/input_watch.h"
 #include "app/features/planning/planner.h"
 #include "app/views/canvas/canvas.h"

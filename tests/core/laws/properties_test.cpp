@@ -15,7 +15,7 @@
 #include "core/laws/speedup.h"
 #include "core/laws/tails.h"
 #include "core/laws/training.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "tests/support/formulas/list_bounds.h"
 #include "tests/support/formulas/textbook.h"
 

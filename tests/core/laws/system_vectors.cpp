@@ -6,7 +6,7 @@
 #include "core/laws/protocols.h"
 #include "core/features/scaling/hpa.h"
 #include "core/features/scaling/spark_allocation.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 #include "tests/core/laws/law_vectors.h"
 #include "tests/support/formulas/textbook.h"
 

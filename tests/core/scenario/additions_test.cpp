@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/files/runfile/run_file_parts.h"
-#include "core/scenario/editing/reorder.h"
+#include "core/features/studies/reorder.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"

@@ -1,5 +1,5 @@
 // Keys and parameters follow renamings by their declarations.
-#include "core/scenario/editing/name_references.h"
+#include "core/features/editor/name_references.h"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "core/base/rng.h"
-#include "core/schedule/online/bandit_policy.h"
+#include "core/features/schedulers/search/bandit_policy.h"
 #include "core/schedule/planning/priority_order.h"
 #include "core/schedule/search_budget.h"
 #include "core/schedule/search_report.h"

@@ -7,7 +7,7 @@
 
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/topologies.h"
-#include "core/schedule/planning/plan_bounds.h"
+#include "core/features/schedulers/plan_bounds.h"
 #include "tests/core/schedule/online_run.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"

@@ -9,7 +9,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "core/base/rng.h"
-#include "core/schedule/planning/plan_bounds.h"
+#include "core/features/schedulers/plan_bounds.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"
 

@@ -6,9 +6,9 @@
 #include <rapidcheck/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "core/schedule/online/bandit_policy.h"
-#include "core/schedule/planning/candidates.h"
-#include "core/schedule/planning/plan_decoder.h"
+#include "core/features/schedulers/search/bandit_policy.h"
+#include "core/features/schedulers/candidates.h"
+#include "core/features/schedulers/search/plan_decoder.h"
 #include "core/schedule/search_report.h"
 #include "tests/core/schedule/plan_checker.h"
 #include "tests/core/schedule/random_problem.h"

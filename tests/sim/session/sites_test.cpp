@@ -7,7 +7,7 @@
 #include "core/results/measures/measures.h"
 #include "core/results/sites/site_traffic.h"
 #include "core/results/trace/checker/checker.h"
-#include "core/results/trace/scaling_history.h"
+#include "core/features/scaling/scaling_history.h"
 #include "core/scenario/failures/sentences/typed_failure.h"
 #include "tests/core/results/bill/bill_support.h"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
 #include "core/features/crowd/model/label_study.h"

@@ -9,7 +9,7 @@
 #include "app/features/crowd/labels/forecast_chart.h"
 #include "app/features/crowd/labels/label_set_study.h"
 #include "app/text/headline.h"
-#include "app/views/study/heat_map.h"
+#include "app/features/studies/heat_map.h"
 
 namespace loom {
 

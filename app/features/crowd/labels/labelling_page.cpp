@@ -13,7 +13,7 @@
 #include "app/features/studies/study_form.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
-#include "app/views/study/frontier_chart.h"
+#include "app/features/studies/frontier_chart.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {

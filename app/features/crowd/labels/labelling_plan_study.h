@@ -6,7 +6,7 @@
 #include <QString>
 
 #include "app/session/document/document.h"
-#include "app/session/study/background_study.h"
+#include "app/features/studies/background_study.h"
 #include "sim/features/crowd/plan/labelling_messages.h"
 #include "sim/features/crowd/plan/labelling_plan.h"
 

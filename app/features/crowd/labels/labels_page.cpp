@@ -21,7 +21,7 @@
 #include "app/views/canvas/canvas.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/study/study_figure.h"
+#include "app/features/studies/study_figure.h"
 #include "core/features/crowd/model/label_report.h"
 #include "core/features/crowd/model/label_tables.h"
 

@@ -16,7 +16,7 @@
 #include "app/text/text.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/form/spec_editor.h"
+#include "app/features/editor/build/spec_editor.h"
 #include "app/features/editor/script/script_panel.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"

@@ -12,7 +12,7 @@
 
 #include "app/frame/controls.h"
 #include "app/features/editor/build/sentence_layout.h"
-#include "app/session/document/json_places.h"
+#include "app/features/editor/script/json_places.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"

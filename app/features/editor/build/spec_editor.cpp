@@ -1,4 +1,4 @@
-#include "app/views/form/spec_editor.h"
+#include "app/features/editor/build/spec_editor.h"
 
 #include <QCheckBox>
 #include <QComboBox>

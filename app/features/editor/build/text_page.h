@@ -6,8 +6,8 @@
 #include <QTimer>
 
 #include "app/features/editor/build/build_page.h"
-#include "app/session/document/json_places.h"
-#include "app/session/document/scenario_text.h"
+#include "app/features/editor/script/json_places.h"
+#include "app/features/editor/script/scenario_text.h"
 #include "app/views/canvas/latest_job.h"
 
 class QLabel;

@@ -5,7 +5,7 @@
 
 #include <QTimer>
 
-#include "app/views/form/spec_editor.h"
+#include "app/features/editor/build/spec_editor.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "app/features/editor/edits/names.h"
-#include "core/scenario/editing/name_references.h"
+#include "core/features/editor/name_references.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

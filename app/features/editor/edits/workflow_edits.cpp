@@ -9,7 +9,7 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "core/scenario/editing/name_references.h"
+#include "core/features/editor/name_references.h"
 #include "core/scenario/inline_form.h"
 
 namespace loom {

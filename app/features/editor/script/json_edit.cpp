@@ -7,8 +7,8 @@
 #include <QScrollBar>
 #include <QTextBlock>
 
-#include "app/session/document/json_places.h"
-#include "app/session/document/scenario_text.h"
+#include "app/features/editor/script/json_places.h"
+#include "app/features/editor/script/scenario_text.h"
 #include "app/style/theme.h"
 
 namespace loom {

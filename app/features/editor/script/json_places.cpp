@@ -1,4 +1,4 @@
-#include "app/session/document/json_places.h"
+#include "app/features/editor/script/json_places.h"
 
 #include <algorithm>
 #include <vector>

@@ -1,10 +1,10 @@
-#include "app/session/document/scenario_text.h"
+#include "app/features/editor/script/scenario_text.h"
 
 #include <map>
 
 #include "app/text/text.h"
 #include "core/scenario/cluster/default_network.h"
-#include "core/scenario/editing/merge_scenarios.h"
+#include "core/features/editor/merge_scenarios.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/workload/workload_sources.h"
 

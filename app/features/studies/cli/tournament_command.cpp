@@ -11,7 +11,7 @@
 #include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "app/cli/usage.h"
-#include "app/common/paced_checkpoint.h"
+#include "app/features/studies/paced_checkpoint.h"
 #include "app/common/version.h"
 #include "core/base/file.h"
 #include "core/base/join.h"

@@ -1,4 +1,4 @@
-#include "app/views/compare/compared_runs.h"
+#include "app/features/studies/compare/compared_runs.h"
 
 #include <iterator>
 #include <optional>

@@ -1,13 +1,13 @@
-#include "app/views/compare/compared_runs_panel.h"
+#include "app/features/studies/compare/compared_runs_panel.h"
 
 #include <utility>
 
 #include <QBoxLayout>
 #include <QPushButton>
 
-#include "app/views/compare/compared_runs.h"
-#include "app/views/compare/pane_grid.h"
-#include "app/views/compare/run_chooser.h"
+#include "app/features/studies/compare/compared_runs.h"
+#include "app/features/studies/compare/pane_grid.h"
+#include "app/features/studies/compare/run_chooser.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "app/session/workspace/compared_systems.h"
+#include "app/features/studies/compare/compared_systems.h"
 
 #include <algorithm>
 

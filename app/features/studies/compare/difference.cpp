@@ -1,4 +1,4 @@
-#include "app/session/engine/difference.h"
+#include "app/features/studies/compare/difference.h"
 
 #include <algorithm>
 #include <cmath>

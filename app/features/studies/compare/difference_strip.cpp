@@ -1,4 +1,4 @@
-#include "app/views/compare/difference_strip.h"
+#include "app/features/studies/compare/difference_strip.h"
 
 #include <algorithm>
 

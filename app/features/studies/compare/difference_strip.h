@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/session/engine/difference.h"
+#include "app/features/studies/compare/difference.h"
 #include "app/state/view_state.h"
 #include "app/views/canvas/time_axis.h"
 

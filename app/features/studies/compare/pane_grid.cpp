@@ -1,4 +1,4 @@
-#include "app/views/compare/pane_grid.h"
+#include "app/features/studies/compare/pane_grid.h"
 
 #include <algorithm>
 #include <cmath>
@@ -11,10 +11,10 @@
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
-#include "app/views/compare/compared_runs.h"
-#include "app/views/compare/difference_strip.h"
-#include "app/views/compare/pane_legend.h"
-#include "app/views/compare/run_chooser.h"
+#include "app/features/studies/compare/compared_runs.h"
+#include "app/features/studies/compare/difference_strip.h"
+#include "app/features/studies/compare/pane_legend.h"
+#include "app/features/studies/compare/run_chooser.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timeline/timeline_view.h"
 

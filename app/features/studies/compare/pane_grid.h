@@ -6,7 +6,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/session/workspace/comparison.h"
+#include "app/features/studies/compare/comparison.h"
 
 class QLabel;
 

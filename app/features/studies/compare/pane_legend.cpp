@@ -1,4 +1,4 @@
-#include "app/views/compare/pane_legend.h"
+#include "app/features/studies/compare/pane_legend.h"
 
 #include <QPainter>
 

@@ -1,4 +1,4 @@
-#include "app/views/compare/parting_panel.h"
+#include "app/features/studies/compare/parting_panel.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "app/views/compare/ratio_panel.h"
+#include "app/features/studies/compare/ratio_panel.h"
 
 #include <cmath>
 
@@ -10,7 +10,7 @@
 #include <QSpinBox>
 #include <QVBoxLayout>
 
-#include "app/views/study/cell_table.h"
+#include "app/features/studies/cell_table.h"
 #include "app/text/text.h"
 
 namespace loom {

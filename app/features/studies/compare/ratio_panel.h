@@ -4,7 +4,7 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/session/workspace/comparison.h"
+#include "app/features/studies/compare/comparison.h"
 
 class QLabel;
 class QProgressBar;

@@ -1,4 +1,4 @@
-#include "app/session/engine/ratios.h"
+#include "app/features/studies/compare/ratios.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "app/views/compare/run_chooser.h"
+#include "app/features/studies/compare/run_chooser.h"
 
 #include <algorithm>
 

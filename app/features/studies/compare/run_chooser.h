@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/session/workspace/comparison.h"
+#include "app/features/studies/compare/comparison.h"
 
 class QComboBox;
 

@@ -1,4 +1,4 @@
-#include "app/session/workspace/run_diff.h"
+#include "app/features/studies/compare/run_diff.h"
 
 #include "app/common/picture/selection.h"
 #include "core/base/ranges.h"

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "app/session/engine/background_job.h"
-#include "app/session/engine/difference.h"
+#include "app/features/studies/compare/difference.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {

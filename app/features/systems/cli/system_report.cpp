@@ -10,7 +10,7 @@
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/stage_waits.h"
 #include "core/systems/system_reasons.h"
-#include "core/systems/system_series.h"
+#include "core/features/formats/system_series.h"
 #include "core/systems/system_text.h"
 
 namespace loom::cli {

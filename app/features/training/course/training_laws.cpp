@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "core/base/wall_time.h"
-#include "core/features/training/model/goodput.h"
+#include "core/features/ranks/gang/goodput.h"
 #include "core/features/training/model/gpu_memory.h"
 #include "core/features/training/model/roofline.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/features/storage/storage_layout.h"
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "core/features/alerts/results/probes.h"
 #include "core/systems/system_flows.h"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/laws/numerics.h"
-#include "core/laws/redundancy.h"
+#include "core/features/crowd/model/redundancy.h"
 
 namespace loom::laws {
 

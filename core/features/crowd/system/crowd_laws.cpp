@@ -15,7 +15,7 @@
 #include "core/base/stable_sort.h"
 #include "core/features/crowd/model/crowd_formulas.h"
 #include "core/features/crowd/model/person_answer.h"
-#include "core/laws/redundancy.h"
+#include "core/features/crowd/model/redundancy.h"
 #include "core/features/crowd/system/crowd_plan.h"
 #include "core/features/crowd/system/crowd_shares.h"
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/message.h"
-#include "core/import/table/sheet_rows.h"
+#include "core/features/jobs/import/table/sheet_rows.h"
 #include "core/features/crowd/workload/label_file.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/features/pregel/model/graph_formats.h"
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/column_matcher.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/import/graph_edges.h"
+#include "core/features/pregel/workload/graph_edges.h"
 
 #include <algorithm>
 #include <string>

@@ -1,7 +1,7 @@
 // The sentences for what every system of ranks records.
 #pragma once
 
-#include "core/systems/rank_rules.h"
+#include "core/features/ranks/gang/rank_rules.h"
 #include "core/systems/system_messages.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include <limits>
 #include <utility>
 
-#include "core/features/training/model/goodput.h"
+#include "core/features/ranks/gang/goodput.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/features/ranks/gang/gang_rules.h"
 #include "core/features/ranks/gang/gang_servers.h"

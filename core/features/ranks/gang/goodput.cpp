@@ -1,4 +1,4 @@
-#include "core/features/training/model/goodput.h"
+#include "core/features/ranks/gang/goodput.h"
 
 #include <algorithm>
 #include <cmath>

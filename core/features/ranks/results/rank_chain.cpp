@@ -10,7 +10,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/systems/rank_rules.h"
+#include "core/features/ranks/gang/rank_rules.h"
 #include "core/systems/system.h"
 #include "core/systems/system_flows.h"
 #include "core/systems/system_reasons.h"

@@ -1,7 +1,7 @@
 #include "core/features/serving/workload/quantization.h"
 
 #include "core/base/typed_text.h"
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/column_matcher.h"
 
 namespace loom {
 

@@ -1,7 +1,7 @@
 // The titles under which tables and JSON records state requests to a model.
 #pragma once
 
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/column_matcher.h"
 
 namespace loom {
 

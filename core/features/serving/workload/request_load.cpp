@@ -10,7 +10,7 @@
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/workloads/generator.h"
-#include "core/workloads/unit_distribution.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
-#include "core/import/table/log_table.h"
-#include "core/import/table/request_heading.h"
+#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/serving/workload/request_heading.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/features/serving/workload/request_formats.h"

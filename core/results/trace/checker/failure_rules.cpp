@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
-#include "core/features/storage/storage_records.h"
+#include "core/model/record/storage_records.h"
 #include "core/scenario/failures/failures_file.h"
 
 namespace loom {

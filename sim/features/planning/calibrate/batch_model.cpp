@@ -16,13 +16,13 @@
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
 #include "core/results/trace/metrics/job_times.h"
-#include "core/scenario/workload/batch_file.h"
+#include "core/features/jobs/schedule/batch_file.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/calibrate/log_limits.h"
 #include "sim/features/planning/calibrate/past_guesses.h"
 #include "sim/features/planning/calibrate/past_jobs.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 
 namespace loom {
 namespace {

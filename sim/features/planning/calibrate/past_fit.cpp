@@ -19,7 +19,7 @@
 #include "core/results/trace/metrics/job_times.h"
 #include "sim/features/planning/calibrate/batch_model.h"
 #include "sim/features/planning/calibrate/past_guesses.h"
-#include "sim/parallel/farm/threads.h"
+#include "sim/parallel/threads.h"
 
 namespace loom {
 namespace {

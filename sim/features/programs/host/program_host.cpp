@@ -5,7 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/maelstrom/services.h"
-#include "core/features/programs/results/timer_log.h"
+#include "core/model/process/timer_log.h"
 #include "core/features/scaling/managed_pools.h"
 #include "core/scenario/managed_nodes.h"
 #include "sim/features/programs/host/process_names.h"

@@ -4,7 +4,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
-#include "core/systems/rank_rules.h"
+#include "core/features/ranks/gang/rank_rules.h"
 
 namespace loom {
 

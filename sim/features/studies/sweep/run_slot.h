@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/parallel/farm/farmed_runs.h"
+#include "sim/features/studies/farm/farmed_runs.h"
 #include "sim/features/studies/sweep/sweep.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include "core/base/rng.h"
 #include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/information_modes.h"
-#include "core/scenario/editing/reorder.h"
+#include "core/features/studies/reorder.h"
 #include "sim/session/session.h"
 
 namespace loom {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "core/features/training/model/goodput.h"
+#include "core/features/ranks/gang/goodput.h"
 #include "core/features/training/model/parallel_split.h"
 #include "core/scenario/scenario.h"
 

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <set>
 
-#include "core/files/export/csv.h"
+#include "core/features/formats/export/csv.h"
 #include "core/files/export/exporter.h"
 #include "core/files/runfile/run_tables.h"
 #include "tests/core/files/runfile/run_file_support.h"

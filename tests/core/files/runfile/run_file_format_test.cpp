@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "core/io/archive/run_schema.h"
-#include "core/files/export/csv.h"
+#include "core/features/formats/export/csv.h"
 #include "core/files/runfile/run_file.h"
 #include "core/files/runfile/run_file_parts.h"
 #include "core/results/trace/metrics/metrics.h"

@@ -1,4 +1,4 @@
-#include "core/io/text/column_matcher.h"
+#include "core/features/jobs/import/column_matcher.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/io/text/json_records.h"
+#include "core/features/formats/workflows/json_records.h"
 #include "tests/core/import/import_text.h"
 
 namespace loom {

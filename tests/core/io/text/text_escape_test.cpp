@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "core/io/text/unique_names.h"
-#include "core/io/text/xml_tree.h"
+#include "core/features/formats/export/unique_names.h"
+#include "core/features/jobs/import/xml_tree.h"
 
 namespace loom {
 namespace {

@@ -1,5 +1,5 @@
 // Traces of two processes in which one thing cannot have happened.
-#include "core/results/trace/checker/process_rules.h"
+#include "core/features/programs/results/process_rules.h"
 
 #include <gtest/gtest.h>
 

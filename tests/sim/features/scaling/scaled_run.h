@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/results/trace/checker/checker.h"
-#include "core/results/trace/scaling_history.h"
+#include "core/features/scaling/scaling_history.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

@@ -12,7 +12,7 @@
 #include "core/laws/reliability.h"
 #include "core/laws/storage.h"
 #include "core/laws/tails.h"
-#include "core/schedule/online/policies.h"
+#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

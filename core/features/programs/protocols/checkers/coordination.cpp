@@ -3,7 +3,7 @@
 #include <map>
 
 #include "core/features/programs/protocols/checkers/checkers.h"
-#include "core/io/text/canonical_json.h"
+#include "core/features/programs/protocols/canonical_json.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/checkers/checkers.h"
-#include "core/io/text/canonical_json.h"
+#include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
 

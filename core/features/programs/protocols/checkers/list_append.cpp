@@ -4,7 +4,7 @@
 #include <map>
 
 #include "core/features/programs/protocols/checkers/checkers.h"
-#include "core/io/text/canonical_json.h"
+#include "core/features/programs/protocols/canonical_json.h"
 #include "core/model/graph/strong_components.h"
 
 namespace loom {

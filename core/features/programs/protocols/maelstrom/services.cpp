@@ -6,7 +6,7 @@
 
 #include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/maelstrom/envelope.h"
-#include "core/io/text/canonical_json.h"
+#include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/text_escape.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/script/program_script.h"
-#include "core/io/lua/lua_json.h"
+#include "core/features/programs/protocols/script/lua_json.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/script/lua_api.h"
 #include "core/features/programs/protocols/script/lua_program.h"
-#include "core/io/lua/lua_json.h"
+#include "core/features/programs/protocols/script/lua_json.h"
 #include "core/io/text/text_escape.h"
 
 namespace loom {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/features/crowd/model/crowd_formulas.h"
-#include "core/laws/redundancy.h"
+#include "core/features/crowd/model/redundancy.h"
 #include "core/results/measures/measures.h"
 #include "core/features/crowd/system/crowd_messages.h"
 #include "core/features/crowd/system/crowd_plan.h"

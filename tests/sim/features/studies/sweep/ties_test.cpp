@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/scenario/editing/reorder.h"
+#include "core/features/studies/reorder.h"
 #include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 #include "tests/support/random_scenario.h"

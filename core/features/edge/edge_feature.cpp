@@ -1,0 +1,59 @@
+#include <optional>
+#include <utility>
+
+#include "core/extension/core_feature.h"
+#include "core/features/edge/edge_devices_file.h"
+#include "core/features/edge/edge_measures.h"
+#include "core/features/edge/edge_platform.h"
+#include "core/features/edge/edge_section.h"
+#include "core/features/edge/edge_summary.h"
+#include "core/features/edge/offload_outlook.h"
+#include "core/features/edge/offloading_scheduler.h"
+#include "core/results/measures/service_needs.h"
+#include "core/scenario/key_group.h"
+#include "core/scenario/resolve/resolve_steps.h"
+#include "core/schedule/families.h"
+
+namespace loom {
+
+namespace {
+
+void addEdgeScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
+    keys.add("deployment", {{"edgeDevices", describeSettings<EdgeDeviceSpecs, describeEdgeDevices>}});
+}
+
+void addEdgeResolveSteps(Listing<ResolveStep>& steps) {
+    steps.add("savePoints", {{"edgeDevices", resolveEdgeDevices}});
+}
+
+void addEdgeSection(Listing<RunSection>& sections) {
+    sections.add("fates", {{"edge", [](const RunSectionInput& in) { return measuredEdge(in.measures) != nullptr; }, edgeSection}});
+}
+
+std::optional<RelativeGoal> goalOfRequests(const Scenario& scenario) {
+    if (!hasDeviceRequests(scenario)) return std::nullopt;
+    return RelativeGoal{"p99RequestTime", "p99RequestTime <= "};
+}
+
+}  // namespace
+
+CoreFeature edgeCoreFeature() {
+    CoreFeature feature;
+    feature.addSchedulers = [](Listing<SchedulerRow>& list) {
+        std::vector<SchedulerRow> rows;
+        addOffloadingRows(rows);
+        list.add(kAtEnd, std::move(rows));
+    };
+    feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) { list.add("named systems", {SchedulerFamily{.title = "offloading policies", .members = {"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"}, .offloads = true}}); };
+    feature.addPlatformBuilders = [](Listing<PlatformBuilder>& list) { list.add("full", {edgeBuilder()}); };
+    feature.addScenarioKeys = addEdgeScenarioKeys;
+    feature.addResolveSteps = addEdgeResolveSteps;
+    feature.isAboutSites = isEdgeScenario;
+    feature.addMetrics = addEdgeMetrics;
+    feature.addSections = addEdgeSection;
+    feature.addLaws = addOffloadLaw;
+    feature.defaultGoal = goalOfRequests;
+    return feature;
+}
+
+}  // namespace loom

@@ -1,0 +1,64 @@
+#include <utility>
+
+#include "core/extension/core_feature.h"
+#include "core/features/jobs/clusters/cluster_formats.h"
+#include "core/features/jobs/clusters/logged_failures.h"
+#include "core/features/jobs/clusters/slurm_cluster.h"
+#include "core/features/jobs/import/workbook.h"
+#include "core/features/jobs/log_formats.h"
+#include "core/features/jobs/schedule/batch_options.h"
+#include "core/features/jobs/workload/job_generators.h"
+#include "core/io/archive/run_schema.h"
+#include "core/scenario/key_group.h"
+#include "core/scenario/resolve/resolve_steps.h"
+#include "core/schedule/families.h"
+
+namespace loom {
+
+namespace {
+
+std::optional<Status> decodeWorkbook(std::string& content, std::uint64_t limit) {
+    if (!isWorkbook(content)) return {};
+    Result<std::string> csv = workbookAsCsv(content, limit);
+    if (!csv) return csv.error();
+    content = std::move(*csv);
+    return Done{};
+}
+
+void addJobsFailureKeys(Listing<KeyGroup<FailurePlan>>& keys) {
+    keys.add("domains", {{"log", describeFailureLog}});
+}
+
+void addJobsResolveSteps(Listing<ResolveStep>& steps) {
+    steps.add("failures", {{.name = "failures.log", .resolve = readLoggedFailures, .reuse = reuseLoggedFailures}});
+}
+
+}  // namespace
+
+CoreFeature jobsCoreFeature() {
+    CoreFeature feature;
+    feature.addSchedulers = [](Listing<SchedulerRow>& list) {
+        std::vector<SchedulerRow> rows;
+        addBatchRows(rows);
+        list.add(kAtEnd, std::move(rows));
+    };
+    feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) { list.add("online policies", {SchedulerFamily{.title = "batch queues", .members = {"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines", "sjf", "multifactor", "kube-scheduler"}, .readsBatchRules = true}}); };
+    feature.addGenerators = [](Listing<Generator>& list) {
+        list.add("image-recognition", savedSince(kWithJobs, {arrivalsGenerator(), jobsGenerator()}));
+        list.add("anomaly", savedSince(kWithSystems, {backlogGenerator()}));
+        list.add("variational", savedSince(kWithSites, {requestsGenerator()}));
+    };
+    feature.addImporters = [](Listing<const WorkloadImporter*>& list) {
+        list.add(kAtEnd, {&kSwfImporter, &kAlibabaImporter});
+        for (const WorkloadImporter& other : recognisedOnly()) list.add(kAtEnd, {&other});
+        list.add(kAtEnd, {&kBatsimImporter, &kKubernetesPodsImporter, &kGoogleEventsImporter, &kPbsImporter, &kLsfImporter, &kGridEngineImporter, &kCondorImporter, &kPodListImporter, &kSacctImporter, &kJobTableImporter});
+    };
+    feature.decodeBinary = decodeWorkbook;
+    feature.foreignKind = [](std::string_view content) { return slurmClusterKind(content).empty() ? Message() : Message("a platform; it is given with --platform"); };
+    feature.addPlatformFormats = [](Listing<PlatformFormat>& list) { list.add(kAtEnd, {{"log", readRecordedPlatform, nullptr, readLongLogAsPlatform}, {"slurm", readSlurmPlatform, slurmPlatformKind}}); };
+    feature.addFailureKeys = addJobsFailureKeys;
+    feature.addResolveSteps = addJobsResolveSteps;
+    return feature;
+}
+
+}  // namespace loom

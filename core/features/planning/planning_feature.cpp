@@ -1,0 +1,21 @@
+#include "core/extension/core_feature.h"
+#include "core/features/planning/monthly_cost.h"
+
+namespace loom {
+
+namespace {
+
+void addPlanningMetrics(Listing<MeasureDef>& metrics) {
+    metrics.add("cost", {{"monthlyCost", "", MeasureUnit::money, "the bill for 730 hours of the same load", monthlyCostOf, MeasureListing::onRequest,
+             Text("prices and a steady load, such as requests, a stream or a job queue"), detailForMonthlyCost}});
+}
+
+}  // namespace
+
+CoreFeature planningCoreFeature() {
+    CoreFeature feature;
+    feature.addMetrics = addPlanningMetrics;
+    return feature;
+}
+
+}  // namespace loom
