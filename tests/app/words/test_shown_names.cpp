@@ -3,6 +3,7 @@
 #include <QtWidgets>
 
 #include "app/features/lessons/course/catalogue/catalogue.h"
+#include "app/features/lessons/page/lesson_commands.h"
 #include "app/features/systems/system_cells.h"
 #include "app/session/document/examples.h"
 #include "app/session/document/scenario_numbers.h"
@@ -95,7 +96,7 @@ private slots:
     void anExerciseOffersUnitsAndExplainsItsScheduler() {
         QVERIFY(show());
         const LessonPlace exercise{4, 1};
-        window_->parts().lessons.open(toQString(*findLesson("29")), &exercise);
+        window_->findChild<LessonCommands*>()->open(toQString(*findLesson("29")), &exercise);
         QTRY_VERIFY_WITH_TIMEOUT(child<QComboBox>("lessonControl/platform.cloudSpeed") != nullptr, 60'000);
         QCOMPARE(child<QComboBox>("lessonControl/platform.cloudSpeed")->itemText(0), "50 Gflop/s");
         QVERIFY(child<QLabel>("lessonSchedulerMeaning")->text().contains(' '));
@@ -104,7 +105,7 @@ private slots:
     void aCountIsAnsweredAsInTheText() {
         QVERIFY(show());
         const LessonPlace verdict{2, 2};
-        window_->parts().lessons.open(toQString(*findLesson("38")), &verdict);
+        window_->findChild<LessonCommands*>()->open(toQString(*findLesson("38")), &verdict);
         QTRY_VERIFY_WITH_TIMEOUT(child<QLabel>("lessonAnswer") != nullptr, 60'000);
         QCOMPARE(child<QLabel>("lessonAnswer")->text(), "12 alarms");
     }
