@@ -66,7 +66,8 @@ constexpr CommandRow kFileCommands[]{
 };
 
 constexpr CommandRow kReferenceCommands[]{
-    {"schedulers", declareRegistry<schedulerRegistry>, "List the schedulers with their parameters", "clusterloom schedulers heft"},
+    {"schedulers", declareRegistry<schedulerRegistry>, "List the schedulers with their parameters",
+     "clusterloom schedulers heft"},
     {"workloads", declareRegistry<workloadRegistry>, "List the workload generators", "clusterloom workloads montage"},
     {"platforms", declareRegistry<platformRegistry>, "List the cluster topologies", "clusterloom platforms fat-tree"},
     {"networks", declareRegistry<networkRegistry>, "List the network models", "clusterloom networks max-min"},

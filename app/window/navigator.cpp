@@ -7,7 +7,9 @@
 
 namespace loom {
 
-QList<WindowExtension*> Navigator::extensions() const { return window_.findChildren<WindowExtension*>(Qt::FindDirectChildrenOnly); }
+QList<WindowExtension*> Navigator::extensions() const {
+    return window_.findChildren<WindowExtension*>(Qt::FindDirectChildrenOnly);
+}
 
 WatchPage& Navigator::watch() const {
     auto* watchPage = qobject_cast<WatchPage*>(pages_.page(*findView("watch")));

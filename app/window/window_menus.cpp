@@ -38,8 +38,8 @@ void WindowMenus::fillFileMenu(QMenu* menu) {
     FileOpener* opener = &parts_.opener;
     if (findView("workflow") != nullptr)
         tieToDocument(add(menu, "new", tr("&New scenario"), {QKeySequence::New}, [this] {
-        if (navigator_.studio().openScenario(newScenario())) navigator_.showView("workflow");
-    }));
+            if (navigator_.studio().openScenario(newScenario())) navigator_.showView("workflow");
+        }));
     add(
         menu, "open", tr("&Open…"), {QKeySequence::Open}, [opener] { opener->openDialog(); }, "open");
     tieToDocument(add(menu, "openPlatform", tr("Open &platform…"), {QKeySequence("Ctrl+Shift+O")},
@@ -97,12 +97,12 @@ void WindowMenus::fillEditMenu(QMenu* menu) {
 void WindowMenus::fillViewMenu(QMenu* menu) {
     for (const MainTab tab : kMainTabs) {
         const QString number = QString::number(static_cast<int>(tab) + 1);
-        add(menu, "room" + number, tabTitle(tab), {QKeySequence("Ctrl+" + number)}, [this, tab] { navigator_.showTab(tab); })
-            ->setEnabled(firstPageOf(tab) != nullptr);
+        add(menu, "room" + number, tabTitle(tab), {QKeySequence("Ctrl+" + number)}, [this, tab] {
+            navigator_.showTab(tab);
+        })->setEnabled(firstPageOf(tab) != nullptr);
     }
     menu->addSeparator();
-    for (const MainTab tab : kMainTabs)
-        fillTabMenu(menu->addMenu(tr("In %1").arg(tabTitle(tab))), tab);
+    for (const MainTab tab : kMainTabs) fillTabMenu(menu->addMenu(tr("In %1").arg(tabTitle(tab))), tab);
     add(menu, "nextPane", tr("Next &pane"), {Qt::Key_F6}, [this] { navigator_.page().focusNextView(1); });
     add(menu, "previousPane", tr("Previous p&ane"), {Qt::SHIFT | Qt::Key_F6}, [this] { navigator_.page().focusNextView(-1); });
     add(menu, "resetLayout", tr("&Reset layout"), {},

@@ -1,18 +1,18 @@
-#include "core/features/programs/protocols/registry.h"
 #include "core/include/clusterloom/catalog.h"
+#include "core/features/programs/protocols/registry.h"
 
 #include <array>
 
 #include "core/base/join.h"
 #include "core/base/nearest.h"
-#include "core/model/process/program.h"
+#include "core/features/alerts/scenario/series_catalog.h"
 #include "core/features/scaling/autoscaler.h"
 #include "core/features/storage/storage_registry.h"
 #include "core/files/export/exporter.h"
+#include "core/model/process/program.h"
 #include "core/results/measures/measures.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/network_models.h"
-#include "core/features/alerts/scenario/series_catalog.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"

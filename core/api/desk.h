@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/features/schedulers/user_scheduler.h"
 #include "core/include/clusterloom/scheduler.h"
 #include "core/schedule/online/ready_book.h"
-#include "core/features/schedulers/user_scheduler.h"
 
 namespace clusterloom {
 

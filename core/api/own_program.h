@@ -1,8 +1,8 @@
 // Runs a NodeProgram of the library's user as a program of the engine.
 #pragma once
 
-#include "core/model/process/program.h"
 #include "core/include/clusterloom/program.h"
+#include "core/model/process/program.h"
 
 namespace clusterloom {
 

@@ -12,8 +12,8 @@
 
 #include "core/base/nearest.h"
 #include "core/features/formats/export/csv.h"
-#include "core/results/bill/bill.h"
 #include "core/features/programs/results/check_sections.h"
+#include "core/results/bill/bill.h"
 #include "core/results/sections/run_sections.h"
 #include "core/systems/system_text.h"
 

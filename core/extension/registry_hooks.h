@@ -51,7 +51,8 @@ struct RegistryHooks {
     // The files of a folder that is read as one log. Errors name the folder.
     std::optional<Result<RolledLogParts>> (*partsOfLog)(const std::string& folder) = nullptr;
     // The further files in `folder` that a platform file names.
-    std::optional<Result<std::vector<std::string>>> (*filesOfPlatform)(std::string_view content, const std::string& folder) = nullptr;
+    std::optional<Result<std::vector<std::string>>> (*filesOfPlatform)(std::string_view content,
+                                                                       const std::string& folder) = nullptr;
     // The scenario around a script that is given alone.
     std::optional<Result<ScenarioFile>> (*scenarioOfScript)(const std::string& path, std::string_view text) = nullptr;
     // For a file that no importer reads: what it is (see foreignKind()), and a clause on how it can still be run.

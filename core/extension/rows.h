@@ -47,8 +47,8 @@ void callEach(std::span<const Row> rows, void (*Hooks::*hook)(Parameters...), Ar
 
 inline constexpr std::string_view kAtFront = "^", kAtEnd;
 
-// The indices of a list's items, each behind the last item whose name is its `after`. Items with the same `after` keep their order.
-// A name that is missing, because its feature is not linked, counts as kAtEnd.
+// The indices of a list's items, each behind the last item whose name is its `after`. Items with the same `after` keep their
+// order. A name that is missing, because its feature is not linked, counts as kAtEnd.
 std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::span<const std::string_view> after);
 
 // A list whose order users see, such as that of the schedulers, while the features add to it.

@@ -13,7 +13,7 @@ namespace loom {
 struct RolledLogParts {
     const WorkloadImporter* importer = nullptr;
     std::vector<std::string> paths;  // those that count, in order
-    Message gap;  // a warning that names the first missing part, if any
+    Message gap;                     // a warning that names the first missing part, if any
 };
 // Fails for a folder that is no such log. Errors name the folder.
 Result<RolledLogParts> partsOfRolledLog(const std::string& folder);

@@ -16,7 +16,8 @@ struct KeyGroup {
     void (*describe)(Fields&, Object&);
 };
 
-// Declares a feature's settings. Threads share the file that they write as text, so absent settings are added only if they change.
+// Declares a feature's settings. Threads share the file that they write as text, so absent settings are added only if they
+// change.
 template <class Settings, void (*describe)(Fields&, Settings&)>
 void describeSettings(Fields& f, ScenarioFile& file) {
     Settings absent = Settings();

@@ -52,8 +52,9 @@ std::vector<bool> clientNodes(const Platform& platform, std::span<const EdgeDevi
 }
 
 std::vector<bool> clientNodes(const Scenario& scenario) {
-    return scenario.file.modelRevision > ModelRevision::version18 ? clientNodes(*scenario.platform, scenario.file.of<EdgeDeviceSpecs>())
-                                                                  : std::vector<bool>(scenario.platform->nodeCount());
+    return scenario.file.modelRevision > ModelRevision::version18
+               ? clientNodes(*scenario.platform, scenario.file.of<EdgeDeviceSpecs>())
+               : std::vector<bool>(scenario.platform->nodeCount());
 }
 
 std::uint32_t serverCount(const Scenario& scenario) {

@@ -26,7 +26,8 @@ Message whatRuns(const SystemJob& job) {
 }  // namespace
 
 const std::vector<System>& systemRegistry() {
-    static const std::vector<System> systems = collectItems(coreFeatures(), &CoreFeature::addSystems, {}, [](const System& row) { return row.entry.name; });
+    static const std::vector<System> systems =
+        collectItems(coreFeatures(), &CoreFeature::addSystems, {}, [](const System& row) { return row.entry.name; });
     return systems;
 }
 

@@ -12,13 +12,13 @@
 #include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
-#include "core/workloads/system_job.h"
-#include "core/model/process/program.h"
 #include "core/io/report/evidence.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/message_cost.h"
 #include "core/model/platform/platform.h"
+#include "core/model/process/program.h"
 #include "core/systems/system_messages.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -8,7 +8,8 @@
 namespace loom {
 
 std::span<const JobKind> jobKinds() {
-    static const std::vector<JobKind> kinds = collectItems(coreFeatures(), &CoreFeature::addJobKinds, {}, [](const JobKind& kind) { return kind.key; });
+    static const std::vector<JobKind> kinds =
+        collectItems(coreFeatures(), &CoreFeature::addJobKinds, {}, [](const JobKind& kind) { return kind.key; });
     return kinds;
 }
 

@@ -69,7 +69,9 @@ struct SystemJob {
     [[nodiscard]] const JobFormKind& kind() const { return forms.empty() ? kTasksForm : *forms.front().first; }
 
     template <class Form>
-    [[nodiscard]] bool has() const { return has(&Form::kForm); }
+    [[nodiscard]] bool has() const {
+        return has(&Form::kForm);
+    }
     template <class Form>
     [[nodiscard]] typename JobForm<Form>::Made get() const {
         assert(has<Form>());

@@ -5,12 +5,12 @@
 
 #include "core/api/access.h"
 #include "core/api/guarded.h"
-#include "core/features/alerts/scenario/alert_plan.h"
-#include "core/include/clusterloom/export.h"
 #include "core/features/alerts/results/alert_analysis.h"
 #include "core/features/alerts/results/derived_series.h"
 #include "core/features/alerts/results/scraper.h"
 #include "core/features/alerts/results/series_courses.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/include/clusterloom/export.h"
 #include "sim/api/watched_threads.h"
 
 namespace clusterloom {
@@ -38,7 +38,9 @@ loom::Time roundInterval(loom::Time end) {
 }
 
 Result<loom::Time> seriesInterval(const loom::Run& run, double seconds) {
-    if (seconds == 0) return run.scenario->part<loom::AlertPlan>() != nullptr ? run.scenario->part<loom::AlertPlan>()->scrape : roundInterval(run.trace->end());
+    if (seconds == 0)
+        return run.scenario->part<loom::AlertPlan>() != nullptr ? run.scenario->part<loom::AlertPlan>()->scrape
+                                                                : roundInterval(run.trace->end());
     const loom::Time interval = loom::Time::fromSeconds(seconds);
     if (interval.isNever() || interval.nanoseconds() < kShortestSeriesInterval)
         return Error{{}, "interval", "expected a finite time of at least 0.001 s"};
@@ -75,7 +77,8 @@ public:
         if (auto lacking = checkRecorded(run_, loom::detailForSeries(*expression), "the series '" + query.name + "'"))
             return lacking;
         // Ranges and rules need the scrapes between two rows.
-        const bool looksBack = run_.scenario->part<loom::AlertPlan>() != nullptr || loom::reachOf(*expression) > loom::Time::zero();
+        const bool looksBack =
+            run_.scenario->part<loom::AlertPlan>() != nullptr || loom::reachOf(*expression) > loom::Time::zero();
         loom::AlertPlan plan = plan_;
         plan.scrape = looksBack ? std::min(interval_, plan.scrape) : interval_;
         const auto courses = loom::coursesOf(run_, plan, *expression, {.step = interval_, .progress = &progress});

@@ -3,8 +3,8 @@
 #include "core/api/access.h"
 #include "core/io/report/write_data.h"
 #include "core/io/report/write_text.h"
-#include "sim/features/programs/search/bug_search_report.h"
 #include "sim/api/watched_threads.h"
+#include "sim/features/programs/search/bug_search_report.h"
 
 namespace clusterloom {
 

@@ -38,10 +38,10 @@ struct RunAssembly {
 };
 
 struct RunPart {
-    std::unique_ptr<Logic> logic = {};  // null if the run does not need the part
-    RecordReader* reader = nullptr;     // owned by the logic
-    bool onlyReads = false;             // the loop does not get the logic, so it cannot change the run
-    bool readsForMetrics = false;       // the reader is left out if no metric is wanted
+    std::unique_ptr<Logic> logic = {};         // null if the run does not need the part
+    RecordReader* reader = nullptr;            // owned by the logic
+    bool onlyReads = false;                    // the loop does not get the logic, so it cannot change the run
+    bool readsForMetrics = false;              // the reader is left out if no metric is wanted
     bool lasting = false, hearsFirst = false;  // as in LoopOptions
     // Adds the part's results to the run, whose outcome and totals are set. It may be empty.
     Function<void(const RunControl&)> finish = {};

@@ -22,10 +22,10 @@ struct SameJob {
     std::optional<ThreeAnswers> answers{};  // as modelledAnswers(); the third once the real run has finished
     RealReport real{};                      // without a run where none was started; until it ends only run and share
     std::vector<std::string> labelNames{};
-    Messages notes{};                     // how kernel and workers differ from the scenario, whole sentences
-    double load = 0;                      // threads that wanted a core, averaged over the minute before the run; 0: not known
-    double workSeconds = 0;               // the processor time of a job whose tasks are not calibrated one by one
-    TypedValues findings{};               // what a RealSystem has measured beside the run
+    Messages notes{};        // how kernel and workers differ from the scenario, whole sentences
+    double load = 0;         // threads that wanted a core, averaged over the minute before the run; 0: not known
+    double workSeconds = 0;  // the processor time of a job whose tasks are not calibrated one by one
+    TypedValues findings{};  // what a RealSystem has measured beside the run
 };
 
 struct SameJobOptions {

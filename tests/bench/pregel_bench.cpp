@@ -6,8 +6,8 @@
 #include <memory>
 #include <string>
 
-#include "core/workloads/system_job.h"
 #include "core/features/pregel/system/pregel_plan.h"
+#include "core/workloads/system_job.h"
 #include "sim/session/session.h"
 
 namespace loom {

@@ -2,9 +2,9 @@
 #include <cstdlib>
 
 #include "core/features/programs/protocols/registry.h"
-#include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/script/lua_program.h"
 #include "core/io/text/json_value.h"
+#include "core/model/process/json_body.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace loom;

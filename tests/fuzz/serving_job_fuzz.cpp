@@ -4,8 +4,8 @@
 #include <string>
 
 #include "core/features/serving/model/serving_job.h"
-#include "core/workloads/registry.h"
 #include "core/features/serving/workload/request_file.h"
+#include "core/workloads/registry.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const std::string content(reinterpret_cast<const char*>(data), size);

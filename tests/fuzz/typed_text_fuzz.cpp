@@ -5,20 +5,20 @@
 
 #include "core/features/crowd/model/person_hours.h"
 #include "core/features/durability/durability_question.h"
-#include "core/model/process/program.h"
+#include "core/features/jobs/workload/job_draws.h"
 #include "core/features/scaling/weekly_hours.h"
 #include "core/import/assumptions.h"
+#include "core/model/process/program.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/failures/sentences/typed_failure.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/setting_text.h"
-#include "core/features/jobs/workload/job_draws.h"
 #include "core/workloads/registry.h"
-#include "sim/features/programs/external/external_run.h"
-#include "sim/features/studies/farm/results_folder.h"
 #include "sim/features/planning/question.h"
+#include "sim/features/programs/external/external_run.h"
 #include "sim/features/serving/plan/gpu_offers.h"
 #include "sim/features/serving/plan/serving_goal.h"
+#include "sim/features/studies/farm/results_folder.h"
 
 namespace {
 

@@ -39,9 +39,12 @@ constexpr Retired kRetired[] = {
 };
 
 // The first two list the phrases as synonyms. The others have names that saved runs and programs rely on.
-const std::set<std::string> kExempt{"resources/manual/glossary.md",     "core/base/nearest.cpp",
-                                    "app/text/system_text.cpp",         "core/features/crowd/system/crowd_plan.cpp",
-                                    "core/features/ranks/gang/gang_rules.cpp", "core/results/trace/recovery_rules.cpp"};
+const std::set<std::string> kExempt{"resources/manual/glossary.md",
+                                    "core/base/nearest.cpp",
+                                    "app/text/system_text.cpp",
+                                    "core/features/crowd/system/crowd_plan.cpp",
+                                    "core/features/ranks/gang/gang_rules.cpp",
+                                    "core/results/trace/recovery_rules.cpp"};
 
 Findings retiredPhrasesIn(const std::string& path, const std::string& text) {
     const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };

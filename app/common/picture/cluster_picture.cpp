@@ -38,8 +38,7 @@ void drawSiteCaption(const ClusterFrame& frame, std::size_t number, const Mapped
         return firstAnswer(pictureExtensions(), &PictureExtensions::excludesNode, *frame.run.scenario, node);
     };
     const std::vector<NodeId>& nodes = frame.layout.groups()[number].nodes;
-    if (!nodes.empty() && ranges::all_of(nodes, isExcluded))
-        parts.emplace_back(Text("closed to some data"));
+    if (!nodes.empty() && ranges::all_of(nodes, isExcluded)) parts.emplace_back(Text("closed to some data"));
     for (const std::string_view more : {site.location.region, site.location.provider})
         if (!more.empty() && more != site.name) parts.push_back(Message::verbatim(more));
     const bool hasTwoLines = room.h > 2 * frame.line();

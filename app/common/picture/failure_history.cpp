@@ -5,8 +5,8 @@
 #include "app/common/picture/picture_extensions.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/model/record/storage_records.h"
 #include "core/model/record/record_scan.h"
+#include "core/model/record/storage_records.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {

@@ -34,7 +34,8 @@ public:
     // Takes rows from the top of `room` for as long as that is higher than `needed`.
     virtual void drawRows(const ClusterFrame& frame, NodeId node, Rect& room, double needed) const = 0;
     // Fills `packets` up to kMaxPackets, and returns how many messages it has left out.
-    virtual std::size_t addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions, std::vector<Packet>& packets) const = 0;
+    virtual std::size_t addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions,
+                                   std::vector<Packet>& packets) const = 0;
 };
 
 }  // namespace loom::picture

@@ -5,10 +5,10 @@
 #include "app/common/picture/feature_histories.h"
 #include "app/features/alerts/alerts_panel.h"
 #include "app/features/alerts/monitoring_sentences.h"
-#include "app/features/editor/editor_hooks.h"
-#include "app/frame/feature.h"
-#include "app/frame/controls.h"
 #include "app/features/editor/build/failures_page.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/frame/controls.h"
+#include "app/frame/feature.h"
 #include "app/session/document/follow_list.h"
 #include "app/text/text.h"
 #include "core/features/alerts/results/alert_records.h"
@@ -129,16 +129,18 @@ Feature alertsFeature() {
         return std::make_unique<AlertMarks>(*run.scenario);
     };
     feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
-        if (file.of<MonitoringSettings>() != other.of<MonitoringSettings>()) phrases << QCoreApplication::translate("RunWords", "changed monitoring");
+        if (file.of<MonitoringSettings>() != other.of<MonitoringSettings>())
+            phrases << QCoreApplication::translate("RunWords", "changed monitoring");
     };
     feature.addParts("failures", {panelRow("alert-rules", QT_TRANSLATE_NOOP("Views", "Alerting rules"))});
-    feature.addParts("watch", {{.key = "alerts",
-                                .english = QT_TRANSLATE_NOOP("Views", "Alerts"),
-                                .kind = ViewKind::figure,
-                                .slot = ViewSlot::fold,
-                                .make = makeWithStudio<AlertsPanel>,
-                                .isRelevant = [](Studio&, const Scenario& scenario) { return scenario.part<AlertPlan>() != nullptr; },
-                                .manual = "how-to/test-alert-rules.md"}});
+    feature.addParts("watch",
+                     {{.key = "alerts",
+                       .english = QT_TRANSLATE_NOOP("Views", "Alerts"),
+                       .kind = ViewKind::figure,
+                       .slot = ViewSlot::fold,
+                       .make = makeWithStudio<AlertsPanel>,
+                       .isRelevant = [](Studio&, const Scenario& scenario) { return scenario.part<AlertPlan>() != nullptr; },
+                       .manual = "how-to/test-alert-rules.md"}});
     return feature;
 }
 

@@ -38,8 +38,9 @@ QString alertsRemark(const Run& run, const AlertAnalysis& analysis) {
     if (!analysis.notes.empty()) return messageText(analysis.notes[0]);
     if (analysis.end < analysis.plan->scrape)
         return AlertsPanel::tr("The run ends before the second scrape, at %1.").arg(momentText(analysis.plan->scrape));
-    return run.scenario->part<AlertPlan>() == nullptr ? AlertsPanel::tr("This scenario has no monitoring; these are the default rules.")
-                                             : QString();
+    return run.scenario->part<AlertPlan>() == nullptr
+               ? AlertsPanel::tr("This scenario has no monitoring; these are the default rules.")
+               : QString();
 }
 
 }  // namespace

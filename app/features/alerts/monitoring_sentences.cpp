@@ -76,7 +76,8 @@ public:
 
 private:
     static void addSeries(ScenarioFile& file) {
-        Monitoring& monitoring = file.of<MonitoringSettings>() ? *file.of<MonitoringSettings>() : file.of<MonitoringSettings>().emplace();
+        Monitoring& monitoring =
+            file.of<MonitoringSettings>() ? *file.of<MonitoringSettings>() : file.of<MonitoringSettings>().emplace();
         NameSet taken;
         for (const DerivedSeriesSpec& each : monitoring.series) taken.insert(each.name);
         monitoring.series.push_back({FreshNames(std::move(taken)).like("busy1"), "avg_over_time(utilisation[5m])"});

@@ -6,6 +6,7 @@
 
 #include "app/features/crowd/crowd_frontier.h"
 #include "app/features/crowd/crowd_text.h"
+#include "app/features/studies/cell_table.h"
 #include "app/session/studio/studio.h"
 #include "app/state/run_figure.h"
 #include "app/style/theme.h"
@@ -13,7 +14,6 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
-#include "app/features/studies/cell_table.h"
 #include "core/base/ranges.h"
 #include "core/systems/system.h"
 

@@ -10,8 +10,8 @@
 #include "app/text/text.h"
 #include "core/base/function.h"
 #include "core/features/crowd/model/given_answer.h"
-#include "core/scenario/scheduler_choice.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/scenario/scheduler_choice.h"
 
 namespace loom {
 

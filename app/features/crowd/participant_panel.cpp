@@ -14,15 +14,15 @@
 #include <cmath>
 #include "app/features/crowd/item_picture.h"
 #include "app/features/crowd/participant.h"
-#include "app/frame/controls.h"
 #include "app/features/lessons/page/lesson_widgets.h"
+#include "app/features/studies/cell_table.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
-#include "app/features/studies/cell_table.h"
 #include "core/base/function.h"
 #include "core/base/money_text.h"
 

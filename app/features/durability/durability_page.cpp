@@ -8,12 +8,12 @@
 
 #include "app/features/durability/durability_study.h"
 #include "app/features/durability/nines_chart.h"
-#include "app/frame/controls.h"
+#include "app/features/studies/study_figure.h"
 #include "app/features/studies/study_form.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
-#include "app/features/studies/study_figure.h"
 #include "core/io/text/shell_text.h"
 
 namespace loom {

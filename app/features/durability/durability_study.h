@@ -6,8 +6,8 @@
 #include <QMap>
 #include <QString>
 
-#include "app/session/document/document.h"
 #include "app/features/studies/background_study.h"
+#include "app/session/document/document.h"
 #include "core/features/durability/durability_report.h"
 #include "core/features/durability/scenario_durability.h"
 

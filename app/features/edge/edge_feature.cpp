@@ -18,7 +18,8 @@ namespace {
 class RequestDigest final : public FeatureDigest {
 public:
     explicit RequestDigest(const RunMeasures& measures)
-        : outcome_(Text("%1 of %2 requests are answered."), {measuredEdge(measures)->requestTimes.size(), measuredEdge(measures)->requests}) {
+        : outcome_(Text("%1 of %2 requests are answered."),
+                   {measuredEdge(measures)->requestTimes.size(), measuredEdge(measures)->requests}) {
         const auto sentence = [&](const char* metric, const Text& pattern) {
             const Result<MeasureValue> value = measures.value(metric);
             return value ? Message(pattern, {formatMeasure(*value, *measures.run().scenario)}) : Message();
@@ -49,8 +50,9 @@ std::shared_ptr<const FeatureDigest> requestDigestOf(const Run& run) {
     if (records == 0 || (*run.trace)[records - 1].kind != RecordKind::runEnd) return nullptr;
     if (run.world == WorldKind::real || run.scenario->system != nullptr || !isEdgeScenario(*run.scenario)) return nullptr;
     const RunMeasures measures(run);
-    return measuredEdge(measures) != nullptr && measuredEdge(measures)->requests > 0 ? std::make_shared<const RequestDigest>(measures)
-                                                                       : nullptr;
+    return measuredEdge(measures) != nullptr && measuredEdge(measures)->requests > 0
+               ? std::make_shared<const RequestDigest>(measures)
+               : nullptr;
 }
 
 QString requestTimeInLesson(const Run& run, bool) {
@@ -75,7 +77,8 @@ Feature edgeFeature() {
     feature.explainChange = explainChangedRequests;
     feature.readCharges = readBatteries;
     feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
-        if (file.of<EdgeDeviceSpecs>() != other.of<EdgeDeviceSpecs>()) phrases << QCoreApplication::translate("RunWords", "changed edge devices");
+        if (file.of<EdgeDeviceSpecs>() != other.of<EdgeDeviceSpecs>())
+            phrases << QCoreApplication::translate("RunWords", "changed edge devices");
     };
     return feature;
 }

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "app/session/engine/change_factors.h"
+#include "core/features/edge/edge_summary.h"
 #include "core/model/cost/task_origins.h"
 #include "core/model/record/record_scan.h"
-#include "core/features/edge/edge_summary.h"
 #include "core/results/trace/committed_spans.h"
 
 namespace loom {

@@ -29,7 +29,8 @@ bool isSchedulerScript(const QString& path) {
     constexpr qint64 kEnoughToTell = 1 << 16;  // B
     if (!path.endsWith(QLatin1String(".lua"), Qt::CaseInsensitive)) return false;
     QFile file(path);
-    return !file.open(QIODevice::ReadOnly) || !askFeatures(&EditorHooks::isWorkloadScript, file.read(kEnoughToTell).toStdString());
+    return !file.open(QIODevice::ReadOnly) ||
+           !askFeatures(&EditorHooks::isWorkloadScript, file.read(kEnoughToTell).toStdString());
 }
 
 }  // namespace
@@ -77,12 +78,14 @@ bool EditorCommands::mayClose() { return !studio_.script().modified() || scriptP
 void EditorCommands::pasteWorkflow() {
     const QMimeData* copied = QGuiApplication::clipboard()->mimeData();
     if (copied != nullptr && !FileOpener::localFiles(copied).isEmpty()) return opener_.openPaths(FileOpener::localFiles(copied));
-    if (QGuiApplication::clipboard()->text().isEmpty()) return navigator_.say(FileOpener::tr("Not pasted: the clipboard holds no text."));
+    if (QGuiApplication::clipboard()->text().isEmpty())
+        return navigator_.say(FileOpener::tr("Not pasted: the clipboard holds no text."));
     const auto take = [this](const Result<PastedWorkflow>& pasted) {
         if (!pasted) {
             const Error& error = pasted.error();
-            const QString lead =
-                toQString(error.place).toInt() > 0 ? FileOpener::tr("Not pasted, line %1").arg(toQString(error.place)) : FileOpener::tr("Not pasted");
+            const QString lead = toQString(error.place).toInt() > 0
+                                     ? FileOpener::tr("Not pasted, line %1").arg(toQString(error.place))
+                                     : FileOpener::tr("Not pasted");
             return navigator_.say(labelled(lead, messageText(error.cause)));
         }
         if (!studio_.document().empty() && !saver_.mayDiscard()) return;

@@ -4,10 +4,10 @@
 #include <QTimer>
 #include <QWidget>
 
-#include "app/models/table_text.h"
-#include "app/session/engine/exports.h"
 #include "app/features/formats/export_items.h"
 #include "app/features/formats/figure_order.h"
+#include "app/models/table_text.h"
+#include "app/session/engine/exports.h"
 
 class QCheckBox;
 class QComboBox;

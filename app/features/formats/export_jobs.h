@@ -3,9 +3,9 @@
 
 #include <vector>
 
+#include "app/features/formats/figure_inputs.h"
 #include "app/models/table_text.h"
 #include "app/session/engine/exports.h"
-#include "app/features/formats/figure_inputs.h"
 #include "app/views/save/figure_page.h"
 
 namespace loom {

@@ -3,8 +3,8 @@
 
 #include <QWidget>
 
-#include "app/views/canvas/latest_job.h"
 #include "app/features/formats/figure_order.h"
+#include "app/views/canvas/latest_job.h"
 #include "app/views/save/figure_page.h"
 
 class QCheckBox;

@@ -32,7 +32,8 @@ QString inputOf(Studio& studio, FilesBeside& beside) {
     const bool onDisk =
         document.canSaveInPlace() && !document.modified() && QFileInfo::exists(document.path()) && !document.changedOutside();
     if (onDisk) return document.path();
-    return beside.add("scenario.json", [file = document.effective()](const std::string& path) { return saveScenarioFile(*file, path); });
+    return beside.add("scenario.json",
+                      [file = document.effective()](const std::string& path) { return saveScenarioFile(*file, path); });
 }
 
 // A scenario with crashes opens with the run without them as its baseline, a real run with its simulation.

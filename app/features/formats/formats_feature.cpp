@@ -62,7 +62,9 @@ Status takeFigure(MainWindow& window, const FigureOrder& order) {
     const auto [begin, end] = order.range.value_or(TimeInterval{Time::zero(), window.studio().view().end()});
     for (int number = 0; number < order.frames; ++number) {
         FigureOrder frame = order;
-        frame.at = number + 1 == order.frames ? end : pace.after(begin, (pace.playedAt(end) - pace.playedAt(begin)) * number / (order.frames - 1));
+        frame.at = number + 1 == order.frames
+                       ? end
+                       : pace.after(begin, (pace.playedAt(end) - pace.playedAt(begin)) * number / (order.frames - 1));
         frame.output.insert(frame.output.lastIndexOf(u'.'), QString::asprintf("-%04d", number));
         if (Status written = writeFigure(window, frame, number == 0); !written) return written;
     }
@@ -85,8 +87,8 @@ Status writeOrderedFigure(MainWindow& window, const QCommandLineParser& parser) 
 Feature formatsFeature() {
     Feature feature;
     feature.extendWindow = [](WindowParts& parts) { new ExportCommands(parts.navigator, parts.remember); };
-    feature.options = {{.names = {"figure", "out", "width", "height", "dpi", "text-size", "font", "caption", "show-command", "range",
-                                  "frames", "color-by", "baseline", "compare", "set"},
+    feature.options = {{.names = {"figure", "out", "width", "height", "dpi", "text-size", "font", "caption", "show-command",
+                                  "range", "frames", "color-by", "baseline", "compare", "set"},
                         .output = "figure",
                         .check = checkFigureOptions,
                         .prepare = prepareOrderedFigure,

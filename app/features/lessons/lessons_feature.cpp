@@ -91,7 +91,8 @@ void addLessonAboutRounds(WatchPage& page, QWidget& box, QObject* owner) {
 Status openOrderedLesson(MainWindow& window, const QCommandLineParser& parser, const QString& language) {
     auto* lessons = window.findChild<LessonCommands*>();
     assert(lessons != nullptr);
-    if (!parser.isSet("lesson") && !lessons->inLesson()) return parser.isSet("step") ? failure("--step needs a lesson") : Status(Done{});
+    if (!parser.isSet("lesson") && !lessons->inLesson())
+        return parser.isSet("step") ? failure("--step needs a lesson") : Status(Done{});
     if (parser.optionNames().contains("figure")) return failure("--figure needs a scenario; --screenshot pictures a lesson");
     if (!parser.positionalArguments().isEmpty() && parser.isSet("lesson")) return failure("give either --lesson or a file");
     const Result<std::string> path = parser.isSet("lesson")

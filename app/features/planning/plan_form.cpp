@@ -10,10 +10,10 @@
 #include <QTimer>
 #include <QToolTip>
 
-#include "app/frame/controls.h"
 #include "app/features/planning/plan_labels.h"
-#include "app/session/document/scenario_numbers.h"
 #include "app/features/planning/planner.h"
+#include "app/frame/controls.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"

@@ -4,8 +4,8 @@
 #include <QStringList>
 
 #include "app/features/planning/plan_answer.h"
-#include "app/text/headline.h"
 #include "app/features/studies/frontier_chart.h"
+#include "app/text/headline.h"
 
 namespace loom {
 

@@ -5,10 +5,10 @@
 
 #include <QCoreApplication>
 
-#include "app/session/document/moved_path.h"
-#include "app/session/studio/studio.h"
 #include "app/features/planning/plan_options.h"
 #include "app/features/planning/planned_run.h"
+#include "app/session/document/moved_path.h"
+#include "app/session/studio/studio.h"
 #include "app/session/study/variant.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"

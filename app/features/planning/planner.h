@@ -6,8 +6,8 @@
 
 #include <QMap>
 
-#include "app/features/studies/background_study.h"
 #include "app/features/planning/plan_answer.h"
+#include "app/features/studies/background_study.h"
 #include "core/base/function.h"
 
 namespace loom {

@@ -3,8 +3,8 @@
 
 #include <QMap>
 
-#include "app/session/document/document.h"
 #include "app/features/studies/background_study.h"
+#include "app/session/document/document.h"
 
 namespace loom {
 

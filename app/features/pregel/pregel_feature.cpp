@@ -21,14 +21,14 @@ Feature pregelFeature() {
     Feature feature;
     feature.resolveOtherWorkload = resolveAsGraph;
     feature.addParts("watch", {{.key = "frontier",
-                                   .english = QT_TRANSLATE_NOOP("Views", "Graph and frontier"),
-                                   .kind = ViewKind::figure,
-                                   .make = makeFrontierView,
-                                   .manual = "explanations/pregel.md"}});
+                                .english = QT_TRANSLATE_NOOP("Views", "Graph and frontier"),
+                                .kind = ViewKind::figure,
+                                .make = makeFrontierView,
+                                .manual = "explanations/pregel.md"}});
     feature.scenes = {{.key = "frontier",
-         .english = QT_TRANSLATE_NOOP("Views", "Graph"),
-         .main = {{"frontier", 8000}, {"timeline"}},
-         .side = {{"inspector"}, {"cluster"}}}};
+                       .english = QT_TRANSLATE_NOOP("Views", "Graph"),
+                       .main = {{"frontier", 8000}, {"timeline"}},
+                       .side = {{"inspector"}, {"cluster"}}}};
     feature.of<LessonHooks>().views = {{.key = "frontier", .height = 5}};
     return feature;
 }

@@ -6,9 +6,9 @@
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/canvas/latest_job.h"
+#include "core/features/privacy/privacy_section.h"
 #include "core/features/privacy/residency.h"
 #include "core/io/report/write_html.h"
-#include "core/features/privacy/privacy_section.h"
 
 namespace loom {
 

@@ -10,8 +10,8 @@
 
 #include "app/text/text.h"
 #include "core/features/programs/protocols/checkers/client_workloads.h"
-#include "core/io/text/shell_text.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
+#include "core/io/text/shell_text.h"
 #include "sim/features/programs/external/external_run.h"
 #include "sim/features/programs/external/external_scenario.h"
 

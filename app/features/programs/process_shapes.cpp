@@ -187,7 +187,8 @@ void ProcessShapes::drawRows(const ClusterFrame& frame, NodeId node, Rect& room,
 }
 
 // Its path is empty if it stays within one box.
-Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePath& message, const std::vector<Path>& partitions) const {
+Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePath& message,
+                                      const std::vector<Path>& partitions) const {
     const Population& population = *frame.run.scenario->population;
     if (!message.from.valid()) return {};
     const Rect a = boxOfProcess(frame, message.from), b = boxOfProcess(frame, message.to);
@@ -208,7 +209,8 @@ Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePa
     return packet;
 }
 
-std::size_t ProcessShapes::addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions, std::vector<Packet>& packets) const {
+std::size_t ProcessShapes::addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions,
+                                      std::vector<Packet>& packets) const {
     constexpr double kSecondsOfCross = 0.5;  // of playback
     std::size_t leftOut = 0;
     for (const MessagePath& message : messagesSince(frame.pace.after(frame.now(), -kSecondsOfCross), frame.replay.position())) {

@@ -21,7 +21,8 @@ public:
     [[nodiscard]] Fill fillOf(const ClusterFrame& frame, NodeId node) const override;
     void drawDisc(const ClusterFrame& frame, NodeId node) const override;
     void drawRows(const ClusterFrame& frame, NodeId node, Rect& room, double needed) const override;
-    std::size_t addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions, std::vector<Packet>& packets) const override;
+    std::size_t addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions,
+                           std::vector<Packet>& packets) const override;
 
     [[nodiscard]] Countdown countdownOf(ProcessId process, Time time) const;
 

@@ -4,11 +4,11 @@
 #include <QFileDialog>
 #include <QMenu>
 
+#include "app/features/editor/script/code_edit.h"
 #include "app/features/programs/external_dialog.h"
 #include "app/features/programs/program_code.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
-#include "app/features/editor/script/code_edit.h"
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/protocols/script/lua_program.h"

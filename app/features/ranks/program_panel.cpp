@@ -11,11 +11,11 @@
 #include <QRegularExpression>
 #include <QShortcut>
 
+#include "app/features/editor/script/code_edit.h"
+#include "app/features/editor/script/lua_highlighter.h"
 #include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
-#include "app/features/editor/script/code_edit.h"
-#include "app/features/editor/script/lua_highlighter.h"
 #include "core/scenario/own_system.h"
 
 namespace loom {
@@ -82,13 +82,15 @@ void ProgramPanel::apply() {
     RankProgramSource changed = source_;
     changed.path.clear();
     changed.text = shown_.toStdString();
-    studio_->document().editFile(QCoreApplication::translate("loom::WorkflowPage", "program of the ranks"), [&](ScenarioFile& file) {
-        // A program with a mistake says nothing of whether the platform was made for it.
-        ScenarioFile before = file;
-        if (const RunPtr& last = studio_->view().run()) before.workload = last->scenario->file.workload;
-        file.workload = DescribedJob{describeRankProgram(changed)};
-        followWorkload(file, before);
-    });
+    studio_->document().editFile(QCoreApplication::translate("loom::WorkflowPage", "program of the ranks"),
+                                 [&](ScenarioFile& file) {
+                                     // A program with a mistake says nothing of whether the platform was made for it.
+                                     ScenarioFile before = file;
+                                     if (const RunPtr& last = studio_->view().run())
+                                         before.workload = last->scenario->file.workload;
+                                     file.workload = DescribedJob{describeRankProgram(changed)};
+                                     followWorkload(file, before);
+                                 });
 }
 
 }  // namespace loom

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "app/features/editor/drawing/workload_panel.h"
-#include "core/scenario/scenario.h"
 #include "core/features/ranks/workload/rank_fields.h"
+#include "core/scenario/scenario.h"
 
 class QLabel;
 class QPushButton;

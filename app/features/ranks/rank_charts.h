@@ -4,9 +4,9 @@
 
 #include <vector>
 
+#include "app/features/studies/chart_board.h"
 #include "app/session/engine/digest.h"
 #include "app/views/canvas/latest_job.h"
-#include "app/features/studies/chart_board.h"
 
 namespace loom {
 

@@ -76,7 +76,8 @@ public:
     }
 
     [[nodiscard]] QString calibration(const RealAnswer& real) const override {
-        if (rankFindingsOf(real.job) == nullptr) return tr("The formula and the simulation use the values that the saved run measured.");
+        if (rankFindingsOf(real.job) == nullptr)
+            return tr("The formula and the simulation use the values that the saved run measured.");
         const RankFindings& findings = *rankFindingsOf(real.job);
         const MachineCosts& costs = findings.costs;
         QStringList said;

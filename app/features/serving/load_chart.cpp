@@ -6,8 +6,8 @@
 #include <QPainter>
 
 #include "app/features/serving/request_lanes.h"
-#include "app/frame/view_hooks.h"
 #include "app/features/studies/study_page.h"
+#include "app/frame/view_hooks.h"
 #include "app/state/view_state.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "app/session/engine/background_job.h"
 #include "app/features/studies/cell_table.h"
+#include "app/session/engine/background_job.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
 #include "core/scenario/scenario.h"

@@ -5,8 +5,8 @@
 #include <memory>
 #include <vector>
 
-#include "core/results/trace/run.h"
 #include "core/features/serving/system/serving_history.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 

@@ -5,16 +5,16 @@
 #include <QTextBrowser>
 
 #include "app/features/serving/load_chart.h"
-#include "app/frame/controls.h"
+#include "app/features/studies/study_figure.h"
 #include "app/features/studies/study_form.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "app/features/studies/study_figure.h"
 #include "core/features/serving/model/serving_job.h"
+#include "core/features/serving/workload/quantization.h"
 #include "core/io/report/write_html.h"
 #include "core/model/platform/gpu_catalogue.h"
-#include "core/features/serving/workload/quantization.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/sizing_messages.h"
 

@@ -79,7 +79,8 @@ void addStorageForm(FailuresPage& page) {
 
 bool fillPaneWithReplicas(RunPane& pane, LessonPlayer& player) {
     const RunPtr& run = player.stage().runs()[pane.index()].run;
-    if (!run || !player.stop()->views.contains("replicas") || unmetNeedOfView("replicas", *run->scenario) != nullptr) return false;
+    if (!run || !player.stop()->views.contains("replicas") || unmetNeedOfView("replicas", *run->scenario) != nullptr)
+        return false;
     auto* picture = new QWidget;
     auto* row = new QHBoxLayout(picture);
     row->setContentsMargins(0, 0, 0, 0);
@@ -109,7 +110,8 @@ Feature storageFeature() {
         if (file.of<Storage>() != other.of<Storage>()) phrases << QCoreApplication::translate("RunWords", "changed storage");
     };
     feature.of<LessonHooks>().fillPane = fillPaneWithReplicas;
-    feature.addParts("failures", {{.key = "store", .english = QT_TRANSLATE_NOOP("Views", "Data storage"), .after = "safeguards"}});
+    feature.addParts("failures",
+                     {{.key = "store", .english = QT_TRANSLATE_NOOP("Views", "Data storage"), .after = "safeguards"}});
     return feature;
 }
 

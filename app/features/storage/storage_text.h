@@ -4,8 +4,8 @@
 #include <QCoreApplication>
 #include <QString>
 
-#include "core/model/record/storage_records.h"
 #include "core/model/record/record.h"
+#include "core/model/record/storage_records.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {

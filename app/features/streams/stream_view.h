@@ -7,8 +7,8 @@
 
 #include "app/views/canvas/canvas.h"
 #include "app/views/study/plot_frame.h"
-#include "core/features/streams/stream_job.h"
 #include "core/features/streams/stream_history.h"
+#include "core/features/streams/stream_job.h"
 
 namespace loom {
 

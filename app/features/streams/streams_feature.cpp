@@ -4,8 +4,8 @@
 #include <QPainter>
 
 #include "app/features/lessons/lesson_hooks.h"
-#include "app/frame/feature.h"
 #include "app/features/streams/stream_view.h"
+#include "app/frame/feature.h"
 #include "app/pages/start/miniature.h"
 #include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
@@ -13,9 +13,9 @@
 #include "app/text/job_traits.h"
 #include "app/views/study/figure_text.h"
 #include "core/features/streams/stream_job.h"
-#include "core/workloads/system_job.h"
 #include "core/features/streams/streaming_laws.h"
 #include "core/features/streams/streaming_plan.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

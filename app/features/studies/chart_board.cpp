@@ -6,11 +6,11 @@
 #include <QPainter>
 #include <QPicture>
 
+#include "app/features/studies/cell_table.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
-#include "app/features/studies/cell_table.h"
 #include "core/base/ranges.h"
 
 namespace loom {

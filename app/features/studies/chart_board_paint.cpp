@@ -8,13 +8,13 @@
 #include <QCoreApplication>
 #include <QPainter>
 
+#include "app/features/studies/chart_board.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/system_text.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/task_groups.h"
-#include "app/features/studies/chart_board.h"
 #include "app/views/study/plot_frame.h"
 #include "core/base/stable_sort.h"
 

@@ -9,11 +9,11 @@
 #include <QPushButton>
 #include <QSplitter>
 
+#include "app/features/studies/background_study.h"
 #include "app/frame/controls.h"
 #include "app/frame/panel_bar.h"
 #include "app/frame/sentence_bar.h"
 #include "app/session/studio/studio.h"
-#include "app/features/studies/background_study.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/frame/page.h"
 #include "app/features/studies/cell_table.h"
+#include "app/frame/page.h"
 #include "core/base/function.h"
 #include "core/io/report/report.h"
 

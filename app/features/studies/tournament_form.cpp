@@ -8,8 +8,8 @@
 #include <QMenu>
 #include <QPushButton>
 
-#include "app/frame/controls.h"
 #include "app/features/studies/tournament_text.h"
+#include "app/frame/controls.h"
 #include "app/text/file_filters.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"

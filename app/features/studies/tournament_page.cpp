@@ -9,11 +9,12 @@
 #include <QMenu>
 #include <QPlainTextEdit>
 
+#include "app/features/studies/study_figure.h"
 #include "app/features/studies/tournament_form.h"
+#include "app/features/studies/tournament_study.h"
 #include "app/features/studies/tournament_text.h"
 #include "app/session/document/file_place.h"
 #include "app/session/studio/studio.h"
-#include "app/features/studies/tournament_study.h"
 #include "app/text/job_traits.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
@@ -21,7 +22,6 @@
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/save/save_dialog.h"
-#include "app/features/studies/study_figure.h"
 #include "core/base/ranges.h"
 #include "core/scenario/own_system.h"
 

@@ -3,10 +3,10 @@
 
 #include <QCoreApplication>
 
-#include "app/features/studies/tournament_study.h"
-#include "app/text/headline.h"
 #include "app/features/studies/heat_map.h"
 #include "app/features/studies/rank_chart.h"
+#include "app/features/studies/tournament_study.h"
+#include "app/text/headline.h"
 
 namespace loom {
 

@@ -27,9 +27,7 @@ std::array<BarLook, StageBand::kLooks> StageRows::looks() const {
     const auto look = [&](const QColor& color, unsigned share) {
         return BarLook{pale(color, share), {}, BarShape::box, pale(color, share + 24), pale(color, share / 2)};
     };
-    return {look(colors.text, 48),
-            look(colors.text, 34),
-            look(theme.style(TaskState::retry).fill, 64),
+    return {look(colors.text, 48), look(colors.text, 34), look(theme.style(TaskState::retry).fill, 64),
             BarLook{colors.down.fill, theme.isDark() ? colors.down.outline : colors.down.fill, BarShape::dashed}};
 }
 

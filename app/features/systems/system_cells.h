@@ -1,8 +1,8 @@
 // The metrics of a run under a system, as cells in the window's language.
 #pragma once
 
-#include "app/session/engine/digest.h"
 #include "app/features/studies/cell_table.h"
+#include "app/session/engine/digest.h"
 #include "core/systems/system.h"
 
 namespace loom {

@@ -13,8 +13,8 @@
 #include "app/views/canvas/task_groups.h"
 #include "app/views/timeline/phase_looks.h"
 #include "core/base/ranges.h"
-#include "core/systems/system_figures.h"
 #include "core/features/formats/system_series.h"
+#include "core/systems/system_figures.h"
 
 namespace loom {
 

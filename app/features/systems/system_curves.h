@@ -5,9 +5,9 @@
 
 #include <QPointer>
 
+#include "app/features/studies/cell_table.h"
 #include "app/features/systems/system_charts.h"
 #include "app/views/canvas/latest_job.h"
-#include "app/features/studies/cell_table.h"
 #include "app/views/timecanvas/time_canvas.h"
 
 class QToolButton;

@@ -6,8 +6,8 @@
 
 #include <QWidget>
 
-#include "app/views/canvas/latest_job.h"
 #include "app/features/studies/cell_table.h"
+#include "app/views/canvas/latest_job.h"
 
 class QLabel;
 class QTabBar;

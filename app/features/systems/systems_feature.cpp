@@ -1,14 +1,14 @@
 // The curves, metrics and tables of any system.
 #include "app/features/lessons/lesson_hooks.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/lesson_stage.h"
 #include "app/features/systems/stage_rows.h"
-#include "app/frame/feature.h"
 #include "app/features/systems/system_curves.h"
 #include "app/features/systems/system_figures_panel.h"
 #include "app/features/systems/system_tables_panel.h"
+#include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/features/lessons/session/lesson_stage.h"
 #include "app/session/studio/studio.h"
 #include "app/views/timeline/timeline_view.h"
 

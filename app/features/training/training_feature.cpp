@@ -1,9 +1,9 @@
 // The planning of a transformer's training. Its runs are runs of ranks.
 #include <QPainter>
 
-#include "app/frame/feature.h"
 #include "app/features/training/training_page.h"
 #include "app/features/training/training_plan_study.h"
+#include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 

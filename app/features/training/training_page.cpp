@@ -8,16 +8,16 @@
 #include <cmath>
 #include <utility>
 #include <vector>
+#include "app/features/studies/band_chart.h"
+#include "app/features/studies/chart_board.h"
+#include "app/features/studies/study_figure.h"
+#include "app/features/studies/study_form.h"
 #include "app/features/training/training_plan_study.h"
 #include "app/frame/controls.h"
-#include "app/features/studies/study_form.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "app/features/studies/band_chart.h"
-#include "app/features/studies/chart_board.h"
-#include "app/features/studies/study_figure.h"
 #include "core/model/platform/gpu_catalogue.h"
 
 namespace loom {

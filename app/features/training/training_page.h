@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "app/features/training/training_plan_study.h"
 #include "app/features/studies/study_page.h"
+#include "app/features/training/training_plan_study.h"
 
 class QComboBox;
 

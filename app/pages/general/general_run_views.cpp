@@ -60,9 +60,7 @@ QWidget* makeScenarioPanel(Studio& studio) {
 
 bool runsTasks(Studio& /*studio*/, const Scenario& scenario) { return scenario.graph->taskCount() > 0; }
 
-bool runsTasksOrStores(Studio& studio, const Scenario& scenario) {
-    return runsTasks(studio, scenario) || scenario.hasStore;
-}
+bool runsTasksOrStores(Studio& studio, const Scenario& scenario) { return runsTasks(studio, scenario) || scenario.hasStore; }
 
 // The network view shows transfers of data. Messages of programs and answers of people load no link.
 bool movesData(Studio& /*studio*/, const Scenario& scenario) {
@@ -199,10 +197,8 @@ Feature generalRunPanels() {
              .english = QT_TRANSLATE_NOOP("Views", "Numbers"),
              .slot = fold,
              .make = [](Studio& studio) -> QWidget* { return new TablesPanel(&studio.view()); },
-             .isRelevant =
-                 [](Studio& studio, const Scenario& scenario) {
-                     return isJudgedByTasks(studio, scenario) || scenario.hasStore;
-                 },
+             .isRelevant = [](Studio& studio,
+                              const Scenario& scenario) { return isJudgedByTasks(studio, scenario) || scenario.hasStore; },
              .shortcut = "Alt+7",
              .offersFaults = true},
             {.key = "log",

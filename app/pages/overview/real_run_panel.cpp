@@ -4,9 +4,9 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "app/pages/overview/throughput_chart.h"
 #include "app/frame/controls.h"
 #include "app/frame/view_hooks.h"
+#include "app/pages/overview/throughput_chart.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"

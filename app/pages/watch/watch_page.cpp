@@ -346,8 +346,8 @@ void WatchPage::showNotice() {
 }
 
 bool WatchPage::idle() const {
-    return !studio().display().explaining() && studio().network().idle() &&
-           !studio().part<ChangeExplainer>().busy() && !ViewHooks::anyBusy(*this);
+    return !studio().display().explaining() && studio().network().idle() && !studio().part<ChangeExplainer>().busy() &&
+           !ViewHooks::anyBusy(*this);
 }
 
 void WatchPage::finishRendering() { ViewHooks::finishAll(*this); }

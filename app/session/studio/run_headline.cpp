@@ -188,7 +188,8 @@ public:
         QStringList harm;
         if (ledger.dataLostAt) {
             const QString blocks = tr("%Ln block(s)", nullptr, static_cast<int>(ledger.lostBlocks));
-            harm << (ledger.dataMadeAgain ? tr("Data was lost at %1 and recomputed: %2 (%3).") : tr("Data was lost at %1: %2 (%3)."))
+            harm << (ledger.dataMadeAgain ? tr("Data was lost at %1 and recomputed: %2 (%3).")
+                                          : tr("Data was lost at %1: %2 (%3)."))
                         .arg(briefSeconds(ledger.dataLostAt->seconds()), blocks,
                              quantityText(ledger.lostBytes, Dimension::bytes));
         }

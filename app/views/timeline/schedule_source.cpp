@@ -28,7 +28,8 @@ void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline) {
     if (!run) return;
     outline_.clock = run->scenario->begins();
     notes_ = std::make_unique<NoteRows>(*runs_.main(), outline_);
-    if (showsQueue(*run)) jobs_ = firstAnswer(viewExtensions(), &ViewExtensions::makeQueueRows, *runs_.main(), runs_.thin(), kJobLooks, outline_);
+    if (showsQueue(*run))
+        jobs_ = firstAnswer(viewExtensions(), &ViewExtensions::makeQueueRows, *runs_.main(), runs_.thin(), kJobLooks, outline_);
     plainRows_ = outline_.rows.size();
     remakeStagesAndTroubles();
 }
@@ -201,7 +202,8 @@ void ScheduleSource::remakeStagesAndTroubles() {
     outline_.rows.resize(plainRows_);
     outline_.needsLegend = runs_.main()->phases() != nullptr;
     if (runs_.main()->stages() != nullptr)
-        stages_ = firstAnswer(viewExtensions(), &ViewExtensions::makeStageBand, *runs_.main(), stagesAreOpen_, kStageLooks, outline_);
+        stages_ =
+            firstAnswer(viewExtensions(), &ViewExtensions::makeStageBand, *runs_.main(), stagesAreOpen_, kStageLooks, outline_);
     troubles_ = std::make_unique<TroubleRows>(*runs_.main(), runs_.nodes().main, kTroubleLooks, outline_);
 }
 

@@ -74,7 +74,7 @@ private:
     ScheduleBars bars_{runs_};
     ScheduleText text_{runs_, outline_};
     std::unique_ptr<NoteRows> notes_;  // null without a run, as is `troubles_`
-    std::unique_ptr<QueueRows> jobs_;    // null unless the run is of jobs
+    std::unique_ptr<QueueRows> jobs_;  // null unless the run is of jobs
     std::size_t plainRows_ = 0;        // the number of rows before those of stages and troubles
     std::unique_ptr<StageBand> stages_;
     bool stagesAreOpen_ = false;

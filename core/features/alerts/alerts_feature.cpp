@@ -62,17 +62,33 @@ ReportSection alertsOfRun(const RunSectionInput& in) {
 }
 
 void addMonitoringSection(Listing<RunSection>& sections) {
-    sections.add("timeSplit", {{"monitoring", [](const RunSectionInput& in) { return in.scenario().part<AlertPlan>() != nullptr; }, alertsOfRun}});
+    sections.add(
+        "timeSplit",
+        {{"monitoring", [](const RunSectionInput& in) { return in.scenario().part<AlertPlan>() != nullptr; }, alertsOfRun}});
 }
 
 }  // namespace
 
 CoreFeature alertsCoreFeature() {
     CoreFeature feature;
-    feature.addExporters = [](Listing<Exporter>& list) { list.add("tables", {{"prometheus", "the monitor's series in Prometheus's text format", {"prom"}, ExportSubject::run, "what happens between two scrapes", nullptr,
-             nullptr, seriesOfRun<SeriesFormat::prometheus>},
-            {"openmetrics", "the monitor's series as OpenMetrics, for backfilling", {"om"}, ExportSubject::run, "what happens between two scrapes", nullptr,
-             nullptr, seriesOfRun<SeriesFormat::openMetrics>}}); };
+    feature.addExporters = [](Listing<Exporter>& list) {
+        list.add("tables", {{"prometheus",
+                             "the monitor's series in Prometheus's text format",
+                             {"prom"},
+                             ExportSubject::run,
+                             "what happens between two scrapes",
+                             nullptr,
+                             nullptr,
+                             seriesOfRun<SeriesFormat::prometheus>},
+                            {"openmetrics",
+                             "the monitor's series as OpenMetrics, for backfilling",
+                             {"om"},
+                             ExportSubject::run,
+                             "what happens between two scrapes",
+                             nullptr,
+                             nullptr,
+                             seriesOfRun<SeriesFormat::openMetrics>}});
+    };
     feature.addHarms = addFiredAlerts;
     feature.addScenarioKeys = addAlertsScenarioKeys;
     feature.addResolveSteps = addAlertsResolveSteps;

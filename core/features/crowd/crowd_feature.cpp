@@ -29,8 +29,12 @@ void addCrowdScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
 CoreFeature crowdCoreFeature() {
     CoreFeature feature;
     feature.addSystems = [](Listing<System>& list) { list.add("parameter-server", {crowdSystem()}); };
-    feature.addGenerators = [](Listing<Generator>& list) { list.add("training", savedSince(kWithPeople, {labellingGenerator(), digitsGenerator()})); };
-    feature.addJobKinds = [](Listing<JobKind>& list) { list.add("calls", {{"labels", "labelJob", describeLabelJob, "labels", true, labelJobOfFile}}); };
+    feature.addGenerators = [](Listing<Generator>& list) {
+        list.add("training", savedSince(kWithPeople, {labellingGenerator(), digitsGenerator()}));
+    };
+    feature.addJobKinds = [](Listing<JobKind>& list) {
+        list.add("calls", {{"labels", "labelJob", describeLabelJob, "labels", true, labelJobOfFile}});
+    };
     feature.addPlatformBuilders = [](Listing<PlatformBuilder>& list) { list.add(kAtEnd, {crowdBuilder()}); };
     feature.addPlatformFormats = addCrowdPlatformFormats;
     feature.addTableKinds = addCrowdTables;

@@ -5,11 +5,11 @@
 #include <vector>
 
 #include "core/base/ranges.h"
-#include "core/model/cost/device_cost.h"
-#include "core/model/cost/estimator.h"
+#include "core/features/dask/dask_plan.h"
 #include "core/features/schedulers/frameworks/dask_groups.h"
 #include "core/features/schedulers/policies.h"
-#include "core/features/dask/dask_plan.h"
+#include "core/model/cost/device_cost.h"
+#include "core/model/cost/estimator.h"
 
 namespace loom {
 

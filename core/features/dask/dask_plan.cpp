@@ -9,12 +9,12 @@
 #include <utility>
 
 #include "core/base/units.h"
-#include "core/workloads/system_job.h"
-#include "core/model/cost/estimator.h"
-#include "core/model/graph/graph_builder.h"
+#include "core/features/dask/dask_messages.h"
 #include "core/features/schedulers/frameworks/dask_groups.h"
 #include "core/features/schedulers/policies.h"
-#include "core/features/dask/dask_messages.h"
+#include "core/model/cost/estimator.h"
+#include "core/model/graph/graph_builder.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

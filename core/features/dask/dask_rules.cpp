@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/features/schedulers/policies.h"
 #include "core/features/dask/dask_messages.h"
 #include "core/features/dask/dask_plan.h"
 #include "core/features/dataflow/model/shuffle_rules.h"
+#include "core/features/schedulers/policies.h"
 #include "core/systems/system_records.h"
 
 namespace loom {

@@ -22,7 +22,9 @@ public:
         : scenario_(&scenario), plan_(settledFailures(scenario)), targets_(plan_, *scenario.platform) {}
 
     ScenarioDurability read() {
-        const StorageLayout* store = scenario_->part<StorageLayout>() && scenario_->part<StorageLayout>()->fileSystem ? scenario_->part<StorageLayout>().get() : nullptr;
+        const StorageLayout* store = scenario_->part<StorageLayout>() && scenario_->part<StorageLayout>()->fileSystem
+                                         ? scenario_->part<StorageLayout>().get()
+                                         : nullptr;
         readNodes(store);
         if (store != nullptr)
             readFileSystem(*store, *store->fileSystem);

@@ -22,12 +22,11 @@ void addEdgeScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
     keys.add("deployment", {{"edgeDevices", describeSettings<EdgeDeviceSpecs, describeEdgeDevices>}});
 }
 
-void addEdgeResolveSteps(Listing<ResolveStep>& steps) {
-    steps.add("savePoints", {{"edgeDevices", resolveEdgeDevices}});
-}
+void addEdgeResolveSteps(Listing<ResolveStep>& steps) { steps.add("savePoints", {{"edgeDevices", resolveEdgeDevices}}); }
 
 void addEdgeSection(Listing<RunSection>& sections) {
-    sections.add("fates", {{"edge", [](const RunSectionInput& in) { return measuredEdge(in.measures) != nullptr; }, edgeSection}});
+    sections.add("fates",
+                 {{"edge", [](const RunSectionInput& in) { return measuredEdge(in.measures) != nullptr; }, edgeSection}});
 }
 
 std::optional<RelativeGoal> goalOfRequests(const Scenario& scenario) {
@@ -44,7 +43,13 @@ CoreFeature edgeCoreFeature() {
         addOffloadingRows(rows);
         list.add(kAtEnd, std::move(rows));
     };
-    feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) { list.add("named systems", {SchedulerFamily{.title = "offloading policies", .members = {"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"}, .offloads = true}}); };
+    feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) {
+        list.add(
+            "named systems",
+            {SchedulerFamily{.title = "offloading policies",
+                             .members = {"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"},
+                             .offloads = true}});
+    };
     feature.addPlatformBuilders = [](Listing<PlatformBuilder>& list) { list.add("full", {edgeBuilder()}); };
     feature.addScenarioKeys = addEdgeScenarioKeys;
     feature.addResolveSteps = addEdgeResolveSteps;

@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "core/features/edge/edge_measures.h"
-#include "core/results/bill/bill_text.h"
 #include "core/features/edge/edge_summary.h"
 #include "core/features/edge/offload_outlook.h"
+#include "core/results/bill/bill_text.h"
 
 namespace loom {
 

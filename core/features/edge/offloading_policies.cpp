@@ -1,8 +1,8 @@
 // The offloading policies that decide task by task, and the rows of all offloading policies.
 #include <cmath>
 
-#include "core/io/archive/run_schema.h"
 #include "core/features/edge/offloading_scheduler.h"
+#include "core/io/archive/run_schema.h"
 #include "core/schedule/registry_row.h"
 
 namespace loom {

@@ -5,10 +5,10 @@
 #include <set>
 #include <vector>
 
+#include "core/features/edge/server_classes.h"
 #include "core/io/fields/function_ref.h"
 #include "core/model/cost/task_origins.h"
 #include "core/model/platform/edge_device_spec.h"
-#include "core/features/edge/server_classes.h"
 #include "core/schedule/online/queue_scheduler.h"
 #include "core/schedule/registry_row.h"
 

@@ -24,9 +24,12 @@ std::string simgridFileKind(std::string_view content) { return isSimgridPlatform
 
 CoreFeature formatsCoreFeature() {
     CoreFeature feature;
-    feature.addPlatformBuilders = [](Listing<PlatformBuilder>& list) { list.add("full", {clusterBuilder(), leafSpineBuilder(), fatTreeBuilder(), torusBuilder(), dragonflyBuilder()}); };
+    feature.addPlatformBuilders = [](Listing<PlatformBuilder>& list) {
+        list.add("full", {clusterBuilder(), leafSpineBuilder(), fatTreeBuilder(), torusBuilder(), dragonflyBuilder()});
+    };
     feature.addImporters = [](Listing<const WorkloadImporter*>& list) {
-        list.add(kAtFront, {&kWfformatImporter, &kDaxImporter, &kSimulatorDagImporter, &kDotImporter, &kGraphmlImporter, &kStgImporter});
+        list.add(kAtFront,
+                 {&kWfformatImporter, &kDaxImporter, &kSimulatorDagImporter, &kDotImporter, &kGraphmlImporter, &kStgImporter});
         list.add("Spark event log", {&kDaskImporter, &kChromeImporter});
         list.add(kBatsimImporter.name, {&kPegasusImporter});
         list.add(kKubernetesPodsImporter.name, {&kArgoImporter});
@@ -34,8 +37,12 @@ CoreFeature formatsCoreFeature() {
         // The task list is last, because its first line alone is just a number.
         list.add(kAtEnd, {&kTaskTableImporter, &kTaskListImporter});
     };
-    feature.filesOfPlatform = [](std::string_view content, const std::string& folder) { return isSimgridPlatform(content) ? std::optional(simgridProfileFiles(content, folder)) : std::nullopt; };
-    feature.addPlatformFormats = [](Listing<PlatformFormat>& list) { list.add(kAtFront, {{"simgrid", readSimgridFile, simgridFileKind}}); };
+    feature.filesOfPlatform = [](std::string_view content, const std::string& folder) {
+        return isSimgridPlatform(content) ? std::optional(simgridProfileFiles(content, folder)) : std::nullopt;
+    };
+    feature.addPlatformFormats = [](Listing<PlatformFormat>& list) {
+        list.add(kAtFront, {{"simgrid", readSimgridFile, simgridFileKind}});
+    };
     feature.addExporters = [](Listing<Exporter>& list) { list.add(kAtEnd, foreignExporters()); };
     return feature;
 }

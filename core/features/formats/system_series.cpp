@@ -63,7 +63,10 @@ private:
 class SystemSeriesFold {
 public:
     SystemSeriesFold(const SystemPlan& plan, std::vector<double> fileBytes, const StepMeans& empty)
-        : plan_(plan), fileBytes_(std::move(fileBytes)), rates_(kFlowPurposes, empty), gauges_(plan.system->words.gauges.size(), empty) {}
+        : plan_(plan),
+          fileBytes_(std::move(fileBytes)),
+          rates_(kFlowPurposes, empty),
+          gauges_(plan.system->words.gauges.size(), empty) {}
 
     void read(const Record& record) {
         if (const std::optional<SystemFlow> flow = flows_.read(record); flow && flow->arrived)
@@ -111,8 +114,7 @@ private:
     void readWrite(const Record& record) {
         if (record.subject >= fileBytes_.size()) return;
         if (fileChangeOf(record) == FileChange::writeBegins)
-            writes_[record.subject] = {record.time, fileBytes_[record.subject],
-                                       static_cast<std::size_t>(FlowPurpose::output)};
+            writes_[record.subject] = {record.time, fileBytes_[record.subject], static_cast<std::size_t>(FlowPurpose::output)};
         if (fileChangeOf(record) != FileChange::written) return;
         if (const auto write = writes_.extract(record.subject)) count(write.mapped(), record.time);
     }

@@ -25,9 +25,7 @@ std::optional<Status> decodeWorkbook(std::string& content, std::uint64_t limit) 
     return Done{};
 }
 
-void addJobsFailureKeys(Listing<KeyGroup<FailurePlan>>& keys) {
-    keys.add("domains", {{"log", describeFailureLog}});
-}
+void addJobsFailureKeys(Listing<KeyGroup<FailurePlan>>& keys) { keys.add("domains", {{"log", describeFailureLog}}); }
 
 void addJobsResolveSteps(Listing<ResolveStep>& steps) {
     steps.add("failures", {{.name = "failures.log", .resolve = readLoggedFailures, .reuse = reuseLoggedFailures}});
@@ -42,7 +40,12 @@ CoreFeature jobsCoreFeature() {
         addBatchRows(rows);
         list.add(kAtEnd, std::move(rows));
     };
-    feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) { list.add("online policies", {SchedulerFamily{.title = "batch queues", .members = {"fcfs", "easy-count", "easy-machines", "conservative-count", "conservative-machines", "sjf", "multifactor", "kube-scheduler"}, .readsBatchRules = true}}); };
+    feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) {
+        list.add("online policies", {SchedulerFamily{.title = "batch queues",
+                                                     .members = {"fcfs", "easy-count", "easy-machines", "conservative-count",
+                                                                 "conservative-machines", "sjf", "multifactor", "kube-scheduler"},
+                                                     .readsBatchRules = true}});
+    };
     feature.addGenerators = [](Listing<Generator>& list) {
         list.add("image-recognition", savedSince(kWithJobs, {arrivalsGenerator(), jobsGenerator()}));
         list.add("anomaly", savedSince(kWithSystems, {backlogGenerator()}));
@@ -51,11 +54,17 @@ CoreFeature jobsCoreFeature() {
     feature.addImporters = [](Listing<const WorkloadImporter*>& list) {
         list.add(kAtEnd, {&kSwfImporter, &kAlibabaImporter});
         for (const WorkloadImporter& other : recognisedOnly()) list.add(kAtEnd, {&other});
-        list.add(kAtEnd, {&kBatsimImporter, &kKubernetesPodsImporter, &kGoogleEventsImporter, &kPbsImporter, &kLsfImporter, &kGridEngineImporter, &kCondorImporter, &kPodListImporter, &kSacctImporter, &kJobTableImporter});
+        list.add(kAtEnd, {&kBatsimImporter, &kKubernetesPodsImporter, &kGoogleEventsImporter, &kPbsImporter, &kLsfImporter,
+                          &kGridEngineImporter, &kCondorImporter, &kPodListImporter, &kSacctImporter, &kJobTableImporter});
     };
     feature.decodeBinary = decodeWorkbook;
-    feature.foreignKind = [](std::string_view content) { return slurmClusterKind(content).empty() ? Message() : Message("a platform; it is given with --platform"); };
-    feature.addPlatformFormats = [](Listing<PlatformFormat>& list) { list.add(kAtEnd, {{"log", readRecordedPlatform, nullptr, readLongLogAsPlatform}, {"slurm", readSlurmPlatform, slurmPlatformKind}}); };
+    feature.foreignKind = [](std::string_view content) {
+        return slurmClusterKind(content).empty() ? Message() : Message("a platform; it is given with --platform");
+    };
+    feature.addPlatformFormats = [](Listing<PlatformFormat>& list) {
+        list.add(kAtEnd, {{"log", readRecordedPlatform, nullptr, readLongLogAsPlatform},
+                          {"slurm", readSlurmPlatform, slurmPlatformKind}});
+    };
     feature.addFailureKeys = addJobsFailureKeys;
     feature.addResolveSteps = addJobsResolveSteps;
     return feature;

@@ -8,8 +8,8 @@
 
 #include "core/features/dataflow/model/dataflow.h"
 #include "core/features/dataflow/model/stage_graph.h"
-#include "core/model/graph/task_graph.h"
 #include "core/features/mapreduce/mapreduce_settings.h"
+#include "core/model/graph/task_graph.h"
 
 namespace loom {
 

@@ -4,11 +4,11 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
-#include "core/laws/storage.h"
-#include "core/model/platform/computing_nodes.h"
+#include "core/features/dataflow/model/shuffle_law.h"
 #include "core/features/mapreduce/attempt_steps.h"
 #include "core/features/mapreduce/mapreduce_plan.h"
-#include "core/features/dataflow/model/shuffle_law.h"
+#include "core/laws/storage.h"
+#include "core/model/platform/computing_nodes.h"
 
 namespace loom {
 

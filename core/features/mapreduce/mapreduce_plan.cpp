@@ -6,10 +6,10 @@
 
 #include "core/base/ranges.h"
 #include "core/features/dataflow/model/dataflow.h"
-#include "core/workloads/system_job.h"
 #include "core/features/mapreduce/mapreduce_messages.h"
 #include "core/features/mapreduce/mapreduce_totals.h"
 #include "core/features/mapreduce/paper_landmarks.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

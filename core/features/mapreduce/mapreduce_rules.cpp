@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/features/mapreduce/mapreduce_plan.h"
 #include "core/features/dataflow/model/shuffle_rules.h"
+#include "core/features/mapreduce/mapreduce_plan.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/laws/storage.h"
 #include "core/features/mapreduce/mapreduce_messages.h"
+#include "core/laws/storage.h"
 
 namespace loom {
 

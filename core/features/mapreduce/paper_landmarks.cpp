@@ -3,9 +3,9 @@
 #include <cmath>
 #include <limits>
 
-#include "core/model/platform/computing_nodes.h"
 #include "core/features/mapreduce/mapreduce_messages.h"
 #include "core/features/mapreduce/mapreduce_totals.h"
+#include "core/model/platform/computing_nodes.h"
 
 namespace loom {
 

@@ -120,8 +120,11 @@ Message systemOverloadIn(const RunMeasures& of) {
 Message overloadedLinkIn(const RunMeasures& of) { return overloadedLink(of.run()); }
 
 std::vector<ShortcomingRule> shortcomingRules() {
-    std::vector<ShortcomingRule> general{{"missedDeadlines", missedDeadlinesIn}, {"dropped", droppedTasksIn}, {"", growingBacklogIn},
-                                         {"", systemOverloadIn}, {"", overloadedLinkIn}};
+    std::vector<ShortcomingRule> general{{"missedDeadlines", missedDeadlinesIn},
+                                         {"dropped", droppedTasksIn},
+                                         {"", growingBacklogIn},
+                                         {"", systemOverloadIn},
+                                         {"", overloadedLinkIn}};
     return collectItems(coreFeatures(), &CoreFeature::addShortcomings, std::move(general),
                         [](const ShortcomingRule& rule) { return rule.metric; });
 }

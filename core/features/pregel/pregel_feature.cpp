@@ -22,7 +22,10 @@ CoreFeature pregelCoreFeature() {
         list.add("broadcast", savedSince(kWithJobs, {floodGenerator()}));
         list.add(kAtEnd, savedSince(kWithSystems, vertexGenerators()));
     };
-    feature.addJobKinds = [](Listing<JobKind>& list) { list.add("operators", {{"algorithm", "vertexJob", describeVertexJob, "graph"}, {"graph", "vertexJob", describeVertexJob, "graph"}}); };
+    feature.addJobKinds = [](Listing<JobKind>& list) {
+        list.add("operators",
+                 {{"algorithm", "vertexJob", describeVertexJob, "graph"}, {"graph", "vertexJob", describeVertexJob, "graph"}});
+    };
     feature.adviceOnWorkload = adviceOnGraphEdges;
     return feature;
 }

@@ -1,9 +1,9 @@
 #include "core/features/privacy/data_at_rest.h"
 
 #include "core/features/privacy/privacy.h"
+#include "core/features/privacy/residency.h"
 #include "core/features/storage/storage.h"
 #include "core/scenario/failures/checkpoint_plan.h"
-#include "core/features/privacy/residency.h"
 #include "core/systems/system.h"
 
 namespace loom {

@@ -48,7 +48,8 @@ Message whyConfinedByResidency(const Scenario& scenario, TaskId task) {
 }
 
 void addPrivacySection(Listing<RunSection>& sections) {
-    sections.add("bill", {{"privacy", [](const RunSectionInput& in) { return in.scenario().part<Residency>() != nullptr; }, privacySection}});
+    sections.add("bill", {{"privacy", [](const RunSectionInput& in) { return in.scenario().part<Residency>() != nullptr; },
+                           privacySection}});
 }
 
 std::optional<ScenarioFile> withoutPrivacyRules(const Scenario& scenario) {
@@ -77,7 +78,9 @@ CoreFeature privacyCoreFeature() {
     feature.addMetrics = addPrivacyMetrics;
     feature.addSections = addPrivacySection;
     feature.baselineOf = withoutPrivacyRules;
-    feature.addShortcomings = [](Listing<ShortcomingRule>& rules) { rules.add(kAtEnd, {{"residencyViolations", privacyViolationsIn}}); };
+    feature.addShortcomings = [](Listing<ShortcomingRule>& rules) {
+        rules.add(kAtEnd, {{"residencyViolations", privacyViolationsIn}});
+    };
     return feature;
 }
 

@@ -1,8 +1,8 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/io/fields/field_renamer.h"
 #include "core/features/privacy/privacy_file.h"
 #include "core/features/privacy/residency.h"
+#include "core/io/fields/field_renamer.h"
 #include "core/scenario/system_file.h"
 #include "core/systems/system.h"
 
@@ -84,8 +84,9 @@ void describePrivacy(Fields& f, Privacy& privacy) {
 Status checkPrivacyUnderSystem(const ScenarioFile& file) {
     const auto pinsTasks = [&](const System& row) { return row.pinsTasks && sameWord(row.entry.name, file.system->name); };
     if (file.of<Privacy>().rules.empty() || ranges::any_of(systemRegistry(), pinsTasks)) return Done{};
-    return excludedBySystem("privacy", *file.system,
-                            Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead"));
+    return excludedBySystem(
+        "privacy", *file.system,
+        Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead"));
 }
 
 }  // namespace loom

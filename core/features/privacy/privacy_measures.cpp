@@ -5,8 +5,8 @@
 
 #include "core/base/units.h"
 #include "core/features/privacy/privacy.h"
-#include "core/features/privacy/residency_rules.h"
 #include "core/features/privacy/residency.h"
+#include "core/features/privacy/residency_rules.h"
 #include "core/features/storage/storage.h"
 
 namespace loom {
@@ -76,7 +76,8 @@ PrivacyAudit auditPrivacy(const Run& run) {
     for (std::size_t i = 0; i < run.trace->size(); ++i) {
         const Record& record = (*run.trace)[i];
         count(rules.violationIn(record), record.time);
-        if (record.kind == RecordKind::transferEnd && record.a != record.b && scenario.part<Residency>()->isRestricted(record.data()))
+        if (record.kind == RecordKind::transferEnd && record.a != record.b &&
+            scenario.part<Residency>()->isRestricted(record.data()))
             audit.restrictedBytes += scenario.graph->dataBytes(record.data());
     }
     return audit;

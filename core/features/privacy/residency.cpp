@@ -39,7 +39,8 @@ public:
             return found.error();
         std::vector<bool> anonymises(graph_.taskCount());
         const auto mark = [&](TaskId task) { anonymises[task.index()] = true; };
-        if (const Status found = eachTask(file_.of<Privacy>().anonymisers, "privacy.anonymisers", mark); !found) return found.error();
+        if (const Status found = eachTask(file_.of<Privacy>().anonymisers, "privacy.anonymisers", mark); !found)
+            return found.error();
         for (const TaskId task : graph_.topologicalOrder()) {
             std::uint32_t& own = out_.ofTask[task.index()];
             for (const DataId data : graph_.inputs(task)) narrow(own, out_.ofData[data.index()]);
@@ -93,7 +94,8 @@ private:
             }
         };
         for (std::size_t d = 0; d < graph_.dataCount(); ++d) offer(graph_.dataName(DataId(d)), out_.ofData[d]);
-        for (std::size_t f = 0; f < file_.of<Storage>().files.size(); ++f) offer(file_.of<Storage>().files[f].name, out_.ofListedFile[f]);
+        for (std::size_t f = 0; f < file_.of<Storage>().files.size(); ++f)
+            offer(file_.of<Storage>().files[f].name, out_.ofListedFile[f]);
         if (found) return Done{};
         if (names.empty()) return failureAt(place, "the workload has no named files; select its data with 'tasks' or 'inputsOf'");
         return failureAt(place, "no file is called '%1'%2", {pattern, didYouMean(pattern, names)});

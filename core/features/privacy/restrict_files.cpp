@@ -48,9 +48,9 @@ private:
     }
 
     [[nodiscard]] Error outsideRegions(std::uint32_t file, NodeId node) const {
-        return failureAt(
-            "storage", "file '%1' must stay in %2, so node '%3' may not hold, read or write it",
-            {layout_.fileName(file), scenario_.part<Residency>()->regionsText(restrictionOf(file)), scenario_.platform->node(node).name});
+        return failureAt("storage", "file '%1' must stay in %2, so node '%3' may not hold, read or write it",
+                         {layout_.fileName(file), scenario_.part<Residency>()->regionsText(restrictionOf(file)),
+                          scenario_.platform->node(node).name});
     }
 
     // `count` nodes of the store may hold the file.

@@ -7,13 +7,13 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/features/privacy/privacy.h"
+#include "core/features/privacy/privacy_file.h"
+#include "core/features/privacy/residency.h"
 #include "core/features/privacy/restrict_files.h"
 #include "core/features/storage/storage_file.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/model/platform/location.h"
-#include "core/features/privacy/privacy_file.h"
-#include "core/features/privacy/residency.h"
 #include "core/scenario/check_scenario.h"
 
 namespace loom {

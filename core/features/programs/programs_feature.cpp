@@ -62,9 +62,10 @@ void addProgramsResolveSteps(Listing<ResolveStep>& steps) {
 }
 
 void addProgramSections(Listing<RunSection>& sections) {
-    sections.add(kAtFront, {{"programs", [](const RunSectionInput& in) { return in.scenario().population != nullptr; }, programsSection},
-            {"checks", [](const RunSectionInput& in) { return isAlwaysChecked(in.scenario()); },
-             [](const RunSectionInput& in) { return checksSection(in.run(), measuredChecks(in.measures)); }}});
+    sections.add(kAtFront,
+                 {{"programs", [](const RunSectionInput& in) { return in.scenario().population != nullptr; }, programsSection},
+                  {"checks", [](const RunSectionInput& in) { return isAlwaysChecked(in.scenario()); },
+                   [](const RunSectionInput& in) { return checksSection(in.run(), measuredChecks(in.measures)); }}});
 }
 
 // A variation may run another built-in program under the same name.
@@ -106,7 +107,9 @@ CoreFeature programsCoreFeature() {
     feature.metricKeysOfPart = metricKeysOfProgram;
     feature.addSections = addProgramSections;
     feature.expectedDetectionTime = typicalDetectionOf;
-    feature.addShortcomings = [](Listing<ShortcomingRule>& rules) { rules.add("residencyViolations", {{"", brokenProgramRuleIn}}); };
+    feature.addShortcomings = [](Listing<ShortcomingRule>& rules) {
+        rules.add("residencyViolations", {{"", brokenProgramRuleIn}});
+    };
     return feature;
 }
 

@@ -6,14 +6,14 @@
 
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
-#include "core/features/quantum/quantum_job.h"
-#include "core/io/archive/run_schema.h"
-#include "core/model/graph/graph_builder.h"
-#include "core/model/platform/qpu_label.h"
 #include "core/features/quantum/quantum_figures.h"
+#include "core/features/quantum/quantum_job.h"
 #include "core/features/quantum/quantum_laws.h"
 #include "core/features/quantum/quantum_messages.h"
 #include "core/features/quantum/quantum_rules.h"
+#include "core/io/archive/run_schema.h"
+#include "core/model/graph/graph_builder.h"
+#include "core/model/platform/qpu_label.h"
 #include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 

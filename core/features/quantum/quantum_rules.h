@@ -1,8 +1,8 @@
 // The invariants of a variational loop.
 #pragma once
 
-#include "core/features/quantum/quantum_plan.h"
 #include "core/features/dataflow/model/shuffle_rules.h"
+#include "core/features/quantum/quantum_plan.h"
 
 namespace loom {
 

@@ -28,8 +28,13 @@ CoreFeature ranksCoreFeature() {
     CoreFeature feature;
     feature.addSystems = [](Listing<System>& list) { list.add(kAtEnd, {mpiSystem()}); };
     feature.addGenerators = [](Listing<Generator>& list) { list.add(kAtEnd, savedSince(kWithPeople, rankGenerators())); };
-    feature.addJobKinds = [](Listing<JobKind>& list) { list.add(kAtEnd, {{"program", "rankJob", describeRankJob, "program", true, rankJobOfFile}, {"ranks", "rankJob", describeRankJob, "program", true}}); };
-    feature.decodeBinary = [](std::string& content, std::uint64_t) { return isPartOfOtf2(content) ? std::optional<Status>(Done{}) : std::nullopt; };
+    feature.addJobKinds = [](Listing<JobKind>& list) {
+        list.add(kAtEnd, {{"program", "rankJob", describeRankJob, "program", true, rankJobOfFile},
+                          {"ranks", "rankJob", describeRankJob, "program", true}});
+    };
+    feature.decodeBinary = [](std::string& content, std::uint64_t) {
+        return isPartOfOtf2(content) ? std::optional<Status>(Done{}) : std::nullopt;
+    };
     feature.ownTimeline = ranksSvg;
     feature.criticalChain = criticalChainOfRanks;
     feature.correctWork = correctWorkOfRanks;

@@ -14,13 +14,9 @@ namespace loom {
 
 namespace {
 
-void addScalingScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
-    keys.add("privacy", {{"autoscaler", describeAutoscaling}});
-}
+void addScalingScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) { keys.add("privacy", {{"autoscaler", describeAutoscaling}}); }
 
-void addScalingFailureKeys(Listing<KeyGroup<FailurePlan>>& keys) {
-    keys.add("restarts", {{"spot", describeSpotNodes}});
-}
+void addScalingFailureKeys(Listing<KeyGroup<FailurePlan>>& keys) { keys.add("restarts", {{"spot", describeSpotNodes}}); }
 
 void addScalingResolveSteps(Listing<ResolveStep>& steps) {
     steps.add("workloads", {{"failures.spot", resolveSpotNodes}, {"autoscaler", resolveAutoscaling}});
@@ -39,16 +35,19 @@ std::optional<double> readSpotReclaims(const RunMeasures& of) {
 }
 
 void addScalingMetrics(Listing<MeasureDef>& metrics) {
-    metrics.add("preemptions", {{"scaleSteps", "", MeasureUnit::count, "steps of the autoscaler", readScaleSteps, MeasureListing::ifAny, Text("the records of nodes")},
-            {"spotReclaims", "", MeasureUnit::count, "times a spot node was taken back", readSpotReclaims, MeasureListing::ifAny, Text("the records of nodes")}});
+    metrics.add("preemptions", {{"scaleSteps", "", MeasureUnit::count, "steps of the autoscaler", readScaleSteps,
+                                 MeasureListing::ifAny, Text("the records of nodes")},
+                                {"spotReclaims", "", MeasureUnit::count, "times a spot node was taken back", readSpotReclaims,
+                                 MeasureListing::ifAny, Text("the records of nodes")}});
 }
 
 void addScalingSection(Listing<RunSection>& sections) {
     sections.add("timeSplit", {{"scaling",
-             [](const RunSectionInput& in) {
-                 return in.hasRecords() && (in.scenario().file.autoscaling.rule || !in.scenario().file.failures.spot.empty());
-             },
-             scalingSection}});
+                                [](const RunSectionInput& in) {
+                                    return in.hasRecords() &&
+                                           (in.scenario().file.autoscaling.rule || !in.scenario().file.failures.spot.empty());
+                                },
+                                scalingSection}});
 }
 
 }  // namespace

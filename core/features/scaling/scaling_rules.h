@@ -15,8 +15,8 @@ private:
     void checkStart(const Record& record);
 
     struct ScaledNode {
-        bool off = false;                    // down, and must be ordered before it comes up
-        Time orderedAt = Time::never();      // set while it starts
+        bool off = false;                // down, and must be ordered before it comes up
+        Time orderedAt = Time::never();  // set while it starts
     };
     std::vector<ScaledNode> scaled_;
     std::vector<Time> startups_;  // by node; empty without an autoscaler

@@ -87,8 +87,8 @@ void addFurtherSchedulers(Listing<SchedulerRow>& list) {
 void addFurtherFamilies(Listing<SchedulerFamily>& list) {
     list.add("list schedulers",
              {{"list schedulers",
-               {"cpop", "peft", "lookahead-heft", "ippts", "sdbats", "pets", "hcpt", "hbmct", "dls", "gdl", "etf", "hlfet", "ish", "mcp",
-                "bil", "fcp", "flb", "parametric"}},
+               {"cpop", "peft", "lookahead-heft", "ippts", "sdbats", "pets", "hcpt", "hbmct", "dls", "gdl", "etf", "hlfet", "ish",
+                "mcp", "bil", "fcp", "flb", "parametric"}},
               {"clustering", {"dsc"}},
               {"batch heuristics", {"min-min", "max-min", "duplex", "sufferage", "mct", "met", "olb", "wba"}}});
     list.add("online policies", {SchedulerFamily{"online policies", {"device-eft", "delay-scheduling"}}});

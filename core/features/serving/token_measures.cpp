@@ -18,15 +18,17 @@ std::optional<double> billedPerMillionTokens(const RunMeasures& of) {
 
 void addTokenMetrics(Listing<MeasureDef>& metrics) {
     metrics.add("costPerTask", {{"costPerMillionTokens", "", MeasureUnit::money, "cost / millions of prompt and output tokens",
-             billedPerMillionTokens<&Bill::cost, true>, MeasureListing::forBills, Text("prices and a served language model"), detailForBill},
-            {"costPerMillionOutputTokens", "", MeasureUnit::money, "cost / millions of output tokens",
-             billedPerMillionTokens<&Bill::cost, false>, MeasureListing::forBills, Text("prices and a served language model"), detailForBill}});
-    metrics.add("energyPerTask", {{"energyPerMillionTokens", "", MeasureUnit::joules, "energy / millions of prompt and output tokens",
-             billedPerMillionTokens<&Bill::energy, true>, MeasureListing::forBills, Text("power data and a served language model"),
-             detailForBill},
-            {"energyPerMillionOutputTokens", "", MeasureUnit::joules, "energy / millions of output tokens",
-             billedPerMillionTokens<&Bill::energy, false>, MeasureListing::forBills, Text("power data and a served language model"),
-             detailForBill}});
+                                 billedPerMillionTokens<&Bill::cost, true>, MeasureListing::forBills,
+                                 Text("prices and a served language model"), detailForBill},
+                                {"costPerMillionOutputTokens", "", MeasureUnit::money, "cost / millions of output tokens",
+                                 billedPerMillionTokens<&Bill::cost, false>, MeasureListing::forBills,
+                                 Text("prices and a served language model"), detailForBill}});
+    metrics.add("energyPerTask", {{"energyPerMillionTokens", "", MeasureUnit::joules,
+                                   "energy / millions of prompt and output tokens", billedPerMillionTokens<&Bill::energy, true>,
+                                   MeasureListing::forBills, Text("power data and a served language model"), detailForBill},
+                                  {"energyPerMillionOutputTokens", "", MeasureUnit::joules, "energy / millions of output tokens",
+                                   billedPerMillionTokens<&Bill::energy, false>, MeasureListing::forBills,
+                                   Text("power data and a served language model"), detailForBill}});
 }
 
 }  // namespace loom

@@ -12,7 +12,8 @@ namespace {
 
 class ObjectMeter final : public RecordSink {
 public:
-    ObjectMeter(const StorageLayout& layout, std::size_t nodes, DataCharges& charges) : layout_(layout), nodes_(nodes), charges_(charges) {
+    ObjectMeter(const StorageLayout& layout, std::size_t nodes, DataCharges& charges)
+        : layout_(layout), nodes_(nodes), charges_(charges) {
         for (const StoredFile& file : layout.files)
             if (file.initial) charges_.store(file.bytes, Time::zero());
     }

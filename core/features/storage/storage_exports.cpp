@@ -51,7 +51,8 @@ void addLostData(const ReportView& view, Listing<Message>& harms) {
     if (history == nullptr || history->lostFiles.empty()) return;
     std::vector<std::string> files;
     files.reserve(history->lostFiles.size());
-    for (const LostFile& lost : history->lostFiles) files.push_back(view.run.scenario->part<StorageLayout>()->fileName(lost.file));
+    for (const LostFile& lost : history->lostFiles)
+        files.push_back(view.run.scenario->part<StorageLayout>()->fileName(lost.file));
     harms.add(kAtFront, {Message("Data was lost. Blocks: %1. Files: %2.", {history->lostBlocks, listedNames(files)})});
 }
 

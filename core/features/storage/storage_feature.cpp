@@ -39,9 +39,10 @@ std::optional<StoredBlocks> storedBlocksOfLayout(const Scenario& scenario) {
 
 void addStorageSection(Listing<RunSection>& sections) {
     sections.add("failures", {{"storage", [](const RunSectionInput& in) { return measuredStorage(in.measures) != nullptr; },
-             [](const RunSectionInput& in) {
-                 return storageSection(in.scenario().file.of<Storage>().use, *in.scenario().part<StorageLayout>(), *measuredStorage(in.measures));
-             }}});
+                               [](const RunSectionInput& in) {
+                                   return storageSection(in.scenario().file.of<Storage>().use,
+                                                         *in.scenario().part<StorageLayout>(), *measuredStorage(in.measures));
+                               }}});
 }
 
 }  // namespace

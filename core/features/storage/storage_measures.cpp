@@ -21,7 +21,8 @@ std::optional<double> ofStore(const RunMeasures& of) {
 
 template <auto figure>
 std::optional<double> ofFileSystem(const RunMeasures& of) {
-    return measuredStorage(of) != nullptr && of.run().scenario->part<StorageLayout>()->fileSystem ? ofStore<figure>(of) : std::nullopt;
+    return measuredStorage(of) != nullptr && of.run().scenario->part<StorageLayout>()->fileSystem ? ofStore<figure>(of)
+                                                                                                  : std::nullopt;
 }
 
 std::optional<double> storeRatio(double part, double whole) { return whole > 0 ? std::optional(part / whole) : std::nullopt; }

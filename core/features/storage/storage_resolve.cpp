@@ -9,13 +9,13 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/storage/storage.h"
-#include "core/scenario/resolve/unused_keys.h"
-#include "core/workloads/system_job.h"
+#include "core/features/storage/storage_file.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_registry.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/managed_nodes.h"
-#include "core/features/storage/storage_file.h"
+#include "core/scenario/resolve/unused_keys.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 
@@ -211,7 +211,9 @@ private:
 
 }  // namespace
 
-Status resolveStorage(Scenario& scenario) { return std::as_const(scenario.file).of<Storage>().use ? StorageResolver(scenario).resolve() : Done{}; }
+Status resolveStorage(Scenario& scenario) {
+    return std::as_const(scenario.file).of<Storage>().use ? StorageResolver(scenario).resolve() : Done{};
+}
 
 void markStoreNodes(const Scenario& scenario, std::vector<bool>& pinned) {
     const Storage& store = scenario.file.of<Storage>();

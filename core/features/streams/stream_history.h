@@ -3,8 +3,8 @@
 
 #include <array>
 
-#include "core/model/process/program.h"
 #include "core/features/streams/streaming_messages.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

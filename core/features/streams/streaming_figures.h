@@ -1,8 +1,8 @@
 // The metrics and tables of a stream job's run.
 #pragma once
 
-#include "core/features/streams/stream_job.h"
 #include "core/features/streams/stream_history.h"
+#include "core/features/streams/stream_job.h"
 #include "core/systems/system.h"
 
 namespace loom {

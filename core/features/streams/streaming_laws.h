@@ -1,8 +1,8 @@
 // The formulas of a stream job at its mean input rate: the bottleneck's rate, Little's law and the time to catch up.
 #pragma once
 
-#include "core/model/process/program.h"
 #include "core/features/streams/streaming_settings.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

@@ -1,8 +1,8 @@
 // The invariants of a stream job: no event is invented or lost, and a restart begins at the latest checkpoint.
 #pragma once
 
-#include "core/model/process/program.h"
 #include "core/features/streams/stream_job.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

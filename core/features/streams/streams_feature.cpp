@@ -9,7 +9,9 @@ CoreFeature streamsCoreFeature() {
     CoreFeature feature;
     feature.addSystems = [](Listing<System>& list) { list.add(kAtEnd, {streamingSystem()}); };
     feature.addGenerators = [](Listing<Generator>& list) { list.add("requests", savedSince(kWithSites, {streamGenerator()})); };
-    feature.addJobKinds = [](Listing<JobKind>& list) { list.add(kAtEnd, {{"operators", "streamJob", describeStreamJob, nullptr, true}}); };
+    feature.addJobKinds = [](Listing<JobKind>& list) {
+        list.add(kAtEnd, {{"operators", "streamJob", describeStreamJob, nullptr, true}});
+    };
     return feature;
 }
 

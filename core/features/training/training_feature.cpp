@@ -9,7 +9,9 @@ namespace loom {
 
 CoreFeature trainingCoreFeature() {
     CoreFeature feature;
-    feature.addSystems = [](Listing<System>& list) { list.add(kAtEnd, {megatronSystem(), ddpSystem(), parameterServerSystem(), federatedSystem()}); };
+    feature.addSystems = [](Listing<System>& list) {
+        list.add(kAtEnd, {megatronSystem(), ddpSystem(), parameterServerSystem(), federatedSystem()});
+    };
     feature.addGenerators = [](Listing<Generator>& list) { list.add(kAtEnd, savedSince(kWithPeople, trainingGenerators())); };
     return feature;
 }

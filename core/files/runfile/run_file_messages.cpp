@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "core/model/process/shown_log.h"
 #include "core/files/runfile/little_endian.h"
 #include "core/io/archive/packed.h"
+#include "core/model/process/shown_log.h"
 
 namespace loom {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "core/model/process/shown_log.h"
 #include "core/io/text/json_value.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/shown_log.h"
 
 namespace loom {
 

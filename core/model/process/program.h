@@ -11,9 +11,9 @@
 
 #include "core/base/result.h"
 #include "core/base/spec.h"
+#include "core/model/platform/platform.h"
 #include "core/model/process/message_log.h"
 #include "core/model/process/process.h"
-#include "core/model/platform/platform.h"
 #include "core/model/process/script_declaration.h"
 #include "core/model/record/figure.h"
 #include "core/model/record/record_sink.h"

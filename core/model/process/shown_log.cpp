@@ -2,8 +2,8 @@
 
 #include <array>
 
-#include "core/model/process/json_body.h"
 #include "core/io/text/lines.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

@@ -305,7 +305,8 @@ std::span<const MeasureDef> measureTable() {
         for (const std::span<const MeasureDef> part :
              {std::span<const MeasureDef>(kMeasures), failureMeasures(), attemptMeasures(), recoveryMeasures(), deviceMeasures()})
             rows.insert(rows.end(), part.begin(), part.end());
-        rows = collectItems(coreFeatures(), &CoreFeature::addMetrics, std::move(rows), [](const MeasureDef& row) { return row.name; });
+        rows = collectItems(coreFeatures(), &CoreFeature::addMetrics, std::move(rows),
+                            [](const MeasureDef& row) { return row.name; });
         for ([[maybe_unused]] const MeasureDef& row : rows) {
             assert(row.read != nullptr);
             assert(ranges::count_if(rows, [&](const MeasureDef& other) { return other.isCalled(row.name); }) == 1);

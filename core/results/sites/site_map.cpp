@@ -81,7 +81,8 @@ bool isAboutSites(const Scenario& scenario) {
     };
     if (!hasSeveralSites(scenario)) return false;
     return hasDataRestrictions(scenario) || !scenario.file.deployment.empty() ||
-           ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) || firstAnswer(coreFeatures(), &CoreFeature::isAboutSites, scenario);
+           ranges::any_of(platform.node(NodeId(0)).labels, statesLocation) ||
+           firstAnswer(coreFeatures(), &CoreFeature::isAboutSites, scenario);
 }
 
 }  // namespace loom

@@ -54,7 +54,8 @@ Messages placeSentences(const Scenario& scenario, TaskId task) {
     Messages said;
     if (const std::vector<NodeId> nodes = onlyNodes(scenario, task); !nodes.empty())
         said.push_back(sentenceOn(*scenario.platform, terms.on, nodes));
-    if (const Message why = firstAnswer(coreFeatures(), &CoreFeature::whyConfined, scenario, task); !why.empty()) said.push_back(why);
+    if (const Message why = firstAnswer(coreFeatures(), &CoreFeature::whyConfined, scenario, task); !why.empty())
+        said.push_back(why);
     if (!terms.near.empty()) {
         const DataId data = nearData(graph)[graph.termsNumber(task)];
         said.push_back(

@@ -35,14 +35,17 @@ std::optional<Result<Platform>> readPresetPlatform(const PlatformText& input) {
 std::string presetKind(std::string_view content) { return isPlatformPreset(content) ? "clusterloom platform preset" : ""; }
 
 std::span<const PlatformFormat> platformFormats() {
-    static const std::vector<PlatformFormat> all = collectItems(coreFeatures(), &CoreFeature::addPlatformFormats, {{"preset", readPresetPlatform, presetKind}}, [](const PlatformFormat& row) { return row.name; });
+    static const std::vector<PlatformFormat> all =
+        collectItems(coreFeatures(), &CoreFeature::addPlatformFormats, {{"preset", readPresetPlatform, presetKind}},
+                     [](const PlatformFormat& row) { return row.name; });
     return all;
 }
 
 Result<Platform> platformOf(std::string_view text, const std::string& path, std::uint64_t seed, Bystanders& bystanders,
                             ImportCache* imports = nullptr) {
     const PlatformText input{text, path, seed, bystanders, imports};
-    if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::read, input)) return std::move(*read);
+    if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::read, input))
+        return std::move(*read);
     if (!meansJson(text)) {
         const Message kind = foreignKind(text);
         return Error{path,
@@ -60,7 +63,8 @@ Result<Platform> platformOf(std::string_view text, const std::string& path, std:
 }
 
 Result<Platform> loadPlatform(const std::string& path, std::uint64_t seed, Bystanders& bystanders, ImportCache* imports) {
-    if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::readLong, path, imports)) return std::move(*read);
+    if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::readLong, path, imports))
+        return std::move(*read);
     const Result<std::string> text = readContent(path, kPlatformLimits);
     if (!text) return text.error();
     std::error_code failed;

@@ -26,9 +26,9 @@ struct PlatformText {
 
 // One format of platform files. Each function gives an empty value for a file of another format, and only `read` is required.
 struct PlatformFormat {
-    const char* name = "";  // its place in the list
+    const char* name = "";                                                         // its place in the list
     std::optional<Result<Platform>> (*read)(const PlatformText& input) = nullptr;  // errors name the file
-    std::string (*kind)(std::string_view content) = nullptr;  // see platformKind()
+    std::string (*kind)(std::string_view content) = nullptr;                       // see platformKind()
     // Is asked before the file is loaded, so kPlatformLimits do not bind it. `imports` may be null.
     std::optional<Result<Platform>> (*readLong)(const std::string& path, ImportCache* imports) = nullptr;
 };

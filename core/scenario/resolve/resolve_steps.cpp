@@ -55,7 +55,8 @@ Status settleModelTexts(ScenarioFile& file) {
     if (Status s = settleSpec("compute", file.compute, computeRegistry(), Message("compute model")); !s) return s;
     if (Status s = settleSpec("information", file.information, informationRegistry(), Message("information mode")); !s) return s;
     if (Status s = settleSpec("network", file.network, networkRegistry(), Message("network model")); !s) return s;
-    if (const Result<NetworkOptions> network = networkOptions(file.network); !network) return failureAt("network", network.error().cause);
+    if (const Result<NetworkOptions> network = networkOptions(file.network); !network)
+        return failureAt("network", network.error().cause);
     return Done{};
 }
 
@@ -74,18 +75,19 @@ Status refuseKeysWithoutStep(Scenario& scenario) {
 }
 
 const std::vector<ResolveStep>& resolveSteps() {
-    static const auto steps = collectItems(coreFeatures(), &CoreFeature::addResolveSteps,
-                                           {{"failures", resolveFailures},
-                                            {"workloads", [](Scenario& scenario) { return checkWorkloads(scenario); }},
-                                            {"unknownKeys", refuseKeysWithoutStep},
-                                            {"prices", resolveBilling},
-                                            {"failures.messages", [](Scenario& scenario) { return checkSchedulerMessages(scenario); }},
-                                            {"savePoints", resolveRecovery},
-                                            {"devices", checkDevices},
-                                            {"disks", warningStep<warnOfUnusedCipher>},
-                                            {"unusedKeys", warningStep<warnOfUnusedKeys>},
-                                            {"unusedClusterKeys", warningStep<warnOfUnusedClusterKeys>}},
-                                           [](const ResolveStep& step) { return step.name; });
+    static const auto steps =
+        collectItems(coreFeatures(), &CoreFeature::addResolveSteps,
+                     {{"failures", resolveFailures},
+                      {"workloads", [](Scenario& scenario) { return checkWorkloads(scenario); }},
+                      {"unknownKeys", refuseKeysWithoutStep},
+                      {"prices", resolveBilling},
+                      {"failures.messages", [](Scenario& scenario) { return checkSchedulerMessages(scenario); }},
+                      {"savePoints", resolveRecovery},
+                      {"devices", checkDevices},
+                      {"disks", warningStep<warnOfUnusedCipher>},
+                      {"unusedKeys", warningStep<warnOfUnusedKeys>},
+                      {"unusedClusterKeys", warningStep<warnOfUnusedClusterKeys>}},
+                     [](const ResolveStep& step) { return step.name; });
     return steps;
 }
 

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/workloads/system_job.h"
 #include "core/scenario/cluster/network_factors.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/scenario/resolve/resolve_graph.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/systems/system.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 namespace {
@@ -55,7 +55,8 @@ bool hasSamePlan(const Scenario& scenario, const Scenario& like) {
     const ScenarioFile& file = scenario.file;
     if (like.job != scenario.job || like.platform != scenario.platform || like.file.system != file.system) return false;
     if (like.file.seed != file.seed || like.file.begins != file.begins) return false;
-    if (const auto same = like.system->system->hasSameSettings; same != nullptr && !same(like.file.features, file.features)) return false;
+    if (const auto same = like.system->system->hasSameSettings; same != nullptr && !same(like.file.features, file.features))
+        return false;
     if (!systemPathOf(file.system).empty()) return false;
     if (like.system->dependsOnNetwork && like.file.network != file.network) return false;
     return !like.system->dependsOnFailures || like.file.failures == file.failures;

@@ -39,12 +39,14 @@ private:
         for (const auto& [key, isStated] :
              {std::pair("queues", !batch.queues.empty()), {"users", !batch.users.empty()}, {"usable", batch.usable != 1}})
             warnIfUnused(scenario_, isStated && ranges::none_of(schedulersInUse(file_), isBatchPolicy),
-                   Message("'%1' has no effect without a batch policy such as fcfs", {key}));
+                         Message("'%1' has no effect without a batch policy such as fcfs", {key}));
         for (const auto& [key, isStated] : {std::pair("viewDelay", file_.viewDelay > 0), {"fetch", file_.fetchAhead}})
-            warnIfUnused(scenario_, isStated && followsFixedPlan(), Message("'%1' has no effect without an online scheduler such as fifo", {key}));
+            warnIfUnused(scenario_, isStated && followsFixedPlan(),
+                         Message("'%1' has no effect without an online scheduler such as fifo", {key}));
         warnIfUnused(scenario_, file_.sharing != GraphSharing::fair && file_.workloads.empty(), "sharing", "workloads");
-        warnIfUnused(scenario_, file_.secondAttempts.samples != SpeculationPolicy().samples && file_.secondAttempts.percentile == 0,
-               "speculativeExecution.samples", "percentile");
+        warnIfUnused(scenario_,
+                     file_.secondAttempts.samples != SpeculationPolicy().samples && file_.secondAttempts.percentile == 0,
+                     "speculativeExecution.samples", "percentile");
     }
 
     // Only under kube-scheduler and order=priority does a job's own priority add to that of its queue.
@@ -62,10 +64,11 @@ private:
     void checkBatchPolicies() {
         const std::vector<Spec> schedulers = schedulersInUse(file_);
         warnIfUnused(scenario_, ranges::any_of(schedulers, [this](const Spec& each) { return preemptsAmongEquals(each); }),
-               Message("'preempt' has no effect without priorities of queues, or of jobs that are ordered by priority"));
-        warnIfUnused(scenario_, ranges::any_of(file_.batch.users, [](const UserRule& user) { return user.share != 1; }) &&
-                   ranges::count(schedulers, "multifactor", &Spec::name) == 0,
-               "users.share", "scheduler=multifactor");
+                     Message("'preempt' has no effect without priorities of queues, or of jobs that are ordered by priority"));
+        warnIfUnused(scenario_,
+                     ranges::any_of(file_.batch.users, [](const UserRule& user) { return user.share != 1; }) &&
+                         ranges::count(schedulers, "multifactor", &Spec::name) == 0,
+                     "users.share", "scheduler=multifactor");
     }
 
     void checkRetries() {
@@ -75,22 +78,26 @@ private:
         warnIfUnused(scenario_, retry.backoff == 0 && retry.multiplier != usual.multiplier, "retry.multiplier", "backoff");
         warnIfUnused(scenario_, retry.backoff == 0 && retry.cap != usual.cap, "retry.cap", "backoff");
         warnIfUnused(scenario_, retry.backoff == 0 && retry.jitter != usual.jitter, "retry.jitter", "backoff");
-        warnIfUnused(scenario_, retry.jitter != Jitter::proportional && retry.spread != usual.spread, "retry.spread", "jitter=proportional");
+        warnIfUnused(scenario_, retry.jitter != Jitter::proportional && retry.spread != usual.spread, "retry.spread",
+                     "jitter=proportional");
         warnIfUnused(scenario_, retry.timeout == 0 && retry.abandonedRuns, "retry.abandoned", "timeout");
     }
 
     void checkFaultTolerance() {
         const FailureDetection& detection = file_.detection;
-        warnIfUnused(scenario_, detection.hasty && detection.use && !sameWord(detection.use->name, "swim"), "detection.actOn", "use=swim");
+        warnIfUnused(scenario_, detection.hasty && detection.use && !sameWord(detection.use->name, "swim"), "detection.actOn",
+                     "use=swim");
         const Standby& standby = file_.schedulerHost.standby;
-        warnIfUnused(scenario_, standby.boot != Standby().boot && standby.kind != Standby::Kind::cold, "standby.boot", "kind=cold");
+        warnIfUnused(scenario_, standby.boot != Standby().boot && standby.kind != Standby::Kind::cold, "standby.boot",
+                     "kind=cold");
         const auto burstsAlone = [this](const RandomFailures& each) {
             if (each.burst.chance == 0) return false;
             const auto targets = faultTargets(each.scope, each.nodes, file_.failures, *scenario_.platform);
             return targets && targets->size() == 1;
         };
-        warnIfUnused(scenario_, ranges::any_of(file_.failures.random, burstsAlone),
-               Message("'burst' has no effect, because it spreads only among the targets of its entry, which has just one"));
+        warnIfUnused(
+            scenario_, ranges::any_of(file_.failures.random, burstsAlone),
+            Message("'burst' has no effect, because it spreads only among the targets of its entry, which has just one"));
     }
 
     Scenario& scenario_;
@@ -119,17 +126,18 @@ void warnOfUnusedClusterKeys(Scenario& scenario) {
         hasGroups = hasGroups || node.group != platform.node(NodeId(0)).group;
     }
     warnIfUnused(scenario, hasPenalty && scenario.file.network.name == "unshared",
-           Message("the penalty of a disk has no effect under the network 'unshared'; use max-min"));
+                 Message("the penalty of a disk has no effect under the network 'unshared'; use max-min"));
     const Tariff* tariff = scenario.tariff.get();
     const auto needsGroups = [](const TrafficPrice& row) { return row.from.empty() && row.to.empty() && row.across.empty(); };
-    warnIfUnused(scenario, !hasGroups && tariff != nullptr && tariff->prices && ranges::any_of(tariff->prices->traffic, needsGroups),
-           Message("prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group"));
+    warnIfUnused(scenario,
+                 !hasGroups && tariff != nullptr && tariff->prices && ranges::any_of(tariff->prices->traffic, needsGroups),
+                 Message("prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group"));
 }
 
 void warnOfUnusedCipher(Scenario& scenario) {
     if (scenario.file.disks.encryption == 0) return;
-    const bool usesDisks = scenario.file.disks.takePart() || scenario.hasStore ||
-                           (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
+    const bool usesDisks =
+        scenario.file.disks.takePart() || scenario.hasStore || (scenario.savePlan != nullptr && scenario.savePlan->movesStates());
     for (std::size_t n = 0; usesDisks && n < scenario.platform->nodeCount(); ++n)
         if (!scenario.platform->node(NodeId(n)).disks.empty()) return;
     scenario.warnings.push_back(

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string>
 
-#include "core/workloads/system_job.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scenario_paths.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -6,9 +6,9 @@
 #include <set>
 #include <vector>
 
-#include "core/features/schedulers/frameworks/dask_workers.h"
 #include "core/features/dask/dask_messages.h"
 #include "core/features/dask/dask_plan.h"
+#include "core/features/schedulers/frameworks/dask_workers.h"
 #include "sim/features/dataflow/object_table.h"
 #include "sim/features/systems/system_runtime.h"
 

@@ -8,8 +8,8 @@
 #include <set>
 #include <vector>
 
-#include "core/features/schedulers/frameworks/locality.h"
 #include "core/features/mapreduce/mapreduce_plan.h"
+#include "core/features/schedulers/frameworks/locality.h"
 #include "sim/features/dataflow/shuffle.h"
 #include "sim/features/systems/system_runtime.h"
 

@@ -5,9 +5,9 @@
 
 #include "core/base/ranges.h"
 #include "core/features/mapreduce/mapreduce_messages.h"
-#include "sim/features/mapreduce/mapreduce_driver.h"
 #include "sim/features/mapreduce/mapreduce_assigner.h"
 #include "sim/features/mapreduce/mapreduce_board.h"
+#include "sim/features/mapreduce/mapreduce_driver.h"
 #include "sim/features/mapreduce/mapreduce_files.h"
 #include "sim/features/mapreduce/mapreduce_outputs.h"
 #include "sim/features/mapreduce/mapreduce_slots.h"

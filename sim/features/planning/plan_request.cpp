@@ -18,7 +18,8 @@ std::string flagAsGiven(const TrainingPlanOption& option, const PlanRequest& req
 
 PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
     const bool countsGpus = firstAnswer(simFeatures(), &SimFeature::plansGpuCount, file);
-    PlanKeys keys = request.goals.empty() || firstAnswer(simFeatures(), &SimFeature::keepsPlanAssumptions, file) ? file.plan : PlanKeys();
+    PlanKeys keys =
+        request.goals.empty() || firstAnswer(simFeatures(), &SimFeature::keepsPlanAssumptions, file) ? file.plan : PlanKeys();
     for (const char* key : kKeptAnswerKeys) keys.erase(key);
     if (asksPeople(file)) {
         if (request.training.contains("budget")) keys.erase("accuracy");  // alone it asks for the best accuracy

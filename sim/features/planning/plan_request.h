@@ -9,8 +9,8 @@
 
 #include "core/base/function.h"
 #include "core/io/report/report.h"
-#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/planning/plan_input.h"
+#include "sim/features/studies/farm/run_farm.h"
 
 namespace loom {
 

@@ -133,7 +133,9 @@ struct PreviousRun {
     ScenarioPtr scenario{};
 };
 
-ScenarioChange changeOfSetting(const Setting& setting) { return firstAnswer(simFeatures(), &SimFeature::changeOfPath, setting.path); }
+ScenarioChange changeOfSetting(const Setting& setting) {
+    return firstAnswer(simFeatures(), &SimFeature::changeOfPath, setting.path);
+}
 
 // A first run shares nothing with the previous scenario, so that all its draws are counted.
 Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, PreviousRun& previous) {

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/planning/question.h"
+#include "sim/features/studies/farm/run_farm.h"
 
 namespace loom {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/base/progress.h"
-#include "core/io/report/evidence.h"
 #include "core/features/planning/service_level.h"
+#include "core/io/report/evidence.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/workload/import_cache.h"
 #include "sim/features/planning/calibrate/model_error.h"

@@ -7,11 +7,11 @@
 
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
+#include "core/features/pregel/system/pregel_laws.h"
+#include "core/features/pregel/system/pregel_messages.h"
 #include "core/laws/checkpoint.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/scenario/failures/failures_file.h"
-#include "core/features/pregel/system/pregel_laws.h"
-#include "core/features/pregel/system/pregel_messages.h"
 
 namespace loom {
 

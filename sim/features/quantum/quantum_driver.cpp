@@ -4,11 +4,11 @@
 #include <deque>
 
 #include "core/base/ranges.h"
-#include "core/model/cost/estimator.h"
 #include "core/features/quantum/quantum_messages.h"
 #include "core/features/quantum/quantum_plan.h"
-#include "sim/features/quantum/quantum_driver.h"
+#include "core/model/cost/estimator.h"
 #include "sim/features/quantum/qpu_access.h"
+#include "sim/features/quantum/quantum_driver.h"
 
 namespace loom {
 namespace {

@@ -9,8 +9,8 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/ray/model/remote_description.h"
-#include "core/features/schedulers/frameworks/ray_policy.h"
 #include "core/features/ray/system/ray_plan.h"
+#include "core/features/schedulers/frameworks/ray_policy.h"
 #include "sim/features/ray/ray_raylets.h"
 #include "sim/features/ray/ray_workers.h"
 

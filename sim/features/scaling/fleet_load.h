@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "core/results/trace/held_parts.h"
-#include "sim/logic/booking/bookings.h"
 #include "sim/features/scaling/fleet_kinds.h"
 #include "sim/features/scaling/needed_results.h"
+#include "sim/logic/booking/bookings.h"
 
 namespace loom {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/systems/node_racks.h"
 #include "core/features/spark/system/spark_messages.h"
+#include "core/systems/node_racks.h"
 
 namespace loom {
 

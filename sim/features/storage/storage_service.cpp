@@ -17,7 +17,8 @@ constexpr std::uint32_t kStoreAccessTimer = Store::kFirstForeignTimer + 1;
 constexpr std::uint32_t kStoreEndTimer = Store::kFirstForeignTimer + 2;
 
 std::unique_ptr<Store> makeStoreOf(const Scenario& scenario, StoreListener& listener) {
-    if (scenario.part<StorageLayout>()->objectStore) return std::make_unique<ObjectStore>(*scenario.part<StorageLayout>(), listener);
+    if (scenario.part<StorageLayout>()->objectStore)
+        return std::make_unique<ObjectStore>(*scenario.part<StorageLayout>(), listener);
     return std::make_unique<FileSystem>(*scenario.part<StorageLayout>(), settledFailures(scenario).partitions, listener);
 }
 

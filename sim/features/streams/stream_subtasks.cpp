@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/scenario/cluster/network_factors.h"
 #include "core/features/streams/streaming_messages.h"
+#include "core/scenario/cluster/network_factors.h"
 
 namespace loom {
 

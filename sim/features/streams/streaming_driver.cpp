@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/features/streams/streaming_laws.h"
-#include "sim/features/streams/streaming_driver.h"
 #include "sim/features/streams/stream_sampler.h"
 #include "sim/features/streams/stream_subtasks.h"
+#include "sim/features/streams/streaming_driver.h"
 
 namespace loom {
 

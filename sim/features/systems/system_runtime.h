@@ -10,10 +10,10 @@
 #include "core/scenario/scenario.h"
 #include "core/systems/node_racks.h"
 #include "core/systems/system_figures.h"
-#include "sim/logic/booking/holdings.h"
 #include "sim/features/systems/system_links.h"
 #include "sim/features/systems/system_nodes.h"
 #include "sim/features/systems/system_waits.h"
+#include "sim/logic/booking/holdings.h"
 
 namespace loom {
 

@@ -8,9 +8,9 @@
 #include "core/base/function.h"
 #include "core/results/trace/metrics/totals.h"
 #include "core/systems/system_records.h"
+#include "sim/features/systems/system_driver.h"
 #include "sim/loop/logic.h"
 #include "sim/loop/slot_list.h"
-#include "sim/features/systems/system_driver.h"
 
 namespace loom {
 

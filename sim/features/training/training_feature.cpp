@@ -7,10 +7,8 @@ namespace loom {
 
 SimFeature trainingSimFeature() {
     SimFeature feature;
-    feature.parts = {systemPart("megatron", makeMegatronDriver),
-                     systemPart("ddp", makeDdpDriver),
-                     systemPart("parameter-server", makeParameterServerDriver),
-                     systemPart("federated", makeFederatedDriver)};
+    feature.parts = {systemPart("megatron", makeMegatronDriver), systemPart("ddp", makeDdpDriver),
+                     systemPart("parameter-server", makeParameterServerDriver), systemPart("federated", makeFederatedDriver)};
     feature.keepsPlanAssumptions = asksAboutTraining;
     feature.plansGpuCount = asksAboutTraining;
     return feature;

@@ -6,12 +6,12 @@
 #include <QTableView>
 #include <QtTest>
 
+#include "app/features/lessons/page/course_page.h"
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/pages/answers/answers_page.h"
 #include "app/pages/start/card.h"
-#include "app/features/lessons/page/course_page.h"
 #include "app/pages/start/start_page.h"
 #include "app/session/document/examples.h"
-#include "app/features/lessons/session/lesson_player.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/run_headline.h"
 #include "app/style/theme.h"

@@ -4,8 +4,8 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/script/json_edit.h"
+#include "app/frame/controls.h"
 #include "app/window/main_window.h"
 
 namespace loom::test {

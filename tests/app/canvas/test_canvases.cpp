@@ -5,8 +5,8 @@
 #include <QTableView>
 #include <QtTest>
 
-#include "app/features/programs/process_cluster.h"
 #include "app/features/pregel/frontier_view.h"
+#include "app/features/programs/process_cluster.h"
 #include "app/session/engine/engine.h"
 #include "app/session/engine/network_watch.h"
 #include "app/views/canvas/twin_window.h"

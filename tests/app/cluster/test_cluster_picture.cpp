@@ -163,8 +163,9 @@ private slots:
         Stage stage(kPartedRaft);
         const Record request = stage.first([](const Record& record) { return record.kind == RecordKind::messageSent; });
         stage.goTo(request.time.seconds() / 2);
-        QVERIFY(std::abs((stage.processes().countdownOf(ProcessId(request.a), stage.replay.time()).due - request.time)
-                             .seconds()) < 0.02);
+        QVERIFY(
+            std::abs((stage.processes().countdownOf(ProcessId(request.a), stage.replay.time()).due - request.time).seconds()) <
+            0.02);
         stage.goTo(request.time.seconds() + 0.001);
         QVERIFY(stage.textOf(request.a).contains("candidate|term 1"));
         QVERIFY(!stage.shapeOf(MessageKey(request.subject)).rect.empty());

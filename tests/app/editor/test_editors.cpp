@@ -2,13 +2,13 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/features/editor/build/spec_editor.h"
 #include "app/features/editor/drawing/cluster_page.h"
 #include "app/features/editor/drawing/workflow_page.h"
 #include "app/features/editor/edits/drawn_cluster.h"
 #include "app/features/editor/edits/read_back.h"
 #include "app/session/engine/open_files.h"
 #include "app/session/studio/studio.h"
-#include "app/features/editor/build/spec_editor.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/network_models.h"
 #include "tests/app/support/qt_test.h"

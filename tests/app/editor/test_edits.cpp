@@ -142,7 +142,8 @@ private slots:
         QCOMPARE(formatScenario(reopened(file)->file), formatScenario(renamed));
         QVERIFY(deleteFromCluster(file, {{"zed", "cage"}}).ok());
         QCOMPARE(failureEntryCount(reopened(file)->file.failures), 0u);
-        QVERIFY(file.of<Storage>().on == "n0" && file.of<Storage>().reads.empty() && file.of<MonitoringSettings>()->rules[0].actions.empty());
+        QVERIFY(file.of<Storage>().on == "n0" && file.of<Storage>().reads.empty() &&
+                file.of<MonitoringSettings>()->rules[0].actions.empty());
     }
 
     void rangesKeepTheirZeros() {

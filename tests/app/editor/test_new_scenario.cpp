@@ -2,8 +2,8 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/session/document/examples.h"
 #include "app/features/editor/drawing/diagram_canvas.h"
+#include "app/session/document/examples.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"

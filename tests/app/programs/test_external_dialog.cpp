@@ -31,8 +31,9 @@ private slots:
 
         const QTemporaryDir folder;
         const QString starts = folder.filePath("starts");
-        command->setText(QStringLiteral("python3 '%1' \"print(file=open('%2', 'a'), flush=True)\" \"reply(echo=body['echo'])\"")
-                             .arg(QString::fromStdString(test::sourcePath("tests/sim/features/programs/external/node.py")), starts));
+        command->setText(
+            QStringLiteral("python3 '%1' \"print(file=open('%2', 'a'), flush=True)\" \"reply(echo=body['echo'])\"")
+                .arg(QString::fromStdString(test::sourcePath("tests/sim/features/programs/external/node.py")), starts));
         // The second run is of the scenario that the first has opened. The window simulates that too, which starts nothing.
         for (const int confirmations : {1, 2}) {
             const RunPtr before = studio.view().run();

@@ -5,10 +5,10 @@
 #include <QToolButton>
 #include <QtTest>
 
+#include "app/features/editor/script/code_edit.h"
 #include "app/features/programs/programs_view.h"
 #include "app/features/programs/run_verdict.h"
 #include "app/text/language.h"
-#include "app/features/editor/script/code_edit.h"
 #include "app/views/search/search_popup.h"
 #include "core/base/file.h"
 #include "tests/app/support/answer_dialogs.h"

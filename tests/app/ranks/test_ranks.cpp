@@ -4,13 +4,13 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/features/editor/script/code_edit.h"
 #include "app/features/ranks/rank_charts.h"
 #include "app/features/ranks/rank_index.h"
 #include "app/features/ranks/rank_timeline.h"
 #include "app/features/training/training_plan_study.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/real_answer.h"
-#include "app/features/editor/script/code_edit.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "core/systems/system_figures.h"

@@ -2,9 +2,9 @@
 #include <QHeaderView>
 #include <QtTest>
 
+#include "app/features/studies/cell_table.h"
 #include "app/features/systems/system_cells.h"
 #include "app/models/table_text.h"
-#include "app/features/studies/cell_table.h"
 #include "core/features/durability/durability_report.h"
 #include "core/systems/system_text.h"
 #include "sim/features/training/plan/training_tables.h"

@@ -8,11 +8,11 @@
 
 #include "app/features/crowd/labels/labelling_page.h"
 #include "app/features/crowd/labels/labelling_plan_study.h"
-#include "app/features/training/training_plan_study.h"
 #include "app/features/planning/plan_labels.h"
 #include "app/features/planning/plan_page.h"
-#include "app/session/studio/studio.h"
 #include "app/features/planning/planner.h"
+#include "app/features/training/training_plan_study.h"
+#include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"
 #include "app/views/canvas/canvas.h"

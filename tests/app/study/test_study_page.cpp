@@ -7,10 +7,10 @@
 #include <QThread>
 #include <QtTest>
 
+#include "app/features/studies/background_study.h"
 #include "app/features/studies/study_form.h"
 #include "app/features/studies/study_page.h"
 #include "app/session/studio/studio.h"
-#include "app/features/studies/background_study.h"
 #include "app/text/language.h"
 #include "tests/app/support/qt_test.h"
 

@@ -2,15 +2,15 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/features/formats/record_figure.h"
 #include "app/features/studies/tournament_page.h"
+#include "app/features/studies/tournament_study.h"
 #include "app/features/studies/tournament_text.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/studio.h"
-#include "app/features/studies/tournament_study.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"
 #include "app/views/canvas/canvas.h"
-#include "app/features/formats/record_figure.h"
 #include "core/base/file.h"
 #include "core/features/studies/tournament_file.h"
 #include "tests/app/support/qt_test.h"

@@ -1,10 +1,10 @@
 // The scene Overview at 1280x720: what a new user does first.
 #include <QLabel>
 
+#include "app/features/planning/planned_run.h"
 #include "app/pages/overview/real_run_panel.h"
 #include "app/pages/overview/throughput_chart.h"
 #include "app/session/document/examples.h"
-#include "app/features/planning/planned_run.h"
 #include "app/style/theme.h"
 #include "app/views/answers/image_wall.h"
 #include "app/views/dag/dag_view.h"

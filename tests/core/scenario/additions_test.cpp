@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/files/runfile/run_file_parts.h"
 #include "core/features/studies/reorder.h"
+#include "core/files/runfile/run_file_parts.h"
 #include "core/scenario/inline_form.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"

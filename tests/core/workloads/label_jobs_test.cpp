@@ -6,8 +6,8 @@
 #include <set>
 
 #include "core/features/crowd/model/label_job.h"
-#include "core/features/training/learning/digits.h"
 #include "core/features/crowd/workload/guess_file.h"
+#include "core/features/training/learning/digits.h"
 #include "core/workloads/registry.h"
 
 namespace loom {

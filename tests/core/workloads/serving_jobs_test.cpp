@@ -9,10 +9,10 @@
 #include "core/base/file.h"
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_job.h"
-#include "core/model/platform/gpu_cluster.h"
-#include "core/workloads/registry.h"
 #include "core/features/serving/workload/request_file.h"
 #include "core/features/training/workload/model_config.h"
+#include "core/model/platform/gpu_cluster.h"
+#include "core/workloads/registry.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::test {

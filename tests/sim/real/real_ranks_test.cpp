@@ -5,14 +5,14 @@
 #include <stdexcept>
 
 #include "core/features/ranks/collectives/collective_names.h"
+#include "core/features/training/data_parallel/data_parallel_plan.h"
 #include "core/features/training/learning/learner.h"
 #include "core/results/trace/checker/checker.h"
-#include "core/features/training/data_parallel/data_parallel_plan.h"
-#include "sim/features/ranks/real/rank_findings.h"
-#include "sim/features/ranks/real/thread_group.h"
 #include "sim/features/ranks/real/buffer_collective.h"
 #include "sim/features/ranks/real/collective_proof.h"
 #include "sim/features/ranks/real/matched_logs.h"
+#include "sim/features/ranks/real/rank_findings.h"
+#include "sim/features/ranks/real/thread_group.h"
 #include "sim/real/same_job.h"
 #include "tests/sim/real/real_support.h"
 #include "tests/support/system_run.h"

@@ -1,6 +1,6 @@
 // Orders, estimates, limits, preemption and explanations of batch policies, on cases worked out by hand.
-#include "core/results/trace/metrics/job_times.h"
 #include "core/features/jobs/schedule/expected_runtimes.h"
+#include "core/results/trace/metrics/job_times.h"
 #include "sim/analysis/explain/reasons.h"
 #include "tests/support/batch_jobs.h"
 

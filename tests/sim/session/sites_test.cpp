@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "core/features/scaling/scaling_history.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sites/site_traffic.h"
 #include "core/results/trace/checker/checker.h"
-#include "core/features/scaling/scaling_history.h"
 #include "core/scenario/failures/sentences/typed_failure.h"
 #include "tests/core/results/bill/bill_support.h"
 

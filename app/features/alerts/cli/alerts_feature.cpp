@@ -19,16 +19,15 @@ constexpr CommandRow kAlertCommands[]{
      "clusterloom alerts scenario.json --export run.om"},
 };
 
-void addAlertsCommands(Listing<CommandRow>& commands) {
-    commands.add("durability", inGroup(kReliabilityGroup, kAlertCommands));
-}
+void addAlertsCommands(Listing<CommandRow>& commands) { commands.add("durability", inGroup(kReliabilityGroup, kAlertCommands)); }
 
 void addUnusedAlertsOptions(std::vector<UnusedOptions>& rules) {
     rules.push_back(withoutBill("alerts"));
     rules.push_back({"alerts", kScenarioOptions, "there is no scenario", "", "INPUT"});
     rules.push_back({"alerts", "--interval", "it is the step of --series", "", "--series"});
     rules.push_back({"alerts", "--evaluate", "a query is evaluated at every scrape", "--query", "--rule --rules --goal"});
-    rules.push_back({"alerts", "--truth", "it is for the rules and goals of --rule, --rules and --goal", "", "--rule --rules --goal"});
+    rules.push_back(
+        {"alerts", "--truth", "it is for the rules and goals of --rule, --rules and --goal", "", "--rule --rules --goal"});
 }
 
 }  // namespace

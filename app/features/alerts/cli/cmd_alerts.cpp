@@ -11,18 +11,18 @@
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/common/watched.h"
-#include "app/features/alerts/cli/series_report.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/alerts/cli/series_report.h"
 #include "core/base/trim.h"
+#include "core/features/alerts/results/alert_report.h"
+#include "core/features/alerts/results/rule_file.h"
 #include "core/features/alerts/results/series_text.h"
 #include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
 #include "core/features/alerts/scenario/monitoring.h"
 #include "core/files/runfile/run_file.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/io/text/plain_text.h"
-#include "core/features/alerts/results/alert_report.h"
-#include "core/features/alerts/results/rule_file.h"
-#include "core/features/alerts/scenario/alert_sentence.h"
 #include "sim/session/session.h"
 
 namespace loom::cli {
@@ -140,7 +140,8 @@ Result<AlertSubject> simulatedSubject(const AlertsOptions& options) {
         const Result<RunPtr> run = loadRun(options.input);
         if (!run) return run.error();
         const Scenario& scenario = *(*run)->scenario;
-        const auto plan = sharedAlertPlan(withAlertOptions(options, scenario.file.of<MonitoringSettings>().value_or(Monitoring{})), &scenario);
+        const auto plan =
+            sharedAlertPlan(withAlertOptions(options, scenario.file.of<MonitoringSettings>().value_or(Monitoring{})), &scenario);
         if (!plan) return plan.error();
         if ((*plan)->changesRun() && (*plan)->spec != scenario.file.of<MonitoringSettings>())
             reportWarning(Message("the run is saved, so no action of these rules changes it"));

@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "core/io/report/report.h"
 #include "core/features/alerts/results/series_courses.h"
+#include "core/io/report/report.h"
 
 namespace loom::cli {
 

@@ -21,8 +21,8 @@
 #include "core/base/typed_text.h"
 #include "core/features/crowd/model/given_answer.h"
 #include "core/systems/system.h"
-#include "sim/session/measured_run.h"
 #include "sim/features/crowd/driver/participant.h"
+#include "sim/session/measured_run.h"
 
 namespace loom::cli {
 namespace {

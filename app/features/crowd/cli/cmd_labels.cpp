@@ -13,14 +13,14 @@
 #include "core/base/ranges.h"
 #include "core/features/crowd/model/label_report.h"
 #include "core/features/crowd/model/label_tables.h"
-#include "core/files/runfile/run_file.h"
-#include "core/io/archive/run_file_open.h"
-#include "core/io/report/write_data.h"
 #include "core/features/crowd/system/crowd_ledger.h"
 #include "core/features/crowd/system/crowd_plan.h"
 #include "core/features/crowd/workload/guess_file.h"
 #include "core/features/crowd/workload/label_file.h"
 #include "core/features/crowd/workload/people_file.h"
+#include "core/files/runfile/run_file.h"
+#include "core/io/archive/run_file_open.h"
+#include "core/io/report/write_data.h"
 
 namespace loom::cli {
 

@@ -57,9 +57,7 @@ constexpr CommandRow kCrowdCommands[]{
      "clusterloom answer mine.json --keep 2 --out fork.json"},
 };
 
-void addCrowdCommands(Listing<CommandRow>& commands) {
-    commands.add("alerts", inGroup("Crowdsourcing", kCrowdCommands));
-}
+void addCrowdCommands(Listing<CommandRow>& commands) { commands.add("alerts", inGroup("Crowdsourcing", kCrowdCommands)); }
 
 void addUnusedCrowdOptions(std::vector<UnusedOptions>& rules) {
     rules.push_back({"labels", "--model-truth", "no worker is named as a model by --models", "", "--models"});

@@ -10,9 +10,9 @@
 #include "core/features/crowd/model/given_answer.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scheduler_choice.h"
+#include "sim/features/crowd/driver/participant.h"
 #include "sim/features/crowd/real/real_recognition.h"
 #include "sim/session/measured_run.h"
-#include "sim/features/crowd/driver/participant.h"
 
 namespace loom::cli {
 namespace {

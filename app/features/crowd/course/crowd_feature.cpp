@@ -15,7 +15,10 @@ constexpr ViewNeed kNeedsPeople{
 
 CourseFeature crowdCourseFeature() {
     CourseFeature feature;
-    feature.viewNeeds = {{"crowd", &kNeedsPeople}, {"crowd-people", &kNeedsPeople}, {"crowd-frontier", &kNeedsPeople}, {"crowd-dial", &kNeedsPeople}};
+    feature.viewNeeds = {{"crowd", &kNeedsPeople},
+                         {"crowd-people", &kNeedsPeople},
+                         {"crowd-frontier", &kNeedsPeople},
+                         {"crowd-dial", &kNeedsPeople}};
     feature.addLaws = [](Listing<LessonLaw>& all) { all.add("spare-servers", {lawsOfCrowds().begin(), lawsOfCrowds().end()}); };
     return feature;
 }

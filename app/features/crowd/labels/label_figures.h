@@ -8,8 +8,8 @@
 
 #include "app/features/crowd/labels/forecast_chart.h"
 #include "app/features/crowd/labels/label_set_study.h"
-#include "app/text/headline.h"
 #include "app/features/studies/heat_map.h"
+#include "app/text/headline.h"
 
 namespace loom {
 

@@ -9,11 +9,11 @@
 #include <QLabel>
 
 #include "app/features/crowd/labels/labelling_plan_study.h"
-#include "app/frame/controls.h"
+#include "app/features/studies/frontier_chart.h"
 #include "app/features/studies/study_form.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
-#include "app/features/studies/frontier_chart.h"
 #include "core/base/stable_sort.h"
 
 namespace loom {

@@ -5,8 +5,8 @@
 
 #include <QString>
 
-#include "app/session/document/document.h"
 #include "app/features/studies/background_study.h"
+#include "app/session/document/document.h"
 #include "sim/features/crowd/plan/labelling_messages.h"
 #include "sim/features/crowd/plan/labelling_plan.h"
 

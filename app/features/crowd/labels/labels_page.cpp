@@ -13,6 +13,7 @@
 
 #include "app/features/crowd/labels/label_figures.h"
 #include "app/features/crowd/participant.h"
+#include "app/features/studies/study_figure.h"
 #include "app/frame/controls.h"
 #include "app/frame/view_table.h"
 #include "app/session/studio/studio.h"
@@ -21,7 +22,6 @@
 #include "app/views/canvas/canvas.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scrolled.h"
-#include "app/features/studies/study_figure.h"
 #include "core/features/crowd/model/label_report.h"
 #include "core/features/crowd/model/label_tables.h"
 

@@ -24,8 +24,11 @@ void addDataflowFacts(const Scenario& scenario, JobFacts& facts) {
         shuffled += stage.output == StageOutput::shuffle ? stage.outputBytes : 0;
         stored += stage.output == StageOutput::store ? stage.outputBytes : 0;
     }
-    facts.figures = {{"jobs", static_cast<double>(flow.actions.size())}, {"stages", static_cast<double>(flow.stages.size())},
-            {"inputBytes", std::round(input)}, {"shuffleBytes", std::round(shuffled)}, {"outputBytes", std::round(stored)}};
+    facts.figures = {{"jobs", static_cast<double>(flow.actions.size())},
+                     {"stages", static_cast<double>(flow.stages.size())},
+                     {"inputBytes", std::round(input)},
+                     {"shuffleBytes", std::round(shuffled)},
+                     {"outputBytes", std::round(stored)}};
 }
 
 // A dataflow stays one, so that every system can run the file.

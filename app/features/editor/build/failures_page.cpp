@@ -12,9 +12,6 @@
 #include <QStackedWidget>
 #include <QTimer>
 
-#include "app/features/editor/editor_hooks.h"
-#include "app/frame/controls.h"
-#include "app/frame/feature.h"
 #include "app/features/editor/build/change_list.h"
 #include "app/features/editor/build/failure_counts.h"
 #include "app/features/editor/build/failure_picture.h"
@@ -22,6 +19,9 @@
 #include "app/features/editor/build/safeguard_sentences.h"
 #include "app/features/editor/build/sentence_list.h"
 #include "app/features/editor/build/typical_failures.h"
+#include "app/features/editor/editor_hooks.h"
+#include "app/frame/controls.h"
+#include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

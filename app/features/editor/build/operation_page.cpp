@@ -8,10 +8,10 @@
 #include <QScrollArea>
 #include <QSplitter>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/build/change_list.h"
 #include "app/features/editor/build/operation_sentences.h"
 #include "app/features/editor/build/sentence_list.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"

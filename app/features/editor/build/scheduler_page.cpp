@@ -6,18 +6,18 @@
 #include <QSplitter>
 #include <QStackedWidget>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/build/change_list.h"
 #include "app/features/editor/build/scheduler_catalogue.h"
 #include "app/features/editor/build/scheduler_sentences.h"
 #include "app/features/editor/build/sentence_list.h"
+#include "app/features/editor/build/spec_editor.h"
+#include "app/features/editor/script/script_panel.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/views/form/field_edit.h"
 #include "app/views/form/scrolled.h"
-#include "app/features/editor/build/spec_editor.h"
-#include "app/features/editor/script/script_panel.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/own_schedulers.h"

@@ -10,9 +10,9 @@
 #include <QPushButton>
 #include <QStringListModel>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/build/sentence_layout.h"
 #include "app/features/editor/script/json_places.h"
+#include "app/frame/controls.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"

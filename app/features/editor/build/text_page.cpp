@@ -9,12 +9,12 @@
 #include <QSplitter>
 #include <QTextBlock>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/build/change_list.h"
+#include "app/features/editor/script/json_edit.h"
+#include "app/frame/controls.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
-#include "app/features/editor/script/json_edit.h"
 #include "core/scenario/editing/unfinished.h"
 
 namespace loom {

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "app/features/editor/drawing/cluster_properties.h"
+#include "app/features/editor/drawing/tier_layout.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
-#include "app/features/editor/drawing/tier_layout.h"
 #include "core/base/ranges.h"
 #include "core/model/platform/link_names.h"
 #include "core/scenario/cluster/link_graph.h"

@@ -4,8 +4,8 @@
 #include <unordered_map>
 
 #include "app/features/editor/editor_hooks.h"
-#include "app/frame/feature.h"
 #include "app/features/editor/edits/cluster_edits.h"
+#include "app/frame/feature.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"

@@ -7,8 +7,8 @@
 
 #include <QFont>
 
-#include "app/views/canvas/camera.h"
 #include "app/features/editor/drawing/diagram.h"
+#include "app/views/canvas/camera.h"
 
 class QColor;
 class QPainter;

@@ -6,8 +6,8 @@
 
 #include <QCoreApplication>
 
-#include "app/views/canvas/canvas.h"
 #include "app/features/editor/drawing/diagram_painter.h"
+#include "app/views/canvas/canvas.h"
 
 namespace loom {
 

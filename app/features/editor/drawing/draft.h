@@ -12,11 +12,11 @@
 
 #include <QVariant>
 
+#include "app/features/editor/drawing/diagram.h"
+#include "app/features/editor/edits/names.h"
 #include "app/session/document/document.h"
 #include "app/session/document/number_range.h"
-#include "app/features/editor/edits/names.h"
 #include "app/text/headline.h"
-#include "app/features/editor/drawing/diagram.h"
 #include "core/base/function.h"
 
 namespace loom {

@@ -13,13 +13,13 @@
 #include <QPushButton>
 #include <QSplitter>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/build/change_list.h"
 #include "app/features/editor/drawing/live_spec_editor.h"
 #include "app/features/editor/drawing/property_form.h"
 #include "app/features/editor/drawing/property_table.h"
 #include "app/features/editor/drawing/scenario_name_form.h"
 #include "app/features/editor/drawing/transfer_effect.h"
+#include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

@@ -5,8 +5,8 @@
 #include <QMenu>
 #include <QPushButton>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/drawing/live_spec_editor.h"
+#include "app/frame/controls.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"

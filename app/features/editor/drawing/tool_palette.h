@@ -5,8 +5,8 @@
 
 #include <QWidget>
 
-#include "app/features/editor/drawing/source_panel.h"
 #include "app/features/editor/drawing/diagram_canvas.h"
+#include "app/features/editor/drawing/source_panel.h"
 
 class QButtonGroup;
 

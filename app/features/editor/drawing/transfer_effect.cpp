@@ -6,8 +6,8 @@
 #include <QLabel>
 #include <QPainter>
 
-#include "app/frame/controls.h"
 #include "app/features/editor/drawing/draft.h"
+#include "app/frame/controls.h"
 #include "app/style/theme.h"
 #include "app/text/text.h"
 #include "core/results/trace/metrics/link_use.h"

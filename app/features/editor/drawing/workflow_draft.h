@@ -4,8 +4,8 @@
 
 #include <QCoreApplication>
 
-#include "app/features/editor/drawing/draft.h"
 #include "app/features/editor/drawing/column_layout.h"
+#include "app/features/editor/drawing/draft.h"
 
 namespace loom {
 

@@ -6,12 +6,12 @@
 #include <QComboBox>
 #include <QFileInfo>
 
+#include "app/features/editor/drawing/workflow_draft.h"
 #include "app/features/editor/drawing/workload_panel.h"
 #include "app/features/editor/editor_hooks.h"
+#include "app/features/editor/edits/workflow_edits.h"
 #include "app/frame/feature.h"
 #include "app/frame/panel_bar.h"
-#include "app/features/editor/drawing/workflow_draft.h"
-#include "app/features/editor/edits/workflow_edits.h"
 #include "app/session/studio/studio.h"
 #include "app/text/file_filters.h"
 #include "app/text/text.h"
@@ -129,8 +129,7 @@ void WorkflowPage::showWorkloadPanels() {
     }
     for (WorkloadPanel* panel : panels_) panel->showWorkload(shown, draft()->problem);
     const bool needsSystem = ownSystemOf(shown.workload) != nullptr;
-    if (!std::exchange(neededSystem_, needsSystem) && needsSystem && panelBar()->opened().isEmpty())
-        panelBar()->open(best);
+    if (!std::exchange(neededSystem_, needsSystem) && needsSystem && panelBar()->opened().isEmpty()) panelBar()->open(best);
 }
 
 bool WorkflowPage::applyEdits() {

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include <QCoreApplication>
+#include "app/features/editor/drawing/column_layout.h"
 #include "app/text/job_traits.h"
 #include "app/text/text.h"
-#include "app/features/editor/drawing/column_layout.h"
 #include "core/base/function.h"
-#include "core/workloads/system_job.h"
 #include "core/scenario/own_system.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

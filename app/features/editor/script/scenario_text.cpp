@@ -3,8 +3,8 @@
 #include <map>
 
 #include "app/text/text.h"
-#include "core/scenario/cluster/default_network.h"
 #include "core/features/editor/merge_scenarios.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/workload/workload_sources.h"
 

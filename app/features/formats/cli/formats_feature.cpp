@@ -41,7 +41,8 @@ Status keepReport(const Run& run, const std::string& path, const KeptFiles& file
 
 Status keepPlayer(const Run& run, const std::string& path, const KeptFiles& files) {
     const Progress progress;
-    return writeFileAtomically(path, writePlayer(fitToHandOn(run), backgroundOf(run, progress), keptPageOptions(run, files), progress));
+    return writeFileAtomically(path,
+                               writePlayer(fitToHandOn(run), backgroundOf(run, progress), keptPageOptions(run, files), progress));
 }
 
 void addKeptExports(Listing<KeptFormat>& formats) {
@@ -62,9 +63,7 @@ constexpr CommandRow kFormatCommands[]{
      "clusterloom convert run.loom tables --to csv"},
 };
 
-void addFormatsCommands(Listing<CommandRow>& commands) {
-    commands.add("validate", inGroup(kFileGroup, kFormatCommands));
-}
+void addFormatsCommands(Listing<CommandRow>& commands) { commands.add("validate", inGroup(kFileGroup, kFormatCommands)); }
 
 }  // namespace
 

@@ -7,7 +7,8 @@ namespace loom {
 
 namespace cli {
 
-DeclareCommand declareLesson, declareLessonList, declareLessonNew, declareLessonCheck, declareLessonFill, declareLessonPrint, declareLessonExport, declareLessonResults;
+DeclareCommand declareLesson, declareLessonList, declareLessonNew, declareLessonCheck, declareLessonFill, declareLessonPrint,
+    declareLessonExport, declareLessonResults;
 
 namespace {
 
@@ -33,9 +34,7 @@ constexpr CommandRow kLessonCommands[]{
      "clusterloom lesson results FOLDER --csv > class.csv"},
 };
 
-void addLessonsCommands(Listing<CommandRow>& commands) {
-    commands.add("grade", inGroup(kTeachingGroup, kLessonCommands));
-}
+void addLessonsCommands(Listing<CommandRow>& commands) { commands.add("grade", inGroup(kTeachingGroup, kLessonCommands)); }
 
 void addUnusedLessonsOptions(std::vector<UnusedOptions>& rules) {
     rules.push_back({"formulas", kScenarioOptions, "a formula that is given numbers needs no scenario", "NUMBERS"});

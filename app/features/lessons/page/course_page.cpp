@@ -8,9 +8,9 @@
 #include <QLabel>
 #include <QShowEvent>
 
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/frame/controls.h"
 #include "app/pages/start/tile.h"
-#include "app/features/lessons/session/lesson_player.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

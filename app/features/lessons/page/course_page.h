@@ -4,8 +4,8 @@
 #include <set>
 #include <vector>
 
-#include "app/frame/page.h"
 #include "app/features/lessons/page/lesson_cards.h"
+#include "app/frame/page.h"
 
 class QScrollArea;
 

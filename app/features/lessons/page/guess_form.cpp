@@ -12,9 +12,9 @@
 #include <QRegularExpression>
 
 #include "app/features/lessons/course/format/lesson_units.h"
-#include "app/frame/controls.h"
 #include "app/features/lessons/page/lesson_widgets.h"
 #include "app/features/lessons/session/lesson_player.h"
+#include "app/frame/controls.h"
 #include "app/style/widget_style.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"

@@ -11,12 +11,12 @@
 #include <QShortcut>
 #include <QTimer>
 
-#include "app/frame/controls.h"
 #include "app/features/lessons/page/guess_form.h"
 #include "app/features/lessons/page/lesson_widgets.h"
 #include "app/features/lessons/page/stop_text.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/frame/controls.h"
 #include "app/style/widget_style.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"

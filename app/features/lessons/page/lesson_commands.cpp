@@ -146,13 +146,14 @@ void LessonCommands::showSchedulerGuide() {
 void LessonCommands::addSearchCommands(std::vector<SearchCommand>& commands) {
     for (const CourseEntry& entry : suggestedLessons(shownCourse(), player_.progress())) {
         const LessonCard lesson(entry, player_.progress());
-        commands.push_back(
-            {CommandSearch::tr("Lesson %1").arg(lesson.title), lesson.conceptName, lesson.path, [this, path = lesson.path] { opener_.openPaths({path}); }});
+        commands.push_back({CommandSearch::tr("Lesson %1").arg(lesson.title), lesson.conceptName, lesson.path,
+                            [this, path = lesson.path] { opener_.openPaths({path}); }});
     }
 }
 
 void LessonCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* menu) {
-    if (section == MenuSection::open) menus.add(menu, "openLesson", WindowMenus::tr("Open &lesson…"), {}, [this] { openDialog(); });
+    if (section == MenuSection::open)
+        menus.add(menu, "openLesson", WindowMenus::tr("Open &lesson…"), {}, [this] { openDialog(); });
     if (section == MenuSection::help)
         menus.add(menu, "lesson", WindowMenus::tr("&Write your own scheduler…"), {}, [this] { showSchedulerGuide(); });
 }

@@ -8,14 +8,14 @@
 #include <QFrame>
 #include <QShortcut>
 
+#include "app/features/lessons/page/lesson_column.h"
+#include "app/features/lessons/page/stage_view.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/lesson_stage.h"
 #include "app/frame/controls.h"
 #include "app/frame/sentence_bar.h"
 #include "app/frame/view_hooks.h"
-#include "app/features/lessons/page/lesson_column.h"
-#include "app/features/lessons/page/stage_view.h"
 #include "app/pages/watch/play_controls.h"
-#include "app/features/lessons/session/lesson_player.h"
-#include "app/features/lessons/session/lesson_stage.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
 

@@ -12,10 +12,10 @@
 #include <QPushButton>
 #include <QRegularExpression>
 
-#include "app/features/lessons/course/format/lesson_units.h"
 #include "app/common/markdown/markdown.h"
-#include "app/frame/controls.h"
+#include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/session/prepared_stop.h"
+#include "app/frame/controls.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "core/base/function.h"

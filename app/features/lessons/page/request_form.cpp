@@ -9,12 +9,12 @@
 #include <QRegularExpression>
 
 #include "app/features/lessons/course/play/expressions.h"
-#include "app/frame/controls.h"
 #include "app/features/lessons/page/lesson_widgets.h"
-#include "app/pages/watch/model_choices.h"
-#include "app/session/document/scenario_numbers.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/frame/controls.h"
+#include "app/pages/watch/model_choices.h"
+#include "app/session/document/scenario_numbers.h"
 #include "app/style/widget_style.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"

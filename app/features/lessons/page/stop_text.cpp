@@ -7,12 +7,12 @@
 #include <QPushButton>
 
 #include "app/features/lessons/course/format/lesson_units.h"
-#include "app/frame/controls.h"
 #include "app/features/lessons/page/guess_form.h"
 #include "app/features/lessons/page/lesson_widgets.h"
 #include "app/features/lessons/page/request_form.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/frame/controls.h"
 #include "app/style/widget_style.h"
 #include "app/text/text.h"
 

@@ -9,9 +9,9 @@
 #include <QObject>
 #include <QTimer>
 
-#include "app/session/engine/background_job.h"
 #include "app/features/lessons/session/lesson_progress.h"
 #include "app/features/lessons/session/prepared_stop.h"
+#include "app/session/engine/background_job.h"
 #include "core/base/function.h"
 
 namespace loom {

@@ -6,8 +6,8 @@
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
-#include "app/features/lessons/course/format/lesson_units.h"
 #include "app/common/markdown/markdown.h"
+#include "app/features/lessons/course/format/lesson_units.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 

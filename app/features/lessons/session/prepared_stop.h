@@ -10,9 +10,9 @@
 
 #include "app/features/lessons/course/play/lesson_stops.h"
 #include "app/features/lessons/course/play/played_lesson.h"
+#include "app/features/lessons/session/lesson_progress.h"
 #include "app/session/document/document.h"
 #include "app/session/engine/digest.h"
-#include "app/features/lessons/session/lesson_progress.h"
 
 namespace loom {
 

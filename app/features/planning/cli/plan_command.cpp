@@ -1,8 +1,8 @@
 #include "app/features/planning/cli/plan_command.h"
 
+#include <unistd.h>
 #include <cstdio>
 #include <filesystem>
-#include <unistd.h>
 #include <utility>
 
 #include "app/cli/common/input.h"

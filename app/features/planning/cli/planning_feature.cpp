@@ -70,9 +70,7 @@ constexpr CommandRow kPlanCommands[]{
      nullptr, true},
 };
 
-void addPlanningCommands(Listing<CommandRow>& commands) {
-    commands.add("tournament", inGroup(kStudyGroup, kPlanCommands));
-}
+void addPlanningCommands(Listing<CommandRow>& commands) { commands.add("tournament", inGroup(kStudyGroup, kPlanCommands)); }
 
 }  // namespace
 
@@ -81,7 +79,9 @@ void addPlanningCommands(Listing<CommandRow>& commands) {
 CliFeature planningCliFeature() {
     CliFeature feature;
     feature.addCommands = cli::addPlanningCommands;
-    feature.completionsOf = [](const std::string& option) { return option == "--minimise" ? measureNames() : std::vector<std::string>(); };
+    feature.completionsOf = [](const std::string& option) {
+        return option == "--minimise" ? measureNames() : std::vector<std::string>();
+    };
     feature.addRunSections = cli::addRecordedRunSections;
     return feature;
 }

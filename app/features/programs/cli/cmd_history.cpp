@@ -3,12 +3,12 @@
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
 #include "core/base/file.h"
-#include "core/features/programs/protocols/checkers/history_file.h"
-#include "core/io/archive/run_file_open.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/history_file.h"
+#include "core/features/programs/results/check_sections.h"
+#include "core/io/archive/run_file_open.h"
 #include "core/io/text/place.h"
 #include "core/io/text/plain_text.h"
-#include "core/features/programs/results/check_sections.h"
 
 namespace loom::cli {
 

@@ -6,10 +6,10 @@
 #include "app/cli/common/output.h"
 #include "app/features/programs/cli/real_external.h"
 #include "core/features/programs/protocols/registry.h"
+#include "core/features/programs/results/check_sections.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/model/process/json_body.h"
 #include "core/model/process/program.h"
-#include "core/features/programs/results/check_sections.h"
 
 namespace loom {
 
@@ -52,8 +52,10 @@ void printProgramOutput(const Run& run) {
         if (record.kind != RecordKind::valueSet) continue;
         const Program& program = *population->programOf(record.process()).program;
         if (program.script == nullptr || labelsOf(program, run.messages.get()).values[record.extra] != kPrintVariable) continue;
-        if (++lines > kMaxLines) return reportWarning(Message("only the first %1 printed lines are shown; the window has all", {kMaxLines}));
-        const std::string line = population->processes[record.subject].address + ": " + valueText(program, run.messages.get(), valueOf(record));
+        if (++lines > kMaxLines)
+            return reportWarning(Message("only the first %1 printed lines are shown; the window has all", {kMaxLines}));
+        const std::string line =
+            population->processes[record.subject].address + ": " + valueText(program, run.messages.get(), valueOf(record));
         std::fprintf(stderr, "%s s %s\n", formatNumber(record.time.seconds(), 6).c_str(), oneLine(line).c_str());
     }
 }
@@ -62,7 +64,8 @@ Message failedProgramCheck(const Run& run, const RunMeasures* measures) {
     if (!isAlwaysChecked(*run.scenario)) return {};
     const std::vector<ProgramCheck> checks = measures != nullptr ? measuredChecks(*measures) : checkPrograms(run);
     if (checks.empty() || checks[0].validity == Validity::valid) return {};
-    return Message("the check of '%1' %select{is undecided|failed}2", {checks[0].program, checks[0].validity == Validity::invalid});
+    return Message("the check of '%1' %select{is undecided|failed}2",
+                   {checks[0].program, checks[0].validity == Validity::invalid});
 }
 
 void addProgramFormulas(const Scenario& scenario, Report& report) {

@@ -20,7 +20,8 @@ std::string externalCommand, externalLogFolder;
 }  // namespace
 
 void addExternalOptions(CLI::App& command) {
-    CLI::Option* exec = command.add_option("--exec", externalCommand, "start this command on each node; it speaks Maelstrom's protocol, and the "
+    CLI::Option* exec = command.add_option("--exec", externalCommand,
+                                           "start this command on each node; it speaks Maelstrom's protocol, and the "
                                            "input may be a client workload such as echo");
     command.add_option("--logs", externalLogFolder, "folder for the standard error of each node")->needs(exec);
 }

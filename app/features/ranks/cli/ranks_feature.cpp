@@ -18,9 +18,14 @@ void addRankFacts(const Scenario& scenario, JobFacts& facts) {
     const std::shared_ptr<const RankPrograms> programs = *job->programs(static_cast<std::uint32_t>(scenario.graph->taskCount()));
     const RankSummary sum = summariseRanks(*programs);
     facts.format = job->format;
-    facts.figures = {{"ranks", static_cast<double>(programs->ranks.size())}, {"operations", sum.operations},
-                     {"foldedOperations", sum.storedOperations}, {"messages", sum.messages}, {"messageBytes", sum.messageBytes},
-                     {"collectives", sum.collectives}, {"computeSeconds", sum.computeSeconds}, {"computeFlop", sum.computeFlop},
+    facts.figures = {{"ranks", static_cast<double>(programs->ranks.size())},
+                     {"operations", sum.operations},
+                     {"foldedOperations", sum.storedOperations},
+                     {"messages", sum.messages},
+                     {"messageBytes", sum.messageBytes},
+                     {"collectives", sum.collectives},
+                     {"computeSeconds", sum.computeSeconds},
+                     {"computeFlop", sum.computeFlop},
                      {"savePoints", sum.savePoints}};
 }
 

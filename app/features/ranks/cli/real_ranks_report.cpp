@@ -113,8 +113,9 @@ std::optional<RealRunReport> realRanksReport(const SameJob& job) {
     section.table(machineCostTable(findings.costs));
     section.table(rankAnswerTable(job, findings));
     section.data = realRanksData(job, findings);
-    const Report sections{section, answerStepsSection(job.answers, Text("from each answer to the next, in the mean of the ranks")),
-            verifiedRanksSection(findings)};
+    const Report sections{section,
+                          answerStepsSection(job.answers, Text("from each answer to the next, in the mean of the ranks")),
+                          verifiedRanksSection(findings)};
     ReportValue own = dataOf(sections), data = realAnswerData(job.real, job.notes);
     data["sameJob"] = own["sameJob"];
     data["ranks"] = own;

@@ -6,7 +6,8 @@ namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsRanks{[](const Scenario& s) { return s.system != nullptr && s.system->ofRanks; }, Text("ranks"), Text("This run has no ranks. MPI and training runs have these charts.")};
+constexpr ViewNeed kNeedsRanks{[](const Scenario& s) { return s.system != nullptr && s.system->ofRanks; }, Text("ranks"),
+                               Text("This run has no ranks. MPI and training runs have these charts.")};
 
 }  // namespace
 

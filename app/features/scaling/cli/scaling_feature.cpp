@@ -63,7 +63,8 @@ CommandAction declareAutoscalers(CLI::App& command) {
     static std::string use;
     addListingOptions(command);
     addText(command, "--use", use,
-            "print how many replicas hpa wants at these utilisations, in per cent; u: not ready, m: no metric, p: pending, x: failed");
+            "print how many replicas hpa wants at these utilisations, in per cent; u: not ready, m: no metric, p: pending, x: "
+            "failed");
     return [](const CLI::App& chosen) {
         const auto& [name, json] = listingOptions();
         return use.empty() ? listRegistry(chosen, autoscalerRegistry()) : adviseReplicas(name, use, json);
@@ -74,9 +75,7 @@ constexpr CommandRow kScalingCommands[]{
     {"autoscalers", declareAutoscalers, "List the autoscalers", "clusterloom autoscalers 'hpa[target=30]' --use u30,50,70"},
 };
 
-void addScalingCommands(Listing<CommandRow>& commands) {
-    commands.add("kernels", inGroup(kReferenceGroup, kScalingCommands));
-}
+void addScalingCommands(Listing<CommandRow>& commands) { commands.add("kernels", inGroup(kReferenceGroup, kScalingCommands)); }
 
 }  // namespace
 

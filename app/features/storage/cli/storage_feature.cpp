@@ -13,9 +13,7 @@ constexpr CommandRow kStorageCommands[]{
     {"stores", declareRegistry<storageRegistry>, "List the storage systems", "clusterloom stores hdfs"},
 };
 
-void addStorageCommands(Listing<CommandRow>& commands) {
-    commands.add("protocols", inGroup(kReferenceGroup, kStorageCommands));
-}
+void addStorageCommands(Listing<CommandRow>& commands) { commands.add("protocols", inGroup(kReferenceGroup, kStorageCommands)); }
 
 }  // namespace
 

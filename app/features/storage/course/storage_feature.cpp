@@ -6,8 +6,9 @@ namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsFileSystem{[](const Scenario& s) { return s.part<StorageLayout>() != nullptr && s.part<StorageLayout>()->fileSystem; },
-                                    Text("a file system"), Text("This scenario has no file system.")};
+constexpr ViewNeed kNeedsFileSystem{
+    [](const Scenario& s) { return s.part<StorageLayout>() != nullptr && s.part<StorageLayout>()->fileSystem; },
+    Text("a file system"), Text("This scenario has no file system.")};
 
 }  // namespace
 

@@ -12,13 +12,13 @@
 #include "app/cli/common/launched.h"
 #include "app/cli/common/output.h"
 #include "app/common/version.h"
-#include "core/workloads/system_job.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/variation.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/named_files.h"
+#include "core/workloads/system_job.h"
 #include "sim/features/studies/farm/rank_dispatch.h"
 
 namespace loom::cli {

@@ -3,8 +3,8 @@
 
 #include <QCoreApplication>
 
-#include "app/features/studies/compare/comparison.h"
 #include "app/features/studies/cell_table.h"
+#include "app/features/studies/compare/comparison.h"
 
 namespace loom {
 

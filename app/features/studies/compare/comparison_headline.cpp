@@ -45,14 +45,16 @@ Headline comparisonHeadline(const Comparison& comparison) {
     const auto& sides = comparison.sides();
     if (sides.empty()) return {ComparisonPhrases::tr("Open a scenario to compare runs of it.")};
     const auto there = ranges::count_if(sides, [](const auto& side) { return side->run || !side->wrong.isEmpty(); });
-    if (there < std::ssize(sides)) return {ComparisonPhrases::tr("Simulating: %1 of %2 runs are done…").arg(there).arg(sides.size())};
+    if (there < std::ssize(sides))
+        return {ComparisonPhrases::tr("Simulating: %1 of %2 runs are done…").arg(there).arg(sides.size())};
     std::vector<const CompareSide*> ended;
     for (const auto& side : sides)
         if (side->seconds() > 0) ended.push_back(side.get());
     QStringList refusing;
     for (const auto& side : sides)
         if (side->isRefused()) refusing << toQString(systemOfChoice(side->scheduler).name);
-    const QString refused = refusing.isEmpty() ? QString() : ComparisonPhrases::tr("Cannot run this job: %1.").arg(listed(refusing));
+    const QString refused =
+        refusing.isEmpty() ? QString() : ComparisonPhrases::tr("Cannot run this job: %1.").arg(listed(refusing));
     if (ended.empty()) return {ComparisonPhrases::tr("None of these runs ends."), refused};
     stableSort(ended, {}, &CompareSide::seconds);
     const CompareSide &best = *ended.front(), &worst = *ended.back();
@@ -61,10 +63,11 @@ Headline comparisonHeadline(const Comparison& comparison) {
     const QString winner = comparison.nameOf(best), loser = comparison.nameOf(worst);
     if (ended.size() == 1) return {ComparisonPhrases::tr("Only %1 ends, at %2.").arg(winner, shortest), refused};
     const auto unfinished = static_cast<int>(std::ssize(sides) - std::ssize(ended) - refusing.size());
-    const QString detail =
-        joinedSentences({unfinished == 0 ? QString() : ComparisonPhrases::tr("%n run(s) did not end.", nullptr, unfinished), refused});
+    const QString detail = joinedSentences(
+        {unfinished == 0 ? QString() : ComparisonPhrases::tr("%n run(s) did not end.", nullptr, unfinished), refused});
     const auto ties = ranges::count(ended, best.seconds(), &CompareSide::seconds);
-    if (ties == std::ssize(ended)) return {ComparisonPhrases::tr("%1 runs end at the same time, %2.").arg(ties).arg(shortest), detail};
+    if (ties == std::ssize(ended))
+        return {ComparisonPhrases::tr("%1 runs end at the same time, %2.").arg(ties).arg(shortest), detail};
     const QString first = ties == 1 ? ComparisonPhrases::tr("%1 ends first, at %2.").arg(winner, shortest)
                                     : ComparisonPhrases::tr("%1 runs tie for first, at %2.").arg(ties).arg(shortest);
     if (const QString tradeOff = bestByAccuracyAndCost(comparison, ended); !tradeOff.isEmpty())

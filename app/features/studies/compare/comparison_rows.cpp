@@ -44,12 +44,14 @@ void extendWatchForComparison(WatchPage& page, QObject* owner) {
     CompareView* view = compareViewOf(page);
     Comparison* comparison = &page.studio().part<Comparison>();
     page.setSceneTexts("compare", [view] { return view->headline(); });
-    QObject::connect(&page, &WatchPage::sceneChanged, owner, [&page, comparison] { comparison->setActive(page.showsScene("compare")); });
+    QObject::connect(&page, &WatchPage::sceneChanged, owner,
+                     [&page, comparison] { comparison->setActive(page.showsScene("compare")); });
     QObject::connect(comparison, &Comparison::sidesRestored, owner, [&page] { emit page.viewRequested("compare"); });
     QObject::connect(view, &CompareView::headlineChanged, owner, [&page] { page.showSentence(); });
     QObject::connect(view, &CompareView::message, &page, &Page::message);
     QObject::connect(view, &CompareView::panesChanged, owner, [&page] { page.followCanvases(); });
-    QObject::connect(view, &CompareView::runOpened, owner, [&page] { page.reveal(openingScene(page.studio().view().run().get()).key); });
+    QObject::connect(view, &CompareView::runOpened, owner,
+                     [&page] { page.reveal(openingScene(page.studio().view().run().get()).key); });
 }
 
 class CompareCommands : public WindowExtension {
@@ -79,14 +81,16 @@ void CompareCommands::fillMenu(WindowMenus& menus, QMenu* menu) {
     };
     menus.watch().addWatchAction(menu, "showCompare", WatchCommands::tr("Schedulers &side by side"), {}, sideBySide);
     QAction* link = menus.watch().addWatchAction(menu, "linkPanes", WatchCommands::tr("&Link the panes"), {Qt::Key_L},
-                                   [comparison] { comparison->setLinked(!comparison->linked()); });
+                                                 [comparison] { comparison->setLinked(!comparison->linked()); });
     checkBy(menu, link, [comparison] { return comparison->linked(); });
-    menus.watch().addWatchAction(menu, "nextParting", WatchCommands::tr("&Next divergent decision"), {Qt::Key_N}, [sideBySide] { sideBySide()->step(1); });
-    menus.watch().addWatchAction(menu, "previousParting", WatchCommands::tr("&Previous divergent decision"), {Qt::SHIFT | Qt::Key_N},
-                   [sideBySide] { sideBySide()->step(-1); });
-    menus.watch().addWatchAction(menu, "ratios", WatchCommands::tr("&Ratios over many seeds"), {}, [sideBySide] { sideBySide()->showRatios(); });
-    menus.watch().addWatchAction(menu, "adversary", WatchCommands::tr("&Worst instance for a scheduler…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_A},
-                   [this] { showAdversary(); });
+    menus.watch().addWatchAction(menu, "nextParting", WatchCommands::tr("&Next divergent decision"), {Qt::Key_N},
+                                 [sideBySide] { sideBySide()->step(1); });
+    menus.watch().addWatchAction(menu, "previousParting", WatchCommands::tr("&Previous divergent decision"),
+                                 {Qt::SHIFT | Qt::Key_N}, [sideBySide] { sideBySide()->step(-1); });
+    menus.watch().addWatchAction(menu, "ratios", WatchCommands::tr("&Ratios over many seeds"), {},
+                                 [sideBySide] { sideBySide()->showRatios(); });
+    menus.watch().addWatchAction(menu, "adversary", WatchCommands::tr("&Worst instance for a scheduler…"),
+                                 {Qt::CTRL | Qt::SHIFT | Qt::Key_A}, [this] { showAdversary(); });
 }
 
 bool describeComparedPanes(Studio& studio, FigureOrder& order, FilesBeside& beside) {
@@ -123,7 +127,8 @@ std::optional<Error> showOrderedPanes(MainWindow& window, const FigureOrder& ord
     while (!order.panes.isEmpty() && comparison.sides().size() > wanted) comparison.remove(wanted);
     awaitPage(window);
     for (const auto& side : comparison.sides())
-        if (!side->run && !side->wrong.isEmpty() && !side->isRefused()) return failure("--compare: %1", {side->wrong.toStdString()});
+        if (!side->run && !side->wrong.isEmpty() && !side->isRefused())
+            return failure("--compare: %1", {side->wrong.toStdString()});
     return std::nullopt;
 }
 

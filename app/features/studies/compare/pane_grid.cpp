@@ -7,14 +7,14 @@
 #include <QPainter>
 #include <QRegularExpression>
 
-#include "app/frame/controls.h"
-#include "app/style/theme.h"
-#include "app/text/marks.h"
-#include "app/text/run_messages.h"
 #include "app/features/studies/compare/compared_runs.h"
 #include "app/features/studies/compare/difference_strip.h"
 #include "app/features/studies/compare/pane_legend.h"
 #include "app/features/studies/compare/run_chooser.h"
+#include "app/frame/controls.h"
+#include "app/style/theme.h"
+#include "app/text/marks.h"
+#include "app/text/run_messages.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timeline/timeline_view.h"
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "app/session/engine/background_job.h"
 #include "app/features/studies/compare/difference.h"
+#include "app/session/engine/background_job.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {

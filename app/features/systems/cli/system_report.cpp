@@ -6,11 +6,11 @@
 #include "app/cli/common/output.h"
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/features/formats/system_series.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/stage_waits.h"
 #include "core/systems/system_reasons.h"
-#include "core/features/formats/system_series.h"
 #include "core/systems/system_text.h"
 
 namespace loom::cli {

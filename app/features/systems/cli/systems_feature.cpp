@@ -14,9 +14,7 @@ constexpr CommandRow kSystemCommands[]{
     {"systems", declareRegistry<systemEntries>, "List the systems, such as Spark and MPI", "clusterloom systems spark"},
 };
 
-void addSystemsCommands(Listing<CommandRow>& commands) {
-    commands.add("schedulers", inGroup(kReferenceGroup, kSystemCommands));
-}
+void addSystemsCommands(Listing<CommandRow>& commands) { commands.add("schedulers", inGroup(kReferenceGroup, kSystemCommands)); }
 
 }  // namespace
 

@@ -18,9 +18,14 @@ void addModelFacts(const Scenario& scenario, JobFacts& facts) {
     const std::shared_ptr<const TrainingJob> job = *scenario.job->get<TrainingJob>();
     const auto* model = std::get_if<Transformer>(&job->model);
     if (model == nullptr) return;
-    facts.figures = {{"ranks", static_cast<double>(scenario.graph->taskCount())}, {"transformerWeights", std::round(totalWeights(*model))},
-                     {"activeWeights", std::round(activeWeights(*model))}, {"layers", model->layers}, {"width", model->width},
-                     {"heads", model->heads}, {"experts", model->experts}, {"sequence", model->sequence}};
+    facts.figures = {{"ranks", static_cast<double>(scenario.graph->taskCount())},
+                     {"transformerWeights", std::round(totalWeights(*model))},
+                     {"activeWeights", std::round(activeWeights(*model))},
+                     {"layers", model->layers},
+                     {"width", model->width},
+                     {"heads", model->heads},
+                     {"experts", model->experts},
+                     {"sequence", model->sequence}};
 }
 
 }  // namespace

@@ -25,7 +25,9 @@ std::uint32_t alertValueBits(double value) {
 }
 
 const PlannedRule* plannedRuleOf(const Scenario& scenario, std::uint32_t rule) {
-    return scenario.part<AlertPlan>() != nullptr && rule < scenario.part<AlertPlan>()->rules.size() ? &scenario.part<AlertPlan>()->rules[rule] : nullptr;
+    return scenario.part<AlertPlan>() != nullptr && rule < scenario.part<AlertPlan>()->rules.size()
+               ? &scenario.part<AlertPlan>()->rules[rule]
+               : nullptr;
 }
 
 }  // namespace

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "core/results/trace/run.h"
 #include "core/features/alerts/scenario/alert_plan.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/base/join.h"
+#include "core/features/alerts/results/alert_records.h"
 #include "core/io/text/text_escape.h"
 #include "core/laws/economy.h"
-#include "core/features/alerts/results/alert_records.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "core/io/report/report.h"
 #include "core/features/alerts/results/alert_analysis.h"
+#include "core/io/report/report.h"
 
 namespace loom {
 

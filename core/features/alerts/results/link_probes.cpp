@@ -4,9 +4,9 @@
 #include <map>
 #include <utility>
 
+#include "core/features/alerts/results/probes.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/model/record/storage_records.h"
-#include "core/features/alerts/results/probes.h"
 #include "core/systems/system_flows.h"
 
 namespace loom {

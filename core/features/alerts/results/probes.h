@@ -9,8 +9,8 @@
 
 #include "core/base/function.h"
 #include "core/features/alerts/promql/series_store.h"
-#include "core/results/trace/run.h"
 #include "core/features/alerts/scenario/alert_plan.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 

@@ -3,9 +3,9 @@
 #include <set>
 #include <utility>
 
-#include "core/model/process/json_body.h"
-#include "core/io/text/lines.h"
 #include "core/features/alerts/results/probes.h"
+#include "core/io/text/lines.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

@@ -15,9 +15,9 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/trim.h"
+#include "core/features/alerts/scenario/series_catalog.h"
 #include "core/io/text/plain_text.h"
 #include "core/scenario/json_document.h"
-#include "core/features/alerts/scenario/series_catalog.h"
 
 namespace loom {
 

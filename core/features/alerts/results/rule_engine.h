@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/alerts/results/alert_records.h"
 #include "core/features/alerts/results/derived_series.h"
 #include "core/features/alerts/results/notifier.h"
 #include "core/features/alerts/results/scraper.h"
-#include "core/features/alerts/results/alert_records.h"
 
 namespace loom {
 

@@ -7,9 +7,9 @@
 #include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
+#include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/jobs/import/document_tree.h"
 #include "core/io/text/plain_text.h"
-#include "core/features/alerts/scenario/alert_plan.h"
 
 namespace loom {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/features/alerts/results/health_probes.h"
-#include "core/results/trace/record_fits.h"
 #include "core/features/alerts/scenario/series_catalog.h"
+#include "core/results/trace/record_fits.h"
 
 namespace loom {
 

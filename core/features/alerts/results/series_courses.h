@@ -9,8 +9,8 @@
 
 #include "core/base/progress.h"
 #include "core/features/alerts/results/recorded_series.h"
-#include "core/results/trace/run.h"
 #include "core/features/alerts/scenario/alert_plan.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/base/join.h"
-#include "core/io/text/text_escape.h"
 #include "core/features/alerts/results/alert_analysis.h"
 #include "core/features/alerts/scenario/series_catalog.h"
+#include "core/io/text/text_escape.h"
 
 namespace loom {
 

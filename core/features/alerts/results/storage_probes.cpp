@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/features/alerts/results/probes.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/features/storage/storage_state.h"
-#include "core/features/alerts/results/probes.h"
 #include "core/results/trace/data_copies.h"
 
 namespace loom {

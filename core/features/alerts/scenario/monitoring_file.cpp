@@ -5,14 +5,14 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "core/features/alerts/scenario/monitoring.h"
-#include "core/io/fields/field_renamer.h"
-#include "core/io/fields/json_values.h"
-#include "core/io/fields/number_walk.h"
 #include "core/features/alerts/promql/expression.h"
 #include "core/features/alerts/promql/label_matcher.h"
 #include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
+#include "core/io/fields/field_renamer.h"
+#include "core/io/fields/json_values.h"
+#include "core/io/fields/number_walk.h"
 
 namespace loom {
 

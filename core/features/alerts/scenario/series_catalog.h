@@ -1,4 +1,5 @@
-// The series that a run has for its monitor: names, labels and meanings. core/features/alerts/results reads them from the records.
+// The series that a run has for its monitor: names, labels and meanings. core/features/alerts/results reads them from the
+// records.
 #pragma once
 
 #include <cstdint>

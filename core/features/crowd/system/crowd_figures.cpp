@@ -9,8 +9,8 @@
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/features/crowd/model/agreement.h"
-#include "core/features/durability/durability_text.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/features/durability/durability_text.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

@@ -9,8 +9,8 @@
 
 #include "core/features/crowd/model/aggregation.h"
 #include "core/features/crowd/model/label_set.h"
-#include "core/model/process/program.h"
 #include "core/features/crowd/system/crowd_messages.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

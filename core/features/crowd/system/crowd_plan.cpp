@@ -12,12 +12,12 @@
 #include "core/features/crowd/model/given_answer.h"
 #include "core/features/crowd/model/label_job.h"
 #include "core/features/crowd/model/person_answer.h"
-#include "core/scenario/resolve/resolve_system.h"
-#include "core/workloads/system_job.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/features/crowd/system/crowd_figures.h"
 #include "core/features/crowd/system/crowd_ledger.h"
 #include "core/features/crowd/system/crowd_messages.h"
+#include "core/model/graph/graph_builder.h"
+#include "core/scenario/resolve/resolve_system.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 
@@ -345,19 +345,20 @@ std::vector<ExpectedFigure> CrowdPlan::laws() const { return crowdLaws(*this); }
 std::unique_ptr<RuleFold> CrowdPlan::rules() const { return makeCrowdRules(*this); }
 
 System crowdSystem() {
-    return {.entry = crowdEntry(),
-            .words = crowdTexts(),
-            .plan = planCrowd,
-            .accepts = {&LabelJob::kForm},
-            .family = SystemFamily::people,
-            .remedies = {{Text("Let a lease expire after 3 min"), {{"lease", "3min"}}},
-                         {Text("Lease one item at a time, for 2 min"), {{"batch", "1"}, {"lease", "2min"}}}},
-            .variedParameter = "redundancy",
-            .variedValues = {"fixed", "first-to", "lead", "posterior"},
-            .variesByDefault = true,
-            .fileParameter = "ask",
-            .checkScenario = checkCrowdRun,
-            .hasSameSettings = [](const TypedValues& a, const TypedValues& b) { return a.of<YourAnswers>() == b.of<YourAnswers>(); }};
+    return {
+        .entry = crowdEntry(),
+        .words = crowdTexts(),
+        .plan = planCrowd,
+        .accepts = {&LabelJob::kForm},
+        .family = SystemFamily::people,
+        .remedies = {{Text("Let a lease expire after 3 min"), {{"lease", "3min"}}},
+                     {Text("Lease one item at a time, for 2 min"), {{"batch", "1"}, {"lease", "2min"}}}},
+        .variedParameter = "redundancy",
+        .variedValues = {"fixed", "first-to", "lead", "posterior"},
+        .variesByDefault = true,
+        .fileParameter = "ask",
+        .checkScenario = checkCrowdRun,
+        .hasSameSettings = [](const TypedValues& a, const TypedValues& b) { return a.of<YourAnswers>() == b.of<YourAnswers>(); }};
 }
 
 }  // namespace loom

@@ -37,7 +37,10 @@ std::string peopleFileKind(std::string_view content) {
 
 std::optional<Result<Platform>> refuseLabelsAsPlatform(const PlatformText& input) {
     if (meansJson(input.text) || !isLabelSet(input.text)) return {};
-    return Error{input.path, {}, Message("no platform: this is a label set; 'clusterloom labels FILE --table people' writes a table of its workers")};
+    return Error{
+        input.path,
+        {},
+        Message("no platform: this is a label set; 'clusterloom labels FILE --table people' writes a table of its workers")};
 }
 
 }  // namespace

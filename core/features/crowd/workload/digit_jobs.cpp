@@ -10,9 +10,9 @@
 #include <utility>
 
 #include "core/features/crowd/model/label_job.h"
-#include "core/features/training/learning/digits.h"
 #include "core/features/crowd/workload/label_fields.h"
 #include "core/features/crowd/workload/labelling.h"
+#include "core/features/training/learning/digits.h"
 #include "core/workloads/generator.h"
 
 namespace loom {

@@ -9,13 +9,13 @@
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/typed_text.h"
-#include "core/import/importer.h"
-#include "core/import/log_importer.h"
+#include "core/features/crowd/workload/label_draft.h"
+#include "core/features/jobs/import/column_matcher.h"
 #include "core/features/jobs/import/table/log_table.h"
 #include "core/features/jobs/import/table/sheet_numbers.h"
 #include "core/features/jobs/import/table/sheet_rows.h"
-#include "core/features/jobs/import/column_matcher.h"
-#include "core/features/crowd/workload/label_draft.h"
+#include "core/import/importer.h"
+#include "core/import/log_importer.h"
 
 namespace loom {
 namespace {

@@ -6,9 +6,9 @@
 #include "core/base/typed_text.h"
 #include "core/features/crowd/model/crowd_platform.h"
 #include "core/features/crowd/model/label_job.h"
-#include "core/io/fields/fields.h"
 #include "core/features/crowd/workload/guess_file.h"
 #include "core/features/crowd/workload/label_file.h"
+#include "core/io/fields/fields.h"
 
 namespace loom {
 namespace {

@@ -5,14 +5,14 @@
 #include "core/base/function.h"
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
-#include "core/import/importer.h"
-#include "core/features/jobs/import/job_heading.h"
-#include "core/import/log_importer.h"
-#include "core/features/jobs/import/table/log_table.h"
-#include "core/features/jobs/import/workbook.h"
-#include "core/io/text/lines.h"
 #include "core/features/crowd/workload/label_draft.h"
 #include "core/features/crowd/workload/label_heading.h"
+#include "core/features/jobs/import/job_heading.h"
+#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/jobs/import/workbook.h"
+#include "core/import/importer.h"
+#include "core/import/log_importer.h"
+#include "core/io/text/lines.h"
 
 namespace loom {
 namespace {

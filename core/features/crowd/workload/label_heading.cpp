@@ -7,10 +7,10 @@
 #include "core/base/join.h"
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
-#include "core/import/foreign_kind.h"
+#include "core/features/jobs/import/column_matcher.h"
 #include "core/features/jobs/import/table/log_table.h"
 #include "core/features/jobs/import/table/text_table.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/import/foreign_kind.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -9,9 +9,9 @@
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/features/crowd/model/label_job.h"
-#include "core/io/text/lines.h"
 #include "core/features/crowd/workload/label_fields.h"
 #include "core/features/crowd/workload/labelling.h"
+#include "core/io/text/lines.h"
 #include "core/workloads/generator.h"
 
 namespace loom {

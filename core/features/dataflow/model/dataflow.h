@@ -54,7 +54,8 @@ struct DataflowStage {
 
 // Immutable. Datasets, actions and stages refer to earlier ones only. Datasets that no action needs are in no stage.
 struct Dataflow {
-    static constexpr JobFormKind kForm{.name = Text("a dataflow"), .examples = Text("'sort', 'word-count' or 'pagerank'"), .storesResults = true};
+    static constexpr JobFormKind kForm{
+        .name = Text("a dataflow"), .examples = Text("'sort', 'word-count' or 'pagerank'"), .storesResults = true};
 
     DataflowSpec spec;                    // as written
     std::vector<Dataset> datasets;        // with `partitions` filled in

@@ -5,9 +5,9 @@
 #include <map>
 #include <vector>
 
-#include "core/workloads/system_job.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/platform.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

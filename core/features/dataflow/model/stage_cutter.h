@@ -1,4 +1,5 @@
-// Cuts a dataflow into stages as Spark's DAGScheduler does: at every shuffle and broadcast. Inside core/features/dataflow/model only.
+// Cuts a dataflow into stages as Spark's DAGScheduler does: at every shuffle and broadcast. Inside core/features/dataflow/model
+// only.
 #pragma once
 
 #include "core/features/dataflow/model/dataflow.h"

@@ -20,12 +20,15 @@ namespace loom {
 namespace {
 
 using Carried = WorkloadFeature;
-constexpr WorkloadFeatures kWfFormat = Carried::names | Carried::kinds | Carried::cores | Carried::memory | Carried::sharedFiles | Carried::inputFiles | Carried::unreadFiles;
+constexpr WorkloadFeatures kWfFormat = Carried::names | Carried::kinds | Carried::cores | Carried::memory | Carried::sharedFiles |
+                                       Carried::inputFiles | Carried::unreadFiles;
 constexpr WorkloadFeatures kDot = Carried::names | Carried::byteFractions;
-constexpr WorkloadFeatures kGraphMl = Carried::names | Carried::kinds | Carried::cores | Carried::memory | Carried::accelerators | Carried::byteFractions;
+constexpr WorkloadFeatures kGraphMl =
+    Carried::names | Carried::kinds | Carried::cores | Carried::memory | Carried::accelerators | Carried::byteFractions;
 constexpr WorkloadFeatures kTaskList = static_cast<WorkloadFeatures>(Carried::byteFractions);
 // Parts are written as cores; lossesOfSwf tells of the other terms.
-constexpr WorkloadFeatures kSwf = Carried::cores | Carried::memory | Carried::releases | Carried::terms | Carried::estimates | Carried::users | Carried::queues;
+constexpr WorkloadFeatures kSwf =
+    Carried::cores | Carried::memory | Carried::releases | Carried::terms | Carried::estimates | Carried::users | Carried::queues;
 
 Messages wfformatLosses(const ExportSource& s) { return workloadLosses(*s.graph, "WfFormat", kWfFormat); }
 Messages dotLosses(const ExportSource& s) { return workloadLosses(*s.graph, "DOT", kDot); }
@@ -34,8 +37,10 @@ Messages taskListLosses(const ExportSource& s) { return workloadLosses(*s.graph,
 Messages swfLosses(const ExportSource& s) {
     Messages losses = lossesOfSwf(*s.graph);
     bool numbered = true;  // as the importer calls them
-    for (std::size_t t = 0; t < s.graph->taskCount() && numbered; ++t) numbered = s.graph->name(TaskId(t)) == "job" + std::to_string(t + 1);
-    for (Message& loss : workloadLosses(*s.graph, "SWF", numbered ? kSwf | Carried::names : kSwf)) losses.push_back(std::move(loss));
+    for (std::size_t t = 0; t < s.graph->taskCount() && numbered; ++t)
+        numbered = s.graph->name(TaskId(t)) == "job" + std::to_string(t + 1);
+    for (Message& loss : workloadLosses(*s.graph, "SWF", numbered ? kSwf | Carried::names : kSwf))
+        losses.push_back(std::move(loss));
     return losses;
 }
 Messages platformXmlLosses(const ExportSource& s) { return platformLosses(*s.platform, "SimGrid XML"); }

@@ -6,9 +6,9 @@
 #include "core/base/ranges.h"
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/import/workload_draft.h"
+#include "core/features/jobs/import/xml_tree.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
-#include "core/features/jobs/import/xml_tree.h"
 
 namespace loom {
 namespace {

@@ -2,11 +2,11 @@
 // dependencies as parents with children, and catalogues of files and programs.
 #include <algorithm>
 
+#include "core/features/formats/workflows/pegasus_profiles.h"
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_words.h"
 #include "core/features/jobs/import/document_tree.h"
 #include "core/features/jobs/import/workload_draft.h"
-#include "core/features/formats/workflows/pegasus_profiles.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

@@ -257,7 +257,10 @@ Status importTaskTable(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kTaskTableImporter{.name = "table of tasks (CSV, .xlsx)", .recognises = looksLikeTaskTable, .parse = byDraft<importTaskTable>,
+const WorkloadImporter kTaskTableImporter{
+    .name = "table of tasks (CSV, .xlsx)",
+    .recognises = looksLikeTaskTable,
+    .parse = byDraft<importTaskTable>,
     .advise = [](std::string_view content) { return looksLikeTable(content) ? Message(kNoTaskHeading) : Message(); }};
 
 }  // namespace loom

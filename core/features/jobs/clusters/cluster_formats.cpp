@@ -23,7 +23,8 @@ Result<Platform> platformOfTrace(const Result<ImportedWorkload>& workload, const
 std::optional<Result<Platform>> readRecordedPlatform(const PlatformText& input) {
     const WorkloadImporter* importer = hasTopLevelKey(input.text, "nodes") ? nullptr : importerOf(input.text);
     if (importer == nullptr) return {};
-    return platformOfTrace(input.imports != nullptr ? input.imports->read(input.path, {}) : importer->read(input.text, kPlatformLimits), input.path);
+    return platformOfTrace(
+        input.imports != nullptr ? input.imports->read(input.path, {}) : importer->read(input.text, kPlatformLimits), input.path);
 }
 
 std::optional<Result<Platform>> readLongLogAsPlatform(const std::string& path, ImportCache* imports) {

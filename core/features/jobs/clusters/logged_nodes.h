@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/import/logged_cluster.h"
 #include "core/features/jobs/import/table/text_table.h"
+#include "core/import/logged_cluster.h"
 
 namespace loom {
 

@@ -9,10 +9,10 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/case_tally.h"
 #include "core/features/jobs/clusters/recorded_platform.h"
 #include "core/features/jobs/clusters/slurm_tables.h"
 #include "core/features/jobs/clusters/slurm_words.h"
+#include "core/features/jobs/import/case_tally.h"
 #include "core/features/jobs/import/table/text_table.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"

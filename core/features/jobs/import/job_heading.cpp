@@ -5,8 +5,8 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/task_heading.h"
 #include "core/features/jobs/import/column_matcher.h"
+#include "core/features/jobs/import/task_heading.h"
 
 namespace loom {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/jobs/import/table/log_table.h"
 #include "core/features/jobs/import/column_matcher.h"
+#include "core/features/jobs/import/table/log_table.h"
 
 namespace loom {
 namespace {

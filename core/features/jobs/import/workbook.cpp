@@ -13,15 +13,15 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
-#include "core/import/importer.h"
 #include "core/features/jobs/import/job_heading.h"
 #include "core/features/jobs/import/table/log_table.h"
 #include "core/features/jobs/import/table/zip_archive.h"
 #include "core/features/jobs/import/task_heading.h"
+#include "core/features/jobs/import/xml_tree.h"
+#include "core/import/importer.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_encoding.h"
 #include "core/io/text/text_escape.h"
-#include "core/features/jobs/import/xml_tree.h"
 
 namespace loom {
 namespace {

@@ -126,6 +126,7 @@ bool isPbsAccounting(std::string_view content) { return ranges::any_of(firstLine
 
 }  // namespace
 
-const WorkloadImporter kPbsImporter{"PBS or Torque accounting", isPbsAccounting, byDraft<readPbsAccounting>, kAccountingProbeBytes};
+const WorkloadImporter kPbsImporter{"PBS or Torque accounting", isPbsAccounting, byDraft<readPbsAccounting>,
+                                    kAccountingProbeBytes};
 
 }  // namespace loom

@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "core/base/function.h"
-#include "core/schedule/alike_nodes.h"
 #include "core/features/jobs/schedule/batch_options.h"
 #include "core/features/jobs/schedule/expected_runtimes.h"
 #include "core/features/jobs/schedule/job_accounts.h"
-#include "core/schedule/batch/nodes_left.h"
 #include "core/features/jobs/schedule/queue_nodes.h"
+#include "core/schedule/alike_nodes.h"
+#include "core/schedule/batch/nodes_left.h"
 #include "core/schedule/online/ready_book.h"
 #include "core/schedule/planning/gang_index.h"
 

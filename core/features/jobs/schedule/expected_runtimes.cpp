@@ -4,8 +4,8 @@
 
 #include "core/base/rng.h"
 #include "core/base/stable_sort.h"
-#include "core/model/cost/device_cost.h"
 #include "core/features/jobs/workload/job_draws.h"
+#include "core/model/cost/device_cost.h"
 
 namespace loom {
 

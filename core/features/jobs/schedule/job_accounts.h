@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
+#include "core/features/jobs/schedule/job_queue.h"
 #include "core/model/graph/task_graph.h"
 #include "core/schedule/batch/batch_rules.h"
-#include "core/features/jobs/schedule/job_queue.h"
 #include "core/schedule/hold.h"
 
 namespace loom {

@@ -2,8 +2,8 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "core/io/archive/run_schema.h"
 #include "core/features/jobs/schedule/batch_options.h"
+#include "core/io/archive/run_schema.h"
 #include "core/schedule/batch/batch_rules.h"
 #include "core/schedule/registry_row.h"
 

@@ -5,8 +5,8 @@
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/features/jobs/workload/job_generators.h"
-#include "core/workloads/generator.h"
 #include "core/features/jobs/workload/unit_distribution.h"
+#include "core/workloads/generator.h"
 
 namespace loom {
 namespace {

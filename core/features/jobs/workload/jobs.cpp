@@ -11,10 +11,10 @@
 #include "core/base/rng.h"
 #include "core/base/time.h"
 #include "core/base/unused_params.h"
-#include "core/features/jobs/workload/job_generators.h"
-#include "core/workloads/generator.h"
 #include "core/features/jobs/workload/job_draws.h"
+#include "core/features/jobs/workload/job_generators.h"
 #include "core/features/jobs/workload/week_pattern.h"
+#include "core/workloads/generator.h"
 
 namespace loom {
 namespace {

@@ -4,10 +4,10 @@
 
 #include "core/base/time.h"
 #include "core/features/jobs/workload/job_generators.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/workloads/generator.h"
-#include "core/features/jobs/workload/unit_distribution.h"
 
 namespace loom {
 namespace {

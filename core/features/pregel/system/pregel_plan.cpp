@@ -6,10 +6,10 @@
 
 #include "core/base/unused_params.h"
 #include "core/features/pregel/model/vertex_job.h"
-#include "core/workloads/system_job.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/features/pregel/system/pregel_messages.h"
 #include "core/features/pregel/system/pregel_placement.h"
+#include "core/model/graph/graph_builder.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

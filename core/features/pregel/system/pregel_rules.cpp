@@ -8,9 +8,9 @@
 #include <optional>
 #include <string>
 
+#include "core/features/dataflow/model/shuffle_rules.h"
 #include "core/features/pregel/system/pregel_messages.h"
 #include "core/features/pregel/system/pregel_plan.h"
-#include "core/features/dataflow/model/shuffle_rules.h"
 
 namespace loom {
 

@@ -10,11 +10,11 @@
 #include "core/base/result.h"
 #include "core/features/dataflow/model/dataflow.h"
 #include "core/features/dataflow/model/explicit_graph.h"
-#include "core/workloads/system_job.h"
 #include "core/features/pregel/model/vertex_dataflow.h"
 #include "core/features/pregel/model/vertex_job.h"
 #include "core/io/fields/json_values.h"
 #include "core/workloads/generator.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/features/programs/protocols/checkers/history_file.h"
-#include "core/io/report/report.h"
 #include "core/features/programs/results/program_checks.h"
+#include "core/io/report/report.h"
 #include "core/results/sections/run_sections.h"
 
 namespace loom {

@@ -30,7 +30,9 @@ Result<Exported> clientHistory(const ExportSource& source) {
 }  // namespace
 
 Exporter historyExporter() {
-    return {"history", "the clients' history as JSON lines", {"jsonl"}, ExportSubject::run, "all but the clients' operations", clientHistory, historyLosses};
+    return {"history",          "the clients' history as JSON lines", {"jsonl"},
+            ExportSubject::run, "all but the clients' operations",    clientHistory,
+            historyLosses};
 }
 
 }  // namespace loom

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "core/base/ranges.h"
-#include "core/features/programs/scenario/search_settings.h"
 #include "core/features/programs/results/cause_section.h"
 #include "core/features/programs/results/check_sections.h"
+#include "core/features/programs/scenario/search_settings.h"
 #include "core/results/sections/run_sections.h"
 
 namespace loom {
@@ -98,7 +98,8 @@ const std::vector<ProgramCheck>& measuredChecks(const RunMeasures& measures) {
 }
 
 bool isAlwaysChecked(const Scenario& scenario) {
-    return scenario.population != nullptr && (scenario.population->hasJsonPrograms() || scenario.file.of<SearchSettings>() != SearchSettings());
+    return scenario.population != nullptr &&
+           (scenario.population->hasJsonPrograms() || scenario.file.of<SearchSettings>() != SearchSettings());
 }
 
 ReportSection checksSection(const Run& run, const std::vector<ProgramCheck>& checks) {

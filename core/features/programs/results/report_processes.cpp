@@ -5,12 +5,12 @@
 #include <map>
 #include <vector>
 
+#include "core/features/formats/export/report_parts.h"
 #include "core/features/programs/protocols/history.h"
 #include "core/features/programs/results/program_exports.h"
+#include "core/io/text/text_escape.h"
 #include "core/model/process/json_body.h"
 #include "core/model/process/message_paths.h"
-#include "core/features/formats/export/report_parts.h"
-#include "core/io/text/text_escape.h"
 
 namespace loom {
 

@@ -13,7 +13,9 @@ namespace {
 class DetectorVerdictRules final : public RuleFold {
 public:
     DetectorVerdictRules(const Scenario& scenario, const ProgramInstance& detector)
-        : platform_(*scenario.platform), least_(membership::verdictToActOn(detector, scenario.file.detection.hasty)), opinions_(detector) {
+        : platform_(*scenario.platform),
+          least_(membership::verdictToActOn(detector, scenario.file.detection.hasty)),
+          opinions_(detector) {
         for (std::uint32_t member = 0; member < detector.count; ++member)
             members_[scenario.population->processes[detector.process(member).index()].node] = member;
     }
@@ -27,7 +29,8 @@ public:
         if (watcher == members_.end() || member == members_.end() ||
             (opinions_.isUp(watcher->second) && opinions_.of(watcher->second, member->second).verdict < least_))
             breaches.push_back({index, "detection",
-                                "node " + platform_.node(record.node()).name + " is given up although the detector that watches has not said so"});
+                                "node " + platform_.node(record.node()).name +
+                                    " is given up although the detector that watches has not said so"});
     }
 
 private:

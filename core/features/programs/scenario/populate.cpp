@@ -7,12 +7,12 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/features/programs/scenario/detector.h"
+#include "core/features/programs/scenario/faults_end.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/features/scaling/managed_pools.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/check_scenario.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/scenario/failures/failures_file.h"
-#include "core/features/programs/scenario/faults_end.h"
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -260,7 +260,9 @@ Status resolvePrograms(Scenario& scenario) {
     if (Status placed = populate(scenario); !placed) return placed;
     renewProgramWarnings(scenario);
     if (scenario.system != nullptr && scenario.population != nullptr && takesCores(*scenario.population))
-        return failureAt("programs", "a system has the cores of its nodes to itself; in place of a program that takes cores, slow the nodes down");
+        return failureAt(
+            "programs",
+            "a system has the cores of its nodes to itself; in place of a program that takes cores, slow the nodes down");
     return Done{};
 }
 

@@ -4,11 +4,11 @@
 #include <limits>
 #include <utility>
 
-#include "core/features/ranks/gang/goodput.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/features/ranks/gang/gang_rules.h"
 #include "core/features/ranks/gang/gang_servers.h"
 #include "core/features/ranks/gang/gang_tally.h"
+#include "core/features/ranks/gang/goodput.h"
+#include "core/model/graph/graph_builder.h"
 
 namespace loom {
 

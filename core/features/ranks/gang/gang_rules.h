@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "core/features/ranks/gang/gang_plan.h"
 #include "core/features/dataflow/model/shuffle_rules.h"
+#include "core/features/ranks/gang/gang_plan.h"
 
 namespace loom {
 

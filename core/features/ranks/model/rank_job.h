@@ -55,7 +55,8 @@ struct RankPrograms {
 
 // Immutable. Like an MPI program, it may run on any number of ranks.
 struct RankJob {
-    static constexpr JobFormKind kForm{.name = Text("a program of ranks"), .examples = Text("'collective' or 'stencil'"), .failsInFiles = true};
+    static constexpr JobFormKind kForm{
+        .name = Text("a program of ranks"), .examples = Text("'collective' or 'stencil'"), .failsInFiles = true};
 
     std::string name;                    // the name of its file or generator, for messages
     std::optional<std::uint32_t> ranks;  // if unset, the system chooses

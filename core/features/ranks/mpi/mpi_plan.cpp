@@ -6,13 +6,13 @@
 
 #include "core/base/ranges.h"
 #include "core/base/unused_params.h"
-#include "core/features/ranks/model/rank_job.h"
-#include "core/workloads/system_job.h"
-#include "core/io/archive/run_schema.h"
 #include "core/features/ranks/gang/gang_servers.h"
+#include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/mpi/mpi_messages.h"
 #include "core/features/ranks/mpi/mpi_tally.h"
+#include "core/io/archive/run_schema.h"
 #include "core/systems/stated_times.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

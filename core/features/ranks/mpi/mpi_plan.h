@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/gang/gang_plan.h"
+#include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/mpi/mpi_loops.h"
 #include "core/features/ranks/mpi/mpi_settings.h"
 

@@ -9,8 +9,8 @@
 #include "core/base/spec.h"
 #include "core/features/ranks/collectives/collective_choice.h"
 #include "core/features/ranks/collectives/collective_formula.h"
-#include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/gang/gang_settings.h"
+#include "core/features/ranks/model/rank_job.h"
 
 namespace loom {
 

@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/formats/export/report_parts.h"
-#include "core/io/text/text_escape.h"
 #include "core/features/formats/export/rank_messages.h"
+#include "core/features/formats/export/report_parts.h"
 #include "core/features/ranks/gang/rank_rules.h"
+#include "core/io/text/text_escape.h"
 #include "core/systems/system.h"
 
 namespace loom {

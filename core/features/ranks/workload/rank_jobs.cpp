@@ -8,8 +8,8 @@
 #include "core/base/rng.h"
 #include "core/features/ranks/collectives/collective_names.h"
 #include "core/features/ranks/model/rank_recorder.h"
-#include "core/workloads/generator.h"
 #include "core/features/ranks/workload/rank_fields.h"
+#include "core/workloads/generator.h"
 
 namespace loom {
 namespace {

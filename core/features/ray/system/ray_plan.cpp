@@ -9,13 +9,13 @@
 
 #include "core/base/ranges.h"
 #include "core/features/ray/model/remote_job.h"
-#include "core/workloads/system_job.h"
+#include "core/features/ray/system/ray_messages.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/features/ray/system/ray_messages.h"
 #include "core/systems/system_figures.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

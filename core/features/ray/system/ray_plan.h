@@ -5,10 +5,10 @@
 #include <memory>
 #include <vector>
 
-#include "core/features/ray/model/remote_job.h"
-#include "core/features/schedulers/frameworks/ray_policy.h"
 #include "core/features/dataflow/model/planned_files.h"
+#include "core/features/ray/model/remote_job.h"
 #include "core/features/ray/system/ray_settings.h"
+#include "core/features/schedulers/frameworks/ray_policy.h"
 #include "core/systems/system.h"
 
 namespace loom {

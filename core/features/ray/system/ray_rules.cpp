@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/dataflow/model/shuffle_rules.h"
 #include "core/features/ray/system/ray_messages.h"
 #include "core/features/ray/system/ray_plan.h"
-#include "core/features/dataflow/model/shuffle_rules.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/io/fields/fields.h"
 #include "core/features/ray/workload/remote_jobs.h"
+#include "core/io/fields/fields.h"
 
 namespace loom {
 

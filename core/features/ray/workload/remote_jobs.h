@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <memory>
 
+#include "core/features/ray/model/remote_description.h"
 #include "core/workloads/generator.h"
 #include "core/workloads/system_job.h"
-#include "core/features/ray/model/remote_description.h"
 
 namespace loom {
 

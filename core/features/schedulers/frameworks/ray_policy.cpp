@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/schedule/online/online_scheduler.h"
 #include "core/features/schedulers/policies.h"
+#include "core/schedule/online/online_scheduler.h"
 
 namespace loom {
 

@@ -7,10 +7,10 @@
 #include <set>
 
 #include "core/base/ranges.h"
+#include "core/features/schedulers/scheduler_rows.h"
 #include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/schedule/online/ready_book.h"
-#include "core/features/schedulers/scheduler_rows.h"
 
 namespace loom {
 

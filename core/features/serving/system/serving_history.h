@@ -5,8 +5,8 @@
 #include <array>
 #include <cmath>
 
-#include "core/model/process/program.h"
 #include "core/features/serving/system/serving_messages.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

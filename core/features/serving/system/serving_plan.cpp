@@ -5,12 +5,12 @@
 #include "core/features/alerts/scenario/monitoring.h"
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_job.h"
-#include "core/features/storage/storage.h"
-#include "core/io/archive/run_schema.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/features/serving/system/serving_figures.h"
 #include "core/features/serving/system/serving_laws.h"
 #include "core/features/serving/system/serving_rules.h"
+#include "core/features/storage/storage.h"
+#include "core/io/archive/run_schema.h"
+#include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/resolve/resolve_system.h"
 #include "core/systems/stated_times.h"
@@ -163,7 +163,8 @@ Status checkReplicatedRun(Scenario& scenario) {
     warnIf(breaksNetwork(failures), Text("cuts and partitions affect only the data that moves between replicas"));
     warnIf(file.of<MonitoringSettings>().has_value(),
            Text("alerts see requests only in queue_length; the other series of tasks describe the workers of the replicas"));
-    warnIf(file.of<Storage>() != Storage(), Text("replicas do not use 'storage'; the system's parameters set the time to start one"));
+    warnIf(file.of<Storage>() != Storage(),
+           Text("replicas do not use 'storage'; the system's parameters set the time to start one"));
     warnIf(file.billing != ScenarioFile().billing &&
                std::cmp_less(scenario.graph->taskCount(), computingNodeCount(*scenario.platform)),
            Text("the bill includes nodes that no replica uses"));

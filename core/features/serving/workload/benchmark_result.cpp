@@ -5,9 +5,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
+#include "core/features/serving/workload/request_formats.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
-#include "core/features/serving/workload/request_formats.h"
 
 namespace loom {
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "core/base/stable_sort.h"
-#include "core/io/text/place.h"
 #include "core/features/serving/workload/request_formats.h"
+#include "core/io/text/place.h"
 
 namespace loom {
 

@@ -2,9 +2,9 @@
 // request that failed no output tokens.
 #pragma once
 
+#include "core/features/serving/workload/request_file.h"
 #include "core/io/fields/function_ref.h"
 #include "core/io/text/json_value.h"
-#include "core/features/serving/workload/request_file.h"
 
 namespace loom {
 

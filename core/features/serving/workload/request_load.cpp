@@ -7,10 +7,10 @@
 
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
+#include "core/features/jobs/workload/unit_distribution.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/workloads/generator.h"
-#include "core/features/jobs/workload/unit_distribution.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "core/workloads/system_job.h"
 #include "core/features/serving/workload/request_file.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

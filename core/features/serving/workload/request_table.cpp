@@ -6,10 +6,10 @@
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/features/jobs/import/table/log_table.h"
+#include "core/features/serving/workload/request_formats.h"
 #include "core/features/serving/workload/request_heading.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
-#include "core/features/serving/workload/request_formats.h"
 
 namespace loom {
 

@@ -6,12 +6,12 @@
 
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
-#include "core/features/training/model/transformer.h"
 #include "core/features/jobs/import/column_matcher.h"
-#include "core/io/text/json_fault.h"
 #include "core/features/serving/workload/quantization.h"
 #include "core/features/serving/workload/request_formats.h"
 #include "core/features/serving/workload/served_config.h"
+#include "core/features/training/model/transformer.h"
+#include "core/io/text/json_fault.h"
 
 namespace loom {
 

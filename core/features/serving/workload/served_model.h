@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/workloads/system_job.h"
 #include "core/features/serving/model/serving_job.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

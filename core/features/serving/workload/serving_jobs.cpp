@@ -7,13 +7,13 @@
 #include "core/base/ranges.h"
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_job.h"
+#include "core/features/serving/workload/quantization.h"
+#include "core/features/serving/workload/request_load.h"
+#include "core/features/serving/workload/served_model.h"
 #include "core/features/serving/workload/serving_jobs.h"
 #include "core/features/training/model/transformer.h"
 #include "core/model/platform/gpu_catalogue.h"
 #include "core/workloads/generator.h"
-#include "core/features/serving/workload/quantization.h"
-#include "core/features/serving/workload/request_load.h"
-#include "core/features/serving/workload/served_model.h"
 
 namespace loom {
 

@@ -11,11 +11,11 @@
 #include "core/features/dataflow/model/dataflow.h"
 #include "core/features/dataflow/model/stage_graph.h"
 #include "core/features/spark/import/rolled_log.h"
-#include "core/workloads/system_job.h"
-#include "core/import/importer.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/features/spark/system/spark_messages.h"
 #include "core/features/spark/system/spark_what_if.h"
+#include "core/import/importer.h"
+#include "core/model/graph/graph_builder.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -7,9 +7,9 @@
 
 #include "core/base/spec.h"
 #include "core/features/dataflow/model/dataflow_spec.h"
-#include "core/model/platform/platform.h"
 #include "core/features/schedulers/frameworks/locality_ladder.h"
 #include "core/features/spark/system/adaptive_reads.h"
+#include "core/model/platform/platform.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "core/io/report/evidence.h"
 #include "core/features/spark/system/spark_settings.h"
+#include "core/io/report/evidence.h"
 
 namespace loom {
 

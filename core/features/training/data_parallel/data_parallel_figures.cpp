@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
-#include "core/laws/training.h"
+#include "core/features/ranks/gang/gang_tally.h"
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/synchronous_law.h"
-#include "core/features/ranks/gang/gang_tally.h"
+#include "core/laws/training.h"
 
 namespace loom {
 

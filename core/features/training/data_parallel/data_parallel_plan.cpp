@@ -8,14 +8,14 @@
 #include "core/base/portable.h"
 #include "core/base/rng.h"
 #include "core/base/unused_params.h"
-#include "core/features/training/model/training_job.h"
-#include "core/workloads/system_job.h"
-#include "core/features/training/learning/learner.h"
-#include "core/features/training/model/transformer.h"
-#include "core/laws/training.h"
+#include "core/features/ranks/gang/gang_servers.h"
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/synchronous_law.h"
-#include "core/features/ranks/gang/gang_servers.h"
+#include "core/features/training/learning/learner.h"
+#include "core/features/training/model/training_job.h"
+#include "core/features/training/model/transformer.h"
+#include "core/laws/training.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -5,9 +5,9 @@
 #include <memory>
 #include <vector>
 
+#include "core/features/ranks/gang/gang_plan.h"
 #include "core/features/training/data_parallel/shard_layout.h"
 #include "core/features/training/data_parallel/step_program.h"
-#include "core/features/ranks/gang/gang_plan.h"
 
 namespace loom {
 

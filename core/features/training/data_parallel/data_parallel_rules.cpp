@@ -9,9 +9,9 @@
 #include <set>
 #include <string>
 
+#include "core/features/ranks/gang/gang_rules.h"
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/data_parallel_plan.h"
-#include "core/features/ranks/gang/gang_rules.h"
 
 namespace loom {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "core/features/training/model/training_job.h"
 #include "core/features/training/data_parallel/data_parallel_settings.h"
+#include "core/features/training/model/training_job.h"
 #include "core/systems/system.h"
 
 namespace loom {

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "core/base/ranges.h"
+#include "core/features/training/data_parallel/data_parallel_settings.h"
 #include "core/model/platform/message_cost.h"
 #include "core/model/platform/platform.h"
-#include "core/features/training/data_parallel/data_parallel_settings.h"
 
 namespace loom {
 

@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/features/training/model/gpu_memory.h"
 #include "core/features/ranks/gang/gang_tally.h"
 #include "core/features/training/megatron/megatron_messages.h"
 #include "core/features/training/megatron/megatron_plan.h"
+#include "core/features/training/model/gpu_memory.h"
 
 namespace loom {
 

@@ -10,16 +10,16 @@
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
 #include "core/base/unused_params.h"
-#include "core/features/training/model/timed_model.h"
-#include "core/workloads/system_job.h"
+#include "core/features/ranks/gang/gang_servers.h"
+#include "core/features/training/megatron/megatron_messages.h"
 #include "core/features/training/model/gpu_memory.h"
 #include "core/features/training/model/group_times.h"
 #include "core/features/training/model/split_search.h"
+#include "core/features/training/model/timed_model.h"
 #include "core/features/training/model/training_job.h"
 #include "core/io/archive/run_schema.h"
-#include "core/features/ranks/gang/gang_servers.h"
-#include "core/features/training/megatron/megatron_messages.h"
 #include "core/systems/stated_times.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "core/features/training/model/step_model.h"
 #include "core/features/ranks/gang/gang_plan.h"
+#include "core/features/training/model/step_model.h"
 
 namespace loom {
 

@@ -9,10 +9,10 @@
 #include "core/features/training/model/training_cluster.h"
 #include "core/features/training/model/training_job.h"
 #include "core/features/training/model/transformer.h"
+#include "core/features/training/workload/model_config.h"
 #include "core/features/training/workload/training_jobs.h"
 #include "core/io/archive/run_schema.h"
 #include "core/workloads/generator.h"
-#include "core/features/training/workload/model_config.h"
 
 namespace loom {
 

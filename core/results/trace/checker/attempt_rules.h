@@ -16,13 +16,9 @@ class AttemptRules : CheckerPart {
 public:
     // `wiped` has the nodes whose first disk has failed so far. A system has its own rules on inputs, and needs no
     // `checksInputs`.
-    AttemptRules(CheckerState& state, DataCopies& copies, const RecoveryRules& recovery,
-                 const std::set<NodeId>& wiped, bool checksInputs)
-        : CheckerPart(state),
-          copies_(copies),
-          recovery_(recovery),
-          wiped_(wiped),
-          checksInputs_(checksInputs) {}
+    AttemptRules(CheckerState& state, DataCopies& copies, const RecoveryRules& recovery, const std::set<NodeId>& wiped,
+                 bool checksInputs)
+        : CheckerPart(state), copies_(copies), recovery_(recovery), wiped_(wiped), checksInputs_(checksInputs) {}
 
     // Every record goes to readRetries(), and afterwards to apply() unless another part handles its kind.
     void readRetries(const Record& record);

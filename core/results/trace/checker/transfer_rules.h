@@ -24,7 +24,7 @@ private:
         Time began;
     };
     DataCopies& copies_;
-    TransferTable open_;                      // indices into flights_
+    TransferTable open_;  // indices into flights_
     std::vector<Flight> flights_;
     std::set<LinkId> cut_;  // links that are down
 };

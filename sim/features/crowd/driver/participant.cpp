@@ -10,9 +10,9 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/crowd/model/given_answer.h"
-#include "core/scenario/inline_form.h"
 #include "core/features/crowd/system/crowd_ledger.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/scenario/inline_form.h"
 
 namespace loom {
 namespace {
@@ -131,7 +131,8 @@ Result<ParticipantState> participantOf(const Run& run) {
 
 void giveAnswer(ScenarioFile& file, const LabelJob& job, const ParticipantTurn& turn, Label label, double seconds) {
     const double milliseconds = std::max(1.0, std::round(seconds * 1000));
-    file.of<YourAnswers>().push_back({job.items[turn.item].name, label == kNoLabel ? "" : job.classes[label], milliseconds / 1000});
+    file.of<YourAnswers>().push_back(
+        {job.items[turn.item].name, label == kNoLabel ? "" : job.classes[label], milliseconds / 1000});
 }
 
 void keepAnswers(ScenarioFile& file, const LabelJob& job, const ParticipantState& participant, std::size_t count) {

@@ -6,8 +6,8 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/crowd/model/crowd_formulas.h"
-#include "core/scenario/json_paths.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/scenario/json_paths.h"
 #include "sim/features/planning/round_values.h"
 
 namespace loom {

@@ -9,8 +9,8 @@
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
 #include "core/features/crowd/system/crowd_plan.h"
-#include "sim/features/studies/sweep/sweep.h"
 #include "sim/features/crowd/driver/participant.h"
+#include "sim/features/studies/sweep/sweep.h"
 
 namespace loom {
 namespace {

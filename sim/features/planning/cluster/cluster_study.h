@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/io/report/report.h"
-#include "sim/features/planning/calibrate/past_fit.h"
 #include "sim/features/planning/assumptions.h"
+#include "sim/features/planning/calibrate/past_fit.h"
 #include "sim/features/planning/plan_request.h"
 
 namespace loom {

@@ -5,8 +5,8 @@
 
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/maelstrom/services.h"
-#include "core/model/process/timer_log.h"
 #include "core/features/scaling/managed_pools.h"
+#include "core/model/process/timer_log.h"
 #include "core/scenario/managed_nodes.h"
 #include "sim/features/programs/host/process_names.h"
 

@@ -1,7 +1,7 @@
 #include "sim/features/programs/search/bug_search_report.h"
 
-#include "core/results/faults/plan_messages.h"
 #include "core/features/programs/results/cause_section.h"
+#include "core/results/faults/plan_messages.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/scenario_data.h"
 

@@ -8,8 +8,8 @@
 #include "core/features/programs/protocols/script/lua_invariants.h"
 #include "core/features/programs/protocols/script/program_script.h"
 #include "core/schedule/own_schedulers.h"
-#include "sim/features/programs/search/bug_search_report.h"
 #include "sim/features/programs/external/external_run.h"
+#include "sim/features/programs/search/bug_search_report.h"
 
 namespace loom {
 

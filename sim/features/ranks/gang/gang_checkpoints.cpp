@@ -4,8 +4,8 @@
 #include <limits>
 #include <utility>
 
-#include "core/scenario/failures/crash_rates.h"
 #include "core/features/ranks/gang/gang_messages.h"
+#include "core/scenario/failures/crash_rates.h"
 
 namespace loom {
 

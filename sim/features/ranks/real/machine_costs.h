@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "core/base/statistics.h"
+#include "sim/features/ranks/real/rank_findings.h"
 #include "sim/loop/clocks.h"
 #include "sim/parallel/processes/process_group.h"
-#include "sim/features/ranks/real/rank_findings.h"
 
 namespace loom {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/loop/clocks.h"
 #include "sim/features/ranks/real/logged_rank.h"
 #include "sim/features/ranks/real/rank_findings.h"
 #include "sim/features/ranks/real/trace_script.h"
+#include "sim/loop/clocks.h"
 
 namespace loom {
 

@@ -11,11 +11,11 @@
 #include "core/base/function.h"
 #include "core/base/packed_fields.h"
 #include "core/systems/system.h"
-#include "sim/parallel/processes/process_group.h"
-#include "sim/features/ranks/real/thread_group.h"
 #include "sim/features/ranks/real/machine_costs.h"
 #include "sim/features/ranks/real/machine_scenario.h"
 #include "sim/features/ranks/real/rank_work.h"
+#include "sim/features/ranks/real/thread_group.h"
+#include "sim/parallel/processes/process_group.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "sim/features/serving/driver/serving_driver.h"
 #include "sim/features/serving/driver/request_router.h"
+#include "sim/features/serving/driver/serving_driver.h"
 
 namespace loom {
 

@@ -8,9 +8,9 @@
 #include "core/base/ranges.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/model/platform/gpu_cluster.h"
-#include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
+#include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"
 
 namespace loom {

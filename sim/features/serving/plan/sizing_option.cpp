@@ -7,11 +7,11 @@
 
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_formulas.h"
-#include "core/io/report/write_data.h"
 #include "core/features/serving/system/serving_plan.h"
-#include "sim/features/serving/plan/serving_fit.h"
+#include "core/io/report/write_data.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/serving/plan/load_curve.h"
+#include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"
 
 namespace loom {

@@ -7,12 +7,12 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/scenario/own_system.h"
 #include "core/features/serving/system/serving_plan.h"
 #include "core/features/serving/workload/served_model.h"
-#include "sim/features/serving/plan/serving_fit.h"
+#include "core/scenario/own_system.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/serving/plan/load_curve.h"
+#include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"
 
 namespace loom {

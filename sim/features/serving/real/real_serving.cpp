@@ -6,12 +6,12 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/io/report/number_formats.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/features/serving/system/serving_messages.h"
 #include "core/features/serving/system/serving_plan.h"
-#include "sim/real/real_world.h"
+#include "core/io/report/number_formats.h"
+#include "core/model/graph/graph_builder.h"
 #include "sim/features/serving/real/batch_kernel.h"
+#include "sim/real/real_world.h"
 #include "sim/session/conduct.h"
 
 namespace loom {

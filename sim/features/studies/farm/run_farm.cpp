@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "core/base/ranges.h"
-#include "sim/loop/clocks.h"
 #include "sim/features/studies/farm/rank_dispatch.h"
 #include "sim/features/studies/farm/results_folder.h"
+#include "sim/loop/clocks.h"
 #include "sim/parallel/threads.h"
 
 namespace loom {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/session/caller.h"
 #include "sim/features/studies/sweep/sweep.h"
+#include "sim/session/caller.h"
 
 namespace loom {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/session/caller.h"
-#include "sim/session/overrides.h"
 #include "sim/features/studies/sweep/deadline_figures.h"
 #include "sim/features/studies/sweep/sweep.h"
+#include "sim/session/caller.h"
+#include "sim/session/overrides.h"
 
 namespace loom {
 

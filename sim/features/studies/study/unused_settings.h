@@ -1,8 +1,8 @@
 // A setting that has no effect in a scenario may have one under the schedulers, networks or values that a study tries.
 #pragma once
 
-#include "sim/session/caller.h"
 #include "sim/features/studies/sweep/sweep.h"
+#include "sim/session/caller.h"
 
 namespace loom {
 

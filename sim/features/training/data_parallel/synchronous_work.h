@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/features/training/data_parallel/synchronous_law.h"
-#include "sim/features/training/data_parallel/training_progress.h"
 #include "sim/features/ranks/gang/gang.h"
+#include "sim/features/training/data_parallel/training_progress.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 #include <map>
 #include <memory>
 
-#include "core/features/training/learning/learner.h"
 #include "core/features/training/data_parallel/data_parallel_plan.h"
+#include "core/features/training/learning/learner.h"
 #include "sim/features/systems/system_runtime.h"
 
 namespace loom {

@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "core/features/training/learning/learner.h"
 #include "core/features/training/data_parallel/data_parallel_plan.h"
+#include "core/features/training/learning/learner.h"
 #include "sim/features/ranks/real/rank_work.h"
 
 namespace loom {

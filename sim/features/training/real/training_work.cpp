@@ -14,8 +14,8 @@
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "sim/features/ranks/real/machine_costs.h"
 #include "sim/features/ranks/real/matched_logs.h"
-#include "sim/features/training/real/training_parts.h"
 #include "sim/features/training/data_parallel/training_progress.h"
+#include "sim/features/training/real/training_parts.h"
 #include "sim/features/training/real/training_work.h"
 
 namespace loom {

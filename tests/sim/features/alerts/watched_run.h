@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/features/alerts/results/alert_analysis.h"
-#include "core/features/alerts/results/series_courses.h"
 #include "core/features/alerts/results/alert_records.h"
+#include "core/features/alerts/results/series_courses.h"
 #include "core/features/alerts/scenario/alert_plan.h"
 #include "tests/sim/features/scaling/scaled_run.h"
 

@@ -2,8 +2,8 @@
 #include <gmock/gmock.h>
 
 #include "core/base/rng.h"
-#include "core/files/runfile/run_file.h"
 #include "core/features/edge/edge_summary.h"
+#include "core/files/runfile/run_file.h"
 #include "core/model/platform/edge_device_spec.h"
 #include "core/results/trace/metrics/link_use.h"
 #include "tests/sim/features/edge/edge_runs.h"

@@ -3,9 +3,9 @@
 
 #include <cmath>
 
+#include "sim/features/crowd/driver/participant.h"
 #include "sim/features/crowd/plan/frontier.h"
 #include "sim/features/crowd/real/real_recognition.h"
-#include "sim/features/crowd/driver/participant.h"
 #include "tests/support/system_run.h"
 
 namespace loom::test {

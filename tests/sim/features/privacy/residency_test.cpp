@@ -1,6 +1,6 @@
 // Privacy rules on cases that are small enough to work out on paper.
-#include "core/features/privacy/privacy_measures.h"
 #include "core/features/privacy/residency.h"
+#include "core/features/privacy/privacy_measures.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -55,7 +55,8 @@ TEST(Residency, DerivedDataInheritsUntilItIsAnonymised) {
         const RunPtr run = clinicRun(privacy);
         EXPECT_NEAR(clinicMetric(run, "makespan"), makespan, 1e-6) << privacy;
         EXPECT_EQ(violations(*run), "") << privacy;
-        EXPECT_EQ(parseScenario(formatScenario(run->scenario->file), "").value().of<Privacy>(), run->scenario->file.of<Privacy>());
+        EXPECT_EQ(parseScenario(formatScenario(run->scenario->file), "").value().of<Privacy>(),
+                  run->scenario->file.of<Privacy>());
     }
 }
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/results/trace/path_split.h"
 #include "core/features/quantum/quantum_messages.h"
+#include "core/results/trace/path_split.h"
 #include "core/systems/system.h"
 #include "tests/support/run_command.h"
 #include "tests/support/system_run.h"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "core/scenario/scenario.h"
 #include "core/features/streams/streaming_plan.h"
+#include "core/scenario/scenario.h"
 #include "tests/support/system_run.h"
 
 namespace loom::test::flink_sizing_test {

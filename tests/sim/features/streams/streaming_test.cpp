@@ -4,9 +4,9 @@
 #include <cmath>
 
 #include "core/base/rng.h"
-#include "core/scenario/scenario.h"
 #include "core/features/streams/stream_history.h"
 #include "core/features/streams/streaming_plan.h"
+#include "core/scenario/scenario.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 #include "tests/support/system_run.h"

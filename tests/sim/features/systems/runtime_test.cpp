@@ -3,10 +3,10 @@
 
 #include "core/features/formats/export/chrome_trace.h"
 #include "core/features/formats/export/writers.h"
+#include "core/features/formats/system_series.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/results/bill/bill.h"
 #include "core/results/trace/metrics/link_use.h"
-#include "core/features/formats/system_series.h"
 #include "sim/world/flow/network_snapshot.h"
 #include "sim/world/flow/rate_series.h"
 #include "tests/sim/features/systems/bench_sort.h"

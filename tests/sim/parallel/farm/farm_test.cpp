@@ -7,10 +7,10 @@
 #include <thread>
 
 #include "core/base/packed_fields.h"
+#include "sim/features/ranks/real/thread_group.h"
 #include "sim/features/studies/farm/rank_dispatch.h"
 #include "sim/features/studies/farm/results_folder.h"
 #include "sim/features/studies/farm/run_farm.h"
-#include "sim/features/ranks/real/thread_group.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {

@@ -5,8 +5,8 @@
 #include <map>
 #include <stdexcept>
 
-#include "sim/parallel/processes/mpi_group.h"
 #include "sim/features/ranks/real/thread_group.h"
+#include "sim/parallel/processes/mpi_group.h"
 
 namespace loom {
 namespace {

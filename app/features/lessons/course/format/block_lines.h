@@ -1,4 +1,5 @@
-// The pieces of a line in a lesson's head or block. Signs may be ASCII or full-width. Inside app/features/lessons/course/format only.
+// The pieces of a line in a lesson's head or block. Signs may be ASCII or full-width. Inside app/features/lessons/course/format
+// only.
 #pragma once
 
 #include <cstdint>

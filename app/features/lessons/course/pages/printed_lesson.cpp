@@ -2,9 +2,9 @@
 #include <set>
 #include <vector>
 
+#include "app/common/markdown/markdown.h"
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
-#include "app/common/markdown/markdown.h"
 #include "app/features/lessons/course/pages/page_parts.h"
 #include "app/features/lessons/course/pages/worksheet_secrets.h"
 #include "app/features/lessons/course/play/lesson_stops.h"

@@ -5,12 +5,12 @@
 #include <map>
 #include <utility>
 
+#include "app/common/course/view_needs.h"
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/course/play/choice_coverage.h"
 #include "app/features/lessons/course/play/expressions.h"
 #include "app/features/lessons/course/play/rehearsal.h"
 #include "app/features/lessons/course/play/translations.h"
-#include "app/common/course/view_needs.h"
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/io/text/lines.h"

@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
+#include "core/features/schedulers/policies.h"
 #include "core/laws/checkpoint.h"
 #include "core/laws/economy.h"
 #include "core/laws/reliability.h"
 #include "core/laws/storage.h"
 #include "core/laws/tails.h"
-#include "core/features/schedulers/policies.h"
 
 namespace loom {
 

@@ -94,7 +94,8 @@ std::span<const LessonLaw> lessonLaws() {
     static const std::vector<LessonLaw> all = [] {
         std::vector<LessonLaw> rows(std::begin(kLessonLaws), std::end(kLessonLaws));
         rows.insert(rows.end(), lawsOfFailures().begin(), lawsOfFailures().end());
-        return collectItems(courseFeatures(), &CourseFeature::addLaws, std::move(rows), [](const LessonLaw& law) { return law.id; });
+        return collectItems(courseFeatures(), &CourseFeature::addLaws, std::move(rows),
+                            [](const LessonLaw& law) { return law.id; });
     }();
     return all;
 }

@@ -1,10 +1,10 @@
 // What the player draws on the rows of processes.
 #include <algorithm>
 
-#include "core/model/process/json_body.h"
-#include "core/model/process/message_paths.h"
 #include "core/features/formats/export/player/player_data.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/json_body.h"
+#include "core/model/process/message_paths.h"
 #include "core/results/trace/words.h"
 
 namespace loom {

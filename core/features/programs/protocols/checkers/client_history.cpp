@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include "core/base/join.h"
-#include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/io/text/text_escape.h"
 
 namespace loom {

@@ -4,9 +4,9 @@
 
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
+#include "core/features/programs/protocols/canonical_json.h"
 #include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/features/programs/protocols/latencies.h"
-#include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/checkers.h"
 
 namespace loom {
 

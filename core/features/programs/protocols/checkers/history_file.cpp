@@ -4,8 +4,8 @@
 #include <map>
 
 #include "core/base/ranges.h"
-#include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
 

@@ -3,9 +3,9 @@
 #include <map>
 
 #include "core/base/ranges.h"
+#include "core/features/programs/protocols/canonical_json.h"
 #include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/features/programs/protocols/checkers/linearizable.h"
-#include "core/features/programs/protocols/canonical_json.h"
 
 namespace loom {
 

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <map>
 
-#include "core/features/programs/protocols/clients/client_plan.h"
-#include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/clients/client_plan.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

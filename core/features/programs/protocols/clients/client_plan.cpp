@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "core/base/join.h"
-#include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
-#include "core/features/programs/protocols/checkers/checkers.h"
-#include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/checkers.h"
 #include "core/io/text/lines.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

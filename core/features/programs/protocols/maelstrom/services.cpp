@@ -4,10 +4,10 @@
 #include <map>
 #include <utility>
 
-#include "core/model/process/json_body.h"
-#include "core/features/programs/protocols/maelstrom/envelope.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/maelstrom/envelope.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/features/programs/protocols/raft/words.h"
 #include "core/model/process/process.h"
 #include "core/model/process/program.h"
-#include "core/features/programs/protocols/raft/words.h"
 
 namespace loom::raft {
 

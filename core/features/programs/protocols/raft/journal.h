@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/model/process/process.h"
 #include "core/features/programs/protocols/raft/log.h"
 #include "core/features/programs/protocols/raft/membership.h"
 #include "core/features/programs/protocols/raft/registers.h"
+#include "core/model/process/process.h"
 
 namespace loom::raft {
 

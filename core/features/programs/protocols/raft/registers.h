@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/model/process/process.h"
 #include "core/features/programs/protocols/raft/log.h"
 #include "core/features/programs/protocols/raft/words.h"
+#include "core/model/process/process.h"
 
 namespace loom::raft {
 

@@ -5,10 +5,10 @@
 #include <cctype>
 #include <charconv>
 
-#include "core/model/process/program.h"
 #include "core/features/programs/protocols/raft/log.h"
 #include "core/features/programs/protocols/raft/membership.h"
 #include "core/features/programs/protocols/raft/words.h"
+#include "core/model/process/program.h"
 
 namespace loom::raft {
 

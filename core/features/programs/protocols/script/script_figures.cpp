@@ -4,9 +4,9 @@
 #include <map>
 
 #include "core/base/ranges.h"
-#include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/script/program_script.h"
 #include "core/io/text/lines.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

@@ -7,10 +7,10 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/registry.h"
-#include "core/model/process/json_body.h"
 #include "core/features/programs/protocols/script/program_script.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/json_body.h"
 
 namespace loom {
 

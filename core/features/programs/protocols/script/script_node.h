@@ -8,8 +8,8 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "core/model/process/program.h"
 #include "core/io/text/json_value.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

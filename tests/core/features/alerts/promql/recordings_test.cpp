@@ -5,9 +5,9 @@
 #include <cmath>
 #include <string>
 
-#include "core/features/alerts/results/series_text.h"
 #include "core/features/alerts/results/alert_analysis.h"
 #include "core/features/alerts/results/rule_file.h"
+#include "core/features/alerts/results/series_text.h"
 
 namespace loom::test {
 namespace {

@@ -9,9 +9,9 @@
 #include "core/features/crowd/model/crowd_platform.h"
 #include "core/features/crowd/model/given_answer.h"
 #include "core/features/crowd/model/person_answer.h"
+#include "core/features/crowd/workload/people_file.h"
 #include "core/import/importer.h"
 #include "core/scenario/own_system.h"
-#include "core/features/crowd/workload/people_file.h"
 #include "tests/support/paths.h"
 
 namespace loom {

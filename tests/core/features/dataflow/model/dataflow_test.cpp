@@ -14,8 +14,8 @@
 #include "core/features/dataflow/model/explicit_graph.h"
 #include "core/features/dataflow/model/stage_graph.h"
 #include "core/features/dataflow/model/task_needs.h"
-#include "core/scenario/json_document.h"
 #include "core/features/dataflow/workload/dataflow_fields.h"
+#include "core/scenario/json_document.h"
 #include "core/workloads/registry.h"
 
 namespace loom {

@@ -8,10 +8,10 @@
 #include <stdexcept>
 #include <string>
 
-#include "core/results/trace/metrics/metrics.h"
-#include "core/results/trace/timeline.h"
 #include "core/features/crowd/system/crowd_ledger.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/results/trace/metrics/metrics.h"
+#include "core/results/trace/timeline.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_reasons.h"
 #include "tests/support/shared_data.h"

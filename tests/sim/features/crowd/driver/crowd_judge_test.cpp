@@ -10,9 +10,9 @@
 
 #include "core/features/crowd/model/crowd_formulas.h"
 #include "core/features/crowd/model/redundancy.h"
-#include "core/results/measures/measures.h"
 #include "core/features/crowd/system/crowd_messages.h"
 #include "core/features/crowd/system/crowd_plan.h"
+#include "core/results/measures/measures.h"
 #include "sim/session/session.h"
 #include "tests/support/paths.h"
 #include "tests/support/run_command.h"

@@ -5,11 +5,11 @@
 
 #include <fstream>
 
-#include "core/model/process/json_body.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/files/runfile/run_file.h"
 #include "core/io/text/text_escape.h"
-#include "core/features/programs/scenario/protocol_scenario.h"
+#include "core/model/process/json_body.h"
 #include "core/scenario/variation.h"
 #include "tests/sim/features/programs/host/program_run.h"
 #include "tests/support/run_command.h"

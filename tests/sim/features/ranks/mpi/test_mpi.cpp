@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "core/features/ranks/mpi/mailbox.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/path_split.h"
-#include "core/features/ranks/mpi/mailbox.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 #include "tests/sim/features/ranks/mpi/mpi_runs.h"

@@ -1,9 +1,9 @@
 // Fleets of replicas against hand calculations and queueing theory.
 #include <gtest/gtest.h>
 
-#include "core/results/measures/measures.h"
 #include "core/features/serving/system/serving_history.h"
 #include "core/features/serving/system/serving_plan.h"
+#include "core/results/measures/measures.h"
 #include "core/systems/system_figures.h"
 #include "tests/support/shared_data.h"
 #include "tests/support/system_run.h"

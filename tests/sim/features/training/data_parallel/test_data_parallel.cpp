@@ -6,11 +6,11 @@
 #include <set>
 #include <string>
 
+#include "core/features/training/data_parallel/data_parallel_messages.h"
+#include "core/features/training/data_parallel/shard_layout.h"
 #include "core/features/training/learning/learner.h"
 #include "core/laws/training.h"
 #include "core/scenario/scenario.h"
-#include "core/features/training/data_parallel/data_parallel_messages.h"
-#include "core/features/training/data_parallel/shard_layout.h"
 #include "core/systems/system_reasons.h"
 #include "tests/support/formulas/textbook.h"
 #include "tests/support/system_run.h"

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "core/scenario/scenario.h"
 #include "core/features/training/federated/federated_plan.h"
+#include "core/scenario/scenario.h"
 #include "tests/support/system_run.h"
 
 namespace loom::test::federated_test {

@@ -7,8 +7,8 @@
 
 #include "core/base/file.h"
 #include "core/base/join.h"
-#include "core/features/programs/protocols/checkers/history_file.h"
 #include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/history_file.h"
 #include "core/io/text/lines.h"
 #include "tests/support/shared_data.h"
 

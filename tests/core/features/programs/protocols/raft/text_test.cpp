@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "core/model/process/program.h"
 #include "core/features/programs/protocols/raft/words.h"
+#include "core/model/process/program.h"
 
 namespace loom::raft::test {
 namespace {
