@@ -27,12 +27,11 @@ foreach(target loom_course_shared loom_course)
 endforeach()
 
 # The programs called *-minimal have no feature. app/start.sh runs them while the rest is built; they are not installed.
-add_library(loom_minimal OBJECT)
-loom_list_features(loom_minimal ROWS ${LOOM_ROWS})
+add_library(loom_minimal STATIC)
+loom_list_features(loom_minimal ROWS CoreFeature SimFeature RealFeature CourseFeature CliFeature)
+target_link_libraries(loom_minimal PRIVATE loom_course_shared loom_real_shared loom_sim_shared loom_core_shared
+                      PUBLIC loom_version loom_options)
 loom_link_hot_first(loom_minimal INTERFACE loom_sim_shared loom_core_shared)
-add_library(loom_shared STATIC)
-target_link_libraries(loom_shared PRIVATE loom_course_shared loom_real_shared loom_sim_shared loom_core_shared)
-target_link_libraries(loom_minimal INTERFACE loom_shared loom_version loom_options)
 
 # The command line links no Qt.
 find_package(CLI11 REQUIRED)

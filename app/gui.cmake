@@ -20,6 +20,7 @@ option(LOOM_GUI_ASSERTIONS "Keep the assertions in the window's large cold units
 if(LOOM_GUI_ASSERTIONS AND LOOM_LARGE_UNITS)
   list(APPEND LOOM_COLD_LEVEL -UNDEBUG)
 endif()
+loom_take(bootstrap LOOM_APP_SOURCES ^app/features/bootstrap/)
 loom_add_library(loom_gui Feature ${LOOM_APP_SOURCES})
 foreach(target loom_gui_shared loom_gui)
   get_target_property(headers ${target} SOURCES)
@@ -58,12 +59,15 @@ endif()
 # English has a file for its plural forms only. `ninja update_translations` reads the sources again.
 set(LOOM_TRANSLATIONS ${PROJECT_SOURCE_DIR}/resources/translations/clusterloom_zh_CN.ts
                       ${PROJECT_SOURCE_DIR}/resources/translations/clusterloom_en.ts)
-qt_add_lupdate(loom_gui TS_FILES ${LOOM_TRANSLATIONS} SOURCES ${LOOM_APP_SOURCES})
+qt_add_lupdate(loom_gui TS_FILES ${LOOM_TRANSLATIONS} SOURCES ${LOOM_APP_SOURCES} ${bootstrap})
 qt_add_lrelease(loom_gui_resources TS_FILES ${LOOM_TRANSLATIONS}
                 QM_FILES_OUTPUT_VARIABLE LOOM_QM_FILES)
 qt_add_resources(loom_gui_resources loom_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${LOOM_QM_FILES})
 
 add_executable(clusterloom-gui ${CMAKE_CURRENT_SOURCE_DIR}/window/entry_point.cpp)
 target_link_libraries(clusterloom-gui PRIVATE loom_gui loom_version)
-add_executable(clusterloom-gui-minimal ${CMAKE_CURRENT_SOURCE_DIR}/window/entry_point.cpp)
+add_executable(clusterloom-gui-minimal ${bootstrap})
+loom_unite(clusterloom-gui-minimal)
+target_sources(clusterloom-gui-minimal PRIVATE window/entry_point.cpp)
+loom_list_features(clusterloom-gui-minimal ROWS Feature FEATURES bootstrap)
 target_link_libraries(clusterloom-gui-minimal PRIVATE loom_gui_shared loom_minimal)

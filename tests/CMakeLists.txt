@@ -57,7 +57,7 @@ if(LOOM_SANITIZE OR LOOM_FUZZ)
   return()
 endif()
 
-if(LOOM_GUI AND LOOM_TEST_PYTHON AND LOOM_LARGE_UNITS)  # only these units keep the lists of systems apart
+if(LOOM_GUI AND LOOM_TEST_PYTHON)
   add_subdirectory(extension)
 endif()
 add_test(NAME "ci: its scripts" COMMAND python3 -m unittest WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ci)

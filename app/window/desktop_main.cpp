@@ -131,7 +131,8 @@ QString readOrder(const QCommandLineParser& parser, PictureOrder& order) {
 // `picture`: it writes a file and leaves. Returns the exit status.
 int runWindow(const QCommandLineParser& parser, bool picture) {
     const QStringList files = parser.positionalArguments();
-    if (files.size() > 1) return fail(QStringLiteral("one scenario at a time, got %1").arg(files.size()));
+    const bool takesOver = parser.isSet(QStringLiteral("take-over")) && !picture;
+    if (files.size() > 1 && !takesOver) return fail(QStringLiteral("one scenario at a time, got %1").arg(files.size()));
     PictureOrder order;
     if (const QString wrong = readOrder(parser, order); !wrong.isEmpty()) return fail(wrong);
     if (const Status prepared = applyFeatureOptions(&FeatureOptions::prepare, parser); !prepared) return fail(prepared.error());
@@ -149,13 +150,15 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
 
     MainWindow window(picture ? Remember::no : Remember::yes);
     window.setLanguage(language);
-    if (parser.isSet(QStringLiteral("take-over")) && !picture)
-        window.parts().recovery.takeOver(parser.value(QStringLiteral("take-over")));
+    if (takesOver)
+        window.parts().recovery.takeOver(parser.value(QStringLiteral("take-over")), [&] {
+            if (!files.isEmpty()) window.openPaths(files);
+        });
     else if (!files.isEmpty())
         window.openPaths({files.first()});
     if (const Status opened = applyFeatureOptions(&FeatureOptions::open, window, parser, language); !opened)
         return fail(opened.error());
-    if (picture || !files.isEmpty() || parser.isSet(QStringLiteral("play"))) {
+    if (picture || (!files.isEmpty() && !takesOver) || parser.isSet(QStringLiteral("play"))) {
         if (window.pages().current().tab == MainTab::start) window.showView(QStringLiteral("watch"));
     }
     if (const FeatureOptions* output = orderedOutput(parser)) {

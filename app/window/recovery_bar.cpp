@@ -88,6 +88,8 @@ void RecoveryBar::showRecovery() {
 }
 
 void RecoveryBar::recover() {
+    for (WindowExtension* extension : navigator_.extensions())
+        if (!extension->mayRestore()) return;
     if (!recovery_ || recovery_->found().empty() || !saver_.mayDiscard()) return;
     // No other page shows a script that was never run.
     const auto showScript = [this] {
@@ -105,22 +107,29 @@ void RecoveryBar::lookForUnsaved() {
     navigator_.say(other.isEmpty() ? tr("There is no unsaved work to restore.") : other);
 }
 
-void RecoveryBar::takeOver(const QString& folder) {
-    if (recovery_) recovery_->take(folder);
+void RecoveryBar::takeOver(const QString& folder, const Function<void()>& afterwards) {
+    if (!recovery_) return;
+    connect(
+        recovery_.get(), &Recovery::restored, this, [afterwards] { afterwards(); }, Qt::SingleShotConnection);
+    recovery_->take(folder);
 }
 
 void RecoveryBar::startAgain(double scale) {
-    assert(!handedOver_);
     if (!recovery_) return;
+    const QVariant before = QSettings().value(QStringLiteral("scale"));
+    QSettings().setValue(QStringLiteral("scale"), scale);
+    handOverTo(QApplication::applicationFilePath());
+    if (!handedOver_) QSettings().setValue(QStringLiteral("scale"), before);
+}
+
+void RecoveryBar::handOverTo(const QString& program) {
+    assert(recovery_ && !handedOver_);
     QString error;
     const QString folder = recovery_->handOver(&error);
     if (folder.isEmpty()) return navigator_.say(error);
-    const QVariant before = QSettings().value(QStringLiteral("scale"));
-    QSettings().setValue(QStringLiteral("scale"), scale);
     QStringList arguments{QStringLiteral("--take-over"), folder};
     for (WindowExtension* extension : navigator_.extensions()) arguments << extension->prepareRestart();
-    if (!QProcess::startDetached(QApplication::applicationFilePath(), arguments)) {
-        QSettings().setValue(QStringLiteral("scale"), before);
+    if (!QProcess::startDetached(program, arguments)) {
         recovery_->takeBack(folder);
         return navigator_.say(tr("The program cannot be restarted."));
     }
@@ -134,9 +143,7 @@ bool RecoveryBar::mayClose() {
     if (!saver_.mayDiscard()) return false;
     for (WindowExtension* extension : navigator_.extensions())
         if (!extension->mayClose()) return false;
-    // Without its view nobody was asked about a restored script, so it is kept for the next start.
-    const bool hasUnsavedScript = studio_.script().modified() || studio_.programScript().modified();
-    if (!hasUnsavedScript || findView("script") != nullptr) recovery_->forget();
+    recovery_->forget();
     return true;
 }
 

@@ -25,8 +25,11 @@ public:
     // Shows a message if there is nothing to restore.
     void lookForUnsaved();
     // Restores the workspace that the previous process handed over.
-    void takeOver(const QString& folder);
-    // Restarts the program with another scale factor, keeping the document, the runs and the script.
+    void takeOver(
+        const QString& folder, const Function<void()>& afterwards = [] {});
+    // Starts the program with the document, the runs and the script, and closes this window.
+    void handOverTo(const QString& program);
+    // Restarts the program with another scale factor.
     void startAgain(double scale);
     // Asks about unsaved work. If the window may close, its recovery data is deleted.
     [[nodiscard]] bool mayClose();

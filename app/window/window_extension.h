@@ -40,6 +40,8 @@ public:
     // These two may ask about unsaved work.
     virtual bool mayReplaceDocument() { return true; }
     virtual bool mayClose() { return true; }
+    // Whether the work of a crashed window may be restored.
+    virtual bool mayRestore() { return true; }
     // Returns the arguments with which a new process continues.
     virtual QStringList prepareRestart() { return {}; }
 

@@ -5,6 +5,7 @@ usage: build.py FOLDER [TARGET...]
 
 Counting Ninja's steps would mislead, because one unit takes a second and another two minutes. So each unit is weighed by its
 source, and the speed of the machine is taken from the units that are done. All that Ninja prints goes into FOLDER/build.log.
+FOLDER/progress tells the minimal window the remaining seconds, and at the end "done" or "failed".
 """
 import os
 import re
@@ -92,12 +93,14 @@ def build(folder: Path, targets: list[str]) -> bool:
                 return ninja.wait(pause) == 0
             except subprocess.TimeoutExpired:
                 elapsed = time.time() - begin
-                text = progress_text(elapsed, remaining_seconds(expected, finished_steps(folder, begin), elapsed, jobs))
+                remaining = remaining_seconds(expected, finished_steps(folder, begin), elapsed, jobs)
+                (folder / "progress").write_text(str(round(remaining)))
+                text = progress_text(elapsed, remaining)
                 print(f"\r{text}\033[K" if terminal else text, end="" if terminal else "\n", flush=True)
                 pause = 1 if terminal else 30
     finally:
         ninja.terminate()
-        ninja.wait()
+        (folder / "progress").write_text("done" if ninja.wait() == 0 else "failed")
         if terminal:
             print("\r\033[K", end="", flush=True)
 

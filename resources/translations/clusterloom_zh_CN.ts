@@ -553,6 +553,37 @@
     </message>
 </context>
 <context>
+    <name>BuildProgress</name>
+    <message>
+        <source>The unsaved work is kept. Restore it in the complete window.</source>
+        <translation>未保存的工作仍然保留着，请在完整窗口中恢复。</translation>
+    </message>
+    <message>
+        <source>The build is complete. Your scenario and runs come along when you continue.</source>
+        <translation>编译已完成。继续时，你的场景和运行记录会一并带过去。</translation>
+    </message>
+    <message>
+        <source>The build has stopped. Run app/start.sh again to finish it.</source>
+        <translation>编译已中止。请再次运行 app/start.sh 来完成编译。</translation>
+    </message>
+    <message>
+        <source>Lessons, the editor, plans, importers, systems and more schedulers are still being built.</source>
+        <translation>课程、编辑器、规划、导入功能、各种系统和更多调度器仍在编译。</translation>
+    </message>
+    <message>
+        <source>That takes about %1 min.</source>
+        <translation>大约还需 %1 分钟。</translation>
+    </message>
+    <message>
+        <source>“%1” needs the complete window, and will open there.</source>
+        <translation>“%1”需要完整窗口，届时会在那里打开。</translation>
+    </message>
+    <message>
+        <source>&amp;Continue in the complete window</source>
+        <translation>在完整窗口中继续(&amp;C)</translation>
+    </message>
+</context>
+<context>
     <name>CausalArrows</name>
     <message>
         <source>concurrent</source>
@@ -2459,12 +2490,6 @@
         <source>%1 in week %2</source>
         <translation>第 %2 周%1</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln core(s)</source>
-        <translation>
-            <numerusform>%Ln 个核心</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1 held back for %2 until %3</source>
         <translation>为 %2 预留 %1，直到 %3</translation>
@@ -3068,6 +3093,13 @@
     <message>
         <source>Inhibited alerts</source>
         <translation>被抑制的告警</translation>
+    </message>
+</context>
+<context>
+    <name>Navigator</name>
+    <message>
+        <source>This view has not been built yet.</source>
+        <translation>这个视图还没有编译好。</translation>
     </message>
 </context>
 <context>

@@ -8656,8 +8656,6 @@
   <translation>此前没有名为 '%1' 的任务</translation></message>
 <message><source>no edge leaves the vertex %1, which is the source because its id is the lowest; name another with source=ID</source>
   <translation>顶点 %1 因编号最小而成为源点，但它没有出边；请用 source=ID 另外指定一个</translation></message>
-<message><source>no edges of a graph</source>
-  <translation>不是图的边列表</translation></message>
 <message><source>no efficiency gives %1: under %2, a GPU reaches %3 to %4</source>
   <translation>任何效率都达不到 %1：采用 %2 时，一个 GPU 的速度在 %3 到 %4 之间</translation></message>
 <message><source>no event arrives in this time</source>

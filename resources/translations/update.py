@@ -16,7 +16,7 @@ from xml.sax.saxutils import escape
 ROOT = Path(__file__).resolve().parents[2]
 CATALOGUE = ROOT / "resources/translations/messages_zh_CN.ts"
 LAYERS = ("core", "sim", "app")
-ENGLISH_ONLY = ("app/cli/", "app/python/", "core/api/", "sim/api/")
+ENGLISH_ONLY = re.compile(r"/(cli|python|api)/")
 
 LITERAL = r'"(?:[^"\\\n]|\\.)*"'
 LITERALS = rf"{LITERAL}(?:\s*{LITERAL})*"
@@ -52,7 +52,7 @@ def patterns_of_cpp(code: str) -> Iterator[Key]:
 
 def patterns() -> Iterator[Key]:
     for path in sorted(path for layer in LAYERS for path in (ROOT / layer).rglob("*") if path.suffix in (".cpp", ".h")):
-        if not path.relative_to(ROOT).as_posix().startswith(ENGLISH_ONLY):
+        if not ENGLISH_ONLY.search(path.relative_to(ROOT).as_posix()):
             yield from (key for key in patterns_of_cpp(path.read_text(encoding="utf-8")) if re.sub(r"%\d", "", key[0]) or key[1])
     for path in sorted((ROOT / "resources/player").glob("*words.js")):
         text = path.read_text(encoding="utf-8")

@@ -1,4 +1,4 @@
-#include "tests/extension/core/relay_plan.h"
+#include "tests/extension/core/features/relay/relay_plan.h"
 
 #include "core/model/graph/task_graph.h"
 

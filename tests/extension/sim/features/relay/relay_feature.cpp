@@ -1,7 +1,8 @@
-#include "tests/extension/sim/relay_driver.h"
-
+// The driver of the toy system.
+#include "sim/extension/sim_feature.h"
+#include "sim/features/systems/system_part.h"
 #include "sim/features/systems/system_runtime.h"
-#include "tests/extension/core/relay_plan.h"
+#include "tests/extension/core/features/relay/relay_plan.h"
 
 namespace loom {
 
@@ -46,6 +47,10 @@ private:
 
 }  // namespace
 
-std::unique_ptr<SystemDriver> makeRelayDriver(SystemRuntime& runtime) { return std::make_unique<RelayDriver>(runtime); }
+SimFeature relaySimFeature() {
+    SimFeature feature;
+    feature.parts = {systemPart("relay", [](SystemRuntime& runtime) { return std::make_unique<RelayDriver>(runtime); })};
+    return feature;
+}
 
 }  // namespace loom

@@ -1,0 +1,35 @@
+// The view of the toy feature: a panel that is magenta if the scenario has a baton.
+#include <QPainter>
+#include <QWidget>
+
+#include "app/frame/feature.h"
+#include "app/session/studio/studio.h"
+#include "tests/extension/core/features/relay/baton.h"
+
+namespace loom {
+
+namespace {
+
+class BatonPanel final : public QWidget {
+public:
+    explicit BatonPanel(Studio* studio) : state_(studio->view()) {
+        connect(&state_, &ViewState::runChanged, this, qOverload<>(&QWidget::update));
+    }
+
+private:
+    void paintEvent(QPaintEvent* /*event*/) override {
+        if (state_.run() && state_.run()->scenario->file.of<Baton>().fetch > 0) QPainter(this).fillRect(rect(), Qt::magenta);
+    }
+
+    ViewState& state_;
+};
+
+}  // namespace
+
+Feature relayFeature() {
+    Feature feature;
+    feature.addParts("watch", {{.key = "baton", .english = "Baton", .slot = ViewSlot::fold, .make = makeWithStudio<BatonPanel>}});
+    return feature;
+}
+
+}  // namespace loom
