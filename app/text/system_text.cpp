@@ -9,7 +9,6 @@
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/systems/system_reasons.h"
-#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -50,8 +49,6 @@ QString replicaText(const Platform& platform, std::span<const NodeId> nodes) {
     names.removeDuplicates();
     return names.size() <= 2 ? listed(names) : names.front() + QStringLiteral(" – ") + names.back();
 }
-
-QString tableRowText(const SystemTable& table, std::size_t row) { return messageText(systemRowTitle(table, row)); }
 
 QString systemAmountText(double amount, Dimension dimension) {
     constexpr double kMaxExactCount = 9e15;

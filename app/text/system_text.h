@@ -10,8 +10,6 @@
 
 namespace loom {
 
-struct SystemTable;
-
 // The name of a kind of task. A saved run holds it in English, as "superstep 3".
 QString stageText(std::string_view name);
 // The name of a kind of task. Saved runs and exports keep a released name where the window shows the standard term.
@@ -29,7 +27,6 @@ QString rankText(const Scenario& scenario, TaskId rank);
 QString kindOfRankText(const Scenario& scenario, TaskId rank);
 // Names all nodes of a replica, because the failure of any of them stops it: "n0, n1".
 QString replicaText(const Platform& platform, std::span<const NodeId> nodes);
-QString tableRowText(const SystemTable& table, std::size_t row);
 // An amount with its unit: whole numbers in full, others with four digits, and a dash for NaN.
 QString systemAmountText(double amount, Dimension dimension);
 // Why something that needs a scheduler cannot be done with the file; empty where it has no system.

@@ -13,9 +13,9 @@
 #include "core/base/nearest.h"
 #include "core/features/formats/export/csv.h"
 #include "core/features/programs/results/check_sections.h"
+#include "core/io/report/report.h"
 #include "core/results/bill/bill.h"
 #include "core/results/sections/run_sections.h"
-#include "core/systems/system_text.h"
 
 namespace clusterloom {
 
@@ -133,24 +133,26 @@ Result<Table> tableOfRun(const loom::Run& run, const loom::RunTableDef& definiti
     return table;
 }
 
-Column columnOfSystem(const loom::SystemTable& table, std::size_t place) {
-    const loom::SystemTable::Column& shape = table.columns[place];
-    std::vector<double> cells(table.rows.size());
-    for (std::size_t row = 0; row < cells.size(); ++row) cells[row] = table.cells[row * table.columns.size() + place];
-    if (shape.texts.empty()) return {shape.words.name, loom::systemColumnUnit(shape), std::move(cells)};
+Column columnOfSystem(const loom::ReportTable& table, std::size_t place) {
+    const loom::ReportColumn& shape = table.columns[place];
+    std::vector<double> cells(table.size());
+    for (std::size_t row = 0; row < cells.size(); ++row) cells[row] = table.number(row, place);
+    if (shape.choices.empty()) return {shape.key, shape.unit, std::move(cells)};
     WordCoder coder;
     Categories categories;
     for (const double cell : cells) {
-        const bool hasText = cell >= 0 && cell < static_cast<double>(shape.texts.size());
-        categories.codes.push_back(hasText ? coder.codeOf(shape.texts[static_cast<std::size_t>(cell)].english()) : -1);
+        const bool hasText = cell >= 0 && cell < static_cast<double>(shape.choices.size());
+        categories.codes.push_back(hasText ? coder.codeOf(shape.choices[static_cast<std::size_t>(cell)].english()) : -1);
     }
     categories.words = coder.words();
-    return {shape.words.name, {}, std::move(categories)};
+    return {shape.key, {}, std::move(categories)};
 }
 
-Table tableOfSystem(const loom::SystemTable& table) {
-    Table out{table.rows.size(), {{table.key.name, {}, table.rows}}};
-    for (std::size_t place = 0; place < table.columns.size(); ++place) out.columns.push_back(columnOfSystem(table, place));
+Table tableOfSystem(const loom::ReportTable& table) {
+    std::vector<std::string> names(table.size());
+    for (std::size_t row = 0; row < names.size(); ++row) names[row] = table.nameOf(row);
+    Table out{table.size(), {{table.columns.front().key, {}, std::move(names)}}};
+    for (std::size_t place = 1; place < table.columns.size(); ++place) out.columns.push_back(columnOfSystem(table, place));
     return out;
 }
 
@@ -169,8 +171,8 @@ Table tableOfChecks(const loom::Run& run) {
 }
 
 // Adds a prefix where a system's table has the name of a general one.
-std::string nameOfSystemTable(const loom::SystemTable& table) {
-    return (loom::findRunTable(table.words.name) != nullptr ? "system." : "") + std::string(table.words.name);
+std::string nameOfSystemTable(const loom::ReportTable& table) {
+    return (loom::findRunTable(table.name) != nullptr ? "system." : "") + table.name;
 }
 
 }  // namespace
@@ -179,7 +181,7 @@ std::vector<std::string> tableNamesOf(const loom::Run& run) {
     std::vector<std::string> names;
     for (const loom::RunTableDef& table : loom::runTableDefs())
         if (run.detail <= detailForTable(run, table.name)) names.emplace_back(table.name);
-    for (const loom::SystemTable& table : loom::systemTablesOf(run)) names.push_back(nameOfSystemTable(table));
+    for (const loom::ReportTable& table : loom::systemTablesOf(run)) names.push_back(nameOfSystemTable(table));
     if (loom::isAlwaysChecked(*run.scenario)) names.emplace_back("checks");
     return names;
 }
@@ -189,7 +191,7 @@ Result<Table> tableCalled(const loom::Run& run, std::string_view name) {
     if (name == "checks" && loom::isAlwaysChecked(*run.scenario)) return tableOfChecks(run);
     if (run.scenario->system != nullptr)
         if (auto lacking = checkRecorded(run, loom::RecordDetail::tasks, "a system's table")) return *lacking;
-    for (const loom::SystemTable& table : loom::systemTablesOf(run))
+    for (const loom::ReportTable& table : loom::systemTablesOf(run))
         if (name == nameOfSystemTable(table)) return tableOfSystem(table);
     return Error{{}, {}, loom::unknownWord(loom::Message("table"), name, tableNamesOf(run)).english()};
 }

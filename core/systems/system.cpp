@@ -49,6 +49,8 @@ const System* firstSystemFor(const JobFormKind* kind) {
     return nullptr;
 }
 
+std::vector<ReportTable> SystemPlan::tables(const SystemTotals& /*totals*/) const { return {}; }
+
 std::optional<double> SystemPlan::expected(std::string_view name) const {
     const std::vector<ExpectedFigure> all = applicableLaws(*this);
     const ExpectedFigure* law = findExpected(all, name);

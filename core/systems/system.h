@@ -22,6 +22,7 @@
 
 namespace loom {
 
+class ReportTable;
 struct Scenario;
 struct System;
 struct SystemTotals;
@@ -29,26 +30,6 @@ class TypedValues;
 
 // A plan refuses a job that would take longer. This is about thirty years, and a ninth of the range of Time.
 inline constexpr double kMaxJobSeconds = 1e9;
-
-// Metrics by row: of every superstep, of every job of a log, the value of every vertex. A cell that is not a number is empty.
-struct SystemTable {
-    struct Column {
-        MetricText words;
-        Dimension dimension = Dimension::number;
-        std::string unit = {};  // kShareUnit or a currency, for a column of numbers
-        // In a column of text, each cell is an index into this list.
-        Messages texts = {};
-    };
-    MetricText words;
-    MetricText key;  // names what the rows are
-    std::vector<Column> columns = {};
-    std::vector<std::string> rows = {};
-    std::vector<double> cells = {};  // row by row
-    bool onRequest = false;          // too long for every report, so it must be asked for by name
-    Messages rowTitles = {};         // what people read in the place of `rows`; empty: the rows themselves
-    bool joinsEqualRows = false;     // people see neighbours that read the same as one row: "0-15"
-    bool isTrivial = false;          // it has nothing to tell of this run, so reports give it to programs only
-};
 
 // A node is rented from one time to another, and not for the whole run.
 struct NodeStay {
@@ -65,8 +46,8 @@ public:
 
     // Metrics beyond the counts of its rules, the peaks of its gauges and the sums by phase and purpose; see system_figures.h.
     [[nodiscard]] virtual std::vector<Figure> figures(const SystemTotals& totals) const = 0;
-    // Tables beyond those of stages and jobs.
-    [[nodiscard]] virtual std::vector<SystemTable> tables(const SystemTotals&) const { return {}; }
+    // Tables beyond those of stages and jobs. Each is a namedTable() with named rows.
+    [[nodiscard]] virtual std::vector<ReportTable> tables(const SystemTotals& totals) const;
     // The formulas' values for the metrics of the same names, and for "makespan".
     [[nodiscard]] virtual std::vector<ExpectedFigure> laws() const = 0;
     // The value that laws() gives the metric called `name`, if any.

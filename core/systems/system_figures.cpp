@@ -4,6 +4,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -35,40 +36,39 @@ std::string bytesName(std::size_t purpose) {
 double cellOf(Time time) { return time.isNever() ? kEmptyCell : time.seconds(); }
 double cellBetween(Time begin, Time end) { return begin.isNever() || end.isNever() ? kEmptyCell : (end - begin).seconds(); }
 
-SystemTable stageTable(const SystemPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"stages", Text("Stages")}, {"stage", plan.system->words.stage}};
-    table.columns = {{{"begin", Text("begin")}, Dimension::time},
-                     {{"duration", Text("duration")}, Dimension::time},
-                     {{"commits", Text("done")}},
-                     {{"attempts", Text("attempts", "systems")}},
-                     {{"meanTask", Text("mean task")}, Dimension::time},
-                     {{"longestTask", Text("longest task")}, Dimension::time}};
+ReportTable stageTable(const SystemPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"stages", Text("Stages")}, {"stage", plan.system->words.stage});
+    table.addColumns({quantityColumn({"begin", Text("begin")}, Dimension::time),
+                      quantityColumn({"duration", Text("duration")}, Dimension::time), quantityColumn({"commits", Text("done")}),
+                      quantityColumn({"attempts", Text("attempts", "systems")}),
+                      quantityColumn({"meanTask", Text("mean task")}, Dimension::time),
+                      quantityColumn({"longestTask", Text("longest task")}, Dimension::time)});
     std::vector<std::size_t> purposes;
     for (std::size_t purpose = 0; purpose < kFlowPurposes; ++purpose) {
         if (totals.all.bytes[purpose] == 0) continue;
         purposes.push_back(purpose);
-        table.columns.push_back({flowPurposeText(static_cast<FlowPurpose>(purpose)), Dimension::bytes});
+        table.columns.push_back(quantityColumn(flowPurposeText(static_cast<FlowPurpose>(purpose)), Dimension::bytes));
     }
     for (std::size_t kind = 0; kind < totals.stages.size(); ++kind) {
         const StageTotals& stage = totals.stages[kind];
         const auto commits = static_cast<double>(stage.commits);
-        table.rows.emplace_back(plan.graph->kindName(KindId(kind)));
-        table.cells.insert(table.cells.end(),
-                           {cellOf(stage.firstBegin), cellBetween(stage.firstBegin, stage.lastCommit), commits,
-                            static_cast<double>(stage.attempts), commits > 0 ? stage.busySeconds / commits : kEmptyCell,
-                            commits > 0 ? stage.longestSeconds : kEmptyCell});
-        for (const std::size_t purpose : purposes) table.cells.push_back(stage.bytes[purpose]);
+        table.addNamed(std::string(plan.graph->kindName(KindId(kind))),
+                       {cellOf(stage.firstBegin), cellBetween(stage.firstBegin, stage.lastCommit), commits,
+                        static_cast<double>(stage.attempts), commits > 0 ? stage.busySeconds / commits : kEmptyCell,
+                        commits > 0 ? stage.longestSeconds : kEmptyCell});
+        for (const std::size_t purpose : purposes) table.extendRow({stage.bytes[purpose]});
     }
     return table;
 }
 
-SystemTable jobTable(const SystemPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"jobs", Text("Jobs")}, {"job", Text("job")}};
-    table.columns = {{{"submitted", Text("submitted", "systems")}, Dimension::time},
-                     {{"duration", Text("duration")}, Dimension::time}};
-    table.rows = plan.jobs;
-    for (const StageTotals& job : totals.jobs)
-        table.cells.insert(table.cells.end(), {cellOf(job.submitted), cellBetween(job.submitted, job.ended)});
+ReportTable jobTable(const SystemPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"jobs", Text("Jobs")}, {"job", Text("job")});
+    table.addColumns({quantityColumn({"submitted", Text("submitted", "systems")}, Dimension::time),
+                      quantityColumn({"duration", Text("duration")}, Dimension::time)});
+    for (std::size_t j = 0; j < plan.jobs.size(); ++j) {
+        const StageTotals& job = totals.jobs[j];
+        table.addNamed(plan.jobs[j], {cellOf(job.submitted), cellBetween(job.submitted, job.ended)});
+    }
     return table;
 }
 
@@ -119,13 +119,13 @@ Message systemFigureTitle(const System& system, const std::string& name) {
     return Message::verbatim(name);
 }
 
-std::vector<SystemTable> systemTables(const SystemPlan& plan, const SystemTotals& totals) {
-    std::vector<SystemTable> tables;
+std::vector<ReportTable> systemTables(const SystemPlan& plan, const SystemTotals& totals) {
+    std::vector<ReportTable> tables;
     // Ranks and stream operators all begin and end together, and the items of people are one stage.
     if (!plan.ofRanks && plan.system->family != SystemFamily::people && !plan.system->runsContinuously)
         tables.push_back(stageTable(plan, totals));
     if (plan.jobs.size() > 1) tables.push_back(jobTable(plan, totals));
-    for (SystemTable& own : plan.tables(totals)) tables.push_back(std::move(own));
+    for (ReportTable& own : plan.tables(totals)) tables.push_back(std::move(own));
     return tables;
 }
 

@@ -108,6 +108,6 @@ std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& to
 // The title of a metric of the system or its formulas; `name` itself if it has none.
 Message systemFigureTitle(const System& system, const std::string& name);
 // The stages, the jobs if there are several, then the plan's own.
-std::vector<SystemTable> systemTables(const SystemPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> systemTables(const SystemPlan& plan, const SystemTotals& totals);
 
 }  // namespace loom

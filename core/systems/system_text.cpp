@@ -1,7 +1,6 @@
 #include "core/systems/system_text.h"
 
 #include <algorithm>
-#include <cassert>
 #include <cmath>
 #include <utility>
 
@@ -79,25 +78,10 @@ constexpr DimensionInTables kDimensionsInTables[]{
     {"", systemCellFormat<Dimension::number>}};
 static_assert(std::size(kDimensionsInTables) == static_cast<std::size_t>(Dimension::number) + 1);
 
-NumberFormat systemColumnFormat(const SystemTable::Column& column) {
-    return column.unit == kShareUnit ? perCentText : kDimensionsInTables[static_cast<std::size_t>(column.dimension)].format;
-}
-
 bool readAlikeAfterTitle(const ReportTable& table, const ReportRow& a, const ReportRow& b) {
     for (std::size_t c = 1; c < table.columns.size(); ++c)
         if (a[c].text(table.columns[c], {}) != b[c].text(table.columns[c], {})) return false;
     return true;
-}
-
-ReportCell systemTableCell(const SystemTable::Column& column, double cell) {
-    if (std::isnan(cell)) return {};
-    if (!column.texts.empty())
-        return cell >= 0 && cell < static_cast<double>(column.texts.size())
-                   ? ReportCell(column.texts[static_cast<std::size_t>(cell)])
-                   : ReportCell(kNoFigure);
-    const ReportValue value = ReportValue::wholeIfExact(cell);
-    return column.unit.empty() || column.unit == kShareUnit ? ReportCell(value)
-                                                            : ReportCell(value, shareOrMoneyText(cell, column.unit));
 }
 
 }  // namespace
@@ -150,59 +134,50 @@ SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std
     return made;
 }
 
-std::string systemColumnUnit(const SystemTable::Column& column) {
-    const bool isMoney = !column.unit.empty() && column.unit != kShareUnit;
-    return isMoney ? column.unit : kDimensionsInTables[static_cast<std::size_t>(column.dimension)].unit;
+ReportTable namedTable(const MetricText& words, const MetricText& key) {
+    ReportTable table({{key.name, key.title}});
+    table.name = words.name;
+    table.title = words.title;
+    return table;
 }
 
-Message systemRowTitle(const SystemTable& table, std::size_t row) {
-    assert(table.rowTitles.empty() || table.rowTitles.size() == table.rows.size());
-    if (!table.rowTitles.empty()) return table.rowTitles[row];
-    // Kinds of tasks are named in English, as "superstep 3", because saved runs hold them.
-    const std::string& name = table.rows[row];
-    const bool isNumbered = name.find(' ') != std::string::npos && name.back() >= '0' && name.back() <= '9';
-    return isNumbered ? Message::stored(name) : Message::verbatim(name);
+ReportColumn quantityColumn(const MetricText& words, Dimension dimension) {
+    const DimensionInTables& shown = kDimensionsInTables[static_cast<std::size_t>(dimension)];
+    return {words.name, words.title, shown.format, shown.unit, {words.released}};
 }
 
-ReportTable reportTableOf(SystemTable table, std::size_t maxRows) {
-    assert(table.cells.size() == table.rows.size() * table.columns.size());
-    std::vector<ReportColumn> columns{{table.key.name, table.key.title}};
-    for (const SystemTable::Column& column : table.columns)
-        columns.push_back({column.words.name,
-                           column.words.title,
-                           systemColumnFormat(column),
-                           systemColumnUnit(column),
-                           {column.words.released}});
-    const std::size_t rows = std::min(table.rows.size(), maxRows);
-    return ReportTable(std::move(columns), rows, [own = std::move(table)](std::size_t row) {
-        ReportRow cells{ReportCell(own.rows[row], systemRowTitle(own, row))};
-        for (std::size_t c = 0; c < own.columns.size(); ++c)
-            cells.push_back(systemTableCell(own.columns[c], own.cells[row * own.columns.size() + c]));
-        return cells;
-    });
+ReportColumn shareColumn(const MetricText& words) { return {words.name, words.title, perCentText, {}, {words.released}}; }
+
+ReportColumn moneyColumn(const MetricText& words, const std::string& currency) {
+    ReportColumn column = quantityColumn(words);
+    column.unit = currency;
+    column.isMoney = !currency.empty();
+    return column;
 }
 
-void showSystemTable(ReportSection& section, SystemTable table, std::size_t maxRows, bool isReal) {
-    ReportTable shown;
-    shown.title = table.words.title;
-    shown.isFolded = table.onRequest;
-    const char* name = table.words.name;
-    const bool joins = table.joinsEqualRows;
-    const ReportTable all = reportTableOf(std::move(table));
-    shown.columns = all.columns;
+ReportColumn choiceColumn(const MetricText& words, Messages choices) {
+    ReportColumn column = quantityColumn(words);
+    column.choices = std::move(choices);
+    return column;
+}
+
+void showSystemTable(ReportSection& section, const ReportTable& all, std::size_t maxRows, bool isReal) {
+    ReportTable shown(all.columns);
+    shown.title = all.title;
+    shown.isFolded = all.isFolded;
     for (ReportColumn& column : shown.columns)
         if (isReal && column.key == "simulated") column.title = Text("measured");
     std::size_t covered = 0;
     while (covered < all.size() && shown.size() < maxRows) {
         ReportRow cells = all.row(covered);
         const std::size_t first = covered++;
-        while (joins && covered < all.size() && readAlikeAfterTitle(all, cells, all.row(covered))) ++covered;
+        while (all.joinsEqualRows && covered < all.size() && readAlikeAfterTitle(all, cells, all.row(covered))) ++covered;
         if (covered > first + 1) cells[0] = cells[0].value().text({}) + "-" + all.row(covered - 1)[0].value().text({});
         shown.add(std::move(cells));
     }
     section.table(std::move(shown));
     if (covered < all.size())
-        section.line(Message("(the first %1 of %2; 'run --table %3' has all)", {covered, all.size(), name}));
+        section.line(Message("(the first %1 of %2; 'run --table %3' has all)", {covered, all.size(), all.name}));
 }
 
 }  // namespace loom

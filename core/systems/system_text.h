@@ -23,13 +23,14 @@ struct SystemFigureTable {
 SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std::span<const Figure> figures,
                                     bool isReal = false);
 
-// The SI base unit or the currency of a column's numbers; empty for pure numbers.
-std::string systemColumnUnit(const SystemTable::Column& column);
-Message systemRowTitle(const SystemTable& table, std::size_t row);
-// Its rows are made on demand. Those after the first `maxRows` are left out.
-ReportTable reportTableOf(SystemTable table, std::size_t maxRows = SIZE_MAX);
+// An empty table for named rows, whose first column is `key`, and its other columns.
+ReportTable namedTable(const MetricText& words, const MetricText& key);
+ReportColumn quantityColumn(const MetricText& words, Dimension dimension = Dimension::number);
+ReportColumn shareColumn(const MetricText& words);
+ReportColumn moneyColumn(const MetricText& words, const std::string& currency);
+ReportColumn choiceColumn(const MetricText& words, Messages choices);
 // Shows people at most `maxRows` rows of the table, and says where the others are.
-void showSystemTable(ReportSection& section, SystemTable table, std::size_t maxRows, bool isReal);
+void showSystemTable(ReportSection& section, const ReportTable& all, std::size_t maxRows, bool isReal);
 
 // The plan's laws without those that do not hold for this job. Their value is NaN, and null in JSON.
 std::vector<ExpectedFigure> applicableLaws(const SystemPlan& plan);

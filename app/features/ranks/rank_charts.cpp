@@ -13,6 +13,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -27,45 +28,36 @@ public:
           figures_(run.run->scenario->system->figures(*run.digest->system)) {}
 
     // Null if the table is missing or empty.
-    [[nodiscard]] const SystemTable* table(std::string_view name) const {
-        const auto found = ranges::find_if(tables_, [&](const SystemTable& each) { return name == each.words.name; });
-        return found == tables_.end() || found->cells.empty() ? nullptr : &*found;
+    [[nodiscard]] const ReportTable* table(std::string_view name) const {
+        const auto found = ranges::find_if(tables_, [&](const ReportTable& each) { return name == each.name; });
+        return found == tables_.end() || found->size() == 0 ? nullptr : &*found;
     }
     [[nodiscard]] double figure(std::string_view name) const { return figureValue(figures_, name).value_or(0); }
 
 private:
-    std::vector<SystemTable> tables_;
+    std::vector<ReportTable> tables_;
     std::vector<Figure> figures_;
 };
 
-// Not a number where the table has no such column.
-double cellCalled(const SystemTable& table, std::size_t row, std::string_view column) {
-    for (std::size_t i = 0; i < table.columns.size(); ++i)
-        if (column == table.columns[i].words.name) return table.cells[row * table.columns.size() + i];
-    return std::nan("");
-}
-
-double firstCell(const SystemTable& table, std::size_t row) { return table.cells[row * table.columns.size()]; }
-
-BoardChart emptyChartOf(const SystemTable& table) {
-    QString title = messageText(table.words.title);
+BoardChart emptyChartOf(const ReportTable& table, Dimension dimension) {
+    QString title = messageText(table.title);
     if (!title.isEmpty()) title[0] = title[0].toUpper();
-    return {QString::fromUtf8(table.words.name), {title}, table.columns.front().dimension};
+    return {QString::fromStdString(table.name), {title}, dimension};
 }
 
 // Adds no chart if there is nothing to break down.
-void addTermChart(const SystemTable* table, double capacity, std::vector<BoardChart>& charts) {
+void addTermChart(const ReportTable* table, Dimension dimension, double capacity, std::vector<BoardChart>& charts) {
     if (table == nullptr) return;
     TermChart terms{{}, capacity};
     double sum = 0;
-    for (std::size_t row = 0; row < table->rows.size(); ++row) {
-        const double value = firstCell(*table, row);
+    for (std::size_t row = 0; row < table->size(); ++row) {
+        const double value = table->number(row, 1);
         if (!(value > 0) || std::isinf(value)) continue;
-        terms.terms.push_back({tableRowText(*table, row), value});
+        terms.terms.push_back({messageText(table->titleOf(row)), value});
         sum += value;
     }
     if (terms.terms.size() < 2) return;
-    BoardChart& chart = charts.emplace_back(emptyChartOf(*table));
+    BoardChart& chart = charts.emplace_back(emptyChartOf(*table, dimension));
     chart.heading.note = chart.dimension == Dimension::time ? briefSeconds(sum) : systemAmountText(sum, chart.dimension);
     if (capacity > 0)
         chart.heading.note = RankCharts::tr("%1 of %2").arg(chart.heading.note, systemAmountText(capacity, chart.dimension));
@@ -75,11 +67,11 @@ void addTermChart(const SystemTable* table, double capacity, std::vector<BoardCh
 void addLossChart(const std::vector<ChartedRun>& runs, const std::vector<RankTables>& tables, std::vector<BoardChart>& charts) {
     CurveChart loss;
     for (std::size_t i = 0; i < runs.size(); ++i) {
-        const SystemTable* table = tables[i].table("loss");
+        const ReportTable* table = tables[i].table("loss");
         if (table == nullptr) continue;
         CurveChart::Curve curve{runs[i].name};
-        for (std::size_t row = 0; row < table->rows.size(); ++row)
-            if (const QPointF point(cellCalled(*table, row, "time"), cellCalled(*table, row, "loss"));
+        for (std::size_t row = 0; row < table->size(); ++row)
+            if (const QPointF point(table->number(row, "time"), table->number(row, "loss"));
                 std::isfinite(point.x()) && std::isfinite(point.y()))
                 curve.points.push_back(point);
         if (!curve.points.empty()) loss.curves.push_back(std::move(curve));
@@ -93,26 +85,25 @@ void addLossChart(const std::vector<ChartedRun>& runs, const std::vector<RankTab
          std::move(loss)});
 }
 
-void addStalenessChart(const SystemTable* table, std::vector<BoardChart>& charts) {
-    if (table == nullptr || table->rows.size() < 2) return;
+void addStalenessChart(const ReportTable* table, std::vector<BoardChart>& charts) {
+    if (table == nullptr || table->size() < 2) return;
     CountChart counts;
-    for (std::size_t row = 0; row < table->rows.size(); ++row)
-        counts.columns.push_back({tableRowText(*table, row), firstCell(*table, row)});
-    BoardChart& chart = charts.emplace_back(emptyChartOf(*table));
-    chart.heading.note = messageText(table->columns.front().words.title);
+    for (std::size_t row = 0; row < table->size(); ++row)
+        counts.columns.push_back({messageText(table->titleOf(row)), table->number(row, 1)});
+    BoardChart& chart = charts.emplace_back(emptyChartOf(*table, Dimension::number));
+    chart.heading.note = messageText(table->columns[1].title.value_or(Message()));
     chart.content = std::move(counts);
 }
 
-void addCollectivesChart(const SystemTable* table, std::vector<BoardChart>& charts) {
+void addCollectivesChart(const ReportTable* table, std::vector<BoardChart>& charts) {
     constexpr std::size_t kMaxPairs = 12;
     if (table == nullptr) return;
     PairChart pairs{RankCharts::tr("simulation"), RankCharts::tr("formula")};
-    for (std::size_t row = 0; row < std::min(kMaxPairs, table->rows.size()); ++row)
+    for (std::size_t row = 0; row < std::min(kMaxPairs, table->size()); ++row)
         pairs.pairs.push_back(
-            {listed({systemAmountText(cellCalled(*table, row, "bytes"), Dimension::bytes), tableRowText(*table, row)}),
-             cellCalled(*table, row, "simulated"), cellCalled(*table, row, "formula")});
-    BoardChart& chart = charts.emplace_back(emptyChartOf(*table));
-    chart.dimension = Dimension::time;
+            {listed({systemAmountText(table->number(row, "bytes"), Dimension::bytes), messageText(table->titleOf(row))}),
+             table->number(row, "simulated"), table->number(row, "formula")});
+    BoardChart& chart = charts.emplace_back(emptyChartOf(*table, Dimension::time));
     chart.content = std::move(pairs);
 }
 
@@ -123,9 +114,9 @@ std::vector<BoardChart> chartsOfRanks(const std::vector<ChartedRun>& runs, RankC
     addLossChart(runs, tables, charts);
     if (scope == RankCharts::Scope::loss) return charts;
     addStalenessChart(first.table("staleness"), charts);
-    addTermChart(first.table("memory"), first.figure("gpuMemoryBytes"), charts);
-    addTermChart(first.table("step"), 0, charts);
-    addTermChart(first.table("goodput"), 0, charts);
+    addTermChart(first.table("memory"), Dimension::bytes, first.figure("gpuMemoryBytes"), charts);
+    addTermChart(first.table("step"), Dimension::time, 0, charts);
+    addTermChart(first.table("goodput"), Dimension::time, 0, charts);
     addCollectivesChart(first.table("collectives"), charts);
     return charts;
 }

@@ -18,6 +18,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/ranks/gang/rank_rules.h"
+#include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -116,10 +117,9 @@ private:
         const double step = figure("stepSeconds").value_or(0);
         if (!(figure("bubble").value_or(0) > 0 && step > 0)) return {};
         double share = 0;
-        for (const SystemTable& table : scenario_.system->tables(*digest_.system))
-            for (std::size_t row = 0; row < table.rows.size(); ++row)
-                if (table.words.name == std::string_view("step") && table.rows[row] == "bubble")
-                    share = table.cells[row * table.columns.size()] / step;
+        for (const ReportTable& table : scenario_.system->tables(*digest_.system))
+            for (std::size_t row = 0; row < table.size(); ++row)
+                if (table.name == "step" && table.nameOf(row) == "bubble") share = table.number(row, 1) / step;
         return {share, tr("The pipeline's bubble takes %1 of a step.").arg(percent(share))};
     }
 

@@ -14,6 +14,7 @@
 #include "app/views/timeline/phase_looks.h"
 #include "core/base/ranges.h"
 #include "core/features/formats/system_series.h"
+#include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -56,25 +57,18 @@ std::uint8_t strongInkOf(AttemptPhase phase) { return static_cast<std::uint8_t>(
 
 double sumOfSteps(const std::vector<double>& values) { return std::accumulate(values.begin(), values.end(), 0.0); }
 
-void addPublishedPoints(const SystemTable& table, FlowPurpose purpose, SystemChart& chart) {
-    const auto columnCalled = [&](std::string_view name) {
-        const auto isIt = [&](const SystemTable::Column& column) { return name == column.words.name; };
-        return static_cast<std::size_t>(ranges::find_if(table.columns, isIt) - table.columns.begin());
-    };
-    const std::size_t width = table.columns.size(), time = columnCalled("time"),
-                      rate = columnCalled(flowPurposeText(purpose).name);
-    for (std::size_t row = 0; time < width && rate < width && row < table.rows.size(); ++row) {
-        const SystemChart::Point point{table.cells[row * width + time], table.cells[row * width + rate]};
+void addPublishedPoints(const ReportTable& table, FlowPurpose purpose, SystemChart& chart) {
+    for (std::size_t row = 0; row < table.size(); ++row) {
+        const SystemChart::Point point{table.number(row, "time"), table.number(row, flowPurposeText(purpose).name)};
         if (std::isfinite(point.seconds) && std::isfinite(point.value)) chart.published.push_back(point);
     }
-    chart.publishedBy = messageText(table.words.title);
+    chart.publishedBy = messageText(table.title);
 }
 
 void addRateCharts(const Run& run, SystemSeries& series, std::vector<SystemChart>& charts) {
     const SystemPlan& plan = *run.scenario->system;
-    const std::vector<SystemTable> tables = plan.tables(systemTotals(plan, *run.trace));
-    const auto published =
-        ranges::find_if(tables, [](const SystemTable& table) { return std::string_view(table.words.name) == "published"; });
+    const std::vector<ReportTable> tables = plan.tables(systemTotals(plan, *run.trace));
+    const auto published = ranges::find(tables, "published", &ReportTable::name);
     std::array<SystemChart, kRateChartTitles.size()> rates;
     std::array<double, kRateChartTitles.size()> sums{};
     for (const auto& [purpose, chart, ink] : kChartedPurposes) {

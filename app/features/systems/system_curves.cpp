@@ -205,8 +205,8 @@ std::vector<CellTable> SystemCurves::figureTables() const {
     figures.rows = rows;
     figures.row = [whole = figures.row](int row) { return whole(row).first(figureLawColumn); };
     if (digest->feature || digest->system->stages.size() > kMaxStagesInFigure) return {figures};
-    std::vector<SystemTable> tables = systemTables(*state()->run()->scenario->system, *digest->system);
-    return {cellTableOf(reportTableOf(std::move(tables.front()))), figures};
+    std::vector<ReportTable> tables = systemTables(*state()->run()->scenario->system, *digest->system);
+    return {cellTableOf(std::move(tables.front())), figures};
 }
 
 int SystemCurves::figureHeight(int width) const {

@@ -62,9 +62,9 @@ void SystemTablesPanel::read() {
     job_.request(
         [run, digest](const Progress*) {
             auto made = std::make_shared<SystemTablesOnShow>(SystemTablesOnShow{digest});
-            for (SystemTable& table : systemTables(*run->scenario->system, *digest->system)) {
-                made->titles << messageText(table.words.title);
-                made->tables.push_back(systemCellTable(reportTableOf(std::move(table))));
+            for (ReportTable& table : systemTables(*run->scenario->system, *digest->system)) {
+                made->titles << messageText(table.title);
+                made->tables.push_back(systemCellTable(std::move(table)));
             }
             made->titles << tr("Metrics and formulas");
             made->tables.push_back(systemFigureCells(*run, *digest).table);

@@ -7,6 +7,7 @@
 #include "core/features/dask/dask_messages.h"
 #include "core/features/dask/dask_plan.h"
 #include "core/systems/system_figures.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -23,47 +24,45 @@ double daskSum(const SystemTotals& totals, DaskGauge gauge) {
     return sum;
 }
 
-SystemTable daskWorkerTable(const DaskPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"workers", Text("Workers")}, {"worker", Text("worker")}};
-    table.columns = {{{"tasks", Text("tasks done")}},
-                     {{"peakMemory", Text("peak memory")}, Dimension::bytes},
-                     {{"peakManaged", Text("peak managed")}, Dimension::bytes},
-                     {{"peakSpilled", Text("peak on disk")}, Dimension::bytes},
-                     {{"fetched", Text("fetched")}, Dimension::bytes},
-                     {{"paused", Text("paused")}, Dimension::time}};
+ReportTable daskWorkerTable(const DaskPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"workers", Text("Workers")}, {"worker", Text("worker")});
+    table.addColumns({quantityColumn({"tasks", Text("tasks done")}),
+                      quantityColumn({"peakMemory", Text("peak memory")}, Dimension::bytes),
+                      quantityColumn({"peakManaged", Text("peak managed")}, Dimension::bytes),
+                      quantityColumn({"peakSpilled", Text("peak on disk")}, Dimension::bytes),
+                      quantityColumn({"fetched", Text("fetched")}, Dimension::bytes),
+                      quantityColumn({"paused", Text("paused")}, Dimension::time)});
     for (std::size_t n = 0; n < totals.nodes.size(); ++n) {
         if (!plan.platform->computes(NodeId(n))) continue;
         const NodeTotals& node = totals.nodes[n];
         double tasks = 0;
         for (const auto& [kind, count] : node.commits) tasks += static_cast<double>(count);
-        table.rows.push_back(plan.platform->node(NodeId(n)).name);
-        table.cells.insert(table.cells.end(),
-                           {tasks, daskValue(node.peaks, DaskGauge::process), daskValue(node.peaks, DaskGauge::managed),
-                            daskValue(node.peaks, DaskGauge::spilled), daskValue(node.last, DaskGauge::fetched),
-                            daskValue(node.last, DaskGauge::pausedTime)});
+        table.addNamed(plan.platform->node(NodeId(n)).name,
+                       {tasks, daskValue(node.peaks, DaskGauge::process), daskValue(node.peaks, DaskGauge::managed),
+                        daskValue(node.peaks, DaskGauge::spilled), daskValue(node.last, DaskGauge::fetched),
+                        daskValue(node.last, DaskGauge::pausedTime)});
     }
     return table;
 }
 
-SystemTable daskKindTable(const DaskPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"placement", Text("Where the tasks ran")}, {"workerAndGroup", Text("worker: group")}};
-    table.columns = {{{"tasks", Text("tasks done")}}};
+ReportTable daskKindTable(const DaskPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"placement", Text("Where the tasks ran")}, {"workerAndGroup", Text("worker: group")});
+    table.addColumns({quantityColumn({"tasks", Text("tasks done")})});
     for (std::size_t n = 0; n < totals.nodes.size(); ++n)
         for (const auto& [kind, count] : totals.nodes[n].commits) {
-            table.rows.push_back(plan.platform->node(NodeId(n)).name + ": " + std::string(plan.graph->kindName(kind)));
-            table.cells.push_back(static_cast<double>(count));
+            table.addNamed(plan.platform->node(NodeId(n)).name + ": " + std::string(plan.graph->kindName(kind)),
+                           {static_cast<double>(count)});
         }
     return table;
 }
 
-SystemTable daskStealTable(const SystemTotals& totals) {
-    SystemTable table{{"steals", Text("Steals by level")}, {"level", Text("level")}};
-    table.columns = {{{"tasks", Text("tasks stolen")}}};
+ReportTable daskStealTable(const SystemTotals& totals) {
+    ReportTable table = namedTable({"steals", Text("Steals by level")}, {"level", Text("level")});
+    table.addColumns({quantityColumn({"tasks", Text("tasks stolen")})});
     for (int level = 0; level < kDaskStealLevels; ++level) {
         const double count = totals.timesApplied(daskStolenAt(level), daskStolenAt(level));
         if (count == 0) continue;
-        table.rows.push_back(std::to_string(level));
-        table.cells.push_back(count);
+        table.addNamed(std::to_string(level), {count});
     }
     return table;
 }
@@ -82,9 +81,9 @@ std::vector<Figure> daskFigures(const DaskPlan& plan, const SystemTotals& totals
     return out;
 }
 
-std::vector<SystemTable> daskTables(const DaskPlan& plan, const SystemTotals& totals) {
-    std::vector<SystemTable> out{daskWorkerTable(plan, totals)};
-    if (SystemTable steals = daskStealTable(totals); !steals.rows.empty()) out.push_back(std::move(steals));
+std::vector<ReportTable> daskTables(const DaskPlan& plan, const SystemTotals& totals) {
+    std::vector<ReportTable> out{daskWorkerTable(plan, totals)};
+    if (ReportTable steals = daskStealTable(totals); steals.size() > 0) out.push_back(std::move(steals));
     if (!plan.asked->distinctTerms().empty() && plan.graph->kindCount() <= kMaxDaskKindsListed)
         out.push_back(daskKindTable(plan, totals));
     return out;

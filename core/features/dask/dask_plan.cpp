@@ -12,6 +12,7 @@
 #include "core/features/dask/dask_messages.h"
 #include "core/features/schedulers/frameworks/dask_groups.h"
 #include "core/features/schedulers/policies.h"
+#include "core/io/report/report.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/workloads/system_job.h"
@@ -137,7 +138,7 @@ bool DaskPlan::isWanted(DataId data) const { return settings.persist && graph->c
 
 std::vector<Figure> DaskPlan::figures(const SystemTotals& totals) const { return daskFigures(*this, totals); }
 
-std::vector<SystemTable> DaskPlan::tables(const SystemTotals& totals) const { return daskTables(*this, totals); }
+std::vector<ReportTable> DaskPlan::tables(const SystemTotals& totals) const { return daskTables(*this, totals); }
 
 std::vector<ExpectedFigure> DaskPlan::laws() const { return daskLaws(*this); }
 

@@ -14,7 +14,7 @@ namespace loom {
 class DaskPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
 
@@ -35,7 +35,7 @@ public:
 
 // These implement the functions of SystemPlan. The plan must outlive the objects that they make.
 std::vector<Figure> daskFigures(const DaskPlan& plan, const SystemTotals& totals);
-std::vector<SystemTable> daskTables(const DaskPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> daskTables(const DaskPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> daskLaws(const DaskPlan& plan);
 std::unique_ptr<RuleFold> makeDaskRules(const DaskPlan& plan);
 

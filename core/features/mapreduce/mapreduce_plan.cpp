@@ -9,6 +9,7 @@
 #include "core/features/mapreduce/mapreduce_messages.h"
 #include "core/features/mapreduce/mapreduce_totals.h"
 #include "core/features/mapreduce/paper_landmarks.h"
+#include "core/io/report/report.h"
 #include "core/workloads/system_job.h"
 
 namespace loom {
@@ -58,7 +59,7 @@ Result<std::shared_ptr<SystemPlan>> planMapReduce(const SystemInput& input) {
 }  // namespace
 
 std::vector<Figure> MapReducePlan::figures(const SystemTotals& totals) const { return mapReduceFigures(*this, totals); }
-std::vector<SystemTable> MapReducePlan::tables(const SystemTotals& totals) const { return paperLandmarks(*this, totals); }
+std::vector<ReportTable> MapReducePlan::tables(const SystemTotals& totals) const { return paperLandmarks(*this, totals); }
 
 std::uint32_t MapReducePlan::slowStartOf(const MapReduceJob& job) const {
     return static_cast<std::uint32_t>(std::max(0.0, std::ceil(settings.slowStart * job.maps.count - 1e-9)));

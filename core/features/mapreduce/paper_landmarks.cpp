@@ -6,6 +6,7 @@
 #include "core/features/mapreduce/mapreduce_messages.h"
 #include "core/features/mapreduce/mapreduce_totals.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -22,29 +23,30 @@ struct PaperLandmark {
     double input = kNoLandmark, shuffle = kNoLandmark, output = kNoLandmark;  // B/s
 };
 
-SystemTable paperLandmarkTable(Text title, const std::vector<PaperLandmark>& marks) {
-    SystemTable table{{"published", title}, {"landmark", Text("landmark in the text")}};
-    table.columns = {{{"time", Text("paper")}, Dimension::time}, {{"simulated", Text("simulated")}, Dimension::time}};
+ReportTable paperLandmarkTable(Text title, const std::vector<PaperLandmark>& marks) {
+    ReportTable table = namedTable({"published", title}, {"landmark", Text("landmark in the text")});
+    table.addColumns({quantityColumn({"time", Text("paper")}, Dimension::time),
+                      quantityColumn({"simulated", Text("simulated")}, Dimension::time)});
     for (const FlowPurpose purpose : {FlowPurpose::input, FlowPurpose::shuffle, FlowPurpose::output})
-        table.columns.push_back({flowPurposeText(purpose), Dimension::bandwidth});
+        table.columns.push_back(quantityColumn(flowPurposeText(purpose), Dimension::bandwidth));
     for (const PaperLandmark& mark : marks) {
-        table.rows.emplace_back(mark.name.english);
-        table.rowTitles.emplace_back(mark.name);
-        table.cells.insert(table.cells.end(), {mark.time, mark.simulated.isNever() ? kNoLandmark : mark.simulated.seconds(),
-                                               mark.input, mark.shuffle, mark.output});
+        table.addNamed(
+            mark.name.english,
+            {mark.time, mark.simulated.isNever() ? kNoLandmark : mark.simulated.seconds(), mark.input, mark.shuffle, mark.output},
+            mark.name);
     }
     return table;
 }
 
 // The text gives no time for a peak or a level; they stand in the middle of their phase.
-SystemTable paperGrepTable(const MapReducePhases& run) {
+ReportTable paperGrepTable(const MapReducePhases& run) {
     return paperLandmarkTable(Text("Dean and Ghemawat 2004, section 5.2 (figure 2)"),
                               {{Text("input peaks"), kPaperGrepStartup + 40, Time::never(), 30e9},
                                {Text("input ends"), kPaperGrepStartup + 80, run.lastMap, 0},
                                {Text("job ends"), 150, run.lastReduce}});
 }
 
-SystemTable paperSortTable(const MapReducePhases& run, bool backups, bool killed) {
+ReportTable paperSortTable(const MapReducePhases& run, bool backups, bool killed) {
     std::vector<PaperLandmark> marks{{Text("input peaks"), kPaperSortStartup + 100, Time::never(), 13e9}};
     if (killed) {
         marks.push_back({Text("job ends"), 933, run.lastReduce, kNoLandmark, kNoLandmark, 0});
@@ -61,7 +63,7 @@ SystemTable paperSortTable(const MapReducePhases& run, bool backups, bool killed
 
 }  // namespace
 
-std::vector<SystemTable> paperLandmarks(const MapReducePlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> paperLandmarks(const MapReducePlan& plan, const SystemTotals& totals) {
     const auto near = [](double value, double paper) { return std::abs(value / paper - 1) <= 0.05; };
     const MapReduceJob& job = plan.chain.jobs.front();
     if (plan.settings.version != MapReduceVersion::google || plan.chain.jobs.size() != 1 || !near(job.maps.count, 15'000) ||

@@ -9,6 +9,6 @@ namespace loom {
 
 // The table "published" for the paper's sort or grep under version=google on a cluster of the paper's size; else nothing. These
 // are landmarks read from the text, not digitised curves.
-std::vector<SystemTable> paperLandmarks(const MapReducePlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> paperLandmarks(const MapReducePlan& plan, const SystemTotals& totals);
 
 }  // namespace loom

@@ -3,28 +3,26 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/systems/system_text.h"
+
 namespace loom {
 
 namespace {
 
 constexpr double kEmptyStreamCell = std::numeric_limits<double>::quiet_NaN();
 
-SystemTable streamOperatorTable(const StreamJob& job, const StreamHistory& history) {
-    SystemTable table{{"operators", Text("Operators, as means over the run")}, {"operator", Text("operator")}};
-    table.columns = {{{"parallelism", Text("subtasks")}},
-                     {{"rate", Text("events/s")}},
-                     {{"utilisation", Text("utilisation")}, kAsNumber, kShareUnit},
-                     {{"busiest", Text("busiest subtask")}, kAsNumber, kShareUnit},
-                     {{"backpressure", Text("backpressure")}, kAsNumber, kShareUnit},
-                     {{"queued", Text("events waiting")}},
-                     {{"wait", Text("wait (Little's law)")}, kAsTime}};
+ReportTable streamOperatorTable(const StreamJob& job, const StreamHistory& history) {
+    ReportTable table = namedTable({"operators", Text("Operators, as means over the run")}, {"operator", Text("operator")});
+    table.addColumns({quantityColumn({"parallelism", Text("subtasks")}), quantityColumn({"rate", Text("events/s")}),
+                      shareColumn({"utilisation", Text("utilisation")}), shareColumn({"busiest", Text("busiest subtask")}),
+                      shareColumn({"backpressure", Text("backpressure")}), quantityColumn({"queued", Text("events waiting")}),
+                      quantityColumn({"wait", Text("wait (Little's law)")}, kAsTime)});
     for (std::size_t o = 0; o < job.operators.size(); ++o) {
         const OperatorSample mean = history.meanOf(o);
-        table.rows.push_back(job.operators[o].name);
-        for (const auto member : kOperatorSampleMembers) table.cells.push_back(mean.*member);
-        table.cells.push_back(mean.rate > 0 ? mean.queued / mean.rate : kEmptyStreamCell);
+        table.addNamed(job.operators[o].name, {}, Message::verbatim(job.operators[o].name));
+        for (const auto member : kOperatorSampleMembers) table.extendRow({mean.*member});
+        table.extendRow({mean.rate > 0 ? mean.queued / mean.rate : kEmptyStreamCell});
     }
-    table.rowTitles = verbatim(table.rows);
     return table;
 }
 
@@ -33,39 +31,37 @@ double streamCatchUpTime(const StreamJob& job, const StreamRestart& restart) {
     return restart.caughtUp <= job.duration ? restart.caughtUp - restart.resumed : kEmptyStreamCell;
 }
 
-SystemTable streamRestartTable(const StreamJob& job, const StreamHistory& history) {
-    SystemTable table{{"restarts", Text("Restarts")}, {"restart", Text("restart")}};
-    table.columns = {{{"cause", Text("cause")}, kAsNumber, {}, {Text("rescaling"), Text("failure")}},
-                     {{"begin", Text("begin")}, kAsTime},
-                     {{"duration", Text("duration")}, kAsTime},
-                     {{"replayedEvents", Text("events replayed")}},
-                     {{"lag", Text("lag in events")}},
-                     {{"catchUpTime", Text("time to catch up")}, kAsTime},
-                     {{"formula", Text("lag / spare rate")}, kAsTime}};
+ReportTable streamRestartTable(const StreamJob& job, const StreamHistory& history) {
+    ReportTable table = namedTable({"restarts", Text("Restarts")}, {"restart", Text("restart")});
+    table.addColumns({choiceColumn({"cause", Text("cause")}, {Text("rescaling"), Text("failure")}),
+                      quantityColumn({"begin", Text("begin")}, kAsTime), quantityColumn({"duration", Text("duration")}, kAsTime),
+                      quantityColumn({"replayedEvents", Text("events replayed")}), quantityColumn({"lag", Text("lag in events")}),
+                      quantityColumn({"catchUpTime", Text("time to catch up")}, kAsTime),
+                      quantityColumn({"formula", Text("lag / spare rate")}, kAsTime)});
     for (const StreamRestart& each : history.restarts) {
         const double spare = each.capacity - each.inputRate;
-        table.rows.push_back(std::to_string(table.rows.size() + 1));
+        table.addNamed(std::to_string(table.size() + 1));
         for (const double cell :
              {each.isFailure ? 1.0 : 0.0, each.stopped, each.resumed - each.stopped, each.replayed, each.lag,
               streamCatchUpTime(job, each), spare > 1e-9 * each.capacity ? each.lag / spare : kEmptyStreamCell})
-            table.cells.push_back(std::isfinite(cell) ? cell : kEmptyStreamCell);
+            table.extendRow({std::isfinite(cell) ? cell : kEmptyStreamCell});
     }
-    table.isTrivial = table.rows.empty();
+    table.isTrivial = table.size() == 0;
     return table;
 }
 
-SystemTable streamSampleTable(const StreamHistory& history) {
+ReportTable streamSampleTable(const StreamHistory& history) {
     constexpr auto kColumns = static_cast<std::size_t>(StreamingGauge::arrived);
     const std::vector<GaugeText> gauges = streamingTexts().gauges;
-    SystemTable table{{"samples", Text("The stream over time")}, {"sample", Text("sample")}, {{{"time", Text("time")}, kAsTime}}};
-    for (std::size_t g = 0; g < kColumns; ++g) table.columns.push_back({gauges[g].words, gauges[g].dimension});
+    ReportTable table = namedTable({"samples", Text("The stream over time")}, {"sample", Text("sample")});
+    table.columns.push_back(quantityColumn({"time", Text("time")}, kAsTime));
+    for (std::size_t g = 0; g < kColumns; ++g) table.columns.push_back(quantityColumn(gauges[g].words, gauges[g].dimension));
     for (const StreamSample& sample : history.samples) {
-        table.rows.push_back(std::to_string(table.rows.size()));
-        table.cells.push_back(sample.time);
+        table.addNamed(std::to_string(table.size()), {sample.time});
         for (std::size_t g = 0; g < kColumns; ++g)
-            table.cells.push_back(gauges[g].dimension == kAsTime && sample.gauges[g] == 0 ? kEmptyStreamCell : sample.gauges[g]);
+            table.extendRow({gauges[g].dimension == kAsTime && sample.gauges[g] == 0 ? kEmptyStreamCell : sample.gauges[g]});
     }
-    table.onRequest = true;
+    table.isFolded = true;
     return table;
 }
 
@@ -99,7 +95,7 @@ std::vector<Figure> streamingFigures(const StreamJob& job, const StreamHistory& 
     return all;
 }
 
-std::vector<SystemTable> streamingTables(const StreamJob& job, const StreamHistory& history) {
+std::vector<ReportTable> streamingTables(const StreamJob& job, const StreamHistory& history) {
     return {streamOperatorTable(job, history), streamRestartTable(job, history), streamSampleTable(history)};
 }
 

@@ -8,7 +8,7 @@
 namespace loom {
 
 std::vector<Figure> streamingFigures(const StreamJob& job, const StreamHistory& history);
-std::vector<SystemTable> streamingTables(const StreamJob& job, const StreamHistory& history);
+std::vector<ReportTable> streamingTables(const StreamJob& job, const StreamHistory& history);
 Message streamingSummary(std::span<const Figure> figures);
 
 }  // namespace loom

@@ -11,6 +11,7 @@
 #include "core/features/streams/streaming_rules.h"
 #include "core/features/streams/streaming_sizing.h"
 #include "core/io/archive/run_schema.h"
+#include "core/io/report/report.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/scenario.h"
@@ -350,7 +351,7 @@ std::vector<Figure> StreamingPlan::figures(const SystemTotals& totals) const {
     return streamingFigures(*job, static_cast<const StreamHistory&>(*totals.own));
 }
 
-std::vector<SystemTable> StreamingPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> StreamingPlan::tables(const SystemTotals& totals) const {
     return streamingTables(*job, static_cast<const StreamHistory&>(*totals.own));
 }
 

@@ -9,7 +9,7 @@ namespace loom {
 class StreamingPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override { return formulas; }
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;

@@ -2,11 +2,27 @@
 
 #include <algorithm>
 #include <cassert>
+#include <cmath>
 #include <utility>
 
 #include "core/base/function.h"
+#include "core/base/money_text.h"
 
 namespace loom {
+
+namespace {
+
+ReportCell cellOfNamedRow(const ReportColumn& column, double number) {
+    if (std::isnan(number)) return {};
+    if (number >= 0 && number < static_cast<double>(column.choices.size()))
+        return column.choices[static_cast<std::size_t>(number)];
+    if (!column.choices.empty()) return kNoFigure;
+    const ReportValue value = ReportValue::wholeIfExact(number);
+    return column.isMoney ? ReportCell(value, std::isinf(number) ? kNoFigure : formatMoney(number, column.unit))
+                          : ReportCell(value);
+}
+
+}  // namespace
 
 ReportCell::ReportCell() = default;
 ReportCell::ReportCell(ReportValue value, std::optional<Message> shown) : value_(std::move(value)), shown_(std::move(shown)) {}
@@ -38,6 +54,9 @@ struct ReportTable::Rows {
     std::size_t onDemand = 0;
     Function<ReportRow(std::size_t)> make = {};
     std::vector<ReportRow> added = {};
+    std::vector<std::string> names = {};
+    Messages titles = {};              // by row, up to the last that has one
+    std::vector<double> numbers = {};  // row by row
 };
 
 ReportTable::ReportTable(std::vector<ReportColumn> inColumns) : columns(std::move(inColumns)) {}
@@ -53,17 +72,70 @@ ReportTable ReportTable::ofFacts(const Message& nameTitle, const Message& valueT
     return ReportTable({{"", nameTitle}, {"", valueTitle}});
 }
 
-void ReportTable::add(ReportRow row) {
+ReportTable::Rows& ReportTable::ownRows() {
     if (rows_.use_count() != 1) rows_ = rows_ ? std::make_shared<Rows>(*rows_) : std::make_shared<Rows>();
-    rows_->added.push_back(std::move(row));
+    return *rows_;
 }
+
+void ReportTable::addColumns(std::initializer_list<ReportColumn> more) { columns.insert(columns.end(), more); }
+
+void ReportTable::add(ReportRow row) { ownRows().added.push_back(std::move(row)); }
 
 void ReportTable::add(std::initializer_list<ReportCell> row) { add(ReportRow(row)); }
 
-std::size_t ReportTable::size() const { return rows_ ? rows_->onDemand + rows_->added.size() : 0; }
+void ReportTable::addNamed(std::string rowName, std::initializer_list<double> numbers, Message shown) {
+    ownRows().names.push_back(std::move(rowName));
+    if (!shown.empty()) {
+        rows_->titles.resize(size());
+        rows_->titles.back() = std::move(shown);
+    }
+    extendRow(numbers);
+}
+
+void ReportTable::extendRow(std::initializer_list<double> numbers) {
+    std::vector<double>& all = ownRows().numbers;
+    all.insert(all.end(), numbers);
+}
+
+void ReportTable::reserveNamed(std::size_t rows) {
+    ownRows().names.reserve(rows);
+    rows_->numbers.reserve(rows * (columns.size() - 1));
+}
+
+const std::string& ReportTable::nameOf(std::size_t row) const {
+    assert(row < size() && rows_->names.size() == size());
+    return rows_->names[row];
+}
+
+Message ReportTable::titleOf(std::size_t row) const {
+    const std::string& own = nameOf(row);
+    if (row < rows_->titles.size()) return rows_->titles[row];
+    // Kinds of tasks are named in English, as "superstep 3", because saved runs hold them.
+    const bool isNumbered = own.find(' ') != std::string::npos && own.back() >= '0' && own.back() <= '9';
+    return isNumbered ? Message::stored(own) : Message::verbatim(own);
+}
+
+double ReportTable::number(std::size_t row, std::size_t column) const {
+    const std::size_t width = columns.size() - 1;
+    assert(row < size() && column >= 1 && column <= width && rows_->numbers.size() == size() * width);
+    return rows_->numbers[row * width + column - 1];
+}
+
+double ReportTable::number(std::size_t row, std::string_view key) const {
+    for (std::size_t c = 1; c < columns.size(); ++c)
+        if (columns[c].key == key) return number(row, c);
+    return std::nan("");
+}
+
+std::size_t ReportTable::size() const { return rows_ ? rows_->onDemand + rows_->added.size() + rows_->names.size() : 0; }
 
 ReportRow ReportTable::row(std::size_t index) const {
     assert(index < size());
+    if (!rows_->names.empty()) {
+        ReportRow named{ReportCell(nameOf(index), titleOf(index))};
+        for (std::size_t c = 1; c < columns.size(); ++c) named.push_back(cellOfNamedRow(columns[c], number(index, c)));
+        return named;
+    }
     ReportRow cells = index < rows_->onDemand ? rows_->make(index) : rows_->added[index - rows_->onDemand];
     cells.resize(columns.size(), ReportCell::absent());
     return cells;

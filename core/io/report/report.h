@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct ReportColumn {
     std::string unit = {};              // the SI base unit of its numbers, such as "s", for tables that are copied or exported
     ReleasedColumn released = {};
     std::optional<Message> exportTitle = {};  // replaces the title in exports of any language, unless `released` does
+    Messages choices = {};                    // if any, a number in a named row is an index into them
+    bool isMoney = false;                     // a number in a named row is an amount of the currency `unit`
 };
 
 class ReportCell {
@@ -78,9 +81,20 @@ public:
     ReportTable& operator=(ReportTable&& other) noexcept;
     ~ReportTable();
 
+    void addColumns(std::initializer_list<ReportColumn> more);
     // Missing cells are absent, and cells beyond the last column are dropped.
     void add(ReportRow row);
     void add(std::initializer_list<ReportCell> row);
+
+    // A named row has a name in column 0 and numbers in the others, which take eight bytes each. NaN is an empty cell.
+    // People read `shown` in the place of the name. All rows of a table are added in the same way.
+    void addNamed(std::string rowName, std::initializer_list<double> numbers = {}, Message shown = {});
+    void extendRow(std::initializer_list<double> numbers);  // the last one
+    void reserveNamed(std::size_t rows);
+    [[nodiscard]] const std::string& nameOf(std::size_t row) const;
+    [[nodiscard]] Message titleOf(std::size_t row) const;
+    [[nodiscard]] double number(std::size_t row, std::size_t column) const;
+    [[nodiscard]] double number(std::size_t row, std::string_view key) const;  // NaN without such a column
 
     [[nodiscard]] std::size_t size() const;
     [[nodiscard]] ReportRow row(std::size_t index) const;
@@ -98,9 +112,14 @@ public:
     std::size_t maxPrintedRows = SIZE_MAX;  // a terminal prints at most this many, and says so
     Message whereAllRowsAre;                // ends that remark; empty: "--json has all"
     std::optional<std::size_t> markedRow;   // the answer, which a window selects
+    // Of a table that a run offers by name. A terminal and JSON leave out a folded one unless it is asked for.
+    std::string name;
+    bool joinsEqualRows = false;  // people see neighbours that read the same as one row: "0-15"
+    bool isTrivial = false;       // it has nothing to tell of this run, so reports give it to programs only
 
 private:
     struct Rows;
+    Rows& ownRows();
     std::shared_ptr<Rows> rows_;  // shared by copies until one of them changes; may be null
 };
 

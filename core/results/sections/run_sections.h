@@ -72,7 +72,7 @@ ReportSection timeSplitSection(const RunSectionInput& input);
 
 // --- system_section.cpp
 // Empty for a run without a system or without records.
-std::vector<SystemTable> systemTablesOf(const Run& run);
+std::vector<ReportTable> systemTablesOf(const Run& run);
 
 // The scenario of each of these has a system. Programs get the key "system".
 ReportSection systemSection(const RunSectionInput& input);

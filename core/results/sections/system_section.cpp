@@ -35,14 +35,15 @@ ReportValue systemRunData(const RunSectionInput& input) {
     for (const Figure& each : run.systemFigures) data["figures"][each.name] = ReportValue::wholeIfExact(each.value);
     data["laws"] = systemLawsData(plan.laws());
     if (hasKeyMeasures(*run.scenario)) data["summary"] = plan.summary(run.systemFigures, input.measures.metrics().makespan);
-    for (SystemTable& table : systemTablesOf(run)) {
-        const char* name = table.words.name;
-        const std::size_t rows = table.rows.size();
-        if (table.onRequest) {
+    for (const ReportTable& table : systemTablesOf(run)) {
+        const std::string& name = table.name;
+        const std::size_t rows = table.size();
+        if (table.isFolded) {
             data["tablesOnRequest"].add(name);
             continue;
         }
-        data["tables"][name] = reportTableOf(std::move(table), kMaxSystemRowsInJson).data();
+        data["tables"][name] =
+            ReportValue::listOnDemand(std::min(rows, kMaxSystemRowsInJson), [table](std::size_t row) { return table.data(row); });
         if (rows > kMaxSystemRowsInJson) data["rowsLeftOut"][name] = rows - kMaxSystemRowsInJson;
     }
     return data;
@@ -50,7 +51,7 @@ ReportValue systemRunData(const RunSectionInput& input) {
 
 }  // namespace
 
-std::vector<SystemTable> systemTablesOf(const Run& run) {
+std::vector<ReportTable> systemTablesOf(const Run& run) {
     const SystemPlan* plan = run.scenario->system.get();
     if (plan == nullptr || run.detail == RecordDetail::none) return {};
     return systemTables(*plan, systemTotals(*plan, *run.trace));
@@ -79,12 +80,11 @@ ReportSection systemSection(const RunSectionInput& input) {
     section.table(figures.table);
     section.lines(figures.notes);
     std::vector<std::string> onRequest;
-    for (SystemTable& table : systemTablesOf(run)) {
-        if (table.onRequest && !input.isForPage())
-            onRequest.emplace_back(table.words.name);
+    for (const ReportTable& table : systemTablesOf(run)) {
+        if (table.isFolded && !input.isForPage())
+            onRequest.emplace_back(table.name);
         else if (!table.isTrivial)
-            showSystemTable(section, std::move(table), input.isForPage() ? kMaxSystemRowsOnPage : kMaxSystemRowsOnTerminal,
-                            isReal);
+            showSystemTable(section, table, input.isForPage() ? kMaxSystemRowsOnPage : kMaxSystemRowsOnTerminal, isReal);
     }
     if (!onRequest.empty()) section.paragraph(Message("more as CSV, with 'run --table NAME': %1", {joinTexts(onRequest, ", ")}));
     Messages decisions;

@@ -79,10 +79,10 @@ private slots:
     }
 
     void theTablesOfSystemsAreExportedWithoutCapitals() {
-        SystemTable people{{}, {"person", Text("person")}};
-        people.columns = {{{"gpus", Text("GPUs")}}, {.words = {"pay", Text("per hour"), "an hour"}, .unit = "EUR"}};
+        ReportTable people = namedTable({}, {"person", Text("person")});
+        people.addColumns({quantityColumn({"gpus", Text("GPUs")}), moneyColumn({"pay", Text("per hour"), "an hour"}, "EUR")});
         CellTableView view("table", "Table");
-        view.setTable(systemCellTable(reportTableOf(people)));
+        view.setTable(systemCellTable(people));
         QCOMPARE(test::exportedHeadings(view.model()), "person;GPUs;an hour [EUR]");
     }
 

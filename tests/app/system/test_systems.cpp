@@ -131,7 +131,7 @@ private slots:
         QVERIFY(test::exportedHeadings(curves()->twin()).contains(";time saving so far [s]"));
         QVERIFY(open("ray"));
         CellTableView nodes("nodes", "Nodes");
-        nodes.setTable(systemCellTable(reportTableOf(run().scenario->system->tables(*studio().digest()->system).front())));
+        nodes.setTable(systemCellTable(run().scenario->system->tables(*studio().digest()->system).front()));
         QCOMPARE(test::exportedHeadings(nodes.model()),
                  "node;tasks;most CPUs;most workers;object store [B];most in it [B];most only on disk [B];most memory [B]");
     }

@@ -21,22 +21,22 @@ constexpr std::size_t kCurveSteps = 100;
 constexpr std::size_t kFirstDecisions = 30, kLastDecisions = 10;  // a longer list is cut in the middle
 
 // The system's time series, averaged over equal steps. A row is named by the middle of its step.
-SystemTable curvesOfSystem(const Run& run) {
+ReportTable curvesOfSystem(const Run& run) {
     const SystemPlan& plan = *run.scenario->system;
     const SystemSeries series = systemSeries(plan, *run.trace, kCurveSteps, run.scenario.get());
-    SystemTable table{{"curves"}, {"time"}};
+    ReportTable table = namedTable({"curves"}, {"time"});
     std::vector<const std::vector<double>*> curves;
     const auto add = [&](const MetricText& words, const std::vector<double>& values) {
         if (values.empty()) return;
-        table.columns.push_back({words});
+        table.columns.push_back(quantityColumn(words));
         curves.push_back(&values);
     };
     for (std::size_t i = 0; i < kFlowPurposes; ++i) add(flowPurposeText(static_cast<FlowPurpose>(i)), series.rates[i]);
     for (std::size_t i = 0; i < kAttemptPhases; ++i) add(attemptPhaseText(static_cast<AttemptPhase>(i)), series.attempts[i]);
     for (std::size_t i = 0; i < series.gauges.size(); ++i) add(plan.system->words.gauges[i].words, series.gauges[i]);
     for (std::size_t step = 0; step < series.steps; ++step) {
-        table.rows.push_back(formatNumber((static_cast<double>(step) + 0.5) * series.step));
-        for (const std::vector<double>* curve : curves) table.cells.push_back((*curve)[step]);
+        table.addNamed(formatNumber((static_cast<double>(step) + 0.5) * series.step));
+        for (const std::vector<double>* curve : curves) table.extendRow({(*curve)[step]});
     }
     return table;
 }
@@ -69,14 +69,14 @@ ReportTable systemAttemptTable(const Run& run, TaskId task) {
 
 std::optional<Status> printSystemTable(const Run& run, const std::string& name, bool json) {
     if (run.scenario->system == nullptr) return std::nullopt;
-    std::vector<SystemTable> tables = systemTablesOf(run);
+    std::vector<ReportTable> tables = systemTablesOf(run);
     if (tables.empty()) return Error{"--table", {}, Message("needs --record full or tasks")};
     tables.push_back(curvesOfSystem(run));
-    const auto found = ranges::find_if(tables, [&](const SystemTable& each) { return sameParameter(name, each.words.name); });
-    const auto nameOf = [](const SystemTable& table) { return documentedName(table.words.name); };
+    const auto found = ranges::find_if(tables, [&](const ReportTable& each) { return sameParameter(name, each.name); });
+    const auto nameOf = [](const ReportTable& table) { return documentedName(table.name); };
     if (found == tables.end())
         return Error{"--table", {}, Message("this run has no table '%1'; it has %2", {name, joinTexts(tables, ", ", nameOf)})};
-    const ReportTable table = reportTableOf(std::move(*found));
+    const ReportTable& table = *found;
     if (json) {
         printData(ReportValue::object({{name, table.data()}}));
         return Done{};

@@ -15,6 +15,7 @@
 #include "core/features/crowd/system/crowd_figures.h"
 #include "core/features/crowd/system/crowd_ledger.h"
 #include "core/features/crowd/system/crowd_messages.h"
+#include "core/io/report/report.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/scenario/resolve/resolve_system.h"
 #include "core/workloads/system_job.h"
@@ -338,7 +339,7 @@ Message CrowdPlan::summary(std::span<const Figure> figures, double makespan) con
     return crowdSummary(*this, figures, makespan);
 }
 
-std::vector<SystemTable> CrowdPlan::tables(const SystemTotals& totals) const { return crowdRunTables(*this, totals); }
+std::vector<ReportTable> CrowdPlan::tables(const SystemTotals& totals) const { return crowdRunTables(*this, totals); }
 
 std::vector<ExpectedFigure> CrowdPlan::laws() const { return crowdLaws(*this); }
 

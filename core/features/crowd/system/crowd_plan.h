@@ -34,7 +34,7 @@ struct KeptAnswer {
 class CrowdPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] Message summary(std::span<const Figure> figures, double makespan) const override;
@@ -73,7 +73,7 @@ public:
 // These implement the functions of SystemPlan. The plan must outlive the objects that they make.
 std::vector<Figure> crowdFigures(const CrowdPlan& plan, const SystemTotals& totals);
 Message crowdSummary(const CrowdPlan& plan, std::span<const Figure> figures, double makespan);
-std::vector<SystemTable> crowdRunTables(const CrowdPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> crowdRunTables(const CrowdPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> crowdLaws(const CrowdPlan& plan);
 std::unique_ptr<RuleFold> makeCrowdRules(const CrowdPlan& plan);
 

@@ -75,9 +75,9 @@ Status tables(const ExportSource& source, const std::string& path, Progress& pro
 }
 Result<Exported> csvOfSystem(const ExportSource& source) {
     std::string names = runTableNames();
-    for (SystemTable& table : systemTablesOf(*source.run)) {
-        if (source.table == table.words.name) return Exported{writeTableCsv(reportTableOf(std::move(table)), "\r\n"), {}};
-        names.append(", ").append(table.words.name);
+    for (const ReportTable& table : systemTablesOf(*source.run)) {
+        if (source.table == table.name) return Exported{writeTableCsv(table, "\r\n"), {}};
+        names.append(", ").append(table.name);
     }
     return failure(source.table.empty() ? Message("a CSV file holds one table, and none was named; the tables: %1", {names})
                                         : Message("no table is called '%1'; the tables: %2", {source.table, names}));

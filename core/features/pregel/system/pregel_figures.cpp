@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/features/pregel/system/pregel_plan.h"
 #include "core/systems/system_figures.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -46,44 +47,38 @@ void addPregelAnswer(const PregelPlan& plan, std::vector<Figure>& figures) {
     figures.push_back({searches ? "farthest" : "greatestValue", greatest, ""});
 }
 
-SystemTable pregelSuperstepTable(const PregelPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"supersteps", Text("Supersteps")}, {"superstep", Text("superstep")}};
-    table.columns = {{{"active", Text("active")}},
-                     {{"messages", Text("messages")}},
-                     {{"combinedMessages", Text("after combining")}},
-                     {{"remoteMessages", Text("between workers")}},
-                     {{"heaviestPartition", Text("heaviest partition")}},
-                     {{"imbalance", Text("imbalance")}},
-                     {{"longestWork", Text("longest work")}, Dimension::time},
-                     {{"meanWork", Text("mean work")}, Dimension::time}};
+ReportTable pregelSuperstepTable(const PregelPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"supersteps", Text("Supersteps")}, {"superstep", Text("superstep")});
+    table.addColumns({quantityColumn({"active", Text("active")}), quantityColumn({"messages", Text("messages")}),
+                      quantityColumn({"combinedMessages", Text("after combining")}),
+                      quantityColumn({"remoteMessages", Text("between workers")}),
+                      quantityColumn({"heaviestPartition", Text("heaviest partition")}),
+                      quantityColumn({"imbalance", Text("imbalance")}),
+                      quantityColumn({"longestWork", Text("longest work")}, Dimension::time),
+                      quantityColumn({"meanWork", Text("mean work")}, Dimension::time)});
     const bool aggregates = plan.job->graph != nullptr;
     const bool ranks = aggregates && plan.job->algorithm == VertexAlgorithm::pagerank;
-    if (aggregates) table.columns.push_back({{"changed", Text("changed")}});
-    if (ranks) table.columns.push_back({{"dangling", Text("dangling rank")}});
-    if (ranks) table.columns.push_back({{"residual", Text("residual")}});
+    if (aggregates) table.columns.push_back(quantityColumn({"changed", Text("changed")}));
+    if (ranks) table.columns.push_back(quantityColumn({"dangling", Text("dangling rank")}));
+    if (ranks) table.columns.push_back(quantityColumn({"residual", Text("residual")}));
     for (std::uint32_t number = 0, done = pregelSuperstepsDone(totals); number < done; ++number) {
         const SuperstepProfile& step = plan.profile.supersteps[number];
         const PregelBalance& balance = plan.balances[number];
-        table.rows.push_back(std::to_string(number));
-        table.cells.insert(table.cells.end(),
-                           {step.active, step.made, step.sent, step.remote, static_cast<double>(balance.heaviestPartition),
-                            balance.mean > 0 ? balance.longest / balance.mean : kNoPregelCell, balance.longest, balance.mean});
-        if (aggregates) table.cells.push_back(step.aggregates.changed);
-        if (ranks)
-            table.cells.insert(table.cells.end(),
-                               {step.aggregates.dangling, number > 0 ? step.aggregates.residual : kNoPregelCell});
+        table.addNamed(std::to_string(number),
+                       {step.active, step.made, step.sent, step.remote, static_cast<double>(balance.heaviestPartition),
+                        balance.mean > 0 ? balance.longest / balance.mean : kNoPregelCell, balance.longest, balance.mean});
+        if (aggregates) table.extendRow({step.aggregates.changed});
+        if (ranks) table.extendRow({step.aggregates.dangling, number > 0 ? step.aggregates.residual : kNoPregelCell});
     }
     return table;
 }
 
-SystemTable pregelPartitionTable(const PregelPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"partitions", Text("Partitions")}, {"partition", Text("partition")}};
-    table.columns = {{{"worker", Text("first worker")}},
-                     {{"vertices", Text("vertices")}},
-                     {{"edges", Text("out-edges")}},
-                     {{"messagesRead", Text("messages read")}},
-                     {{"messagesSent", Text("messages sent")}},
-                     {{"work", Text("work", "pregel")}, Dimension::time}};
+ReportTable pregelPartitionTable(const PregelPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"partitions", Text("Partitions")}, {"partition", Text("partition")});
+    table.addColumns({quantityColumn({"worker", Text("first worker")}), quantityColumn({"vertices", Text("vertices")}),
+                      quantityColumn({"edges", Text("out-edges")}), quantityColumn({"messagesRead", Text("messages read")}),
+                      quantityColumn({"messagesSent", Text("messages sent")}),
+                      quantityColumn({"work", Text("work", "pregel")}, Dimension::time)});
     std::vector<PartitionLoad> sums(plan.partitions());
     for (std::uint32_t number = 0, done = pregelSuperstepsDone(totals); number < done; ++number)
         for (const PartitionLoad& load : plan.profile.supersteps[number].loads) {
@@ -95,9 +90,8 @@ SystemTable pregelPartitionTable(const PregelPlan& plan, const SystemTotals& tot
         }
     for (std::uint32_t partition = 0; partition < sums.size(); ++partition) {
         const PartitionSize& size = plan.profile.sizes[partition];
-        table.rows.push_back(std::to_string(partition));
-        table.cells.insert(table.cells.end(), {static_cast<double>(partition % plan.workers()), size.vertices, size.arcs,
-                                               sums[partition].read, sums[partition].sent, plan.secondsOf(sums[partition])});
+        table.addNamed(std::to_string(partition), {static_cast<double>(partition % plan.workers()), size.vertices, size.arcs,
+                                                   sums[partition].read, sums[partition].sent, plan.secondsOf(sums[partition])});
     }
     return table;
 }
@@ -108,18 +102,17 @@ bool idsFitPregelCells(const VertexGraph& graph) {
     return !graph.numbers.empty() && graph.numbers.front() > -kLimit && graph.numbers.back() < kLimit;
 }
 
-SystemTable pregelVertexTable(const PregelPlan& plan) {
+ReportTable pregelVertexTable(const PregelPlan& plan) {
     const VertexGraph& graph = *plan.job->graph;
-    SystemTable table{{"vertices", Text("Vertices")}, {"vertex", Text("vertex")}};
+    ReportTable table = namedTable({"vertices", Text("Vertices")}, {"vertex", Text("vertex")});
     const bool byRow = hasLabels(plan.job->algorithm) && !idsFitPregelCells(graph);
-    table.columns = {{{"value", byRow ? Text("row of its label") : Text("value", "pregel")}}, {{"partition", Text("partition")}}};
-    table.rows.reserve(graph.size());
-    table.cells.reserve(std::size_t{2} * graph.size());
+    table.addColumns({quantityColumn({"value", byRow ? Text("row of its label") : Text("value", "pregel")}),
+                      quantityColumn({"partition", Text("partition")})});
+    table.reserveNamed(graph.size());
     for (std::uint32_t vertex = 0; vertex < graph.size(); ++vertex) {
-        table.rows.push_back(graph.id(vertex));
         const double value = plan.profile.values[vertex];
-        table.cells.push_back(byRow ? value + 1 : shownVertexValue(*plan.job, value));
-        table.cells.push_back(plan.profile.partitionOf[vertex]);
+        table.addNamed(graph.id(vertex), {byRow ? value + 1 : shownVertexValue(*plan.job, value),
+                                          static_cast<double>(plan.profile.partitionOf[vertex])});
     }
     return table;
 }
@@ -151,8 +144,8 @@ std::vector<Figure> pregelFigures(const PregelPlan& plan, const SystemTotals& to
     return all;
 }
 
-std::vector<SystemTable> pregelTables(const PregelPlan& plan, const SystemTotals& totals) {
-    std::vector<SystemTable> all;
+std::vector<ReportTable> pregelTables(const PregelPlan& plan, const SystemTotals& totals) {
+    std::vector<ReportTable> all;
     all.push_back(pregelSuperstepTable(plan, totals));
     all.push_back(pregelPartitionTable(plan, totals));
     if (hasPregelAnswer(plan, totals)) all.push_back(pregelVertexTable(plan));

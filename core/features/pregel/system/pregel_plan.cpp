@@ -8,6 +8,7 @@
 #include "core/features/pregel/model/vertex_job.h"
 #include "core/features/pregel/system/pregel_messages.h"
 #include "core/features/pregel/system/pregel_placement.h"
+#include "core/io/report/report.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/workloads/system_job.h"
 
@@ -106,7 +107,7 @@ Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
 
 std::vector<Figure> PregelPlan::figures(const SystemTotals& totals) const { return pregelFigures(*this, totals); }
 
-std::vector<SystemTable> PregelPlan::tables(const SystemTotals& totals) const { return pregelTables(*this, totals); }
+std::vector<ReportTable> PregelPlan::tables(const SystemTotals& totals) const { return pregelTables(*this, totals); }
 
 std::vector<ExpectedFigure> PregelPlan::laws() const { return pregelLaws(*this); }
 

@@ -21,7 +21,7 @@ struct PregelBalance {
 class PregelPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
 
@@ -50,7 +50,7 @@ public:
 
 // These implement the functions of SystemPlan. The plan must outlive the objects that they make.
 std::vector<Figure> pregelFigures(const PregelPlan& plan, const SystemTotals& totals);
-std::vector<SystemTable> pregelTables(const PregelPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> pregelTables(const PregelPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> pregelLaws(const PregelPlan& plan);
 std::unique_ptr<RuleFold> makePregelRules(const PregelPlan& plan);
 

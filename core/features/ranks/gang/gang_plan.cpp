@@ -9,35 +9,38 @@
 #include "core/features/ranks/gang/gang_tally.h"
 #include "core/features/ranks/gang/goodput.h"
 #include "core/model/graph/graph_builder.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
 namespace {
 
-SystemTable gangLedgerTable(const GangLedger& ledger) {
-    SystemTable table{{"goodput", Text("Time taken")}, {"part", Text("part", "gang")}};
-    table.columns = {{{"time", Text("time")}, Dimension::time}, {{"share", Text("share")}, Dimension::number, kShareUnit}};
-    table.rows = {"useful", "repeated", "saving", "restarting", "waiting"};
-    table.rowTitles = {Text("useful work"), Text("work done again"), Text("checkpoints", "training"), Text("restarts"),
-                       Text("waiting for a server")};
+ReportTable gangLedgerTable(const GangLedger& ledger) {
+    ReportTable table = namedTable({"goodput", Text("Time taken")}, {"part", Text("part", "gang")});
+    table.addColumns({quantityColumn({"time", Text("time")}, Dimension::time), shareColumn({"share", Text("share")})});
     table.isTrivial = ledger.repeated == 0 && ledger.saving == 0 && ledger.restarting == 0 && ledger.waiting == 0;
-    for (const double part : {ledger.useful, ledger.repeated, ledger.saving, ledger.restarting, ledger.waiting})
-        table.cells.insert(table.cells.end(), {part, ledger.taken() > 0 ? part / ledger.taken() : 0});
+    const auto add = [&](const char* name, Text title, double part) {
+        table.addNamed(name, {part, ledger.taken() > 0 ? part / ledger.taken() : 0}, title);
+    };
+    add("useful", Text("useful work"), ledger.useful);
+    add("repeated", Text("work done again"), ledger.repeated);
+    add("saving", Text("checkpoints", "training"), ledger.saving);
+    add("restarting", Text("restarts"), ledger.restarting);
+    add("waiting", Text("waiting for a server"), ledger.waiting);
     return table;
 }
 
-SystemTable gangStopTable(const std::vector<GangStop>& stops, const Platform& platform) {
-    SystemTable table{{"stops", Text("Interruptions")}, {"node", Text("node")}};
-    table.columns = {{{"at", Text("at", "gang")}, Dimension::time},
-                     {{"step", Text("in step")}},
-                     {{"backTo", Text("back to")}},
-                     {{"repeated", Text("work lost")}, Dimension::time},
-                     {{"waiting", Text("waiting")}, Dimension::time},
-                     {{"restarting", Text("restarting")}, Dimension::time}};
+ReportTable gangStopTable(const std::vector<GangStop>& stops, const Platform& platform) {
+    ReportTable table = namedTable({"stops", Text("Interruptions")}, {"node", Text("node")});
+    table.addColumns({quantityColumn({"at", Text("at", "gang")}, Dimension::time), quantityColumn({"step", Text("in step")}),
+                      quantityColumn({"backTo", Text("back to")}),
+                      quantityColumn({"repeated", Text("work lost")}, Dimension::time),
+                      quantityColumn({"waiting", Text("waiting")}, Dimension::time),
+                      quantityColumn({"restarting", Text("restarting")}, Dimension::time)});
     for (const GangStop& stop : stops) {
-        table.rows.push_back(stop.node.index() < platform.nodeCount() ? platform.node(stop.node).name : "-");
-        table.cells.insert(table.cells.end(), {stop.at.seconds(), stop.reached, stop.saved, stop.cost.repeated, stop.cost.waiting,
-                                               stop.cost.restarting});
+        table.addNamed(
+            stop.node.index() < platform.nodeCount() ? platform.node(stop.node).name : "-",
+            {stop.at.seconds(), stop.reached, stop.saved, stop.cost.repeated, stop.cost.waiting, stop.cost.restarting});
     }
     return table;
 }
@@ -123,9 +126,9 @@ std::vector<Figure> GangPlan::figures(const SystemTotals& totals) const {
     return figures;
 }
 
-std::vector<SystemTable> GangPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> GangPlan::tables(const SystemTotals& totals) const {
     const GangTotals run = gangTotals(totals);
-    std::vector<SystemTable> tables{gangLedgerTable(run.ledger)};
+    std::vector<ReportTable> tables{gangLedgerTable(run.ledger)};
     if (!run.stops.empty()) tables.push_back(gangStopTable(run.stops, *platform));
     return tables;
 }

@@ -25,7 +25,7 @@ public:
     // An override adds its own to these: goodput, stops, the time taken in its five parts, steps, stepSeconds; the tables
     // `goodput` and `stops`; a GangRules; a GangTally.
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
     void amend(SystemTotals& totals) const override;

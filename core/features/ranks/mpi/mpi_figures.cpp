@@ -7,6 +7,7 @@
 #include "core/base/stable_sort.h"
 #include "core/features/ranks/mpi/mpi_plan.h"
 #include "core/features/ranks/mpi/mpi_tally.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -96,65 +97,59 @@ void addMpiCollectiveFigures(const MpiTotals& totals, std::vector<Figure>& figur
                                    {"busBandwidth", bus, "B/s"}});
 }
 
-SystemTable mpiRankTable(const MpiPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"ranks", Text("Ranks")}, {"rank", Text("rank", "mpi")}};
+ReportTable mpiRankTable(const MpiPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"ranks", Text("Ranks")}, {"rank", Text("rank", "mpi")});
     table.joinsEqualRows = true;
-    table.columns = {{{"computing", Text("computing")}, Dimension::time},
-                     {{"exposed", Text("exposed")}, Dimension::time},
-                     {{"hidden", Text("hidden")}, Dimension::time},
-                     {{"lateSender", Text("late sender")}, Dimension::time},
-                     {{"lateReceiver", Text("late receiver")}, Dimension::time},
-                     {{"waiting", Text("waiting for all")}, Dimension::time},
-                     {{"blamed", Text("waited for")}, Dimension::time},
-                     {{"messages", Text("messages")}},
-                     {{"sent", Text("sent")}, Dimension::bytes}};
+    table.addColumns({quantityColumn({"computing", Text("computing")}, Dimension::time),
+                      quantityColumn({"exposed", Text("exposed")}, Dimension::time),
+                      quantityColumn({"hidden", Text("hidden")}, Dimension::time),
+                      quantityColumn({"lateSender", Text("late sender")}, Dimension::time),
+                      quantityColumn({"lateReceiver", Text("late receiver")}, Dimension::time),
+                      quantityColumn({"waiting", Text("waiting for all")}, Dimension::time),
+                      quantityColumn({"blamed", Text("waited for")}, Dimension::time),
+                      quantityColumn({"messages", Text("messages")}), quantityColumn({"sent", Text("sent")}, Dimension::bytes)});
     const MpiTotals& own = mpiTotalsOf(totals);
     const std::vector<double> blame = mpiBlameOf(own);
     for (std::uint32_t r = 0; r < plan.ranks(); ++r) {
         const MpiRankTimes times = mpiRankTimesOf(totals.rankSeconds[r]);
         const MpiTotals::Rank& rank = own.ranks[r];
-        table.rows.push_back(std::to_string(r));
-        table.cells.insert(table.cells.end(), {times.computing, times.exposed, rank.hidden, times.lateSender, times.lateReceiver,
-                                               times.waiting, blame[r], std::round(rank.messages), rank.sentBytes});
+        table.addNamed(std::to_string(r), {times.computing, times.exposed, rank.hidden, times.lateSender, times.lateReceiver,
+                                           times.waiting, blame[r], std::round(rank.messages), rank.sentBytes});
     }
     return table;
 }
 
 // Lists the longest waits first.
-SystemTable mpiLateTable(const MpiTotals& totals) {
-    SystemTable table{{"late", Text("Who kept whom waiting")}, {"late", Text("late rank")}};
-    table.columns = {{{"waiter", Text("kept waiting")}},
-                     {{"seconds", Text("for")}, Dimension::time},
-                     {{"asSender", Text("as sender")}, Dimension::time},
-                     {{"asReceiver", Text("as receiver")}, Dimension::time},
-                     {{"asLast", Text("as last of all")}, Dimension::time}};
+ReportTable mpiLateTable(const MpiTotals& totals) {
+    ReportTable table = namedTable({"late", Text("Who kept whom waiting")}, {"late", Text("late rank")});
+    table.addColumns({quantityColumn({"waiter", Text("kept waiting")}), quantityColumn({"seconds", Text("for")}, Dimension::time),
+                      quantityColumn({"asSender", Text("as sender")}, Dimension::time),
+                      quantityColumn({"asReceiver", Text("as receiver")}, Dimension::time),
+                      quantityColumn({"asLast", Text("as last of all")}, Dimension::time)});
     std::vector<std::pair<std::pair<std::uint32_t, std::uint32_t>, MpiTotals::Waits>> rows(totals.waits.begin(),
                                                                                            totals.waits.end());
     stableSort(rows, [](const auto& a, const auto& b) { return a.second.sum() > b.second.sum(); });
     for (const auto& [ranks, waits] : rows) {
-        table.rows.push_back(std::to_string(ranks.first));
-        table.cells.insert(table.cells.end(), {static_cast<double>(ranks.second), waits.sum(), waits.lateSender,
-                                               waits.lateReceiver, waits.lateForAll});
+        table.addNamed(std::to_string(ranks.first),
+                       {static_cast<double>(ranks.second), waits.sum(), waits.lateSender, waits.lateReceiver, waits.lateForAll});
     }
     return table;
 }
 
-SystemTable mpiCollectiveTable(const MpiTotals& totals) {
-    SystemTable table{{"collectives", Text("Collectives")}, {"collective", Text("collective")}};
-    table.columns = {{{"ranks", Text("ranks")}},
-                     {{"bytes", Text("size")}, Dimension::bytes},
-                     {{"count", Text("made")}},
-                     {{"simulated", Text("simulated")}, Dimension::time},
-                     {{"formula", Text("formula")}, Dimension::time},
-                     {{"busBandwidth", Text("bus bandwidth")}, Dimension::bandwidth}};
+ReportTable mpiCollectiveTable(const MpiTotals& totals) {
+    ReportTable table = namedTable({"collectives", Text("Collectives")}, {"collective", Text("collective")});
+    table.addColumns({quantityColumn({"ranks", Text("ranks")}), quantityColumn({"bytes", Text("size")}, Dimension::bytes),
+                      quantityColumn({"count", Text("made")}), quantityColumn({"simulated", Text("simulated")}, Dimension::time),
+                      quantityColumn({"formula", Text("formula")}, Dimension::time),
+                      quantityColumn({"busBandwidth", Text("bus bandwidth")}, Dimension::bandwidth)});
     for (const auto& [key, row] : totals.collectives) {
         const auto [kind, algorithm, bytes, ranks] = key;
         const auto& what = collectiveNamesOf(namedByAmount<CollectiveKind>(kind));
         const auto& how = collectiveNamesOf(namedByAmount<CollectiveAlgorithm>(algorithm));
-        table.rows.push_back(std::string(what.name) + ", " + how.name);
-        table.rowTitles.push_back(Message("%1, %2", {what.title, how.title}));
-        table.cells.insert(table.cells.end(), {ranks, bytes, std::round(row.count), row.seconds / row.count,
-                                               row.formulaSeconds / row.count, mpiBusBandwidthOf(key, row.seconds / row.count)});
+        table.addNamed(std::string(what.name) + ", " + how.name,
+                       {ranks, bytes, std::round(row.count), row.seconds / row.count, row.formulaSeconds / row.count,
+                        mpiBusBandwidthOf(key, row.seconds / row.count)},
+                       Message("%1, %2", {what.title, how.title}));
     }
     return table;
 }
@@ -179,10 +174,10 @@ std::vector<Figure> mpiFigures(const MpiPlan& plan, const SystemTotals& totals) 
     return all;
 }
 
-std::vector<SystemTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals) {
     const MpiTotals& own = mpiTotalsOf(totals);
-    std::vector<SystemTable> all{mpiCollectiveTable(own), mpiRankTable(plan, totals), mpiLateTable(own)};
-    for (SystemTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
+    std::vector<ReportTable> all{mpiCollectiveTable(own), mpiRankTable(plan, totals), mpiLateTable(own)};
+    for (ReportTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
     return all;
 }
 

@@ -11,6 +11,7 @@
 #include "core/features/ranks/mpi/mpi_messages.h"
 #include "core/features/ranks/mpi/mpi_tally.h"
 #include "core/io/archive/run_schema.h"
+#include "core/io/report/report.h"
 #include "core/systems/stated_times.h"
 #include "core/workloads/system_job.h"
 
@@ -152,7 +153,7 @@ std::shared_ptr<RecordSink> MpiPlan::tally() const { return std::make_shared<Mpi
 
 std::vector<Figure> MpiPlan::figures(const SystemTotals& totals) const { return mpiFigures(*this, totals); }
 
-std::vector<SystemTable> MpiPlan::tables(const SystemTotals& totals) const { return mpiTables(*this, totals); }
+std::vector<ReportTable> MpiPlan::tables(const SystemTotals& totals) const { return mpiTables(*this, totals); }
 
 std::vector<ExpectedFigure> MpiPlan::laws() const {
     std::call_once(lawsMade_, [this] { laws_ = mpiLaws(*this); });

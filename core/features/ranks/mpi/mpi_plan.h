@@ -20,7 +20,7 @@ inline constexpr double kMaxMpiOperations = 2e8;
 class MpiPlan final : public GangPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
@@ -46,7 +46,7 @@ private:
 
 // These implement the functions of SystemPlan. The plan must outlive the objects that they make.
 std::vector<Figure> mpiFigures(const MpiPlan& plan, const SystemTotals& totals);
-std::vector<SystemTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> mpiLaws(const MpiPlan& plan);
 std::unique_ptr<RuleFold> makeMpiRules(const MpiPlan& plan);
 

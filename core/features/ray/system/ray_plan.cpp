@@ -15,6 +15,7 @@
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_measures.h"
 #include "core/systems/system_figures.h"
+#include "core/systems/system_text.h"
 #include "core/workloads/system_job.h"
 
 namespace loom {
@@ -254,15 +255,17 @@ std::vector<Figure> RayPlan::figures(const SystemTotals& totals) const {
             {"getsPerSecond", job->calls.size() == 1 && job->groups.empty() ? rate(script.gets) : 0, "1/s"}};
 }
 
-std::vector<SystemTable> RayPlan::tables(const SystemTotals& totals) const {
-    SystemTable table{{"nodes", Text("Nodes")}, {"node", Text("node")}};
-    table.columns = {{{"tasks", Text("tasks")}},
-                     {{.name = "peakCpus", .title = Text("peak CPUs"), .released = "most CPUs"}},
-                     {{.name = "peakWorkers", .title = Text("peak workers"), .released = "most workers"}},
-                     {{"objectStore", Text("object store")}, Dimension::bytes},
-                     {{.name = "peakObjectStore", .title = Text("peak stored"), .released = "most in it"}, Dimension::bytes},
-                     {{.name = "peakSpilled", .title = Text("peak spilled"), .released = "most only on disk"}, Dimension::bytes},
-                     {{.name = "peakMemory", .title = Text("peak memory"), .released = "most memory"}, Dimension::bytes}};
+std::vector<ReportTable> RayPlan::tables(const SystemTotals& totals) const {
+    ReportTable table = namedTable({"nodes", Text("Nodes")}, {"node", Text("node")});
+    table.addColumns(
+        {quantityColumn({"tasks", Text("tasks")}),
+         quantityColumn({.name = "peakCpus", .title = Text("peak CPUs"), .released = "most CPUs"}),
+         quantityColumn({.name = "peakWorkers", .title = Text("peak workers"), .released = "most workers"}),
+         quantityColumn({"objectStore", Text("object store")}, Dimension::bytes),
+         quantityColumn({.name = "peakObjectStore", .title = Text("peak stored"), .released = "most in it"}, Dimension::bytes),
+         quantityColumn({.name = "peakSpilled", .title = Text("peak spilled"), .released = "most only on disk"},
+                        Dimension::bytes),
+         quantityColumn({.name = "peakMemory", .title = Text("peak memory"), .released = "most memory"}, Dimension::bytes)});
     for (const NodeId node : workers) {
         const NodeTotals& of = totals.nodes[node.index()];
         const auto peak = [&](RayGauge gauge) { return of.peaks[static_cast<std::size_t>(gauge)]; };
@@ -270,9 +273,8 @@ std::vector<SystemTable> RayPlan::tables(const SystemTotals& totals) const {
         for (const auto& [kind, commits] : of.commits) tasks += static_cast<double>(commits);
         const double size =
             std::isinf(storeBytes[node.index()]) ? std::numeric_limits<double>::quiet_NaN() : storeBytes[node.index()];
-        table.rows.push_back(platform->node(node).name);
-        table.cells.insert(table.cells.end(), {tasks, peak(RayGauge::cpus), peak(RayGauge::workers), size, peak(RayGauge::store),
-                                               peak(RayGauge::spilled), peak(RayGauge::memory)});
+        table.addNamed(platform->node(node).name, {tasks, peak(RayGauge::cpus), peak(RayGauge::workers), size,
+                                                   peak(RayGauge::store), peak(RayGauge::spilled), peak(RayGauge::memory)});
     }
     return {table};
 }

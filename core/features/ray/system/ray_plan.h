@@ -20,7 +20,7 @@ RayUse rayUseOf(const RemoteResources& resources);
 class RayPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
 

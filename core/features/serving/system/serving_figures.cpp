@@ -4,6 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -86,18 +87,16 @@ double ratioOrZero(double part, double whole) { return whole > 0 ? part / whole 
 // From the first arrival to the last answer.
 double servingDuration(const ServingHistory& history) { return history.end - history.requests.front().arrival; }
 
-SystemTable servingLatencyTable(const ServingPlan& plan, const ServingHistory& history) {
-    SystemTable table{{"latencies", Text("Latencies")}, {"latency", Text("latency")}};
-    table.columns = {{{"mean", Text("mean")}, kAsTime},
-                     {{"p50", Text("median")}, kAsTime},
-                     {{"p95", Text("95th percentile")}, kAsTime},
-                     {{"p99", Text("99th percentile")}, kAsTime},
-                     {{"max", Text("longest")}, kAsTime}};
+ReportTable servingLatencyTable(const ServingPlan& plan, const ServingHistory& history) {
+    ReportTable table = namedTable({"latencies", Text("Latencies")}, {"latency", Text("latency")});
+    table.addColumns({quantityColumn({"mean", Text("mean")}, kAsTime), quantityColumn({"p50", Text("median")}, kAsTime),
+                      quantityColumn({"p95", Text("95th percentile")}, kAsTime),
+                      quantityColumn({"p99", Text("99th percentile")}, kAsTime),
+                      quantityColumn({"max", Text("longest")}, kAsTime)});
     for (const auto& [kind, statistics] : latenciesOfRun(plan, history)) {
         const MetricText& text = kLatencyKindTexts[static_cast<std::size_t>(kind)];
-        table.rows.emplace_back(text.name);
-        table.rowTitles.emplace_back(text.title);
-        table.cells.insert(table.cells.end(), statistics.begin(), statistics.end());
+        table.addNamed(text.name, {}, text.title);
+        for (const double statistic : statistics) table.extendRow({statistic});
     }
     return table;
 }
@@ -108,11 +107,10 @@ RequestLife lifeAsRecorded(const RecordedLatency& recorded) {
             .end = recorded.endToEnd > 0 ? recorded.endToEnd : HUGE_VAL};
 }
 
-SystemTable servingRecordedTable(const ServingJob& job, const ServingHistory& history) {
-    SystemTable table{{"recorded", Text("Recorded and simulated")}, {"metric", Text("metric")}};
-    table.columns = {{{"recorded", Text("recorded")}, kAsTime},
-                     {{"simulated", Text("simulated")}, kAsTime},
-                     {{"error", Text("off by")}, kAsNumber, kShareUnit}};
+ReportTable servingRecordedTable(const ServingJob& job, const ServingHistory& history) {
+    ReportTable table = namedTable({"recorded", Text("Recorded and simulated")}, {"metric", Text("metric")});
+    table.addColumns({quantityColumn({"recorded", Text("recorded")}, kAsTime),
+                      quantityColumn({"simulated", Text("simulated")}, kAsTime), shareColumn({"error", Text("off by")})});
     std::vector<RequestLife> lives(job.recorded.size());
     std::ranges::transform(job.recorded, lives.begin(), lifeAsRecorded);
     for (const LatencyKind kind : {LatencyKind::ttft, LatencyKind::tpot, LatencyKind::endToEnd}) {
@@ -120,21 +118,18 @@ SystemTable servingRecordedTable(const ServingJob& job, const ServingHistory& hi
                                 simulated = statisticsOfRequests(kind, job, history.requests);
         for (std::size_t s = 0; s + 1 < kLatencyStatistics; ++s) {
             if (!(real[s] > 0)) continue;
-            table.rows.emplace_back(latencyMetricText(kind, s).name);
-            table.rowTitles.emplace_back(latencyMetricText(kind, s).title);
-            table.cells.insert(table.cells.end(), {real[s], simulated[s], simulated[s] / real[s] - 1});
+            table.addNamed(latencyMetricText(kind, s).name, {real[s], simulated[s], simulated[s] / real[s] - 1},
+                           latencyMetricText(kind, s).title);
         }
     }
     return table;
 }
 
-SystemTable servingReplicaTable(const ServingPlan& plan, const ServingHistory& history) {
-    SystemTable table{{"replicas", Text("Replicas")}, {"replica", Text("replica")}};
-    table.columns = {{{"role", Text("role")}, kAsNumber, {}, {Text("whole requests"), Text("prefill"), Text("decode")}},
-                     {{"admissions", Text("requests admitted")}},
-                     {{"steps", Text("steps")}},
-                     {{"meanBatch", Text("mean batch")}},
-                     {{"busyShare", Text("busy")}, kAsNumber, kShareUnit}};
+ReportTable servingReplicaTable(const ServingPlan& plan, const ServingHistory& history) {
+    ReportTable table = namedTable({"replicas", Text("Replicas")}, {"replica", Text("replica")});
+    table.addColumns({choiceColumn({"role", Text("role")}, {Text("whole requests"), Text("prefill"), Text("decode")}),
+                      quantityColumn({"admissions", Text("requests admitted")}), quantityColumn({"steps", Text("steps")}),
+                      quantityColumn({"meanBatch", Text("mean batch")}), shareColumn({"busyShare", Text("busy")})});
     std::vector<double> admissions(history.steps.size());
     for (const RequestSpan& span : history.spans)
         if (span.phase == RequestPhase::prefill) ++admissions[span.replica];
@@ -142,36 +137,34 @@ SystemTable servingReplicaTable(const ServingPlan& plan, const ServingHistory& h
         StepTotals totals;
         totals.add(history.steps[r]);
         const double role = plan.onlyPrefills(r) ? 1 : plan.onlyPrefills(0) ? 2 : 0;
-        table.rows.push_back(std::to_string(r));
-        table.cells.insert(table.cells.end(), {role, admissions[r], totals.steps, ratioOrZero(totals.batches, totals.steps),
-                                               ratioOrZero(totals.seconds, servingDuration(history))});
+        table.addNamed(std::to_string(r), {role, admissions[r], totals.steps, ratioOrZero(totals.batches, totals.steps),
+                                           ratioOrZero(totals.seconds, servingDuration(history))});
     }
-    table.isTrivial = table.rows.size() == 1;
+    table.isTrivial = table.size() == 1;
     table.joinsEqualRows = true;
     return table;
 }
 
-SystemTable servingRequestTable(const ServingPlan& plan, const ServingHistory& history) {
+ReportTable servingRequestTable(const ServingPlan& plan, const ServingHistory& history) {
     constexpr LatencyKind kKinds[] = {LatencyKind::queue, LatencyKind::ttft, LatencyKind::tpot, LatencyKind::endToEnd};
     const ServingJob& job = *plan.job;
-    SystemTable table{{"requests", Text("Requests")}, {"request", Text("request")}};
-    table.columns = {{{"arrival", Text("arrival")}, kAsTime},
-                     {{"promptTokens", Text("prompt tokens")}},
-                     {{"outputTokens", Text("output tokens")}},
-                     {{"replica", Text("replica")}},
-                     {{"cachedTokens", Text("cached tokens")}},
-                     {{"preemptions", Text("preemptions")}},
-                     {{"retries", Text("retries")}}};
-    for (const LatencyKind kind : kKinds) table.columns.push_back({kLatencyKindTexts[static_cast<std::size_t>(kind)], kAsTime});
+    ReportTable table = namedTable({"requests", Text("Requests")}, {"request", Text("request")});
+    table.addColumns({quantityColumn({"arrival", Text("arrival")}, kAsTime),
+                      quantityColumn({"promptTokens", Text("prompt tokens")}),
+                      quantityColumn({"outputTokens", Text("output tokens")}), quantityColumn({"replica", Text("replica")}),
+                      quantityColumn({"cachedTokens", Text("cached tokens")}),
+                      quantityColumn({"preemptions", Text("preemptions")}), quantityColumn({"retries", Text("retries")})});
+    for (const LatencyKind kind : kKinds)
+        table.columns.push_back(quantityColumn(kLatencyKindTexts[static_cast<std::size_t>(kind)], kAsTime));
     if (!job.recorded.empty()) {
-        table.columns.push_back({{"recordedTtft", Text("recorded TTFT")}, kAsTime});
-        table.columns.push_back({{"recordedLatency", Text("recorded latency")}, kAsTime});
+        table.columns.push_back(quantityColumn({"recordedTtft", Text("recorded TTFT")}, kAsTime));
+        table.columns.push_back(quantityColumn({"recordedLatency", Text("recorded latency")}, kAsTime));
     }
-    const auto add = [&](double cell) { table.cells.push_back(std::isfinite(cell) ? cell : kNoLatency); };
+    const auto add = [&](double cell) { table.extendRow({std::isfinite(cell) ? cell : kNoLatency}); };
     for (std::size_t i = 0; i < job.requests.size(); ++i) {
         const RequestLife& life = history.requests[i];
         const ServingRequest& request = job.requests[i];
-        table.rows.push_back(std::to_string(i));
+        table.addNamed(std::to_string(i));
         add(life.arrival);
         for (const std::uint32_t count :
              {request.promptTokens, request.outputTokens, life.replica, life.cachedTokens, life.preemptions, life.retries})
@@ -181,7 +174,7 @@ SystemTable servingRequestTable(const ServingPlan& plan, const ServingHistory& h
         add(lifeAsRecorded(job.recorded[i]).firstToken);
         add(lifeAsRecorded(job.recorded[i]).end);
     }
-    table.onRequest = true;
+    table.isFolded = true;
     return table;
 }
 
@@ -233,8 +226,8 @@ std::vector<Figure> servingFigures(const ServingPlan& plan, const ServingHistory
     return all;
 }
 
-std::vector<SystemTable> servingTables(const ServingPlan& plan, const ServingHistory& history) {
-    std::vector<SystemTable> tables{servingLatencyTable(plan, history)};
+std::vector<ReportTable> servingTables(const ServingPlan& plan, const ServingHistory& history) {
+    std::vector<ReportTable> tables{servingLatencyTable(plan, history)};
     if (!plan.job->recorded.empty()) tables.push_back(servingRecordedTable(*plan.job, history));
     tables.push_back(servingReplicaTable(plan, history));
     tables.push_back(servingRequestTable(plan, history));

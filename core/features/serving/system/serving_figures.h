@@ -7,7 +7,7 @@
 namespace loom {
 
 std::vector<Figure> servingFigures(const ServingPlan& plan, const ServingHistory& history);
-std::vector<SystemTable> servingTables(const ServingPlan& plan, const ServingHistory& history);
+std::vector<ReportTable> servingTables(const ServingPlan& plan, const ServingHistory& history);
 Message servingSummary(const ServingPlan& plan, std::span<const Figure> figures);
 
 }  // namespace loom

@@ -10,6 +10,7 @@
 #include "core/features/serving/system/serving_rules.h"
 #include "core/features/storage/storage.h"
 #include "core/io/archive/run_schema.h"
+#include "core/io/report/report.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/resolve/resolve_system.h"
@@ -179,7 +180,7 @@ std::vector<Figure> ServingPlan::figures(const SystemTotals& totals) const {
     return servingFigures(*this, static_cast<const ServingHistory&>(*totals.own));
 }
 
-std::vector<SystemTable> ServingPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> ServingPlan::tables(const SystemTotals& totals) const {
     return servingTables(*this, static_cast<const ServingHistory&>(*totals.own));
 }
 

@@ -6,6 +6,7 @@
 #include "core/features/spark/system/spark_messages.h"
 #include "core/features/spark/system/spark_plan.h"
 #include "core/systems/system_figures.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -28,35 +29,33 @@ std::vector<double> sparkJobSpans(const SparkPlan& plan, const SystemTotals& tot
     return spans;
 }
 
-SystemTable sparkReplayTable(const SparkPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"recordedJobs", Text("Jobs of the log, from their first task to their last")}, {"job", Text("job")}};
-    table.columns = {{{"recorded", Text("recorded")}, Dimension::time},
-                     {{"simulated", Text("simulated", "spark")}, Dimension::time},
-                     {{"error", Text("relative error")}}};
+ReportTable sparkReplayTable(const SparkPlan& plan, const SystemTotals& totals) {
+    ReportTable table =
+        namedTable({"recordedJobs", Text("Jobs of the log, from their first task to their last")}, {"job", Text("job")});
+    table.addColumns({quantityColumn({"recorded", Text("recorded")}, Dimension::time),
+                      quantityColumn({"simulated", Text("simulated", "spark")}, Dimension::time),
+                      quantityColumn({"error", Text("relative error")})});
     const std::vector<double> spans = sparkJobSpans(plan, totals);
     for (std::size_t job = 0; job < spans.size(); ++job) {
         const std::optional<RecordedAction>& log = plan.flow->actions[job].recorded;
         if (!log) continue;
         const double recorded = log->lastTask - log->firstTask;
-        table.rows.push_back(plan.jobs[job]);
-        table.cells.insert(table.cells.end(), {recorded, spans[job], recorded > 0 ? spans[job] / recorded - 1 : kSparkNoCell});
+        table.addNamed(plan.jobs[job], {recorded, spans[job], recorded > 0 ? spans[job] / recorded - 1 : kSparkNoCell});
     }
     return table;
 }
 
-SystemTable sparkStageTable(const SparkPlan& plan, const SystemTotals& totals) {
-    SystemTable table{{"stageAttempts", Text("Attempts of stages")}, {"stage", plan.system->words.stage}};
-    table.columns = {{{"partitions", Text("partitions", "spark")}},
-                     {{"tasks", Text("tasks")}},
-                     {{"submissions", Text("submitted")}},
-                     {{"redone", Text("tasks done again")}},
-                     {{"shuffleReadBlocked", Text("shuffle read blocked")}, Dimension::time}};
+ReportTable sparkStageTable(const SparkPlan& plan, const SystemTotals& totals) {
+    ReportTable table = namedTable({"stageAttempts", Text("Attempts of stages")}, {"stage", plan.system->words.stage});
+    table.addColumns({quantityColumn({"partitions", Text("partitions", "spark")}), quantityColumn({"tasks", Text("tasks")}),
+                      quantityColumn({"submissions", Text("submitted")}), quantityColumn({"redone", Text("tasks done again")}),
+                      quantityColumn({"shuffleReadBlocked", Text("shuffle read blocked")}, Dimension::time)});
     for (std::size_t s = 0; s < plan.stages.size(); ++s) {
         const StageTotals& stage = totals.stages[s];
-        table.rows.push_back(plan.flow->stages[s].name);
-        table.cells.insert(table.cells.end(), {static_cast<double>(plan.flow->stages[s].tasks),
-                                               static_cast<double>(plan.stages[s].tasks), static_cast<double>(stage.submissions),
-                                               static_cast<double>(stage.redone), stage.seconds(AttemptPhase::fetching)});
+        table.addNamed(
+            plan.flow->stages[s].name,
+            {static_cast<double>(plan.flow->stages[s].tasks), static_cast<double>(plan.stages[s].tasks),
+             static_cast<double>(stage.submissions), static_cast<double>(stage.redone), stage.seconds(AttemptPhase::fetching)});
     }
     return table;
 }
@@ -88,18 +87,17 @@ std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& tota
                                {"spilledBytes", totals.all.bytesOf(FlowPurpose::spill), "B"},
                                {"cacheMisses", misses, ""},
                                {"cacheHitRate", hits / std::max(1.0, hits + misses), ""}};
-    const SystemTable replay = sparkReplayTable(plan, totals);
-    if (replay.rows.empty()) return all;
+    const ReportTable replay = sparkReplayTable(plan, totals);
+    if (replay.size() == 0) return all;
     double largest = 0;
-    for (std::size_t row = 1; row <= replay.rows.size(); ++row)
-        largest = std::fmax(largest, std::abs(replay.cells[row * replay.columns.size() - 1]));
+    for (std::size_t row = 0; row < replay.size(); ++row) largest = std::fmax(largest, std::abs(replay.number(row, "error")));
     all.push_back({"largestJobError", largest, ""});
     return all;
 }
 
-std::vector<SystemTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals) {
-    std::vector<SystemTable> all{sparkStageTable(plan, totals), sparkReplayTable(plan, totals)};
-    if (all.back().rows.empty()) all.pop_back();
+std::vector<ReportTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals) {
+    std::vector<ReportTable> all{sparkStageTable(plan, totals), sparkReplayTable(plan, totals)};
+    if (all.back().size() == 0) all.pop_back();
     return all;
 }
 

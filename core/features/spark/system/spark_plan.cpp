@@ -14,6 +14,7 @@
 #include "core/features/spark/system/spark_messages.h"
 #include "core/features/spark/system/spark_what_if.h"
 #include "core/import/importer.h"
+#include "core/io/report/report.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/workloads/system_job.h"
 
@@ -264,7 +265,7 @@ std::uint64_t SparkPlan::slots() const {
 
 std::vector<Figure> SparkPlan::figures(const SystemTotals& totals) const { return sparkFigures(*this, totals); }
 
-std::vector<SystemTable> SparkPlan::tables(const SystemTotals& totals) const { return sparkTables(*this, totals); }
+std::vector<ReportTable> SparkPlan::tables(const SystemTotals& totals) const { return sparkTables(*this, totals); }
 
 std::vector<ExpectedFigure> SparkPlan::laws() const { return sparkLaws(*this); }
 

@@ -42,7 +42,7 @@ struct SparkNeeds {
 class SparkPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
 
@@ -79,7 +79,7 @@ public:
 
 // These implement the functions of SystemPlan. The plan must outlive the objects that they make.
 std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& totals);
-std::vector<SystemTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> sparkLaws(const SparkPlan& plan);
 std::unique_ptr<RuleFold> makeSparkRules(const SparkPlan& plan);
 

@@ -12,6 +12,7 @@
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/synchronous_law.h"
 #include "core/laws/training.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -137,75 +138,70 @@ void addLearningFigures(const Learning& learning, const DataParallelTally& tally
         all.insert(all.end(), {{"timeToTarget", tally.target->time, "s"}, {"updatesToTarget", tally.target->updates, ""}});
 }
 
-SystemTable lossTable(const DataParallelTally& tally) {
-    SystemTable table{{"loss", Text("Loss")}, {"assessment", Text("assessment")}};
-    table.columns = {{{"time", Text("time")}, Dimension::time}, {{"update", Text("update")}}, {{"loss", Text("loss")}}};
+ReportTable lossTable(const DataParallelTally& tally) {
+    ReportTable table = namedTable({"loss", Text("Loss")}, {"assessment", Text("assessment")});
+    table.addColumns({quantityColumn({"time", Text("time")}, Dimension::time), quantityColumn({"update", Text("update")}),
+                      quantityColumn({"loss", Text("loss")})});
     const bool classifies = tally.losses.front().accuracy >= 0;
-    if (classifies) table.columns.push_back({{"accuracy", Text("accuracy", "data-parallel")}});
+    if (classifies) table.columns.push_back(quantityColumn({"accuracy", Text("accuracy", "data-parallel")}));
     for (const DataParallelTally::LossPoint& point : tally.losses) {
-        table.rows.push_back(std::to_string(table.rows.size()));
-        table.cells.insert(table.cells.end(), {point.time, point.updates, point.loss});
-        if (classifies) table.cells.push_back(point.accuracy);
+        table.addNamed(std::to_string(table.size()), {point.time, point.updates, point.loss});
+        if (classifies) table.extendRow({point.accuracy});
     }
     return table;
 }
 
-SystemTable stalenessTable(const DataParallelTally& tally) {
-    SystemTable table{{"staleness", Text("Staleness")}, {"staleness", Text("staleness")}};
-    table.columns = {{{"gradients", Text("gradients")}}};
+ReportTable stalenessTable(const DataParallelTally& tally) {
+    ReportTable table = namedTable({"staleness", Text("Staleness")}, {"staleness", Text("staleness")});
+    table.addColumns({quantityColumn({"gradients", Text("gradients")})});
     for (const auto& [staleness, gradients] : tally.staleness) {
-        table.rows.push_back(formatNumber(staleness, 15));
-        table.cells.push_back(gradients);
+        table.addNamed(formatNumber(staleness, 15), {gradients});
     }
     return table;
 }
 
-SystemTable bucketTable(const DataParallelPlan& plan, const DataParallelTally& tally) {
-    SystemTable table{{"buckets", Text("Buckets of the first step")}, {"collective", Text("collective")}};
-    table.columns = {{{"bytes", Text("bytes", "data-parallel")}, Dimension::bytes},
-                     {{"ready", Text("ready at")}, Dimension::time},
-                     {{"simulated", Text("simulated")}, Dimension::time},
-                     {{"formula", Text("formula")}, Dimension::time}};
+ReportTable bucketTable(const DataParallelPlan& plan, const DataParallelTally& tally) {
+    ReportTable table = namedTable({"buckets", Text("Buckets of the first step")}, {"collective", Text("collective")});
+    table.addColumns({quantityColumn({"bytes", Text("bytes", "data-parallel")}, Dimension::bytes),
+                      quantityColumn({"ready", Text("ready at")}, Dimension::time),
+                      quantityColumn({"simulated", Text("simulated")}, Dimension::time),
+                      quantityColumn({"formula", Text("formula")}, Dimension::time)});
     const SynchronousLaw law(plan, *plan.platform);
     for (std::size_t index = 0; index < law.program().exchanges.size(); ++index) {
         const Collective& collective = law.program().exchanges[index].collective;
         const DataParallelTally::Exchange seen = index < tally.exchanges.size()
                                                      ? tally.exchanges[index]
                                                      : DataParallelTally::Exchange{0, kNoTrainingCell, kNoTrainingCell};
-        table.rows.push_back(std::to_string(index) + " " + collectiveNamesOf(collective.kind).name + " " +
-                             collectiveNamesOf(collective.algorithm).name);
-        table.rowTitles.push_back(Message(
-            "%1: %2, %3", {index, collectiveNamesOf(collective.kind).title, collectiveNamesOf(collective.algorithm).title}));
-        table.cells.insert(table.cells.end(), {collective.bytes, seen.ready, seen.seconds, law.programLaw().seconds(index)});
+        table.addNamed(std::to_string(index) + " " + collectiveNamesOf(collective.kind).name + " " +
+                           collectiveNamesOf(collective.algorithm).name,
+                       {collective.bytes, seen.ready, seen.seconds, law.programLaw().seconds(index)},
+                       Message("%1: %2, %3",
+                               {index, collectiveNamesOf(collective.kind).title, collectiveNamesOf(collective.algorithm).title}));
     }
     return table;
 }
 
-SystemTable dataWorkerTable(const DataParallelPlan& plan, const SystemTotals& totals, const DataParallelTally& tally) {
-    SystemTable table{{"ranks", Text("Workers")}, {"worker", Text("worker")}};
+ReportTable dataWorkerTable(const DataParallelPlan& plan, const SystemTotals& totals, const DataParallelTally& tally) {
+    ReportTable table = namedTable({"ranks", Text("Workers")}, {"worker", Text("worker")});
     table.joinsEqualRows = true;
-    table.columns = {{{"slowness", Text("times slower")}},
-                     {{"computing", Text("computing")}, Dimension::time},
-                     {{"exposed", Text("exposed communication")}, Dimension::time},
-                     {{"waiting", Text("waiting")}, Dimension::time},
-                     {{"waitedFor", Text("times waited for")}}};
+    table.addColumns(
+        {quantityColumn({"slowness", Text("times slower")}), quantityColumn({"computing", Text("computing")}, Dimension::time),
+         quantityColumn({"exposed", Text("exposed communication")}, Dimension::time),
+         quantityColumn({"waiting", Text("waiting")}, Dimension::time), quantityColumn({"waitedFor", Text("times waited for")})});
     const bool stale = !plan.settings.isSynchronous(), drops = plan.settings.backups() > 0;
-    if (stale) table.columns.push_back({{"gradients", Text("gradients")}});
-    if (stale) table.columns.push_back({{"staleness", Text("mean staleness")}});
-    if (drops) table.columns.push_back({{"dropped", Text("simulated steps given up")}});
+    if (stale) table.columns.push_back(quantityColumn({"gradients", Text("gradients")}));
+    if (stale) table.columns.push_back(quantityColumn({"staleness", Text("mean staleness")}));
+    if (drops) table.columns.push_back(quantityColumn({"dropped", Text("simulated steps given up")}));
     for (std::uint32_t rank = 0; rank < plan.workers(); ++rank) {
         const PhaseSeconds& seconds = totals.rankSeconds[rank];
         const DataParallelTally::Worker& worker = tally.workers[rank];
-        table.rows.emplace_back(plan.graph->name(TaskId(rank)));
-        table.cells.insert(table.cells.end(),
-                           {plan.slowness(rank, plan.platform->node(plan.rankNodes[rank])),
-                            secondsInPhases(seconds, {AttemptPhase::computing, AttemptPhase::forward, AttemptPhase::backward,
-                                                      AttemptPhase::updating}),
-                            exposedSecondsOf(seconds), secondsInPhases(seconds, {AttemptPhase::waiting}), worker.waitedFor});
-        if (stale)
-            table.cells.insert(table.cells.end(),
-                               {worker.applied, worker.applied > 0 ? worker.staleness / worker.applied : kNoTrainingCell});
-        if (drops) table.cells.push_back(worker.dropped);
+        table.addNamed(std::string(plan.graph->name(TaskId(rank))),
+                       {plan.slowness(rank, plan.platform->node(plan.rankNodes[rank])),
+                        secondsInPhases(seconds, {AttemptPhase::computing, AttemptPhase::forward, AttemptPhase::backward,
+                                                  AttemptPhase::updating}),
+                        exposedSecondsOf(seconds), secondsInPhases(seconds, {AttemptPhase::waiting}), worker.waitedFor});
+        if (stale) table.extendRow({worker.applied, worker.applied > 0 ? worker.staleness / worker.applied : kNoTrainingCell});
+        if (drops) table.extendRow({worker.dropped});
     }
     return table;
 }
@@ -236,14 +232,14 @@ std::vector<Figure> dataParallelFigures(const DataParallelPlan& plan, const Syst
     return all;
 }
 
-std::vector<SystemTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals) {
     const DataParallelTally& seen = dataParallelTally(totals);
-    std::vector<SystemTable> all;
+    std::vector<ReportTable> all;
     if (!seen.losses.empty()) all.push_back(lossTable(seen));
     if (!seen.staleness.empty()) all.push_back(stalenessTable(seen));
     if (!plan.settings.servers) all.push_back(bucketTable(plan, seen));
     all.push_back(dataWorkerTable(plan, totals, seen));
-    for (SystemTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
+    for (ReportTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
     return all;
 }
 

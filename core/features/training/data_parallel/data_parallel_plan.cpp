@@ -14,6 +14,7 @@
 #include "core/features/training/learning/learner.h"
 #include "core/features/training/model/training_job.h"
 #include "core/features/training/model/transformer.h"
+#include "core/io/report/report.h"
 #include "core/laws/training.h"
 #include "core/workloads/system_job.h"
 
@@ -281,7 +282,7 @@ std::shared_ptr<RecordSink> DataParallelPlan::tally() const { return makeDataPar
 
 std::vector<Figure> DataParallelPlan::figures(const SystemTotals& totals) const { return dataParallelFigures(*this, totals); }
 
-std::vector<SystemTable> DataParallelPlan::tables(const SystemTotals& totals) const { return dataParallelTables(*this, totals); }
+std::vector<ReportTable> DataParallelPlan::tables(const SystemTotals& totals) const { return dataParallelTables(*this, totals); }
 
 System ddpSystem() {
     return {.entry = ddpEntry(),

@@ -15,7 +15,7 @@ namespace loom {
 class DataParallelPlan final : public GangPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
@@ -56,7 +56,7 @@ std::unique_ptr<RuleFold> makeDataParallelRules(const DataParallelPlan& plan);
 std::shared_ptr<RecordSink> makeDataParallelTally(const DataParallelPlan& plan);
 // `totals` must hold the tally that makeDataParallelTally() gave.
 std::vector<Figure> dataParallelFigures(const DataParallelPlan& plan, const SystemTotals& totals);
-std::vector<SystemTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals);
 
 System ddpSystem();
 System parameterServerSystem();

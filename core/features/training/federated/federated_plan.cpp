@@ -12,6 +12,7 @@
 #include "core/model/graph/graph_builder.h"
 #include "core/scenario/scenario.h"
 #include "core/systems/system_figures.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -185,39 +186,39 @@ std::vector<Figure> FederatedPlan::figures(const SystemTotals& totals) const {
     return all;
 }
 
-std::vector<SystemTable> FederatedPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> FederatedPlan::tables(const SystemTotals& totals) const {
     const auto& seen = static_cast<const FederatedTally&>(*totals.own);
-    const SystemTable::Column accuracy{{"accuracy", Text("accuracy", "data-parallel")}, kAsNumber, kShareUnit};
-    const SystemTable::Column time{{"time", Text("time")}, kAsTime};
+    const ReportColumn accuracy = shareColumn({"accuracy", Text("accuracy", "data-parallel")});
+    const ReportColumn time = quantityColumn({"time", Text("time")}, kAsTime);
 
-    SystemTable compared{{"baselines", Text("Beside pooled and local training")}, {"training", Text("training", "federated")}};
-    compared.columns = {accuracy, time, {{"traffic", Text("network traffic")}, kAsBytes}};
-    compared.rows = {"run", "pooled", "alone"};
-    compared.rowTitles = {Text("this run"), Text("pooled data (time by formula)"), Text("each site alone (time by formula)")};
-    compared.cells = {seen.curve.empty() ? kNoAccuracy : seen.curve.back().accuracy,
-                      totals.all.lastCommit.isNever() ? 0 : totals.all.lastCommit.seconds(), federatedTraffic(totals)};
-    compared.cells.insert(compared.cells.end(),
-                          {baselines().pooled, job.pooledSeconds, job.datasetBytes, baselines().meanAlone, job.aloneSeconds, 0});
+    ReportTable compared =
+        namedTable({"baselines", Text("Beside pooled and local training")}, {"training", Text("training", "federated")});
+    compared.addColumns({accuracy, time, quantityColumn({"traffic", Text("network traffic")}, kAsBytes)});
+    compared.addNamed("run",
+                      {seen.curve.empty() ? kNoAccuracy : seen.curve.back().accuracy,
+                       totals.all.lastCommit.isNever() ? 0 : totals.all.lastCommit.seconds(), federatedTraffic(totals)},
+                      Text("this run"));
+    compared.addNamed("pooled", {baselines().pooled, job.pooledSeconds, job.datasetBytes}, Text("pooled data (time by formula)"));
+    compared.addNamed("alone", {baselines().meanAlone, job.aloneSeconds, 0}, Text("each site alone (time by formula)"));
 
-    SystemTable sites{{"sites", Text("Sites", "federated")}, {"site", Text("site", "federated")}};
-    sites.columns = {{{"records", Text("records", "federated")}, kAsBytes}, {{"updates", Text("updates received")}}};
+    ReportTable sites = namedTable({"sites", Text("Sites", "federated")}, {"site", Text("site", "federated")});
+    sites.addColumns({quantityColumn({"records", Text("records", "federated")}, kAsBytes),
+                      quantityColumn({"updates", Text("updates received")})});
     for (std::size_t site = 0; site < job.sites.size(); ++site) {
-        sites.rows.push_back(platform->node(job.sites[site].node).name);
-        sites.cells.insert(sites.cells.end(), {job.sites[site].bytes, seen.updatesOfSite[site]});
+        sites.addNamed(platform->node(job.sites[site].node).name, {job.sites[site].bytes, seen.updatesOfSite[site]});
         if (!job.federation) continue;
         const Federation::Dataset& data = job.federation->sites()[site];
-        sites.cells.insert(sites.cells.end(),
-                           {static_cast<double>(data.examples), static_cast<double>(data.classes), baselines().alone[site]});
+        sites.extendRow({static_cast<double>(data.examples), static_cast<double>(data.classes), baselines().alone[site]});
     }
     if (!job.federation) return {compared, sites};
-    sites.columns.insert(sites.columns.end(), {{{"examples", Text("examples", "federated")}},
-                                               {{"classes", Text("classes", "federated")}},
-                                               {{"aloneAccuracy", Text("accuracy alone")}, kAsNumber, kShareUnit}});
+    sites.addColumns({quantityColumn({"examples", Text("examples", "federated")}),
+                      quantityColumn({"classes", Text("classes", "federated")}),
+                      shareColumn({"aloneAccuracy", Text("accuracy alone")})});
 
-    SystemTable loss{{"loss", Text("Loss")}, {"round", Text("round", "federated")}, {time, {{"loss", Text("loss")}}, accuracy}};
+    ReportTable loss = namedTable({"loss", Text("Loss")}, {"round", Text("round", "federated")});
+    loss.addColumns({time, quantityColumn({"loss", Text("loss")}), accuracy});
     for (const FederatedTally::Point& point : seen.curve) {
-        loss.rows.push_back(formatNumber(point.round, 15));
-        loss.cells.insert(loss.cells.end(), {point.time, point.loss, point.accuracy});
+        loss.addNamed(formatNumber(point.round, 15), {point.time, point.loss, point.accuracy});
     }
     return {compared, sites, loss};
 }

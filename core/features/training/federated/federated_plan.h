@@ -18,7 +18,7 @@ enum class FederatedGauge : std::uint16_t { accuracy, loss, updates };
 class FederatedPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;

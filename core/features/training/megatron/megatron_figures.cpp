@@ -11,6 +11,7 @@
 #include "core/features/training/megatron/megatron_messages.h"
 #include "core/features/training/megatron/megatron_plan.h"
 #include "core/features/training/model/gpu_memory.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -131,43 +132,45 @@ void addMegatronSplit(const MegatronPlan& plan, std::vector<Figure>& figures) {
     figures.push_back({"weights", plan.weights, ""});
 }
 
-SystemTable megatronStepTable(const MegatronPlan& plan, const GangSample& sample) {
-    SystemTable table{{"step", Text("Time of a step")}, {"term", Text("term", "of a sum")}};
-    table.columns = {{{"simulated", Text("simulated")}, Dimension::time}, {{"formula", Text("formula")}, Dimension::time}};
+ReportTable megatronStepTable(const MegatronPlan& plan, const GangSample& sample) {
+    ReportTable table = namedTable({"step", Text("Time of a step")}, {"term", Text("term", "of a sum")});
+    table.addColumns({quantityColumn({"simulated", Text("simulated")}, Dimension::time),
+                      quantityColumn({"formula", Text("formula")}, Dimension::time)});
     const StepTerms simulated = simulatedTerms(plan, sample.phases.front());
     for (const auto& [name, title, seconds] : kMegatronTerms) {
         if (simulated.*seconds == 0 && plan.step.terms.*seconds == 0) continue;
-        table.rows.emplace_back(name);
-        table.rowTitles.emplace_back(title);
-        table.cells.insert(table.cells.end(), {simulated.*seconds, plan.step.terms.*seconds});
+        table.addNamed(name, {simulated.*seconds, plan.step.terms.*seconds}, title);
     }
     return table;
 }
 
-SystemTable megatronPipelineTable(const MegatronPlan& plan, const GangSample& sample, const std::vector<double>& mostHeld) {
-    SystemTable table{{"pipeline", Text("Stages of the pipeline, in one step")}, {"stage", Text("stage", "megatron")}};
+ReportTable megatronPipelineTable(const MegatronPlan& plan, const GangSample& sample, const std::vector<double>& mostHeld) {
+    ReportTable table =
+        namedTable({"pipeline", Text("Stages of the pipeline, in one step")}, {"stage", Text("stage", "megatron")});
     constexpr std::array kPhases{AttemptPhase::forward,   AttemptPhase::backward,   AttemptPhase::waiting,
                                  AttemptPhase::receiving, AttemptPhase::collective, AttemptPhase::updating};
-    table.columns = {{{"held", Text("most activations held")}}};
-    for (const AttemptPhase phase : kPhases) table.columns.push_back({attemptPhaseText(phase), Dimension::time});
+    table.addColumns({quantityColumn({"held", Text("most activations held")})});
+    for (const AttemptPhase phase : kPhases) table.columns.push_back(quantityColumn(attemptPhaseText(phase), Dimension::time));
     for (std::uint32_t stage = 0; stage < plan.shape.stages; ++stage) {
-        table.rows.push_back(std::to_string(stage));
-        table.cells.push_back(mostHeld[stage]);
+        table.addNamed(std::to_string(stage), {mostHeld[stage]});
         for (const AttemptPhase phase : kPhases)
-            table.cells.push_back(secondsIn(sample.phases[std::size_t{stage} * plan.stageSize()], phase));
+            table.extendRow({secondsIn(sample.phases[std::size_t{stage} * plan.stageSize()], phase)});
     }
     return table;
 }
 
-SystemTable megatronMemoryTable(const GpuMemory& memory) {
-    SystemTable table{{"memory", Text("Memory of the fullest GPU")}, {"term", Text("term", "of a sum")}};
-    table.columns = {{{"bytes", Text("bytes")}, Dimension::bytes},
-                     {{"share", Text("share of the GPU")}, Dimension::number, kShareUnit}};
-    table.rows = {"weights", "gradients", "optimiser", "activations"};
-    table.rowTitles = {Text("weights", "systems"), Text("gradients", "systems"), Text("optimiser"), Text("activations")};
-    for (const double bytes : {memory.weights, memory.gradients, memory.optimiser, memory.activations})
-        table.cells.insert(table.cells.end(),
-                           {bytes, memory.capacity > 0 ? bytes / memory.capacity : std::numeric_limits<double>::quiet_NaN()});
+ReportTable megatronMemoryTable(const GpuMemory& memory) {
+    ReportTable table = namedTable({"memory", Text("Memory of the fullest GPU")}, {"term", Text("term", "of a sum")});
+    table.addColumns(
+        {quantityColumn({"bytes", Text("bytes")}, Dimension::bytes), shareColumn({"share", Text("share of the GPU")})});
+    const auto add = [&](const char* name, Text term, double bytes) {
+        table.addNamed(name, {bytes, memory.capacity > 0 ? bytes / memory.capacity : std::numeric_limits<double>::quiet_NaN()},
+                       term);
+    };
+    add("weights", Text("weights", "systems"), memory.weights);
+    add("gradients", Text("gradients", "systems"), memory.gradients);
+    add("optimiser", Text("optimiser"), memory.optimiser);
+    add("activations", Text("activations"), memory.activations);
     return table;
 }
 
@@ -196,13 +199,13 @@ std::vector<Figure> megatronFigures(const MegatronPlan& plan, const SystemTotals
     return figures;
 }
 
-std::vector<SystemTable> megatronTables(const MegatronPlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> megatronTables(const MegatronPlan& plan, const SystemTotals& totals) {
     const auto& tallied = static_cast<const MegatronTally&>(*totals.own);
-    std::vector<SystemTable> tables;
+    std::vector<ReportTable> tables;
     if (const GangSample sample = tallied.totals().first; !sample.phases.empty())
         tables = {megatronStepTable(plan, sample), megatronPipelineTable(plan, sample, tallied.mostHeld)};
     if (plan.transformer) tables.push_back(megatronMemoryTable(gpuMemoryOf(*plan.transformer)));
-    for (SystemTable& table : plan.GangPlan::tables(totals)) tables.push_back(std::move(table));
+    for (ReportTable& table : plan.GangPlan::tables(totals)) tables.push_back(std::move(table));
     return tables;
 }
 

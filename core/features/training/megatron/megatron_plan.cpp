@@ -18,6 +18,7 @@
 #include "core/features/training/model/timed_model.h"
 #include "core/features/training/model/training_job.h"
 #include "core/io/archive/run_schema.h"
+#include "core/io/report/report.h"
 #include "core/systems/stated_times.h"
 #include "core/workloads/system_job.h"
 
@@ -252,7 +253,7 @@ std::shared_ptr<RecordSink> MegatronPlan::tally() const { return makeMegatronTal
 
 std::vector<Figure> MegatronPlan::figures(const SystemTotals& totals) const { return megatronFigures(*this, totals); }
 
-std::vector<SystemTable> MegatronPlan::tables(const SystemTotals& totals) const { return megatronTables(*this, totals); }
+std::vector<ReportTable> MegatronPlan::tables(const SystemTotals& totals) const { return megatronTables(*this, totals); }
 
 std::vector<ExpectedFigure> MegatronPlan::laws() const { return megatronLaws(*this); }
 

@@ -15,7 +15,7 @@ namespace loom {
 class MegatronPlan final : public GangPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
@@ -50,7 +50,7 @@ public:
 // These implement the functions of SystemPlan. The plan must outlive the objects that they make.
 std::shared_ptr<RecordSink> makeMegatronTally(const MegatronPlan& plan);
 std::vector<Figure> megatronFigures(const MegatronPlan& plan, const SystemTotals& totals);
-std::vector<SystemTable> megatronTables(const MegatronPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> megatronTables(const MegatronPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> megatronLaws(const MegatronPlan& plan);
 std::unique_ptr<RuleFold> makeMegatronRules(const MegatronPlan& plan);
 

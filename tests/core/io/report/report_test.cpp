@@ -26,6 +26,19 @@ ReportSection sectionOfTwoTasks() {
 
 std::string asItIs(const std::string& text) { return text; }
 
+TEST(NamedRows, HoldChoicesAndMoneyAndLeaveCopiesAlone) {
+    ReportTable table(
+        {{"name"}, {.key = "done", .choices = {Text("no"), Text("yes")}}, {.key = "pay", .unit = "EUR", .isMoney = true}});
+    table.addNamed("a", {1, 36});
+    const ReportTable copy = table;
+    table.addNamed("b", {2, 0.5});
+    EXPECT_EQ(copy.size(), 1U);
+    EXPECT_EQ(table.row(0)[1].value().text({}), "yes");
+    EXPECT_EQ(table.row(1)[1].value().text({}), kNoFigure);
+    EXPECT_EQ(table.row(0)[2].text(table.columns[2], {}), "36.00 EUR");
+    EXPECT_EQ(table.number(1, "pay"), 0.5);
+}
+
 TEST(ReportWriters, PeopleSeeTheColumnsThatHaveTitles) {
     ReportSection last;
     last.details({Message(), Message::verbatim("end")});

@@ -43,25 +43,25 @@ TEST(RunSections, ThePageShowsWhatTheTerminalShows) {
                                               "timeSplit", "monitoring", "bill"}));
 }
 
-SystemTable tableOfFourRanks() {
-    SystemTable table{{"toys", Text("Ranks")}, {"rank", Text("task")}};
-    table.columns = {{{"time", Text("time")}, Dimension::time}, {{"part", Text("share")}, Dimension::number, kShareUnit}};
-    table.rows = {"0", "1", "2", "3"};
-    table.cells = {2, 0.5, 2, 0.5, 3, NAN, 4, 1};
+ReportTable tableOfFourRanks() {
+    ReportTable table = namedTable({"toys", Text("Ranks")}, {"rank", Text("task")});
+    table.addColumns({quantityColumn({"time", Text("time")}, Dimension::time), shareColumn({"part", Text("share")})});
+    table.addNamed("0", {2, 0.5}, Text("useful work"));
+    table.addNamed("1", {2, 0.5}, Text("restarts"));
+    table.addNamed("2", {3, NAN}, Text("restarts"));
+    table.addNamed("3", {4, 1}, Text("restarts"));
     return table;
 }
 
 TEST(SystemTables, ProgramsGetKeysAndPeopleGetTitles) {
-    SystemTable table = tableOfFourRanks();
-    table.rowTitles = {Text("useful work"), Text("restarts"), Text("restarts"), Text("restarts")};
-    const ReportTable shown = reportTableOf(table, 3);
-    EXPECT_EQ(writeTableCsv(shown), "rank,time,part\n0,2,0.5\n1,2,0.5\n2,3,\n");
+    const ReportTable shown = tableOfFourRanks();
+    EXPECT_EQ(writeTableCsv(shown), "rank,time,part\n0,2,0.5\n1,2,0.5\n2,3,\n3,4,1\n");
     EXPECT_THAT(shown.texts(1, {Language::chinese}).back(), testing::ElementsAre("有效计算", "2 s", "50 %"));
 }
 
 TEST(SystemTables, EqualNeighboursShareARowWhereTheTableAsksForIt) {
     const auto textOf = [](bool joins) {
-        SystemTable table = tableOfFourRanks();
+        ReportTable table = tableOfFourRanks();
         table.joinsEqualRows = joins;
         ReportSection section;
         showSystemTable(section, table, 2, false);

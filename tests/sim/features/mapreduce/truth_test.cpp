@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/base/units.h"
+#include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 #include "tests/sim/features/mapreduce/mapreduce_run.h"
 #include "tests/support/run_command.h"
@@ -102,10 +103,10 @@ RunPtr paperRun(const std::string& file, int seed, const std::string& from, cons
 TEST(MapReduceTruth, ThePapersGrepHasItsLandmarks) {
     const Result<ScenarioFile> file = parseScenario(readFile(sourceFolder() / "examples/28-mapreduce/paper-grep.json"), "grep");
     const ScenarioPtr scenario = resolveScenario(file.value()).value();
-    const std::vector<SystemTable> tables = scenario->system->tables(SystemTally(*scenario->system).totals());
+    const std::vector<ReportTable> tables = scenario->system->tables(SystemTally(*scenario->system).totals());
     ASSERT_EQ(tables.size(), 1U);
-    EXPECT_EQ(tables[0].rows.back(), "job ends");
-    EXPECT_EQ(tables[0].cells.size(), tables[0].rows.size() * tables[0].columns.size());
+    EXPECT_EQ(tables[0].nameOf(tables[0].size() - 1), "job ends");
+    EXPECT_GT(tables[0].number(tables[0].size() - 1, "time"), 0);
 }
 
 TEST(MapReduceTruth, ThePapersSortTakesWhatItTookInAllThreeRuns) {

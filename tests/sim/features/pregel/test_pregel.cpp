@@ -6,6 +6,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 #include "tests/sim/features/pregel/pregel_runs.h"
 #include "tests/support/shared_data.h"
@@ -18,9 +19,10 @@ using Values = std::vector<double>;
 
 Values pregelColumn(const loom::Run& run, const std::string& name, const std::string& column) {
     Values cells;
-    for (const SystemTable& table : systemTables(*run.scenario->system, systemTotals(*run.scenario->system, *run.trace)))
-        for (std::size_t at = 0; table.words.name == name && at < table.cells.size(); ++at)
-            if (table.columns[at % table.columns.size()].words.name == column) cells.push_back(table.cells[at]);
+    for (const ReportTable& table : systemTables(*run.scenario->system, systemTotals(*run.scenario->system, *run.trace)))
+        for (std::size_t c = 1; table.name == name && c < table.columns.size(); ++c)
+            for (std::size_t row = 0; table.columns[c].key == column && row < table.size(); ++row)
+                cells.push_back(table.number(row, c));
     return cells;
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/features/serving/system/serving_history.h"
 #include "core/features/serving/system/serving_plan.h"
+#include "core/io/report/report.h"
 #include "core/results/measures/measures.h"
 #include "core/systems/system_figures.h"
 #include "tests/support/shared_data.h"
@@ -184,11 +185,11 @@ TEST(ServingFleet, ShowsRecordedLatenciesBesideItsOwn) {
         const RunPtr run = checkedRun(fleetScenario("llm[requests=" + file.path().string() + "]", ""));
         ASSERT_NE(run, nullptr);
         const auto& plan = static_cast<const ServingPlan&>(*run->scenario->system);
-        const SystemTable table = plan.tables(systemTotals(plan, *run->trace)).at(1);
+        const ReportTable table = plan.tables(systemTotals(plan, *run->trace)).at(1);
         double sum = 0;
         for (const RecordedLatency& each : plan.job->recorded) sum += each.firstToken;
-        EXPECT_NEAR(table.cells.at(0), sum / 300, 1e-9);
-        EXPECT_EQ(table.cells.at(1), systemFigure(*run, "meanTtft"));
+        EXPECT_NEAR(table.number(0, "recorded"), sum / 300, 1e-9);
+        EXPECT_EQ(table.number(0, "simulated"), systemFigure(*run, "meanTtft"));
         ++runs;
     }
     EXPECT_GT(runs, 0);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/features/training/megatron/megatron_plan.h"
+#include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 #include "tests/support/system_run.h"
 
@@ -21,9 +22,8 @@ const MegatronPlan& megatronPlanOf(const RunPtr& run) { return static_cast<const
 
 std::vector<double> megatronColumn(const RunPtr& run, const std::string& name, std::size_t column) {
     std::vector<double> cells;
-    for (const SystemTable& table : systemTables(megatronPlanOf(run), systemTotals(megatronPlanOf(run), *run->trace)))
-        for (std::size_t row = 0; name == table.words.name && row < table.rows.size(); ++row)
-            cells.push_back(table.cells[row * table.columns.size() + column]);
+    for (const ReportTable& table : systemTables(megatronPlanOf(run), systemTotals(megatronPlanOf(run), *run->trace)))
+        for (std::size_t row = 0; name == table.name && row < table.size(); ++row) cells.push_back(table.number(row, column + 1));
     return cells;
 }
 
