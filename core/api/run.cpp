@@ -48,8 +48,7 @@ void eachRecord(const loom::Run& run, Fold&& fold) {
 Result<Measure> measureCalled(const loom::RunMeasures& measures, std::string_view name) {
     const loom::Run& run = measures.run();
     const loom::Result<loom::MeasureValue> found = measures.value(name);
-    const bool exists =
-        found || std::ranges::any_of(loom::measureTable(), [&](const loom::MeasureDef& each) { return each.isCalled(name); });
+    const bool exists = found || loom::findMeasure(name) != nullptr;
     const loom::RecordDetail needed = loom::detailToMeasure(*run.scenario, name);
     if (auto lacking = checkRecorded(run, needed, "the metric '" + std::string(name) + "'"); lacking && exists) return *lacking;
     if (!found) return Error{{}, {}, found.error().cause.render({.showsHints = false})};

@@ -139,8 +139,7 @@ Result<RunPtr> simulate(ScenarioPtr scenario, RunControl& control, const RunStar
 
 Baseline baselineFor(const std::vector<std::string>& metrics) {
     for (const std::string& name : metrics)
-        for (const MeasureDef& measure : measureTable())
-            if (measure.needsBaseline && measure.isCalled(name)) return Baseline::simulated;
+        if (const MeasureDef* measure = findMeasure(name); measure != nullptr && measure->needsBaseline) return Baseline::simulated;
     return Baseline::skipped;
 }
 

@@ -87,11 +87,10 @@ Result<MeasureValue> RunMeasures::value(std::string_view name) const {
             "'%1' would describe the workers of the replicas; requests have metrics such as 'system.throughput' and "
             "'system.p99Latency'",
             {name});
-    for (const MeasureDef& measure : measureTable()) {
-        if (!measure.isCalled(name)) continue;
-        const std::optional<double> found = measure.read(*this);
+    if (const MeasureDef* measure = findMeasure(name)) {
+        const std::optional<double> found = measure->read(*this);
         const Message absent = found ? Message() : absentFigure(*run_, name);
-        return absent.empty() ? answer(found, measure.unit, measure.needs) : failure(absent);
+        return absent.empty() ? answer(found, measure->unit, measure->needs) : failure(absent);
     }
     if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(name)) {
         const bool ofResponse = statistic->quantity == TaskQuantity::response;
@@ -202,9 +201,14 @@ bool recordsCriticalPath(const Run& run) {
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.system != nullptr && (name.starts_with("system.") || name.starts_with("formula."))) return RecordDetail::none;
     if (const auto detail = firstAnswer(coreFeatures(), &CoreFeature::detailToMeasure, scenario, name)) return *detail;
+    const MeasureDef* measure = findMeasure(name);
+    return measure != nullptr ? measure->detail(scenario) : RecordDetail::tasks;
+}
+
+const MeasureDef* findMeasure(std::string_view nameOrAlias) {
     for (const MeasureDef& measure : measureTable())
-        if (measure.isCalled(name)) return measure.detail(scenario);
-    return RecordDetail::tasks;
+        if (measure.isCalled(nameOrAlias)) return &measure;
+    return nullptr;
 }
 
 std::vector<std::string> measureNames() {

@@ -84,6 +84,7 @@ struct MeasureDef {
     [[nodiscard]] bool isCalled(std::string_view word) const { return word == name || (!word.empty() && word == alias); }
 };
 std::span<const MeasureDef> measureTable();
+const MeasureDef* findMeasure(std::string_view nameOrAlias);  // null if the table has none
 // The names and aliases of measureTable().
 std::vector<std::string> measureNames();
 // Refuses a name that no run of the scenario or of a variation of it can have. Figures of systems, workloads and alerts pass.

@@ -227,7 +227,7 @@ void average(const PlanWork& work, std::size_t point, SweepRow& row) {
 void averageWithFailedRuns(const PlanWork& work, std::size_t point, std::size_t seeds, SweepRow& row) {
     for (std::size_t k = 0; k < row.measures.size(); ++k) {
         SweptMeasure& measure = row.measures[k];
-        if (ranges::none_of(measureTable(), [&](const MeasureDef& each) { return each.countsFailedRuns && each.isCalled(measure.name); })) continue;
+        if (const MeasureDef* declared = findMeasure(measure.name); declared == nullptr || !declared->countsFailedRuns) continue;
         std::vector<double> values;
         for (std::size_t seed = 0; seed < seeds; ++seed)
             if (const std::vector<double>& all = work.slots[point + seed * work.rows.size()].measures; k < all.size() && !std::isnan(all[k]))
