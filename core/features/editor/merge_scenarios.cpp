@@ -10,7 +10,7 @@ namespace loom {
 namespace {
 
 // In these functions, null stands for an absent key.
-Json memberOrNull(const Json& object, const std::string& key) { return object.contains(key) ? object[key] : Json(); }
+Json valueOrNull(const Json& object, const std::string& key) { return object.contains(key) ? object[key] : Json(); }
 
 void assignOrErase(Json& object, const std::string& key, Json value) {
     if (value.is_null())
@@ -47,7 +47,7 @@ Json mergedMembers(const Json& ours, const Json& base, const Json& theirs, bool 
     both.update(ours);
     for (auto member = both.begin(); member != both.end(); ++member) {
         const std::string& key = member.key();
-        const Json own = memberOrNull(ours, key), old = memberOrNull(base, key), other = memberOrNull(theirs, key);
+        const Json own = valueOrNull(ours, key), old = valueOrNull(base, key), other = valueOrNull(theirs, key);
         const KeyOutline* declared = isRoot ? scenarioOutline().find("", key) : nullptr;
         const KeyForm& form = scenarioOutline().formOf(key);
         // A key that one side has removed, or has given as a preset, is not divided either.
@@ -73,7 +73,7 @@ Result<ScenarioFile> mergeScenarios(const ScenarioFile& ours, const ScenarioFile
     const Json own = canonicalTreeOf(ours);
     Json merged = mergedMembers(own, canonicalTreeOf(base), canonicalTreeOf(theirs), true);
     if (merged.contains("workload") && merged.contains("workloads"))
-        for (const char* key : {"workload", "workloads", "additions"}) assignOrErase(merged, key, memberOrNull(own, key));
+        for (const char* key : {"workload", "workloads", "additions"}) assignOrErase(merged, key, valueOrNull(own, key));
     ScenarioFile file;
     if (const Status read = readFields(merged, "", [&](Fields& f) { describeScenarioFile(f, file); }); !read) return read.error();
     return file;

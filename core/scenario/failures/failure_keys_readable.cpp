@@ -7,7 +7,7 @@ Status checkFailureKeysReadable(const ScenarioFile& file) {
     const auto take = [&](auto... member) { ((keys.*member = file.*member), ...); };
     using File = ScenarioFile;
     take(&File::failures, &File::retry, &File::secondAttempts, &File::copies, &File::checksums, &File::shedding, &File::giveUp,
-         &File::detection, &File::savePoints, &File::schedulerHost, &File::storage, &File::monitoring);
+         &File::detection, &File::savePoints, &File::schedulerHost, &File::features);
     const Result<ScenarioFile> read = parseScenario(formatScenario(keys), {});
     if (!read) return read.error();
     return Done{};

@@ -1,4 +1,4 @@
-// Whether the keys about failures, recovery, storage and monitoring would be read again as they are written.
+// Whether the keys about failures and recovery, and those of features, would be read again as they are written.
 #pragma once
 
 #include "core/scenario/scenario.h"

@@ -98,7 +98,7 @@ NodeId fastestNode(const Estimator& estimate) {
 }
 
 // Everything on one node; what it cannot run goes to the node that runs it soonest.
-class FastestNode final : public StaticScheduler {
+class FastestNodeScheduler final : public StaticScheduler {
 public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         const Rationale reason{Message("all tasks go to the node that is fastest overall, as they become ready"),
@@ -126,6 +126,6 @@ public:
 
 SchedulerPtr makeRoundRobin() { return std::make_unique<RoundRobin>(); }
 SchedulerPtr makeRandom() { return std::make_unique<RandomNode>(); }
-SchedulerPtr makeFastestNode() { return std::make_unique<FastestNode>(); }
+SchedulerPtr makeFastestNode() { return std::make_unique<FastestNodeScheduler>(); }
 
 }  // namespace loom

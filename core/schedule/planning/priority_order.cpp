@@ -14,18 +14,18 @@ namespace loom {
 
 namespace {
 
-struct Entry {
+struct PriorityEntry {
     double key;
     TaskId task;
     // The queue hands out the greatest: the greater key, then the lower index.
-    bool operator<(const Entry& other) const { return key != other.key ? key < other.key : task > other.task; }
+    bool operator<(const PriorityEntry& other) const { return key != other.key ? key < other.key : task > other.task; }
 };
 
 }  // namespace
 
 std::vector<TaskId> priorityOrder(const TaskGraph& graph, const std::vector<double>& keys) {
     std::vector<std::size_t> missing(keys.size());
-    std::priority_queue<Entry> ready;
+    std::priority_queue<PriorityEntry> ready;
     for (std::size_t i = 0; i < keys.size(); ++i) {
         missing[i] = graph.predecessors(TaskId(i)).size();
         if (missing[i] == 0) ready.push({keys[i], TaskId(i)});

@@ -1,6 +1,7 @@
 #include "tests/extension/core/features/relay/relay_plan.h"
 
 #include "core/model/graph/task_graph.h"
+#include "core/systems/system_text.h"
 
 namespace loom {
 
@@ -25,12 +26,11 @@ std::vector<Figure> RelayPlan::figures(const SystemTotals& /*totals*/) const {
     return {{"handovers", static_cast<double>(graph->taskCount()) - 1, ""}};
 }
 
-std::vector<SystemTable> RelayPlan::tables(const SystemTotals& /*totals*/) const {
-    return {{.words = {"laps", Text("Laps of the relay")},
-             .key = {"lap", Text("lap")},
-             .columns = {{{"time", Text("time")}, Dimension::time}},
-             .rows = {"each"},
-             .cells = {lap.seconds()}}};
+std::vector<ReportTable> RelayPlan::tables(const SystemTotals& /*totals*/) const {
+    ReportTable table = namedTable({"laps", Text("Laps of the relay")}, {"lap", Text("lap")});
+    table.addColumns({quantityColumn({"time", Text("time")}, Dimension::time)});
+    table.addNamed("each", {lap.seconds()});
+    return {table};
 }
 
 std::unique_ptr<RuleFold> RelayPlan::rules() const { return std::make_unique<NoRelayRules>(); }

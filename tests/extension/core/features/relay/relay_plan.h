@@ -10,7 +10,7 @@ enum class RelayRule : std::uint8_t { nextNode };
 class RelayPlan final : public SystemPlan {
 public:
     [[nodiscard]] std::vector<Figure> figures(const SystemTotals& totals) const override;
-    [[nodiscard]] std::vector<SystemTable> tables(const SystemTotals& totals) const override;
+    [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override { return {}; }
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
 
