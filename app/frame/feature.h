@@ -160,6 +160,8 @@ struct Feature : ViewExtensions, SessionHooks, TypedValues {
     std::shared_ptr<const MiniatureDrawing> (*makeMiniature)(const Run&) = nullptr;  // called from any thread
     // Why a complete simulated run differs from its baseline, in place of a comparison of their critical paths. Any thread.
     Message (*explainChange)(const Run& run, const Run& baseline) = nullptr;
+    // Stands on a card of the Start page in place of the error of its run.
+    QString (*explainFailedCard)() = nullptr;
     // These two return static objects.
     const JobTraits* (*jobTraits)(const System&) = nullptr;
     const AnswersWording* (*answersWording)(const Scenario&) = nullptr;

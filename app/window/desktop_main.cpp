@@ -11,6 +11,7 @@
 #include <QCommandLineParser>
 #include <QDir>
 #include <QFontDatabase>
+#include <QProcess>
 #include <QSettings>
 
 #include "app/common/desktop_options.h"
@@ -152,7 +153,10 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
     window.setLanguage(language);
     if (takesOver)
         window.parts().recovery.takeOver(parser.value(QStringLiteral("take-over")), [&] {
-            if (!files.isEmpty()) window.openPaths(files);
+            // A file gets a window of its own where it would replace unsaved work.
+            const bool isApart = files.size() == 1 && window.studio().workspace().unsaved() &&
+                                 QProcess::startDetached(QApplication::applicationFilePath(), files);
+            if (!files.isEmpty() && !isApart) window.openPaths(files);
         });
     else if (!files.isEmpty())
         window.openPaths({files.first()});

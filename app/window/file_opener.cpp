@@ -74,9 +74,12 @@ bool FileOpener::openInFeature(const QString& path) {
 }
 
 void FileOpener::openPaths(const QStringList& paths) {
-    if (paths.size() == 1 && openInFeature(paths.first())) return;
-    for (WindowExtension* extension : navigator_.extensions())
-        if (!paths.isEmpty() && extension->openFiles(paths)) return;
+    const auto openInExtension = [&](bool first) {
+        for (WindowExtension* extension : navigator_.extensions())
+            if (!paths.isEmpty() && extension->opensFirst() == first && extension->openFiles(paths)) return true;
+        return false;
+    };
+    if (openInExtension(true) || (paths.size() == 1 && openInFeature(paths.first())) || openInExtension(false)) return;
     oneFileFromStart_ = paths.size() == 1 && navigator_.tab() == MainTab::start;
     studio_.open(paths);
 }

@@ -10,7 +10,7 @@
 #include "app/frame/feature.h"
 #include "app/pages/watch/scenes.h"
 #include "app/text/text.h"
-#include "app/views/save/export_widget.h"
+#include "app/views/export/export_widget.h"
 #include "app/window/main_window.h"
 #include "app/window/window_extension.h"
 #include "core/base/ranges.h"

@@ -12,7 +12,7 @@ std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::spa
     for (std::size_t item = 0; item < names.size(); ++item) {
         std::size_t parent = after[item] == kAtFront ? front : end;
         for (std::size_t other = 0; after[item] != kAtEnd && other < names.size(); ++other)
-            if (other != item && names[other] == after[item]) parent = other;
+            if (names[other] == after[item] && (other < item || names[item] != after[item])) parent = other;
         followers[parent].push_back(item);
     }
     std::vector<std::size_t> order, pending{end, front};

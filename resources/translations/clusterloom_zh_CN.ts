@@ -559,10 +559,6 @@
         <translation>未保存的工作仍然保留着，请在完整窗口中恢复。</translation>
     </message>
     <message>
-        <source>The build is complete. Your scenario and runs come along when you continue.</source>
-        <translation>编译已完成。继续时，你的场景和运行记录会一并带过去。</translation>
-    </message>
-    <message>
         <source>The build has stopped. Run app/start.sh again to finish it.</source>
         <translation>编译已中止。请再次运行 app/start.sh 来完成编译。</translation>
     </message>
@@ -581,6 +577,18 @@
     <message>
         <source>&amp;Continue in the complete window</source>
         <translation>在完整窗口中继续(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The file may need the complete window.</source>
+        <translation>这个文件可能需要完整窗口。</translation>
+    </message>
+    <message>
+        <source>The complete window is ready. Your scenario and runs come along when you continue.</source>
+        <translation>完整窗口已就绪。继续时，你的场景和运行记录会一并带过去。</translation>
+    </message>
+    <message>
+        <source>Needs the complete window</source>
+        <translation>需要完整窗口</translation>
     </message>
 </context>
 <context>
@@ -2493,6 +2501,12 @@
     <message>
         <source>%1 held back for %2 until %3</source>
         <translation>为 %2 预留 %1，直到 %3</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln core(s)</source>
+        <translation>
+            <numerusform>%Ln 个核心</numerusform>
+        </translation>
     </message>
 </context>
 <context>

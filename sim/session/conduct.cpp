@@ -70,6 +70,7 @@ Conduct::Conduct(Run& run, const std::vector<ScheduledGraph>& graphs, const Part
 }
 
 Conduct::~Conduct() {
+    coordinators_.clear();  // they refer to the store
     while (!parts_.empty()) parts_.pop_back();
 }
 

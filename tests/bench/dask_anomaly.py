@@ -38,7 +38,7 @@ def step(seconds: float, size: int, *_inputs: Any) -> Claim:
 
 
 def graph() -> dict[Any, Any]:
-    """What core/workloads/anomaly.cpp builds."""
+    """What core/features/schedulers/anomaly.cpp builds."""
     tasks: dict[Any, Any] = {}
     for column in range(COLUMNS):
         for row in range(ROWS):

@@ -8,6 +8,7 @@ a commit always gets the same tests and every test has its turn.
 """
 import hashlib
 import json
+import re
 import subprocess
 import sys
 from pathlib import PurePosixPath
@@ -17,7 +18,8 @@ from changes import git, latest_changes
 
 def tests_of(path: str, names: list[str]) -> list[str]:
     """The tests of a file's folder, or of the nearest folder above it that has some. The one named after the file comes first."""
-    file = PurePosixPath(path.removeprefix("tests/").removeprefix("app/"))  # the tests of app/cli are in cli
+    # The tests of app/cli and app/features/NAME/cli are in cli, and likewise those of course.
+    file = PurePosixPath(re.sub(r"^app/(features/\w+/|common/)?", "", path.removeprefix("tests/")))
     for folder in file.parents:
         if near := [name for name in names if name.startswith(f"{folder}/")]:
             return sorted(near, key=lambda name: not name.endswith((f"/{file.stem}", f"/{file.stem}_test")))

@@ -17,7 +17,7 @@ class Share(unittest.TestCase):
 
     def test_holds_the_tests_of_the_latest_change(self):
         for path, folder in (("core/model/graph/csr.h", "core/model/graph"), ("app/cli/main.cpp", "cli"),
-                             ("core/systems/spark/plan.cpp", "core/systems")):
+                             ("core/systems/spark/plan.cpp", "core/systems"), ("app/features/studies/cli/a.cpp", "cli")):
             changed = ["core/results/trace/README.md", "app/views/dag/view.cpp", path, "sim/world/flow/link.cpp"]
             share = share_of(NAMES, changed, "commit")
             self.assertLessEqual(names_in(folder), set(share))

@@ -24,3 +24,14 @@ set_target_properties(relay_python PROPERTIES PREFIX "" OUTPUT_NAME _native LIBR
 
 add_test(NAME "extension: a new feature appears everywhere"
          COMMAND ${LOOM_TEST_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/relay_test.py ${folder})
+
+# Without any feature.
+add_test(NAME "extension: the minimal programs" COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/minimal_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_executable(test_first_start ${CMAKE_CURRENT_SOURCE_DIR}/test_first_start.cpp
+               $<FILTER:$<TARGET_OBJECTS:clusterloom-gui-minimal>,EXCLUDE,entry_point>)
+target_include_directories(test_first_start PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_link_libraries(test_first_start PRIVATE loom_gui_shared loom_minimal Qt6::Test)
+set_target_properties(test_first_start PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${folder}/bin)
+loom_unite(test_first_start)
+loom_moc(test_first_start ${CMAKE_CURRENT_SOURCE_DIR}/test_first_start.cpp ${CMAKE_CURRENT_BINARY_DIR}/test_first_start.moc -i)
+add_test(NAME "extension: the first start" COMMAND test_first_start -platform offscreen)

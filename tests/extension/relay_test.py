@@ -1,4 +1,4 @@
-"""The toy system of this folder appears in every face of the product. usage: relay_test.py FOLDER_OF_THE_PROGRAMS"""
+"""The toy feature of this folder appears in every face of the product. usage: relay_test.py FOLDER_OF_THE_PROGRAMS"""
 import json
 import os
 import shutil
@@ -10,7 +10,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAMS = Path(sys.argv[1])
-SCENARIO = {"clusterloom": 1, "platform": "star[nodes=3]", "workload": "chain[tasks=5]", "system": "relay[lap=2s]"}
+SCENARIO = {"clusterloom": 1, "platform": "star[nodes=3]", "workload": "chain[tasks=5]", "system": "relay[lap=2s]",
+            "baton": "3s"}
 
 
 class Relay(unittest.TestCase):
@@ -32,6 +33,13 @@ class Relay(unittest.TestCase):
         data = json.loads(self.command("run s.json --json"))
         self.assertEqual(data["makespan"], 10)
         self.assertIn('"handovers"', json.dumps(data["system"]))
+
+    def test_key_and_metric(self):
+        self.assertRegex(self.command("sweep s.json --vary baton=3s,7s --metric raceTime"), r"13(\.0+)? s[\s\S]*17(\.0+)? s")
+
+    def test_view(self):
+        self.output_of(PROGRAMS / "relay_gui", "s.json", "--figure", "baton", "--out", "b.svg")
+        self.assertIn("#ff00ff", (self.folder / "b.svg").read_text())
 
     def test_list_and_comparison(self):
         self.assertIn("One task at a time", self.command("systems"))

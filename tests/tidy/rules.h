@@ -11,6 +11,8 @@ namespace loom::test {
 // One line of the project that breaks a rule: "PATH:LINE: what is wrong".
 using Findings = std::vector<std::string>;
 
+// The name of the feature in whose folder the file lies; empty for shared code.
+std::string featureOf(const std::string& path);
 // `path` is relative to the project's root with '/' between folders.
 Findings checkIncludes(const std::string& path, const std::string& text);
 Findings checkLength(const std::string& path, const std::string& text);

@@ -64,7 +64,7 @@ TEST(Tidy, LongerCirclesAreFoundAtAnyDepth) {
 }
 
 TEST(Tidy, EverySourceLiesInARoom) {
-    for (const char* house : {"core", "sim", "app", "app/features/lessons/course", "app/session", "app/views", "app/pages"})
+    for (const char* house : {"core", "sim", "app", "core/features", "sim/features", "app/features", "app/session", "app/views", "app/pages"})
         for (const auto& entry : fs::directory_iterator(sourceFolder() / house))
             EXPECT_TRUE(entry.path().extension() != ".h" && entry.path().extension() != ".cpp") << entry.path();
 }
@@ -179,7 +179,7 @@ TEST(TidyWording, FindsCodeThatInspectsASentence) {
     for (const char* code :
          {"why.is(kLate);", "print(why.english());", "    auto said = why.english();\n}\nint f() {\n    said.find(word);"})
         EXPECT_EQ(checkFile("app/a.cpp", code), Findings()) << code;
-    const std::string body = "() {\n    fault.english().find(word);\n}\n", path = "sim/logic/script/lua_expression.cpp";
+    const std::string body = "() {\n    fault.english().find(word);\n}\n", path = "sim/features/lessons/lua_expression.cpp";
     EXPECT_EQ(checkFile(path, "Message expressionFault" + body), Findings());
     EXPECT_EQ(checkFile(path, "Message expressionFault" + body + "Message other" + body).size(), 1u);
 }
@@ -203,10 +203,10 @@ INSTANTIATE_TEST_SUITE_P(All, TidyRules,
                          testing::Values(RuleCase{"core/a.cpp", "sim/a.cpp", "#include \"sim/loop/world.h\""},
                                          RuleCase{"app/views/a.cpp", "app/session/a.cpp", "#include \"sim/session/session.h\""},
                                          RuleCase{"sim/a.cpp", "app/a.cpp", "#include \"app/style/theme.h\""},
-                                         RuleCase{"app/course/a.cpp", "app/pages/a.cpp", "#include \"app/style/theme.h\""},
+                                         RuleCase{"app/features/crowd/course/a.cpp", "app/pages/a.cpp", "#include \"app/style/theme.h\""},
                                          RuleCase{"app/pages/a.cpp", "app/features/a.cpp", "#include \"app/features/crowd/a.h\""},
-                                         RuleCase{"core/scenario/a.cpp", "core/workloads/crowd/a.cpp", "#include \"core/domains/crowd/a.h\""},
-                                         RuleCase{"core/results/a.cpp", "core/systems/mpi/a.cpp", "dynamic_cast<const MpiPlan*>(plan);"},
+                                         RuleCase{"core/scenario/a.cpp", "core/features/crowd/a.cpp", "#include \"core/features/crowd/a.h\""},
+                                         RuleCase{"core/results/a.cpp", "core/features/ranks/a.cpp", "dynamic_cast<const MpiPlan*>(plan);"},
                                          RuleCase{"app/views/a.cpp", "core/files/runfile/a.cpp", "Message::stored(text);"},
                                          RuleCase{"app/pages/a.cpp", "app/features/ranks/a.cpp", "if (plan.ofRanks) return;"},
                                          RuleCase{"core/systems/a.cpp", "core/import/a.cpp", "say(\"节点\");"},

@@ -33,7 +33,9 @@ QByteArray readBuildProgress() {
 bool runsWithoutFeatures(const QString& path) {
     const FilePtr file = QFileInfo(path).size() <= kLargestProbedFile ? readCompiledIn(path) : nullptr;
     if (file == nullptr) return false;
-    const Result<ScenarioPtr> scenario = resolveScenario(*file);
+    ScenarioFile placed = *file;
+    placed.baseFolder = QFileInfo(path).path().toStdString();
+    const Result<ScenarioPtr> scenario = resolveScenario(placed);
     return scenario && checkRunCanBegin(**scenario);
 }
 
@@ -42,6 +44,8 @@ class BuildProgress final : public WindowExtension {
 
 public:
     explicit BuildProgress(WindowParts& parts) : WindowExtension(parts.navigator) {
+        text_->setObjectName(QStringLiteral("buildProgress"));
+        continue_->setObjectName(QStringLiteral("continueWhenBuilt"));
         text_->setWordWrap(true);
         text_->setTextFormat(Qt::PlainText);
         auto* bar = new QFrame;
@@ -56,14 +60,14 @@ public:
             parts.recovery.handOverTo(completeProgram());
         });
         connect(&timer_, &QTimer::timeout, this, &BuildProgress::refresh);
+        connect(&studio_, &Studio::openFailed, this, [this] { navigator_.say(tr("The file may need the complete window.")); });
         timer_.start(1000);
     }
 
     bool openFiles(const QStringList& paths) override {
-        if (paths.size() == 1 && runsWithoutFeatures(paths.first())) return false;
-        waiting_ = paths;
+        waiting_ = paths.size() == 1 && runsWithoutFeatures(paths.first()) ? QStringList() : paths;
         refresh();
-        return true;
+        return !waiting_.isEmpty();
     }
 
     // Runs that need a feature would be dropped.
@@ -78,11 +82,12 @@ public:
 private:
     void refresh() {
         const QByteArray progress = readBuildProgress();
-        const bool isComplete = progress == "done" && QFileInfo(completeProgram()).isExecutable();
+        const bool hasEnded = progress == "done" || progress == "failed";  // what failed may be another program
+        const bool isComplete = hasEnded && QFileInfo(completeProgram()).isExecutable();
         QStringList sentences;
         if (isComplete)
-            sentences << tr("The build is complete. Your scenario and runs come along when you continue.");
-        else if (progress == "failed" || progress == "done")
+            sentences << tr("The complete window is ready. Your scenario and runs come along when you continue.");
+        else if (hasEnded)
             sentences << tr("The build has stopped. Run app/start.sh again to finish it.");
         else
             sentences << tr("Lessons, the editor, plans, importers, systems and more schedulers are still being built.");
@@ -108,6 +113,7 @@ private:
 Feature bootstrapFeature() {
     Feature feature;
     feature.extendWindow = [](WindowParts& parts) { new BuildProgress(parts); };
+    feature.explainFailedCard = [] { return BuildProgress::tr("Needs the complete window"); };
     return feature;
 }
 

@@ -26,7 +26,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
-#include "app/views/save/export_widget.h"
+#include "app/views/export/export_widget.h"
 #include "app/views/save/file_jobs.h"
 #include "core/base/ranges.h"
 #include "core/files/export/without_names.h"

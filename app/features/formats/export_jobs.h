@@ -6,7 +6,7 @@
 #include "app/features/formats/figure_inputs.h"
 #include "app/models/table_text.h"
 #include "app/session/engine/exports.h"
-#include "app/views/save/figure_page.h"
+#include "app/views/export/figure_page.h"
 
 namespace loom {
 

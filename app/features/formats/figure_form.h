@@ -5,7 +5,7 @@
 
 #include "app/features/formats/figure_order.h"
 #include "app/views/canvas/latest_job.h"
-#include "app/views/save/figure_page.h"
+#include "app/views/export/figure_page.h"
 
 class QCheckBox;
 class QComboBox;

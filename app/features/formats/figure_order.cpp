@@ -7,7 +7,7 @@
 #include "app/common/desktop_options.h"
 #include "app/frame/view_table.h"
 #include "app/text/text.h"
-#include "app/views/save/figure_page.h"
+#include "app/views/export/figure_page.h"
 #include "core/base/units.h"
 #include "core/io/text/shell_text.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/features/formats/figure_order.h"
-#include "app/views/save/figure_page.h"
+#include "app/views/export/figure_page.h"
 
 namespace loom {
 

@@ -30,9 +30,9 @@ bool namesReservation(const Hold& hold) {
 
 QString reservationText(const Hold& hold, TaskId job, const Scenario& scenario) {
     const bool own = hold.kind != Hold::Kind::wouldDelay;
-    const QString what = hold.nodes.empty()
-                             ? QCoreApplication::translate("JobWords", "%Ln core(s)", nullptr, static_cast<int>(hold.cores))
-                             : toQString(nodeRanges(hold.nodes, *scenario.platform));
+    const int cores = static_cast<int>(hold.cores);
+    const QString what = hold.nodes.empty() ? QCoreApplication::translate("JobWords", "%Ln core(s)", nullptr, cores)
+                                            : toQString(nodeRanges(hold.nodes, *scenario.platform));
     return QCoreApplication::translate("JobWords", "%1 held back for %2 until %3")
         .arg(what, toQString(scenario.graph->name(own ? job : hold.other)), clockText(hold.until, scenario.begins()));
 }

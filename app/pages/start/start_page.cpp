@@ -130,9 +130,9 @@ void StartPage::runNextCard() {
 }
 
 void StartPage::takeRun(const CardRun& result) {
-    if (Card* card = waiting_.front().card)
-        card->setRun(result.miniature,
-                     result.example ? factsOfRun(*result.miniature) : withBreakPoints(messageText(result.error.cause)));
+    QString facts = result.example ? factsOfRun(*result.miniature) : withBreakPoints(messageText(result.error.cause));
+    if (const QString why = askFeatures(&Feature::explainFailedCard); !result.miniature && !why.isEmpty()) facts = why;
+    if (Card* card = waiting_.front().card) card->setRun(result.miniature, facts);
     waiting_.pop_front();
     runNextCard();
 }

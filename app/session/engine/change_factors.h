@@ -33,7 +33,7 @@ Message reasonAmongParts(const std::vector<ChangeFactor>& parts);
 // effects. Empty if there is none.
 Message reasonAmongFactors(const ChangeFactor& result, const std::vector<ChangeFactor>& factors);
 
-// Empty unless a feature explains the difference of these complete simulated runs. Defined in app/features/list.cpp.
+// Empty unless a feature explains the difference of these complete simulated runs. Defined in app/pages/general.
 Message featureReasonOf(const Run& run, const Run& baseline);
 
 }  // namespace loom

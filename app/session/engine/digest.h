@@ -41,7 +41,7 @@ public:
     // If not, outcome() and costs() also describe the run beside a baseline.
     [[nodiscard]] virtual bool isJudgedByMakespan() const { return true; }
 };
-// Null for most runs. Defined in app/features/list.cpp.
+// Null for most runs. Defined in app/pages/general.
 std::shared_ptr<const FeatureDigest> featureDigestOf(const Run& run);
 
 struct Digest {

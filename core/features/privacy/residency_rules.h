@@ -11,7 +11,7 @@ namespace loom {
 
 struct AddedRules;
 
-// It follows each rule of the file through the graph by itself. It reads neither Scenario::residency nor the tasks' narrowed
+// It follows each rule of the file through the graph by itself. It reads neither the Residency nor the tasks' narrowed
 // terms, so it does not repeat a mistake in them. The scenario must outlive it.
 class ResidencyRules {
 public:

@@ -1,4 +1,4 @@
-// Queries and placement shared by users' schedulers in Lua (sim/logic/script) and in C++ (core/api).
+// Queries and placement shared by users' schedulers in Lua (sim/features/schedulers) and in C++ (core/api).
 #pragma once
 
 #include <algorithm>

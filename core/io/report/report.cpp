@@ -109,7 +109,7 @@ const std::string& ReportTable::nameOf(std::size_t row) const {
 
 Message ReportTable::titleOf(std::size_t row) const {
     const std::string& own = nameOf(row);
-    if (row < rows_->titles.size()) return rows_->titles[row];
+    if (row < rows_->titles.size() && !rows_->titles[row].empty()) return rows_->titles[row];
     // Kinds of tasks are named in English, as "superstep 3", because saved runs hold them.
     const bool isNumbered = own.find(' ') != std::string::npos && own.back() >= '0' && own.back() <= '9';
     return isNumbered ? Message::stored(own) : Message::verbatim(own);

@@ -254,9 +254,7 @@ RecordDetail detailForBill(const Scenario& scenario) {
     if (const Tariff* tariff = scenario.tariff.get()) {
         if (tariff->prices && chargesTransfers(*tariff->prices, *scenario.platform)) return RecordDetail::full;
         if (tariff->power && tariff->power->joulesPerGigabyte > 0) return RecordDetail::full;
-        const bool stores =
-            tariff->prices && tariff->prices->storage &&
-            (scenario.graph->dataCount() > 0 || firstAnswer(coreFeatures(), &CoreFeature::storedBlocks, scenario));
+        const bool stores = tariff->prices && tariff->prices->storage && (scenario.graph->dataCount() > 0 || scenario.hasStore);
         needsTasks = needsTasks || stores || tariff->power;
     }
     return needsTasks ? RecordDetail::tasks : RecordDetail::none;

@@ -7,6 +7,7 @@
 #include "app/features/editor/script/json_edit.h"
 #include "app/frame/controls.h"
 #include "app/window/main_window.h"
+#include "core/features/storage/storage.h"
 
 namespace loom::test {
 

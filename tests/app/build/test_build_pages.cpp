@@ -6,8 +6,6 @@
 #include "app/views/whatif/whatif_panel.h"
 #include "core/base/file.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
-#include "core/features/alerts/scenario/monitoring.h"
-#include "core/features/storage/storage.h"
 #include "tests/app/build/build_room.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/qt_test.h"

@@ -6,7 +6,7 @@
 
 #include "app/style/theme.h"
 #include "app/views/cluster/cluster_view.h"
-#include "app/views/save/export_widget.h"
+#include "app/views/export/export_widget.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 

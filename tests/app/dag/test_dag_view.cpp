@@ -9,7 +9,7 @@
 #include "app/style/theme.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/dag/group_text.h"
-#include "app/views/save/export_widget.h"
+#include "app/views/export/export_widget.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 #include "tests/app/support/shaped_window.h"

@@ -21,7 +21,7 @@ const QSet<QStringView>& keywords() {
     return words;
 }
 
-// What sim/logic/script offers, and what a script defines for it.
+// What sim/features/schedulers offers, and what a script defines for it.
 const QSet<QStringView>& calls() {
     static const QSet<QStringView> words = {u"plan", u"react",    u"explain", u"tasks",     u"nodes",    u"estimate",
                                             u"data", u"schedule", u"place",   u"can_place", u"priority", u"insertion",

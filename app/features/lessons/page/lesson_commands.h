@@ -31,6 +31,7 @@ public:
     void followPage() override;
     void followLanguage(const QString& code) override;
     bool openFiles(const QStringList& paths) override;
+    [[nodiscard]] bool opensFirst() const override { return true; }  // a lesson may hold a table of any kind
     QStringList prepareRestart() override;
     [[nodiscard]] QString subject() const override;
     QString pose(const PictureOrder& order) override;

@@ -28,7 +28,7 @@ struct AlertMark {
     Time time;
     bool acted = false;
     std::uint32_t alert = 0;  // one number for each rule and set of labels, in the order of their first records
-    std::uint32_t rule = 0;   // of Scenario::alerting
+    std::uint32_t rule = 0;   // of the AlertPlan
     AlertAbout about = AlertAbout::nothing;
     std::uint32_t entity = Record::kNone;
     AlertState state = AlertState::pending;    // valid unless `acted`

@@ -1,5 +1,5 @@
 // The accuracy and cost of any stopping rule for votes, with any number of classes. For two classes and unlimited answers, the
-// formulas of crowd.h give the same results.
+// formulas of crowd_formulas.h give the same results.
 #pragma once
 
 #include <cstddef>
@@ -48,8 +48,8 @@ std::optional<VotingOutcome> votingOutcome(const Voters& voters, const AskingRul
 // The chance that the class with the most votes is the true one, from equal priors.
 double leaderPosterior(const Voters& voters, const VoteCounts& votes);
 
-// Like trustedShare() of crowd.h, for a host of whose results only the share `first` is an item's first result; the others are
-// always checked. Results after the 3,000th are trusted as often as that one.
+// Like trustedShare() of crowd_formulas.h, for a host of whose results only the share `first` is an item's first result; the
+// others are always checked. Results after the 3,000th are trusted as often as that one.
 double chanceOfTrust(double valid, int results, int needed, double first);
 
 }  // namespace loom::laws

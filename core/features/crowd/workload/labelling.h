@@ -1,4 +1,4 @@
-// What the generators of items to label share. Inside core/workloads only.
+// What the generators of items to label share.
 #pragma once
 
 #include <string>

@@ -7,7 +7,7 @@
 #include "core/features/formats/simgrid/simgrid_members.h"
 #include "core/features/formats/simgrid/simgrid_routes.h"
 #include "core/io/text/recognise.h"
-#include "core/features/formats/simgrid/zone_groups.h"
+#include "core/model/platform/zones/zone_groups.h"
 
 namespace loom {
 

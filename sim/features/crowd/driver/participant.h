@@ -43,7 +43,7 @@ struct ParticipantScore {
 
 struct ParticipantState {
     std::optional<ParticipantTurn> waiting;  // none: the run has nothing more for you
-    std::vector<ParticipantAnswer> given;    // those of ScenarioFile::yourAnswers that the run used, in its order
+    std::vector<ParticipantAnswer> given;    // those of YourAnswers that the run used, in its order
     ParticipantScore you;
     ParticipantScore others, model;  // scores on the items that you answered
     bool banned = false;

@@ -28,7 +28,11 @@ private:
 
 Feature relayFeature() {
     Feature feature;
-    feature.addParts("watch", {{.key = "baton", .english = "Baton", .slot = ViewSlot::fold, .make = makeWithStudio<BatonPanel>}});
+    feature.addParts("watch", {{.key = "baton",
+                                .english = "Baton",
+                                .kind = ViewKind::figure,
+                                .slot = ViewSlot::fold,
+                                .make = makeWithStudio<BatonPanel>}});
     return feature;
 }
 

@@ -1,4 +1,4 @@
-#include "app/views/save/recording.h"
+#include "app/views/export/recording.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // A widget as it is on the screen, controls included. GUI thread.
 #pragma once
 
-#include "app/views/save/figure_page.h"
+#include "app/views/export/figure_page.h"
 
 class QWidget;
 

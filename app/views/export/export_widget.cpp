@@ -1,4 +1,4 @@
-#include "app/views/save/export_widget.h"
+#include "app/views/export/export_widget.h"
 
 #include <QCoreApplication>
 #include <QPainter>

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "app/views/save/recording.h"
+#include "app/views/export/recording.h"
 #include "core/base/result.h"
 
 namespace loom {

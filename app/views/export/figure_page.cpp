@@ -1,4 +1,4 @@
-#include "app/views/save/figure_page.h"
+#include "app/views/export/figure_page.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "core/features/formats/simgrid/zone_groups.h"
+#include "core/model/platform/zones/zone_groups.h"
 
 #include <algorithm>
 #include <numeric>
