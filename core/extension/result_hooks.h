@@ -11,6 +11,7 @@
 
 namespace loom {
 
+struct AnswerModel;
 struct Features;
 class LawTable;
 struct MeasureDef;
@@ -47,6 +48,8 @@ struct ResultHooks {
     std::optional<RelativeGoal> (*defaultGoal)(const Scenario&) = nullptr;
     // Faults of a run that plans must report, listed by metric.
     void (*addShortcomings)(Listing<ShortcomingRule>&) = nullptr;
+    // How formula, simulation and real run of the scenario are compared; null if it is not the feature's.
+    const AnswerModel* (*answerModel)(const Scenario&) = nullptr;
 };
 
 }  // namespace loom

@@ -1,6 +1,7 @@
 // What a feature adds to scenarios: keys, checks and steps of resolution.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "core/base/result.h"
@@ -29,6 +30,10 @@ struct ScenarioHooks {
     Status (*checkKeysUnderSystem)(const ScenarioFile&) = nullptr;
     // Whether the feature gives a run something to do, so that the file needs no workload.
     bool (*runsWithoutTasks)(const ScenarioFile&) = nullptr;
+    // Adds selections (see selectNodes()) of the nodes that the feature turns into clients, which may leave and drop their tasks.
+    void (*addClients)(const ScenarioFile&, std::vector<std::string>&) = nullptr;
+    // Whether the feature's keys make different clusters of one platform.
+    bool (*clustersDiffer)(const ScenarioFile&, const ScenarioFile&) = nullptr;
 
     // See core/scenario/resolve/resolve_steps.h.
     void (*addFileChecks)(Listing<FileCheck>&) = nullptr;

@@ -2,6 +2,7 @@
 
 #include <sstream>
 
+#include "core/extension/core_feature.h"
 #include "core/model/cost/places.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/model/platform/location.h"
@@ -42,18 +43,24 @@ Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform
     return nodes;
 }
 
-std::vector<bool> clientNodes(const Platform& platform, std::span<const EdgeDeviceSpec> devices) {
+std::vector<std::string> namedClients(const ScenarioFile& file) {
+    std::vector<std::string> selections;
+    callEach(coreFeatures(), &CoreFeature::addClients, file, selections);
+    return selections;
+}
+
+std::vector<bool> clientNodes(const Platform& platform, const ScenarioFile& file) {
     std::vector<bool> isClient(platform.nodeCount());
     for (std::size_t n = 0; n < isClient.size(); ++n) isClient[n] = locationOf(platform.node(NodeId(n))).tier == NodeTier::device;
-    for (const EdgeDeviceSpec& spec : devices)
-        if (const Result<std::vector<NodeId>> nodes = selectNodes(spec.on, platform))
+    for (const std::string& words : namedClients(file))
+        if (const Result<std::vector<NodeId>> nodes = selectNodes(words, platform))
             for (const NodeId node : *nodes) isClient[node.index()] = true;
     return isClient;
 }
 
 std::vector<bool> clientNodes(const Scenario& scenario) {
     return scenario.file.modelRevision > ModelRevision::version18
-               ? clientNodes(*scenario.platform, scenario.file.of<EdgeDeviceSpecs>())
+               ? clientNodes(*scenario.platform, scenario.file)
                : std::vector<bool>(scenario.platform->nodeCount());
 }
 

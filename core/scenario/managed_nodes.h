@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -14,8 +13,10 @@ namespace loom {
 // the platform. Refuses a word that names none.
 Result<std::vector<NodeId>> selectNodes(const std::string& words, const Platform& platform);
 
-// By node, whether it is a client and no server: it is of the tier "device", or the key "edgeDevices" names it.
-std::vector<bool> clientNodes(const Platform& platform, std::span<const EdgeDeviceSpec> devices);
+// The selections that ScenarioHooks::addClients gives.
+std::vector<std::string> namedClients(const ScenarioFile& file);
+// By node, whether it is a client and no server: it is of the tier "device", or among namedClients().
+std::vector<bool> clientNodes(const Platform& platform, const ScenarioFile& file);
 // The same for a scenario. A run that 1.8.0 saved has no clients.
 std::vector<bool> clientNodes(const Scenario& scenario);
 // The size of the cluster: its computing nodes without the clients, or the clients if there is nothing else.

@@ -4,7 +4,7 @@
 
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
-#include "core/model/platform/edge_device_spec.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/own_system.h"
@@ -12,6 +12,7 @@
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/shapes_in_use.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -81,7 +82,9 @@ std::size_t changingLinks(const Platform& platform) {
 }
 
 void addSystemModel(const Scenario& scenario, Messages& out) {
-    if (scenario.file.system && !isForPeople(scenario.file.workload))
+    const char* name = scenario.file.system ? ownSystemOf(scenario.file.workload) : nullptr;
+    const System* own = name != nullptr ? findSystem(name) : nullptr;
+    if (scenario.file.system && (own == nullptr || own->replacesScheduler))
         out.push_back(Message("the system %1 runs the workload, in place of a scheduler", {scenario.file.system->text()}));
 }
 
@@ -109,7 +112,7 @@ void addTaskAndNodeModels(const Scenario& scenario, Messages& out) {
     if (nodes > 0) out.push_back(Message("%1 %plural{node changes|nodes change}1 over time", {nodes}));
     const std::size_t links = changingLinks(*scenario.platform);
     if (links > 0) out.push_back(Message("%1 %plural{link changes|links change}1 over time", {links}));
-    if (!scenario.file.of<EdgeDeviceSpecs>().empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
+    if (!namedClients(scenario.file).empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
     if (scenario.platform->hasMovingNodes()) out.emplace_back(Text("devices move from site to site"));
 }
 

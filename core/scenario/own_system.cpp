@@ -21,9 +21,9 @@ JobDefaults jobDefaultsOf(const WorkloadSource& workload) {
     return job != nullptr ? job->defaults() : JobDefaults();
 }
 
-SystemFamily familyOfSystem(std::string_view name) {
+std::string_view familyOfSystem(std::string_view name) {
     const System* system = findSystem(name);
-    return system != nullptr ? system->family : SystemFamily::data;
+    return system != nullptr ? system->family : std::string_view();
 }
 
 void followSystem(ScenarioFile& file, const ScenarioFile& before) {
@@ -46,9 +46,9 @@ bool jobMayNameNodes(const ScenarioFile& file) {
     return job != nullptr && platform != nullptr && job->mayNameNodesOf(*platform);
 }
 
-bool isForPeople(const WorkloadSource& workload) {
+std::string_view ownFamilyOf(const WorkloadSource& workload) {
     const char* own = ownSystemOf(workload);
-    return own != nullptr && familyOfSystem(own) == SystemFamily::people;
+    return own != nullptr ? familyOfSystem(own) : std::string_view();
 }
 
 const char* leadingSystemOf(const ScenarioFile& file) {
@@ -60,7 +60,7 @@ const char* leadingSystemOf(const ScenarioFile& file) {
 }
 
 std::vector<std::string> systemsLike(const std::string& own) {
-    const SystemFamily family = familyOfSystem(own);
+    const std::string_view family = familyOfSystem(own);
     std::vector<std::string> names;
     for (const System& system : systemRegistry())
         if (system.family == family) names.push_back(system.entry.name);

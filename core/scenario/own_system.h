@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/scenario/scenario.h"
@@ -16,8 +17,8 @@ const char* ownSystemOf(const WorkloadSource& workload);
 const char* ownPlatformOf(const WorkloadSource& workload);
 // Whether the platform must be built after the job, whose files may name its nodes.
 bool jobMayNameNodes(const ScenarioFile& file);
-// Whether the workload consists of items that people label.
-bool isForPeople(const WorkloadSource& workload);
+// The family of the workload's own system; empty without one.
+std::string_view ownFamilyOf(const WorkloadSource& workload);
 // The system whose family is compared on the scenario: the workload's own, unless the file names one of another family that
 // takes the same form of job. Null where a scheduler can run the workload.
 const char* leadingSystemOf(const ScenarioFile& file);

@@ -7,7 +7,7 @@
 #include "core/extension/core_feature.h"
 #include "core/import/importer.h"
 #include "core/import/log_importer.h"
-#include "core/model/platform/edge_device_spec.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/systems/system.h"
 
@@ -71,7 +71,7 @@ Status checkSystemKeys(const ScenarioFile& file) {
         {file.fetchAhead, "fetch", own},
         {file.disks != absent.disks, "disks", Text("the system uses the disks of the platform by itself")},
         {file.compute != absent.compute, "compute", Text("a system gives every task cores of its own")},
-        {!file.of<EdgeDeviceSpecs>().empty(), "edgeDevices",
+        {!namedClients(file).empty(), "edgeDevices",
          Text("batteries and handovers need a scheduler, such as offload-fastest")},
         {file.copies != absent.copies, "copies", none},
         {file.checksums.has_value(), "checksums", none},

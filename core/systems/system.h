@@ -6,6 +6,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/function.h"
@@ -58,6 +59,9 @@ public:
     [[nodiscard]] virtual std::shared_ptr<RecordSink> tally() const { return nullptr; }
     // For the bill: it is shown every valid record, and reports the data that moves without a flow. May be null.
     [[nodiscard]] virtual std::unique_ptr<RecordSink> traffic(const TrafficListener&) const { return nullptr; }
+    // How the table of metrics shows one. The defaults are systemFigureTitle() and systemFigureText().
+    [[nodiscard]] virtual Message titleInTable(const std::string& name) const;
+    [[nodiscard]] virtual std::string textInTable(const Figure& figure) const;
     // What privacy rules forbid beyond the placement of its tasks, which a run without them does not show. May be empty.
     [[nodiscard]] virtual Message privacyRemark() const { return {}; }
     // Adds what has no records, such as steps that repeat an earlier one, to the totals of a SystemTally. Called once.
@@ -91,6 +95,9 @@ public:
     bool failsNodes = false;          // its parameters make nodes fail, apart from the failure plan
     bool dependsOnNetwork = false;    // it was made from SystemSetting::network
     bool dependsOnFailures = false;   // it was made from SystemSetting::crashesOf
+    bool hasStages = true;            // its kinds of task begin and end at times worth a table
+    bool graphShowsJob = true;        // false if tasks communicate in ways that the graph does not show
+    Message doneTitle;                // if all tasks end together, the title of their count, which replaces the metrics of queues
 
     // The nodes of each replica of a service; empty for other systems. An autoscaler starts and stops a replica as a whole, and
     // follows its gauges. Each of these nodes has one task, which holds it while the replica is up and works only in some phases.
@@ -135,9 +142,6 @@ struct SystemInput {
     SystemSetting setting = {};
 };
 
-// Systems of one family can be compared on one job.
-enum class SystemFamily : std::uint8_t { data, ranks, training, federated, people, quantum, streams, serving };
-
 // Parameters that may save a run which failures have spoilt.
 struct SystemRemedy {
     Text what;
@@ -154,7 +158,7 @@ struct System {
     // Called for a job that has one of the accepted forms. Errors name what of the job or the cluster the system cannot take.
     Result<std::shared_ptr<SystemPlan>> (*plan)(const SystemInput& input) = nullptr;
     std::vector<const JobFormKind*> accepts = {&kTasksForm};
-    SystemFamily family = SystemFamily::data;
+    std::string_view family = {};  // systems of one family can be compared on one job; empty for data processing
     std::vector<SystemRemedy> remedies = {};
     // A comparison with few systems also tries these values of one parameter. The first is the default.
     const char* variedParameter = nullptr;
@@ -164,6 +168,9 @@ struct System {
     bool pinsTasks = false;          // each task of its plan names one node, and only its inputs go there; it takes "privacy"
     bool runsContinuously = false;   // its tasks last as long as its input
     bool usesQpus = false;           // it tells QPUs from ordinary nodes
+    bool hasPhases = true;           // its attempts go through phases and move bytes, which its metrics add up
+    bool replacesScheduler = true;   // reports on its own jobs say that it runs in place of a scheduler
+    bool readsGpuMemory = false;     // its plan depends on the memory of a GPU, on any platform
     const char* namesake = nullptr;  // a scheduler that places tasks as this system does, under another name
     bool (*wroteLog)(const std::string& path) = nullptr;  // whether the file is a log of one of its real runs
     const char* fileParameter = nullptr;                  // a parameter whose value may be a file; see namesJobFile()

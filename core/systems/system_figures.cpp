@@ -95,7 +95,7 @@ std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& to
     for (std::size_t gauge = 0; gauge < words.gauges.size(); ++gauge)
         if (const GaugeText& each = words.gauges[gauge]; *each.peak.name != 0)
             figures.push_back({each.peak.name, totals.peaks[gauge], figureUnit(each.dimension)});
-    if (plan.system->family == SystemFamily::people) return figures;  // they have one phase, and move no bytes
+    if (!plan.system->hasPhases) return figures;
     for (std::size_t phase = 0; phase < kSystemPhases; ++phase)
         figures.push_back({secondsName(phase), totals.all.phaseSeconds[phase], "s"});
     for (std::size_t purpose = 0; purpose < kFlowPurposes; ++purpose)
@@ -121,9 +121,7 @@ Message systemFigureTitle(const System& system, const std::string& name) {
 
 std::vector<ReportTable> systemTables(const SystemPlan& plan, const SystemTotals& totals) {
     std::vector<ReportTable> tables;
-    // Ranks and stream operators all begin and end together, and the items of people are one stage.
-    if (!plan.ofRanks && plan.system->family != SystemFamily::people && !plan.system->runsContinuously)
-        tables.push_back(stageTable(plan, totals));
+    if (plan.hasStages && !plan.system->runsContinuously) tables.push_back(stageTable(plan, totals));
     if (plan.jobs.size() > 1) tables.push_back(jobTable(plan, totals));
     for (ReportTable& own : plan.tables(totals)) tables.push_back(std::move(own));
     return tables;

@@ -31,35 +31,6 @@ std::string shareOrMoneyText(double value, const std::string& unit) {
     return unit == kShareUnit || !std::isfinite(value) ? perCentText(value) : formatMoney(value, unit);
 }
 
-std::string plainFigureText(const Figure& figure) {
-    if (figure.unit == "s") return systemQuantityText(figure.value, Dimension::time);
-    if (figure.unit == "B") return systemQuantityText(figure.value, Dimension::bytes);
-    if (figure.unit == "B/s") return systemQuantityText(figure.value, Dimension::bandwidth);
-    return systemQuantityText(figure.value, Dimension::number) + (figure.unit.empty() ? "" : " " + figure.unit);
-}
-
-std::string rankFigureText(const Figure& figure) {
-    constexpr double kLeastWithPrefix = 1e7;
-    const std::string& name = figure.name;
-    const bool isShare = name == "goodput" || name == "mfu" || name == "hfu" || name == "bubble" || name.ends_with("Share") ||
-                         name.ends_with("Efficiency") || name.ends_with("Balance") || name.ends_with("Error");
-    if (!figure.unit.empty()) return plainFigureText(figure);
-    if (isShare) return perCentText(figure.value);
-    if (!(figure.value >= kLeastWithPrefix) || std::isinf(figure.value)) return plainFigureText(figure);
-    double value = figure.value;
-    for (const char* prefix : {" k", " M", " G"})
-        if ((value /= 1000) < 1000) return formatNumber(value, 4) + prefix;
-    return formatNumber(value / 1000, 4) + " T";
-}
-
-Message rankFigureTitle(const SystemPlan& plan, const std::string& name) {
-    for (std::size_t phase = 0; phase < kAttemptPhases; ++phase)
-        if (const MetricText& words = attemptPhaseText(static_cast<AttemptPhase>(phase));
-            name == words.name + std::string("Seconds"))
-            return Message("all ranks: %1", {words.title});
-    return systemFigureTitle(*plan.system, name);
-}
-
 template <Dimension dimension>
 std::string systemCellFormat(double cell) {
     return systemQuantityText(cell, dimension);
@@ -86,6 +57,17 @@ bool readAlikeAfterTitle(const ReportTable& table, const ReportRow& a, const Rep
 
 }  // namespace
 
+std::string plainFigureText(const Figure& figure) {
+    if (figure.unit == "s") return systemQuantityText(figure.value, Dimension::time);
+    if (figure.unit == "B") return systemQuantityText(figure.value, Dimension::bytes);
+    if (figure.unit == "B/s") return systemQuantityText(figure.value, Dimension::bandwidth);
+    return systemQuantityText(figure.value, Dimension::number) + (figure.unit.empty() ? "" : " " + figure.unit);
+}
+
+Message SystemPlan::titleInTable(const std::string& name) const { return systemFigureTitle(*system, name); }
+
+std::string SystemPlan::textInTable(const Figure& figure) const { return systemFigureText(*this, figure); }
+
 std::string systemFigureText(const SystemPlan& plan, const Figure& figure) {
     const bool isMoney = !plan.currency.empty() && figure.unit == plan.currency;
     return isMoney || figure.unit == kShareUnit ? shareOrMoneyText(figure.value, figure.unit) : plainFigureText(figure);
@@ -101,12 +83,10 @@ SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std
     const std::vector<ExpectedFigure> laws = applicableLaws(plan);
     std::vector<Figure> all{{"makespan", makespan, "s"}};
     all.insert(all.end(), figures.begin(), figures.end());
-    const auto title = [&](const Figure& figure) {
-        return plan.ofRanks ? rankFigureTitle(plan, figure.name) : systemFigureTitle(*plan.system, figure.name);
-    };
+    const auto title = [&](const Figure& figure) { return plan.titleInTable(figure.name); };
     const auto text = [&](const Figure& figure) -> std::string {
         if (figure.name == "makespan" && figure.value == 0) return "-";  // no task has finished
-        return plan.ofRanks ? rankFigureText(figure) : systemFigureText(plan, figure);
+        return plan.textInTable(figure);
     };
     const auto valueOf = [&](const char* name) { return figureValue(all, name).value_or(0); };
     const auto saysSomething = [&](const Figure& figure) {

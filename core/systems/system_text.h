@@ -12,6 +12,8 @@ namespace loom {
 
 // "12.35 s", "1.5 GB/s", "4000", "83.69 %", "36.00 USD".
 std::string systemFigureText(const SystemPlan& plan, const Figure& figure);
+// The same without shares and money.
+std::string plainFigureText(const Figure& figure);
 
 struct SystemFigureTable {
     ReportTable table;    // for people: title, value, the formula's value, how far that is off, the formula
@@ -19,7 +21,6 @@ struct SystemFigureTable {
 };
 
 // The makespan (s) and the metrics beside their formulas. One that is 0 is left out, unless it has a formula or is a key metric.
-// Of ranks, one named goodput, mfu, hfu or bubble, or ending in Share, Efficiency, Balance or Error, is in per cent.
 SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std::span<const Figure> figures,
                                     bool isReal = false);
 

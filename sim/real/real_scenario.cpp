@@ -11,7 +11,7 @@
 #include "core/model/cost/places.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_measures.h"
-#include "core/model/platform/edge_device_spec.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -235,7 +235,7 @@ Status checkThreadsCanRun(const Scenario& scenario) {
         {has.secondAttempts, Text("speculative execution")},
         {usesDeviceModel(*scenario.graph, *scenario.platform), Text("classes of operation, rooflines or modelled devices")},
         {has.copies, Text("task replicas")},
-        {!scenario.file.of<EdgeDeviceSpecs>().empty(), Text("edge devices")},
+        {!namedClients(scenario.file).empty(), Text("edge devices")},
         {has.checksums, Text("checksums")},
         {has.limitedAttempts, Text("timeouts, shedding or dropped tasks")},
         {has.parts > 0 && !std::holds_alternative<FileReference>(scenario.file.workload), Text("tasks of several parts")},

@@ -157,9 +157,10 @@ const std::vector<Ban>& generalBans() {
         // The exceptions of the following rules may only shrink.
         {Pattern("_cast<(const )?(Crowd|Dask|DataParallel|Gang|MapReduce|Megatron|Mpi|Pregel|Ray|Spark)Plan\\b"),
          "a cast to the plan of one system; ask the traits of SystemPlan", {"core/features/", "sim/features/", "tests/"}},
-        {Pattern("\\b(ofRanks|isOfRanks|isForPeople|isOfCrowd|SystemFamily)\\b"), "the window's shared code asks for a kind of job; use JobTraits",
-         {"core/", "sim/", "app/cli/", "app/common/course/view_needs.cpp", "app/features/*/cli/", "app/features/serving/course/",
-          "app/features/crowd/", "app/features/ranks/", "tests/"}},
+        {Pattern("\\b(ofRanks|isOfRanks|privacyRemark)\\b|of<EdgeDeviceSpecs>|(family|FamilyOf\\(.*\\)) [=!]= \""),
+         "shared code asks which feature it has; use a trait or a hook",
+         {"core/features/", "sim/features/", "core/systems/system.h", "app/cli/runs/cmd_real.cpp", "app/features/serving/course/",
+          "app/features/crowd/", "app/features/edge/", "app/features/ranks/", "tests/"}},
         {Pattern("Message::stored\\("), "finished English that is parsed again; keep the Message",
          {"core/base/", "core/files/", "core/scenario/editing/pseudonyms", "core/io/report/report.",
           "core/features/studies/tournament_file", "sim/features/studies/farm/results_file",

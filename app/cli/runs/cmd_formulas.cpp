@@ -55,7 +55,7 @@ int laws(const RunOptions& options) {
     if (options.json) report.front().data = scenarioLawsSection(scenario).data["laws"];
     if (scenario.system != nullptr) report.push_back(systemLawsSection(scenario));
     // The tasks of ranks and of people have neither work nor edges.
-    if (!options.json && (scenario.system == nullptr || (!scenario.system->ofRanks && !hasKeyMeasures(scenario)))) {
+    if (!options.json && (scenario.system == nullptr || (scenario.system->graphShowsJob && !hasKeyMeasures(scenario)))) {
         callEach(cliFeatures(), &CliFeature::addFormulaSections, scenario, report);
         if (scenario.population == nullptr || scenario.graph->taskCount() > 0) report.push_back(lawsOfTasksSection(scenario));
     }

@@ -69,7 +69,7 @@ void gatherJob(const Scenario& scenario, bool standsAlone, WorkloadFacts& facts)
     }
     const bool hasOwnFacts = !scenario.job->facts.empty();
     facts.special = hasOwnFacts ? scenario.job->facts : job.figures;
-    facts.hasGraph = !hasOwnFacts && !job.items && !(scenario.system && scenario.system->ofRanks);
+    facts.hasGraph = !hasOwnFacts && !job.items && (!scenario.system || scenario.system->graphShowsJob);
 }
 
 Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {

@@ -11,6 +11,7 @@
 #include "app/cli/runs/real_report.h"
 #include "app/cli/scenario_options.h"
 #include "core/results/sections/run_sections.h"
+#include "core/systems/system.h"
 #include "sim/real/real_run.h"
 #include "sim/real/system_runs.h"
 #include "sim/session/measured_run.h"
@@ -30,9 +31,10 @@ Result<ScenarioPtr> realScenario(const RealOptions& options) {
         if (!spec) return spec.error();
         file.real.kernel = *spec;
     }
-    if (isOfRanks(**scenario) && (!options.kernel.empty() || !options.images.empty() || options.answers))
+    const bool ofRanks = (*scenario)->system != nullptr && (*scenario)->system->ofRanks;
+    if (ofRanks && (!options.kernel.empty() || !options.images.empty() || options.answers))
         return failure("--kernel, --images and --answers are for tasks; ranks do what their program or model says");
-    if (!isOfRanks(**scenario) && options.repeat > 0) return failure("--repeat is for a program of ranks or for training; tasks run once");
+    if (!ofRanks && options.repeat > 0) return failure("--repeat is for a program of ranks or for training; tasks run once");
     return resolveScenario(std::move(file));
 }
 

@@ -31,14 +31,6 @@ const StepName& stepName(StepCause cause) {
     return kNames[static_cast<std::size_t>(cause)];
 }
 
-const char* stepLabel(StepCause cause, bool ofRanks) {
-    if (ofRanks && cause == StepCause::transfers) return "what the formula leaves out";
-    if (ofRanks && cause == StepCause::work) return "computing";
-    if (ofRanks && cause == StepCause::inputs) return "messages in transit";
-    if (ofRanks && cause == StepCause::waiting) return "waiting for other ranks";
-    return stepName(cause).label;
-}
-
 std::string signedStep(const AnswerStep& step, const ShownScale& scale) {
     return std::string(step.shown < 0 ? "-" : "+").append(scale.text(step.shown));
 }
@@ -56,7 +48,8 @@ ReportSection answerStepsSection(const std::optional<ThreeAnswers>& answers, con
                          std::int64_t rounded) {
         ReportTable rows({{"cause"}, {"seconds"}, {"shown"}});
         for (const AnswerStep& step : steps) {
-            table.add({std::string("  ") + stepLabel(step.cause, exact.ofRanks), signedStep(step, shown.scale)});
+            const char* own = exact.stepLabel != nullptr ? exact.stepLabel(step.cause) : nullptr;
+            table.add({std::string("  ") + (own != nullptr ? own : stepName(step.cause).label), signedStep(step, shown.scale)});
             rows.add({stepName(step.cause).key, step.seconds, signedStep(step, shown.scale)});
         }
         table.add({title, shown.scale.text(rounded)});

@@ -16,7 +16,7 @@ constexpr Text kWithoutTasks("This scenario has no tasks.");
 constexpr ViewNeed kNeedsTasks{hasAnyTask, Text("tasks"), kWithoutTasks};
 constexpr ViewNeed kNeedsActivity{[](const Scenario& s) { return hasAnyTask(s) || s.population != nullptr || s.hasStore; },
                                   Text("tasks"), kWithoutTasks};
-constexpr ViewNeed kNeedsTaskGraph{[](const Scenario& s) { return hasAnyTask(s) && !(s.system != nullptr && s.system->ofRanks); },
+constexpr ViewNeed kNeedsTaskGraph{[](const Scenario& s) { return hasAnyTask(s) && (s.system == nullptr || s.system->graphShowsJob); },
                                    Text("tasks"),
                                    Text("This run has no task graph. Ranks and programs exchange messages instead.")};
 

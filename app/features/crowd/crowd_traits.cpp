@@ -63,11 +63,11 @@ EditResult setPersonOfNodes(ScenarioFile& edited, const NamedParts& parts, const
 
 const JobTraits* crowdJobTraits(const System& system) {
     static const CrowdTraits traits;
-    return system.family == SystemFamily::people ? &traits : nullptr;
+    return system.family == "people" ? &traits : nullptr;
 }
 
 void addPersonProperty(const ClusterDraft& draft, std::vector<DraftProperty>& properties) {
-    if (!isForPeople(draft.file.workload) &&
+    if (ownFamilyOf(draft.file.workload) != "people" &&
         ranges::none_of(draft.cluster().nodes, [](const InlineNode& node) { return node.person.has_value(); }))
         return;
     DraftProperty person{.key = "person",

@@ -18,6 +18,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/ranks/gang/rank_rules.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/io/report/report.h"
 #include "core/systems/system_figures.h"
 

@@ -14,6 +14,7 @@
 #include "app/text/text.h"
 #include "app/views/inspector/facts.h"
 #include "app/views/timeline/phase_looks.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {

@@ -6,6 +6,7 @@
 #include "app/features/ranks/rank_rows.h"
 #include "app/views/canvas/latest_job.h"
 #include "app/views/timeline/timeline_rows.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 
 namespace loom {
 

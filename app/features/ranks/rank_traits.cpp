@@ -7,6 +7,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/features/ranks/model/rank_job.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/systems/system.h"
 #include "sim/features/ranks/real/rank_findings.h"
 
@@ -131,7 +132,7 @@ private:
 
 const JobTraits* rankJobTraits(const System& system) {
     static const RankTraits traits;
-    return system.family == SystemFamily::ranks || system.family == SystemFamily::training ? &traits : nullptr;
+    return system.family == "ranks" || system.family == "training" ? &traits : nullptr;
 }
 
 const AnswersWording* rankAnswersWording(const Scenario& scenario) {

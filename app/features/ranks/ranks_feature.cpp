@@ -25,6 +25,7 @@
 #include "app/style/theme.h"
 #include "app/views/timeline/phase_looks.h"
 #include "core/features/ranks/model/rank_source.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/results/prediction/three_answers.h"
 
 namespace loom {

@@ -226,7 +226,7 @@ void AnswersPage::showAnswers() {
     const RunPtr run = real_ ? real_->job.real.run : nullptr;
     schedule_->setRun(run, real_ && real_->state == RealAnswer::State::running);
     // The schedule's axis serves the bars too, once both end at the real run's makespan.
-    bars_->setAxisLabelled(!run || !real_->job.answers || !real_->job.answers->real || real_->job.answers->ofRequests);
+    bars_->setAxisLabelled(!run || !real_->job.answers || !real_->job.answers->real || !real_->job.answers->isMakespan);
     images_->setAnswer(real_);
     imagesCard_->setVisible(run && real_->job.calibration.images > 0);
     FeatureAnswers* own = suitingAnswers();

@@ -5,10 +5,10 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/cluster/adjustable_platform.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/sites/sites.h"
 #include "core/scenario/workload/workload_sources.h"
 
@@ -54,7 +54,7 @@ bool listsClients(const ScenarioFile& file) {
     const auto isDevice = [](const InlineNode& node) {
         return locationOf({.name = node.id, .group = node.group, .labels = node.labels}).tier == NodeTier::device;
     };
-    return !file.of<EdgeDeviceSpecs>().empty() || (listed != nullptr && ranges::any_of(listed->nodes, isDevice));
+    return !namedClients(file).empty() || (listed != nullptr && ranges::any_of(listed->nodes, isDevice));
 }
 
 bool allTasksInline(const ScenarioFile& file) {

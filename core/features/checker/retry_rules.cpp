@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/retry_rules.h"
+#include "core/features/checker/retry_rules.h"
 
 #include <algorithm>
 #include <cmath>

@@ -58,6 +58,12 @@ CoreFeature edgeCoreFeature() {
     feature.addSections = addEdgeSection;
     feature.addLaws = addOffloadLaw;
     feature.defaultGoal = goalOfRequests;
+    feature.addClients = [](const ScenarioFile& file, std::vector<std::string>& selections) {
+        for (const EdgeDeviceSpec& spec : file.of<EdgeDeviceSpecs>()) selections.push_back(spec.on);
+    };
+    feature.clustersDiffer = [](const ScenarioFile& a, const ScenarioFile& b) {
+        return a.of<EdgeDeviceSpecs>() != b.of<EdgeDeviceSpecs>();
+    };
     return feature;
 }
 

@@ -148,7 +148,7 @@ System quantumSystem() {
             .words = quantumTexts(),
             .plan = planQuantum,
             .accepts = {&QuantumJob::kForm},
-            .family = SystemFamily::quantum,
+            .family = "quantum",
             .remedies = {{kShorterTimeout, {{"timeout", "10s"}}},
                          {Text("Submit batches of jobs with five circuits each"), {{"mode", "batch"}, {"maxCircuits", "5"}}}},
             .variedParameter = "mode",

@@ -2,6 +2,7 @@
 #include "core/features/ranks/model/otf2_archive.h"
 #include "core/features/ranks/mpi/mpi_plan.h"
 #include "core/features/ranks/results/gang_usage.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/features/ranks/results/rank_chain.h"
 #include "core/features/ranks/results/rank_work.h"
 #include "core/features/ranks/results/report_ranks.h"
@@ -39,6 +40,7 @@ CoreFeature ranksCoreFeature() {
     feature.criticalChain = criticalChainOfRanks;
     feature.correctWork = correctWorkOfRanks;
     feature.systemUsage = makeGangUsage;
+    feature.answerModel = rankAnswerModel;
     return feature;
 }
 

@@ -374,7 +374,7 @@ System streamingSystem() {
             .words = streamingTexts(),
             .plan = planStreaming,
             .accepts = {&StreamJob::kForm},
-            .family = SystemFamily::streams,
+            .family = "streams",
             .remedies = {{kShorterTimeout, {{"timeout", "10s"}}}},
             .variedParameter = "autoscaler",
             .variedValues = {"none", "ds2", "flink"},

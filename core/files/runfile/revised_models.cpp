@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "core/io/archive/run_schema.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/results/bill/bill.h"
 #include "core/scenario/managed_nodes.h"
@@ -18,7 +17,7 @@ bool usesRevisedModels(const Scenario& scenario) {
         if ((hasTariff && !plan->currency.empty()) || (scenario.file.autoscaling.rule && !plan->stays.empty())) return true;
     }
     if (!isBilled(scenario)) return false;
-    const std::vector<bool> isClient = clientNodes(*scenario.platform, scenario.file.of<EdgeDeviceSpecs>());
+    const std::vector<bool> isClient = clientNodes(*scenario.platform, scenario.file);
     for (std::size_t n = 0; n < isClient.size(); ++n)
         if (isClient[n] || (hasTariff && isGpuNode(scenario.platform->node(NodeId(n))))) return true;
     return false;

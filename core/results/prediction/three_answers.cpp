@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/results/prediction/scenario_facts.h"
 #include "core/results/prediction/scenario_laws.h"
 #include "core/scenario/managed_nodes.h"
-#include "core/systems/system_figures.h"
 
 namespace loom {
 
@@ -63,34 +63,9 @@ void roundSteps(std::vector<AnswerStep>& steps, double from, double to, const Sh
     ranges::erase_if(steps, [](const AnswerStep& step) { return step.shown == 0; });
 }
 
-std::optional<ThreeAnswers> modelledAnswersOfRanks(const Run& simulated) {
-    const std::optional<double> formula = simulated.scenario->system->expected("makespan");
-    if (!formula || !std::isfinite(*formula)) return std::nullopt;
-    return ThreeAnswers{.tasks = simulated.scenario->graph->taskCount(),
-                        .formula = *formula,
-                        .simulated = answerTimeOf(simulated),
-                        .ofRanks = true};
-}
-
-CoreTime meanLatencyOf(const Run& run) {
-    const auto mean = [&](const char* name) { return std::fmax(0, figureValue(run.systemFigures, name).value_or(0)); };
-    CoreTime time{.makespan = mean("meanLatency"), .cores = static_cast<std::uint32_t>(run.scenario->system->replicas.size())};
-    time.waiting = time.cores * mean("meanQueueTime");
-    time.work = time.cores * time.makespan - time.waiting;
-    return time;
-}
-
-std::optional<ThreeAnswers> modelledAnswersOfRequests(const Run& simulated) {
-    const std::optional<double> formula = simulated.scenario->system->expected("meanLatency");
-    const auto requests = static_cast<std::size_t>(figureValue(simulated.systemFigures, "requests").value_or(0));
-    if (!formula || requests == 0) return std::nullopt;
-    return ThreeAnswers{.tasks = requests, .formula = *formula, .simulated = meanLatencyOf(simulated), .ofRequests = true};
-}
-
 void addStepsToSimulation(std::vector<AnswerStep>& steps, const ThreeAnswers& answers) {
     const CoreTime& simulated = answers.simulated;
-    if (answers.ofRanks || answers.ofRequests)
-        return steps.push_back({StepCause::transfers, simulated.makespan - answers.formula});
+    if (answers.hasOwnFormula) return steps.push_back({StepCause::transfers, simulated.makespan - answers.formula});
     const double transfers = answers.formula - answers.formulaTasks;
     steps.push_back({StepCause::transfers, -transfers, transfers, 0});
     steps.push_back({StepCause::sharing, answers.formulaWork / simulated.cores - answers.formulaTasks, answers.formulaWork,
@@ -100,22 +75,12 @@ void addStepsToSimulation(std::vector<AnswerStep>& steps, const ThreeAnswers& an
 
 }  // namespace
 
-bool isOfRanks(const Scenario& scenario) { return scenario.system != nullptr && scenario.system->ofRanks; }
+CoreTime answerTimeOf(const Run& run) {
+    const AnswerModel* own = firstAnswer(coreFeatures(), &CoreFeature::answerModel, *run.scenario);
+    return own != nullptr ? own->time(run) : coreTimeOf(run);
+}
 
 bool isOfRequests(const Scenario& scenario) { return !replicasOf(scenario).empty(); }
-
-CoreTime answerTimeOf(const Run& run) {
-    if (isOfRequests(*run.scenario)) return meanLatencyOf(run);
-    if (!isOfRanks(*run.scenario)) return coreTimeOf(run);
-    const SystemTotals totals = systemTotals(*run.scenario->system, *run.trace);
-    CoreTime time{.makespan = run.trace->end().seconds(), .cores = static_cast<std::uint32_t>(run.scenario->graph->taskCount())};
-    for (std::size_t index = 0; index < kAttemptPhases; ++index) {
-        const auto phase = static_cast<AttemptPhase>(index);
-        if (!isIdling(phase)) (isWork(phase) ? time.work : time.inputs) += totals.all.seconds(phase);
-    }
-    time.waiting = time.cores * time.makespan - time.work - time.inputs;
-    return time;
-}
 
 std::int64_t ShownScale::round(double seconds) const { return std::llround(seconds / lastDigit); }
 
@@ -130,8 +95,7 @@ std::string ShownScale::text(std::int64_t lastDigits) const {
 std::optional<ThreeAnswers> modelledAnswers(const Run& simulated) {
     const Scenario& scenario = *simulated.scenario;
     if (!simulated.complete() || scenario.graph->taskCount() == 0) return std::nullopt;
-    if (isOfRanks(scenario)) return modelledAnswersOfRanks(simulated);
-    if (isOfRequests(scenario)) return modelledAnswersOfRequests(simulated);
+    if (const AnswerModel* own = firstAnswer(coreFeatures(), &CoreFeature::answerModel, scenario)) return own->answers(simulated);
     const double formula = formulaMakespan(scenario).serialTotal;
     if (!std::isfinite(formula)) return std::nullopt;
     const ScenarioFacts facts = measureScenario(scenario);

@@ -10,6 +10,10 @@
 
 namespace loom {
 
+// From `work` to `finished` these are the parts of CoreTime. `rest` stands for several small ones. Under a system, `transfers`
+// is all that lies between formula and simulation.
+enum class StepCause : std::uint8_t { transfers, sharing, offCore, work, programs, lost, down, inputs, waiting, finished, rest };
+
 struct ThreeAnswers {
     std::size_t tasks = 0;
     double formula = 0;       // s, the serial total
@@ -18,26 +22,24 @@ struct ThreeAnswers {
     CoreTime simulated{};
     std::optional<CoreTime> real{};
     std::optional<double> offCore{};  // core-seconds of the real work in which its threads did not run; none: not measured
-    // Then `formula` is the system's law of the makespan, and the times are as answerTimeOf() says.
-    bool ofRanks = false;
-    // Then all three are the mean latency of `tasks` requests instead of a makespan.
-    bool ofRequests = false;
+    bool hasOwnFormula = false;       // `formula` is a law of the system, from which one step leads to the simulation
+    bool isMakespan = true;           // otherwise all three are a mean over `tasks`
+    const char* (*stepLabel)(StepCause) = nullptr;  // for the command line; gives null where the usual label fits
 };
 
-// Whether the scenario's system has one task for each rank.
-bool isOfRanks(const Scenario& scenario);
+// Replaces answerTimeOf() and modelledAnswers() for a job that the formulas of task graphs do not describe.
+struct AnswerModel {
+    CoreTime (*time)(const Run&);
+    std::optional<ThreeAnswers> (*answers)(const Run& simulated);
+};
+
 // Whether the scenario's system has replicas that answer requests.
 bool isOfRequests(const Scenario& scenario);
-// coreTimeOf(). Of ranks it has a core for each, and their phases: `work` is computing, `inputs` messages on their way, and
-// `waiting` all else. Of requests it has a core for each replica, and divides the mean latency into `waiting` and `work`.
+// coreTimeOf(), unless a feature has an AnswerModel.
 CoreTime answerTimeOf(const Run& run);
 
 // The first two answers. None if the run has no tasks or did not finish, or the formula has no finite value.
 std::optional<ThreeAnswers> modelledAnswers(const Run& simulated);
-
-// From `work` to `finished` these are the parts of CoreTime. `rest` stands for several small ones. Under a system, `transfers`
-// is all that lies between formula and simulation.
-enum class StepCause : std::uint8_t { transfers, sharing, offCore, work, programs, lost, down, inputs, waiting, finished, rest };
 
 struct AnswerStep {
     StepCause cause = StepCause::rest;

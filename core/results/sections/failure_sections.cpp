@@ -125,8 +125,8 @@ ReportSection timeSplitSection(const RunSectionInput& input) {
         ReportValue::object({{"useful", useful}, {"wasted", time.lost}, {"idle", idle}, {"down", time.down}});
     if (metrics.makespan <= 0) return section;
     section.table(std::move(path));
-    // Ranks that only communicated would be reported as idle.
-    if (const SystemPlan* plan = input.scenario().system.get(); plan != nullptr && plan->ofRanks && metrics.busySeconds == 0)
+    // Tasks that only communicated would be reported as idle.
+    if (const SystemPlan* plan = input.scenario().system.get(); plan != nullptr && !plan->graphShowsJob && metrics.busySeconds == 0)
         return section;
     const auto share = [&](double part) {
         return percentOf(part / (metrics.makespan * input.scenario().platform->totalCores()));

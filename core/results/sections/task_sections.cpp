@@ -128,9 +128,8 @@ ReportSection metricsSection(const RunSectionInput& input) {
     ReportTable table = ReportTable::ofFacts(Text("metric"), Text("value"));
     const bool nothingEnded = !run.complete() && m.committed == 0 && m.makespan == 0;
     table.add({Text("makespan"), nothingEnded ? Message("none: no task has finished") : Message::verbatim(seconds(m.makespan))});
-    // Ranks have no queue, and all end together.
-    if (const SystemPlan* plan = run.scenario->system.get(); plan != nullptr && plan->ofRanks && !input.isForPage()) {
-        if (input.measures.value("committed").ok()) table.add({Text("ranks done"), Message("%1 of %2", {m.committed, m.tasks})});
+    if (const SystemPlan* plan = run.scenario->system.get(); plan != nullptr && !plan->doneTitle.empty() && !input.isForPage()) {
+        if (input.measures.value("committed").ok()) table.add({plan->doneTitle, Message("%1 of %2", {m.committed, m.tasks})});
         if (input.measures.value("utilisation").ok() && !nothingEnded)
             table.add({Text("utilisation"), metricPercent(m.utilisation)});
     } else {

@@ -9,9 +9,9 @@
 
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/model/platform/builders/builder.h"
 #include "core/model/platform/computing_nodes.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/model/platform/link_names.h"
 #include "core/model/platform/topologies.h"
@@ -45,7 +45,7 @@ std::optional<SizedBuilder> sizedBuilder(const PlatformSource& source) {
 using ClientNames = std::set<std::string>;
 
 ClientNames clientNamesOf(const ScenarioFile& file, const Platform& platform) {
-    const std::vector<bool> isClient = clientNodes(platform, file.of<EdgeDeviceSpecs>());
+    const std::vector<bool> isClient = clientNodes(platform, file);
     ClientNames names;
     for (std::size_t i = 0; i < isClient.size(); ++i)
         if (isClient[i] && platform.computes(NodeId(i))) names.insert(platform.node(NodeId(i)).name);
@@ -247,7 +247,7 @@ Result<MeasuredCluster> MeasuredCluster::of(const ScenarioFile& file, Result<Pla
 
 bool haveSameCluster(const ScenarioFile& a, const ScenarioFile& b) {
     return a.platform == b.platform && a.baseFolder == b.baseFolder && a.seed == b.seed && a.failures.cuts == b.failures.cuts &&
-           a.failures.randomCuts == b.failures.randomCuts && a.of<EdgeDeviceSpecs>() == b.of<EdgeDeviceSpecs>();
+           a.failures.randomCuts == b.failures.randomCuts && !firstAnswer(coreFeatures(), &CoreFeature::clustersDiffer, a, b);
 }
 
 Result<ClusterMeasures> measureCluster(ScenarioFile file) {

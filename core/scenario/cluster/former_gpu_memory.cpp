@@ -23,7 +23,7 @@ bool runsOnGpuCluster(const ScenarioFile& file) {
 
 bool dependsOnGpuMemory(const ScenarioFile& file) {
     const System* system = file.system ? findSystem(file.system->name) : nullptr;
-    return runsOnGpuCluster(file) || (system != nullptr && system->family == SystemFamily::training);
+    return runsOnGpuCluster(file) || (system != nullptr && system->readsGpuMemory);
 }
 
 Result<Platform> withFormerGpuMemory(const ScenarioFile& file, Platform platform) {

@@ -1,7 +1,7 @@
 // The keys of attempts.h in words.
 #include "core/base/units.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
@@ -40,7 +40,7 @@ void addRetryModels(const RetryPolicy& retry, Messages& out) {
 
 bool limitsAttempts(const ScenarioFile& file) {
     return file.retry.timeout > 0 || file.retry.dropsFailed || file.shedding.queue || file.shedding.wait > 0 ||
-           file.giveUp.when != GiveUpWhen::never || !file.of<EdgeDeviceSpecs>().empty();
+           file.giveUp.when != GiveUpWhen::never || !namedClients(file).empty();
 }
 
 Messages attemptModels(const ScenarioFile& file) {

@@ -10,7 +10,6 @@
 #include "core/base/ranges.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/text/plain_text.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/json_document.h"
@@ -244,7 +243,7 @@ void fitPower(Scenario& scenario, Tariff& tariff, const PowerSheet& power) {
     tariff.powerRow = rowsOfNodes(scenario, power.nodes);
     warnOfNodesWithoutRow(scenario, tariff.powerRow, kOfPower, Message("draws nothing"));
     const std::vector<bool> isClient = clientNodes(scenario);
-    for (std::size_t n = 0; n < isClient.size() && scenario.file.of<EdgeDeviceSpecs>().empty(); ++n) {
+    for (std::size_t n = 0; n < isClient.size() && namedClients(scenario.file).empty(); ++n) {
         if (!isClient[n] || tariff.powerRow[n] != Tariff::kNoRow) continue;
         warnOfSheet(scenario, kOfPower,
                     Message("devices such as '%1' draw nothing, unless a row or 'edgeDevices' names them",

@@ -5,9 +5,9 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/model/platform/qpu_label.h"
 #include "core/scenario/cluster/check_devices.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/resolve/resolve_steps.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/job_sources.h"
@@ -66,7 +66,7 @@ Message tooLong(const TaskGraph& graph, const Platform& platform, TaskId task) {
 
 // Whether `like` has the platform that `file` describes. A registry's builder may draw speeds from the seed.
 bool samePlatform(const ScenarioFile& file, const ScenarioFile& like) {
-    if (!like.of<EdgeDeviceSpecs>().empty()) return false;  // they have changed its platform
+    if (!namedClients(like).empty()) return false;  // they have changed its platform
     if ((jobMayNameNodes(file) || jobMayNameNodes(like)) && file.workload != like.workload) return false;
     if (file.deployment != like.deployment) return false;
     return file.platform == like.platform && file.compute == like.compute && file.baseFolder == like.baseFolder &&

@@ -3,8 +3,8 @@
 #include <string>
 
 #include "core/base/ranges.h"
-#include "core/model/platform/edge_device_spec.h"
 #include "core/scenario/failures/attempts_file.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 
@@ -39,7 +39,7 @@ ShapesInUse shapesInUse(const Scenario& scenario) {
 
 bool nodesMayGoDown(const Scenario& scenario) {
     if (!scenario.file.failures.empty() || scenario.file.autoscaling != Autoscaling{}) return true;
-    if (!scenario.file.of<EdgeDeviceSpecs>().empty()) return true;
+    if (!namedClients(scenario.file).empty()) return true;
     if (scenario.system != nullptr && scenario.system->failsNodes) return true;
     for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
         if (scenario.platform->node(NodeId(n)).stateProfile != Profile{}) return true;

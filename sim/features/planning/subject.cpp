@@ -99,7 +99,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
 
 bool asksPeople(const ScenarioFile& file) {
     const System* system = file.system ? findSystem(file.system->name) : nullptr;
-    return system != nullptr && system->family == SystemFamily::people;
+    return system != nullptr && system->family == "people";
 }
 
 Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress,

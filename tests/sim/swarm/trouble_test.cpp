@@ -81,7 +81,7 @@ std::string faultsOfRepeat(const Run& run) {
 // Every decision has a whole sentence in both languages, and every attempt a decision about its task. People get their items by
 // the batch, so theirs is recorded with the answer.
 std::string faultsOfSentences(const Run& run) {
-    const bool ofPeople = run.scenario->system->system->family == SystemFamily::people;
+    const bool ofPeople = run.scenario->system->system->family == "people";
     std::set<TaskId> explained, begun;
     for (std::size_t i = 0; i < run.trace->size(); ++i) {
         const Record& record = (*run.trace)[i];

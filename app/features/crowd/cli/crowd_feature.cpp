@@ -19,7 +19,7 @@ DeclareCommand declareLabels, declareFrontier, declareAnswer;
 namespace {
 
 const char* whyCrowdSendsNothing(const Scenario& scenario) {
-    const bool hasPeople = scenario.system != nullptr && scenario.system->system->family == SystemFamily::people;
+    const bool hasPeople = scenario.system != nullptr && scenario.system->system->family == "people";
     return hasPeople ? "items and answers take no time on a network" : nullptr;
 }
 

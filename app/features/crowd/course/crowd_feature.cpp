@@ -8,7 +8,7 @@ namespace loom {
 namespace {
 
 constexpr ViewNeed kNeedsPeople{
-    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == SystemFamily::people; }, Text("a crowd"),
+    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == "people"; }, Text("a crowd"),
     Text("This run has no crowd. A workload such as digits or labelling has one.")};
 
 }  // namespace

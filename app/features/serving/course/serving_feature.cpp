@@ -7,7 +7,7 @@ namespace loom {
 namespace {
 
 constexpr ViewNeed kNeedsRequests{
-    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == SystemFamily::serving; },
+    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == "serving"; },
     Text("a served model"), Text("This run serves no model. A workload such as llm has requests.")};
 
 }  // namespace

@@ -275,6 +275,7 @@ Result<std::shared_ptr<SystemPlan>> planCrowd(const SystemInput& input) {
     if (!settings) return settings.error();
     auto plan = std::make_shared<CrowdPlan>();
     plan->job = *job;
+    plan->hasStages = false;
     plan->settings = std::move(*settings);
     plan->begins = input.setting.begins;
     plan->currency = input.params.text("currency");
@@ -351,12 +352,14 @@ System crowdSystem() {
         .words = crowdTexts(),
         .plan = planCrowd,
         .accepts = {&LabelJob::kForm},
-        .family = SystemFamily::people,
+        .family = "people",
         .remedies = {{Text("Let a lease expire after 3 min"), {{"lease", "3min"}}},
                      {Text("Lease one item at a time, for 2 min"), {{"batch", "1"}, {"lease", "2min"}}}},
         .variedParameter = "redundancy",
         .variedValues = {"fixed", "first-to", "lead", "posterior"},
         .variesByDefault = true,
+        .hasPhases = false,
+        .replacesScheduler = false,
         .fileParameter = "ask",
         .checkScenario = checkCrowdRun,
         .hasSameSettings = [](const TypedValues& a, const TypedValues& b) { return a.of<YourAnswers>() == b.of<YourAnswers>(); }};

@@ -91,6 +91,8 @@ Status GangPlan::addRanks(const std::string& systemName, const std::vector<GangR
     if (!tasks) return tasks.error();
     graph = std::make_shared<const TaskGraph>(std::move(*tasks));
     ofRanks = true;
+    hasStages = graphShowsJob = false;
+    doneTitle = Text("ranks done");
     dependsOnNetwork = dependsOnFailures = true;
     failsNodes = gang.stopRate > 0;
     if (input.setting.crashesOf) gang.crashes = input.setting.crashesOf(rankNodes);
@@ -174,6 +176,28 @@ std::vector<SystemRemedy> gangRemedies(std::vector<SystemRemedy> own) {
                            {Text("Write a checkpoint after every tenth step"), {{"checkpointEvery", "10"}}},
                            {Text("Write checkpoints asynchronously"), {{"checkpointBehind", "true"}}}});
     return own;
+}
+
+std::string GangPlan::textInTable(const Figure& figure) const {
+    constexpr double kLeastWithPrefix = 1e7;
+    const std::string& name = figure.name;
+    const bool isShare = name == "goodput" || name == "mfu" || name == "hfu" || name == "bubble" || name.ends_with("Share") ||
+                         name.ends_with("Efficiency") || name.ends_with("Balance") || name.ends_with("Error");
+    if (!figure.unit.empty()) return plainFigureText(figure);
+    if (isShare) return systemFigureText(*this, {name, figure.value, kShareUnit});
+    if (!(figure.value >= kLeastWithPrefix) || std::isinf(figure.value)) return plainFigureText(figure);
+    double value = figure.value;
+    for (const char* prefix : {" k", " M", " G"})
+        if ((value /= 1000) < 1000) return formatNumber(value, 4) + prefix;
+    return formatNumber(value / 1000, 4) + " T";
+}
+
+Message GangPlan::titleInTable(const std::string& name) const {
+    for (std::size_t phase = 0; phase < kAttemptPhases; ++phase)
+        if (const MetricText& words = attemptPhaseText(static_cast<AttemptPhase>(phase));
+            name == words.name + std::string("Seconds"))
+            return Message("all ranks: %1", {words.title});
+    return SystemPlan::titleInTable(name);
 }
 
 }  // namespace loom

@@ -28,6 +28,8 @@ public:
     [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
+    [[nodiscard]] Message titleInTable(const std::string& name) const override;
+    [[nodiscard]] std::string textInTable(const Figure& figure) const override;
     void amend(SystemTotals& totals) const override;
     // "makespan", and with `stops` or checkpoints "goodput", "stops" and their kin, of a job that takes `seconds` undisturbed.
     // `makespan` holds that time, its formula and its source. `ownSaves` are those that the program asks for, evenly spread.

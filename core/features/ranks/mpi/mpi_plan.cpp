@@ -167,7 +167,7 @@ System mpiSystem() {
             .words = mpiTexts(),
             .plan = planMpi,
             .accepts = {&RankJob::kForm},
-            .family = SystemFamily::ranks,
+            .family = "ranks",
             .remedies = gangRemedies(),
             .variedParameter = "library",
             .variedValues = {"mpich", "openmpi"},

@@ -213,7 +213,7 @@ System servingSystem() {
             .words = servingTexts(),
             .plan = planServing,
             .accepts = {&ServingJob::kForm},
-            .family = SystemFamily::serving,
+            .family = "serving",
             .variedParameter = "router",
             .variedValues = {"least-tokens", "round-robin", "random", "shortest-queue", "prefix"},
             .variesByDefault = true,

@@ -289,8 +289,9 @@ System ddpSystem() {
             .words = dataParallelTexts(),
             .plan = [](const SystemInput& input) { return planDataParallel(ddpSettings(input.params), input); },
             .accepts = {&TrainingJob::kForm},
-            .family = SystemFamily::training,
-            .remedies = gangRemedies({{Text("Continue with the remaining workers"), {{"minWorkers", "1"}}}})};
+            .family = "training",
+            .remedies = gangRemedies({{Text("Continue with the remaining workers"), {{"minWorkers", "1"}}}}),
+            .readsGpuMemory = true};
 }
 
 System parameterServerSystem() {
@@ -298,10 +299,11 @@ System parameterServerSystem() {
             .words = dataParallelTexts(),
             .plan = [](const SystemInput& input) { return planDataParallel(parameterServerSettings(input.params), input); },
             .accepts = {&TrainingJob::kForm},
-            .family = SystemFamily::training,
+            .family = "training",
             .remedies = gangRemedies({{Text("Let no worker wait for another"), {{"consistency", "async"}}}}),
             .variedParameter = "consistency",
-            .variedValues = {"sync", "async"}};
+            .variedValues = {"sync", "async"},
+            .readsGpuMemory = true};
 }
 
 }  // namespace loom

@@ -276,7 +276,7 @@ System federatedSystem() {
             .words = std::move(texts),
             .plan = planFederated,
             .accepts = {&TrainingJob::kForm},
-            .family = SystemFamily::federated,
+            .family = "federated",
             .remedies = {{Text("Invite every site, and average however few updates arrive"),
                           {{"participation", "1"}, {"minSites", "1"}}}},
             .variedParameter = "mode",

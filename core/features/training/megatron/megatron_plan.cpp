@@ -264,9 +264,10 @@ System megatronSystem() {
             .words = megatronTexts(),
             .plan = planMegatron,
             .accepts = {&TrainingJob::kForm},
-            .family = SystemFamily::training,
+            .family = "training",
             .remedies = gangRemedies(),
             .runsOnlyOwnJobs = true,
+            .readsGpuMemory = true,
             .savedFormat = kWithPeople};
 }
 
