@@ -37,9 +37,6 @@ constexpr CommandRow kRunCommands[]{
      "clusterloom real scenario.json --kernel 'inference[model=resnet18]' --images PICTURES\n"
      "mpirun -n 2 clusterloom real 'collective[kind=all-reduce,bytes=8MB,algorithm=ring]'",
      nullptr, true},
-    {"replay", declareReplay, "Summarise a saved run, show its state at any time, or check it",
-     "clusterloom run scenario.json --save run.loom\n"
-     "clusterloom replay run.loom --at '5 s' --check"},
 };
 
 constexpr CommandRow kSchedulerCommands[]{

@@ -40,7 +40,7 @@ using CommandAction = int (*)(const CLI::App& command);
 // Adds a command's options, and as its footer any notes for --help. Returns null for a command that only holds others.
 using DeclareCommand = CommandAction(CLI::App& command);
 
-DeclareCommand declareRun, declareAnswers, declareFormulas, declareReal, declareReplay, declareSchedule, declareExplain,
+DeclareCommand declareRun, declareAnswers, declareFormulas, declareReal, declareSchedule, declareExplain,
     declareDiverge, declareFailures, declareInfo, declareValidate, declareRoute, declareMetrics, declareCompletion, declareManual;
 
 struct CommandRow {

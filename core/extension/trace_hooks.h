@@ -35,6 +35,8 @@ using DataRestrictions = Function<DataPermission(DataId data, NodeId holder)>;
 
 // What a hook returns may refer to the scenario, plan or charges that it was given.
 struct TraceHooks {
+    // Whether all that was recorded can have happened. Without an answer, a graph that was only guessed is not used.
+    bool (*confirmsTrace)(const Run& run) = nullptr;
     void (*addCheckerRules)(AddedRules& rules) = nullptr;
     // The critical chain of a run whose attempts do not show what waited for what.
     std::optional<std::vector<ChainStep>> (*criticalChain)(const Run& run) = nullptr;

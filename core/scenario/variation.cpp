@@ -8,6 +8,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/extension/core_feature.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/resolve/resolve_platform.h"
@@ -15,24 +16,11 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/setting_text.h"
-#include "core/scenario/failures/sentences/typed_failure.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
 
 namespace {
-
-Result<ScenarioFile> withTypedFailures(ScenarioFile file, std::span<const Setting> settings) {
-    Scenario names = resolvedForNames(file);
-    for (const Setting& setting : settings) {
-        if (setting.path != kFailPath || setting.value == "null" || setting.value == "none") continue;
-        const Result<TypedFailure> typed = readFailureSentence(withoutQuotes(setting.value), names);
-        if (!typed) return failureAt(setting.path + "=" + setting.value.substr(0, kLongestTypedFailure), typed.error().cause);
-        typed->addTo(file);
-        typed->addTo(names.file);
-    }
-    return file;
-}
 
 bool concerns(std::span<const Setting> settings, std::string_view key) {
     return ranges::any_of(settings, [&](const Setting& setting) { return topKeyOf(setting.path) == key; });
@@ -127,7 +115,10 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
         std::vector<Setting> keyed(settings.begin(), settings.end());
         ranges::erase_if(keyed, [](const Setting& setting) { return setting.path == kFailPath; });
         Result<ScenarioFile> file = with(keyed);
-        return file ? withTypedFailures(std::move(*file), settings) : file;
+        if (!file) return file;
+        for (const CoreFeature& feature : coreFeatures())
+            if (feature.withTypedFailures != nullptr) return feature.withTypedFailures(std::move(*file), settings);
+        return failure("unknown %1 '%2'%3", {"key", std::string(kFailPath), ""});
     }
     if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());

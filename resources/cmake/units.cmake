@@ -9,13 +9,14 @@ loom_unit(model HOT core/base/{hash,portable,rng,spec,stable_sort,statistics,typ
   core/model/platform/{full,gpu_cluster,link_names,platform,platform_draft,row_router,star,two_tier,message_cost}
   core/results/trace/{active_transfers,checkpoints,committed_spans,critical_chain,part_ranges,replay,task_fates,timeline,transfer_table}
   core/results/trace/metrics/{bounds,core_*,job_times,link_use,metrics*,node_use}
-  core/results/trace/checker/{checker*,attempt_rules,lane_rules,gang_rules,transfer_rules,retry_rules,failure_rules,workload_rules}
+  core/results/trace/checker/checker_part
   core/workloads/layered core/systems/{system_flows,system_tally} core/results/faults/timetable
   core/schedule/online/{baselines,fifo,idle_nodes,online_scheduler,width_queue,work_stealing} core/schedule/batch/nodes_left
   core/schedule/{alike_nodes,capacity_profile,part_capacity} core/schedule/heuristics/heft
   core/schedule/planning/{gap_list,partial_schedule,priority_order,slot_timeline,gang_*,part_planner,piece_plans})
 # The numerical work of features.
 loom_unit(model HOT core/features/alerts/{promql/series_store,results/link_probes,results/node_probes,results/probes,results/task_probes}
+  core/features/checker/{checker,attempt_rules,lane_rules,gang_rules,transfer_rules,retry_rules,failure_rules,workload_rules}
   core/features/crowd/model/{dawid_skene,one_coin,person_answer,posteriors} core/features/crowd/system/crowd_ledger
   core/features/durability/{failure_chain,loss_trials} core/features/storage/{block_placement,storage_checker}
   core/features/formats/topologies/{fat_tree,star_zone} core/features/training/{learning,model/roofline}
@@ -33,7 +34,7 @@ loom_unit(schedule HOT core/features/jobs/schedule/{batch_scheduler,conservative
 loom_unit(files HOT core/io/text/{json_*,recognise,text_encoding,text_escape,text_window} core/io/fields/{fields,json_*}
   core/io/archive/{run_file_seal,sqlite_file} core/scenario/{check_terms,json_document} core/scenario/workload/task_fields
   core/files/runfile/{run_file_parts,run_file_records,run_file_tables,run_table_moves,run_table_tasks}
-  core/io/lua/portable_angles core/model/process/{json_body,shown_log}
+  core/features/lua/portable_angles core/model/process/{json_body,shown_log}
   core/features/formats/export/chrome_trace core/features/formats/workflows/{dot*,task_list,wfformat_build,wfformat_reader,json_records}
   core/features/jobs/import/{draft_*,workload_draft} core/features/jobs/import/table/{log_clock,sheet_rows}
   core/features/jobs/logs/{cluster_use,google_events,job_log,sacct,swf} core/features/programs/protocols/script/{script_node,lua_json})

@@ -1,26 +1,17 @@
 // The views and scenes of Watch that belong to no one kind of run.
-#include <QAbstractButton>
-
 #include "app/frame/view_hooks.h"
 #include "app/pages/general/general_rows.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/document/examples.h"
 #include "app/session/studio/studio.h"
 #include "app/text/job_traits.h"
-#include "app/views/charts/bill_panel.h"
-#include "app/views/charts/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/cluster/network_view.h"
-#include "app/views/costs/costs_panel.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/inspector/inspector_panel.h"
-#include "app/views/log/log_panel.h"
 #include "app/views/runs/runs_panel.h"
 #include "app/views/scenario/example_hints.h"
-#include "app/views/scenario/scenario_panel.h"
-#include "app/views/tables/tables_panel.h"
 #include "app/views/timeline/timeline_view.h"
-#include "app/views/whatif/whatif_panel.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -47,17 +38,6 @@ QWidget* makeClusterView(Studio& studio) {
     return new View(&studio.view(), &studio.network());
 }
 
-QWidget* makeCostsPanel(Studio& studio) {
-    auto* panel = new CostsPanel(&studio);
-    return ViewHooks::attach(panel, {.finish = [panel] { panel->finishReading(); }});
-}
-
-QWidget* makeScenarioPanel(Studio& studio) {
-    auto* panel = new ScenarioPanel(&studio);
-    QObject::connect(panel, &ScenarioPanel::editRequested, &studio, &Studio::viewWanted);
-    return panel;
-}
-
 bool runsTasks(Studio& /*studio*/, const Scenario& scenario) { return scenario.graph->taskCount() > 0; }
 
 bool runsTasksOrStores(Studio& studio, const Scenario& scenario) { return runsTasks(studio, scenario) || scenario.hasStore; }
@@ -72,11 +52,6 @@ bool movesData(Studio& /*studio*/, const Scenario& scenario) {
 // Without edges the graph is still a board of the tasks' states, but jobs and systems have better views for that.
 bool hasGraphToShow(Studio& /*studio*/, const Scenario& scenario) {
     return scenario.graph->edgeCount() > 0 || (!scenario.system && !isOfJobs(scenario));
-}
-
-// The status line of the picture says at which event the cursor stands.
-void poseEventLog(Page& page, Studio& /*studio*/) {
-    page.window()->findChild<QAbstractButton*>("statusDetails")->setChecked(true);
 }
 
 void addViewsOfScenes(Feature& feature) {
@@ -114,38 +89,6 @@ void addViewsOfScenes(Feature& feature) {
                               });
 }
 
-void addFoldedFigures(Feature& feature) {
-    constexpr ViewKind figure = ViewKind::figure;
-    constexpr ViewSlot fold = ViewSlot::fold;
-    feature.addParts("watch",
-                     {
-                         {.key = "charts",
-                          .english = QT_TRANSLATE_NOOP("Views", "Charts"),
-                          .kind = figure,
-                          .slot = fold,
-                          .make = makeWithStudio<ChartsPanel>,
-                          .isRelevant = [](Studio&, const Scenario& scenario) { return jobTraitsOf(scenario).hasThroughput; },
-                          .shortcut = "Alt+6"},
-                         {.key = "bill",
-                          .english = QT_TRANSLATE_NOOP("Views", "Bill"),
-                          .kind = figure,
-                          .slot = fold,
-                          .make = makeWithStudio<BillPanel>,
-                          .isRelevant = [](Studio& studio, const Scenario&) { return studio.digest() && studio.digest()->bill; },
-                          .manual = "explanations/cost-and-energy.md"},
-                         {.key = "costs",
-                          .english = QT_TRANSLATE_NOOP("Views", "What failures cost"),
-                          .kind = figure,
-                          .slot = fold,
-                          .make = makeCostsPanel,
-                          .isRelevant =
-                              [](Studio& studio, const Scenario& scenario) {
-                                  return isJudgedByTasks(studio, scenario) && !scenario.file.failures.empty();
-                              },
-                          .manual = "explanations/recovery.md"},
-                     });
-}
-
 QString refuseHints(Studio& studio) {
     return exampleHints(exampleOf(studio.document())).isEmpty()
                ? viewText(QT_TRANSLATE_NOOP("Views", "Only the examples come with hints."))
@@ -165,7 +108,6 @@ std::vector<ViewPlace> usualSideColumn() {
 Feature generalRunViews() {
     Feature feature;
     addViewsOfScenes(feature);
-    addFoldedFigures(feature);
     const std::vector<ViewPlace> side = usualSideColumn();
     feature.scenes = {
         {.key = "timeline",
@@ -193,32 +135,11 @@ Feature generalRunPanels() {
     feature.addParts(
         "watch",
         {
-            {.key = "tables",
-             .english = QT_TRANSLATE_NOOP("Views", "Numbers"),
-             .slot = fold,
-             .make = [](Studio& studio) -> QWidget* { return new TablesPanel(&studio.view()); },
-             .isRelevant = [](Studio& studio,
-                              const Scenario& scenario) { return isJudgedByTasks(studio, scenario) || scenario.hasStore; },
-             .shortcut = "Alt+7",
-             .offersFaults = true},
-            {.key = "log",
-             .english = QT_TRANSLATE_NOOP("Views", "Event log"),
-             .slot = fold,
-             .make = [](Studio& studio) -> QWidget* { return new LogPanel(&studio.view()); },
-             .pose = poseEventLog,
-             .shortcut = "Alt+8",
-             .offersFaults = true},
-            {.key = "what-if",
-             .english = QT_TRANSLATE_NOOP("Views", "What if"),
-             .slot = fold,
-             .make = makeWithStudio<WhatIfPanel>,
-             .shortcut = "Alt+9"},
             {.key = "runs",
              .english = QT_TRANSLATE_NOOP("Views", "Runs"),
              .slot = fold,
              .make = makeWithStudio<RunsPanel>,
              .shortcut = "Alt+0"},
-            {.key = "summary", .english = QT_TRANSLATE_NOOP("Views", "Scenario"), .slot = fold, .make = makeScenarioPanel},
             {.key = "hints",
              .english = QT_TRANSLATE_NOOP("Views", "Things to try"),
              .slot = fold,

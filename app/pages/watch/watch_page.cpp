@@ -5,6 +5,7 @@
 
 #include <QAction>
 #include <QComboBox>
+#include <QMenu>
 #include <QTableView>
 
 #include "app/frame/panel_bar.h"
@@ -130,7 +131,7 @@ void WatchPage::followStudio() {
     connect(source, &Studio::opened, &listener_, [this] {
         requested_.clear();
         if (showsSeveralRuns() || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
-        if (const FilePtr& file = studio().document().model().file; file && file->question)
+        if (const FilePtr& file = studio().document().model().file; file && file->question && findView("what-if") != nullptr)
             panelBar()->open("what-if");
         else if (panelBar()->opened() == "what-if")
             panelBar()->open({});

@@ -2,18 +2,12 @@
 // the semantics of contract 7.4, and nothing of how the engine works.
 #pragma once
 
-#include <string>
 #include <vector>
 
+#include "core/results/trace/checker/violation.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
-
-struct Violation {
-    std::size_t record = 0;  // index in the trace
-    std::string rule;        // short name: "inputs", "slots", "memory", "dead node", "attempt", "bound", "order", ...
-    std::string text;        // one sentence with names and times
-};
 
 // The first `limit` violations, empty when the trace is sound. Rules: times never decrease; a task begins only when
 // every input is on its node and every predecessor committed; no node above its lanes, memory or accelerators; lanes

@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/extension/core_feature.h"
 #include "core/files/runfile/restore_graph.h"
 #include "core/files/runfile/restore_platform.h"
 #include "core/files/runfile/run_file.h"
@@ -12,7 +13,7 @@
 #include "core/files/runfile/run_input_files.h"
 #include "core/import/importer.h"
 #include "core/io/archive/input_file.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/results/trace/run.h"
 #include "core/scenario/check_scenario.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/failures/failures_file.h"
@@ -89,7 +90,7 @@ bool fits(const RestoredRun& run, WorldKind world) {
     judged.scenario = run.scenario;
     judged.trace = run.trace;
     judged.world = world;
-    return checkTrace(judged, 1).empty();
+    return firstAnswer(coreFeatures(), &CoreFeature::confirmsTrace, judged);
 }
 
 // The records of a system are read by its plan, so that must be made again: from the job that the file has kept.

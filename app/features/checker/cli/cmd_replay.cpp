@@ -1,13 +1,14 @@
 // replay: a saved run read back, at any time of it, and judged.
+#include "app/features/checker/cli/cmd_replay.h"
+
 #include <optional>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/scenario_options.h"
 #include "core/files/runfile/run_file.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/words.h"
 

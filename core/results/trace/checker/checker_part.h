@@ -2,7 +2,8 @@
 #pragma once
 
 #include "core/model/process/program.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/results/trace/checker/violation.h"
+#include "core/results/trace/run.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/metrics/node_use.h"
 
