@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/extension/core_feature.h"
 #include "core/scenario/cluster/default_network.h"
@@ -118,7 +119,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
         if (!file) return file;
         for (const CoreFeature& feature : coreFeatures())
             if (feature.withTypedFailures != nullptr) return feature.withTypedFailures(std::move(*file), settings);
-        return failure("unknown %1 '%2'%3", {"key", std::string(kFailPath), ""});
+        return failure(kUnknownWord, {Message(kKeyNoun), std::string(kFailPath), ""});
     }
     if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());
