@@ -119,7 +119,7 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
         if (!file) return file;
         for (const CoreFeature& feature : coreFeatures())
             if (feature.withTypedFailures != nullptr) return feature.withTypedFailures(std::move(*file), settings);
-        return failure(kUnknownWord, {Message(kKeyNoun), std::string(kFailPath), ""});
+        return failure(Message(kUnknownWord, {kKeyNoun, kFailPath, ""}));
     }
     if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());
