@@ -1,6 +1,7 @@
 // What a feature adds to scenarios: keys, checks and steps of resolution.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,7 @@ struct KeyGroup;
 struct ResolveStep;
 struct Scenario;
 struct ScenarioFile;
+struct Setting;
 
 struct ScenarioHooks {
     // Keys of the top level, of "failures" and of a listed node. See core/scenario/key_group.h.
@@ -34,6 +36,8 @@ struct ScenarioHooks {
     void (*addClients)(const ScenarioFile&, std::vector<std::string>&) = nullptr;
     // Whether the feature's keys make different clusters of one platform.
     bool (*clustersDiffer)(const ScenarioFile&, const ScenarioFile&) = nullptr;
+    // Applies those of the settings whose path is kFailPath.
+    Result<ScenarioFile> (*withTypedFailures)(ScenarioFile, std::span<const Setting>) = nullptr;
 
     // See core/scenario/resolve/resolve_steps.h.
     void (*addFileChecks)(Listing<FileCheck>&) = nullptr;

@@ -59,9 +59,8 @@ std::vector<bool> clientNodes(const Platform& platform, const ScenarioFile& file
 }
 
 std::vector<bool> clientNodes(const Scenario& scenario) {
-    return scenario.file.modelRevision > ModelRevision::version18
-               ? clientNodes(*scenario.platform, scenario.file)
-               : std::vector<bool>(scenario.platform->nodeCount());
+    return scenario.file.modelRevision > ModelRevision::version18 ? clientNodes(*scenario.platform, scenario.file)
+                                                                  : std::vector<bool>(scenario.platform->nodeCount());
 }
 
 std::uint32_t serverCount(const Scenario& scenario) {

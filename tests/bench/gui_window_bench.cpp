@@ -9,7 +9,7 @@
 
 #include <QElapsedTimer>
 
-#include "app/views/charts/charts_panel.h"
+#include "app/features/panels/charts_panel.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/dag/dag_view.h"
 #include "app/views/timeline/timeline_view.h"

@@ -6,7 +6,7 @@
 
 #include "core/base/rng.h"
 #include "core/model/graph/graph_builder.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/timeline.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

@@ -4,7 +4,7 @@
 #include <stdexcept>
 
 #include "core/model/record/record_kinds.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/world/flow/flow_model.h"
 #include "sim/session/conduct.h"
 #include "sim/world/virtual/sim_world.h"

@@ -5,7 +5,7 @@
 #include <limits>
 #include <utility>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

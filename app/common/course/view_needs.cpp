@@ -16,9 +16,9 @@ constexpr Text kWithoutTasks("This scenario has no tasks.");
 constexpr ViewNeed kNeedsTasks{hasAnyTask, Text("tasks"), kWithoutTasks};
 constexpr ViewNeed kNeedsActivity{[](const Scenario& s) { return hasAnyTask(s) || s.population != nullptr || s.hasStore; },
                                   Text("tasks"), kWithoutTasks};
-constexpr ViewNeed kNeedsTaskGraph{[](const Scenario& s) { return hasAnyTask(s) && (s.system == nullptr || s.system->graphShowsJob); },
-                                   Text("tasks"),
-                                   Text("This run has no task graph. Ranks and programs exchange messages instead.")};
+constexpr ViewNeed kNeedsTaskGraph{
+    [](const Scenario& s) { return hasAnyTask(s) && (s.system == nullptr || s.system->graphShowsJob); }, Text("tasks"),
+    Text("This run has no task graph. Ranks and programs exchange messages instead.")};
 
 constexpr std::pair<std::string_view, const ViewNeed*> kViewNeeds[]{
     {"timeline", &kNeedsActivity},

@@ -17,6 +17,7 @@
 #include "app/features/lessons/page/lesson_page.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/features/panels/charts_panel.h"
 #include "app/frame/controls.h"
 #include "app/frame/feature.h"
 #include "app/pages/start/card_section.h"
@@ -25,7 +26,6 @@
 #include "app/session/studio/change_explainer.h"
 #include "app/text/text.h"
 #include "app/views/answers/laws_panel.h"
-#include "app/views/charts/charts_panel.h"
 #include "app/window/main_window.h"
 
 namespace loom {

@@ -1,4 +1,4 @@
-#include "app/views/charts/bill_panel.h"
+#include "app/features/panels/bill_panel.h"
 
 #include <QPainter>
 #include <algorithm>

@@ -1,7 +1,7 @@
 // The bill of a run: its items beside the curves of nodes, money, power and carbon.
 #pragma once
 
-#include "app/views/charts/charts_panel.h"
+#include "app/features/panels/charts_panel.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "app/views/charts/charts_panel.h"
+#include "app/features/panels/charts_panel.h"
 
 #include <algorithm>
 #include <cmath>

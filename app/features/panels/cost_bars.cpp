@@ -1,4 +1,4 @@
-#include "app/views/costs/cost_bars.h"
+#include "app/features/panels/cost_bars.h"
 
 #include <algorithm>
 #include <numeric>

@@ -1,4 +1,4 @@
-#include "app/views/costs/costs_panel.h"
+#include "app/features/panels/costs_panel.h"
 
 #include <algorithm>
 
@@ -11,16 +11,16 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+#include "app/features/panels/cost_bars.h"
+#include "app/features/panels/remedy_finder.h"
 #include "app/frame/controls.h"
 #include "app/models/table_text.h"
-#include "app/session/studio/remedy_finder.h"
 #include "app/session/studio/studio.h"
 #include "app/state/difference_phrases.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "app/views/answers/plain_table.h"
-#include "app/views/costs/cost_bars.h"
 #include "app/views/form/scrolled.h"
 #include "core/results/trace/metrics/recovery_times.h"
 #include "core/results/trace/path_split.h"

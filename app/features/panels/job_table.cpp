@@ -1,4 +1,4 @@
-#include "app/models/job_table.h"
+#include "app/features/panels/job_table.h"
 
 #include <array>
 

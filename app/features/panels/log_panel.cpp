@@ -1,4 +1,4 @@
-#include "app/views/log/log_panel.h"
+#include "app/features/panels/log_panel.h"
 
 #include <QHBoxLayout>
 #include <QLabel>

@@ -99,7 +99,11 @@ Feature panelsFeature() {
              .slot = fold,
              .make = makeWithStudio<WhatIfPanel>,
              .shortcut = "Alt+9"},
-            {.key = "summary", .english = QT_TRANSLATE_NOOP("Views", "Scenario"), .slot = fold, .make = makeScenarioPanel, .after = "runs"},
+            {.key = "summary",
+             .english = QT_TRANSLATE_NOOP("Views", "Scenario"),
+             .slot = fold,
+             .make = makeScenarioPanel,
+             .after = "runs"},
         });
     return feature;
 }

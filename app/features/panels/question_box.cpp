@@ -1,4 +1,4 @@
-#include "app/views/whatif/question_box.h"
+#include "app/features/panels/question_box.h"
 
 #include <QBoxLayout>
 #include <QLabel>
@@ -6,13 +6,13 @@
 #include <QPushButton>
 #include <QScrollArea>
 
+#include "app/features/panels/question_chart.h"
 #include "app/frame/controls.h"
 #include "app/frame/view_hooks.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/whatif/question_chart.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "app/views/whatif/question_chart.h"
+#include "app/features/panels/question_chart.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "app/session/studio/remedy_finder.h"
+#include "app/features/panels/remedy_finder.h"
 
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"

@@ -1,9 +1,9 @@
-#include "app/models/run_table_model.h"
+#include "app/features/panels/run_table_model.h"
 
 #include <cmath>
 #include <numeric>
 
-#include "app/models/job_table.h"
+#include "app/features/panels/job_table.h"
 #include "app/models/record_text.h"
 #include "app/models/table_text.h"
 #include "app/text/job_messages.h"

@@ -1,4 +1,4 @@
-#include "app/views/scenario/scenario_panel.h"
+#include "app/features/panels/scenario_panel.h"
 
 #include <algorithm>
 #include <utility>

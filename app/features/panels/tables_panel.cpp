@@ -1,4 +1,4 @@
-#include "app/views/tables/tables_panel.h"
+#include "app/features/panels/tables_panel.h"
 
 #include <algorithm>
 
@@ -10,7 +10,7 @@
 #include <QTableView>
 #include <QVBoxLayout>
 
-#include "app/models/job_table.h"
+#include "app/features/panels/job_table.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/state/view_state.h"
 #include "app/views/answers/plain_table.h"

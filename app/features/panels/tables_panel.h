@@ -3,7 +3,7 @@
 
 #include <QWidget>
 
-#include "app/models/run_table_model.h"
+#include "app/features/panels/run_table_model.h"
 #include "app/views/canvas/latest_job.h"
 
 class QComboBox;

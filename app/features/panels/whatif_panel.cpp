@@ -1,4 +1,4 @@
-#include "app/views/whatif/whatif_panel.h"
+#include "app/features/panels/whatif_panel.h"
 
 #include <algorithm>
 #include <cmath>
@@ -20,8 +20,8 @@
 #include "app/text/job_traits.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scrolled.h"
-#include "app/views/whatif/marked_slider.h"
-#include "app/views/whatif/question_box.h"
+#include "app/features/panels/marked_slider.h"
+#include "app/features/panels/question_box.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"

@@ -132,20 +132,18 @@ Feature generalRunViews() {
 Feature generalRunPanels() {
     Feature feature;
     constexpr ViewSlot fold = ViewSlot::fold;
-    feature.addParts(
-        "watch",
-        {
-            {.key = "runs",
-             .english = QT_TRANSLATE_NOOP("Views", "Runs"),
-             .slot = fold,
-             .make = makeWithStudio<RunsPanel>,
-             .shortcut = "Alt+0"},
-            {.key = "hints",
-             .english = QT_TRANSLATE_NOOP("Views", "Things to try"),
-             .slot = fold,
-             .make = [](Studio& studio) { return makeExampleHints(&studio.document()); },
-             .refusal = refuseHints},
-        });
+    feature.addParts("watch", {
+                                  {.key = "runs",
+                                   .english = QT_TRANSLATE_NOOP("Views", "Runs"),
+                                   .slot = fold,
+                                   .make = makeWithStudio<RunsPanel>,
+                                   .shortcut = "Alt+0"},
+                                  {.key = "hints",
+                                   .english = QT_TRANSLATE_NOOP("Views", "Things to try"),
+                                   .slot = fold,
+                                   .make = [](Studio& studio) { return makeExampleHints(&studio.document()); },
+                                   .refusal = refuseHints},
+                              });
     return feature;
 }
 

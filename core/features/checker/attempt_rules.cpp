@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/attempt_rules.h"
+#include "core/features/checker/attempt_rules.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,12 +1,12 @@
 // The checker's rules for the life of a task: it becomes ready, is placed, and its attempts begin and end.
 #pragma once
 
+#include "core/features/checker/gang_rules.h"
+#include "core/features/checker/lane_rules.h"
+#include "core/features/checker/retry_rules.h"
+#include "core/features/checker/share_rules.h"
+#include "core/features/checker/workload_rules.h"
 #include "core/results/trace/checker/checker_part.h"
-#include "core/results/trace/checker/gang_rules.h"
-#include "core/results/trace/checker/lane_rules.h"
-#include "core/results/trace/checker/retry_rules.h"
-#include "core/results/trace/checker/share_rules.h"
-#include "core/results/trace/checker/workload_rules.h"
 #include "core/results/trace/data_copies.h"
 #include "core/results/trace/recovery_rules.h"
 

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 
 #include <algorithm>
 #include <cassert>
@@ -7,9 +7,9 @@
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/results/trace/checker/added_rules.h"
-#include "core/results/trace/checker/attempt_rules.h"
-#include "core/results/trace/checker/failure_rules.h"
-#include "core/results/trace/checker/transfer_rules.h"
+#include "core/features/checker/attempt_rules.h"
+#include "core/features/checker/failure_rules.h"
+#include "core/features/checker/transfer_rules.h"
 #include "core/results/trace/metrics/device_usage.h"
 #include "core/results/trace/record_fits.h"
 #include "core/scenario/cluster/check_devices.h"

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/failure_rules.h"
+#include "core/features/checker/failure_rules.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/gang_rules.h"
+#include "core/features/checker/gang_rules.h"
 
 #include <utility>
 

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/lane_rules.h"
+#include "core/features/checker/lane_rules.h"
 
 #include <algorithm>
 #include <cassert>

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/share_rules.h"
+#include "core/features/checker/share_rules.h"
 
 #include <algorithm>
 #include <cmath>

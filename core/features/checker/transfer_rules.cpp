@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/transfer_rules.h"
+#include "core/features/checker/transfer_rules.h"
 
 #include <cassert>
 #include <string>

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/workload_rules.h"
+#include "core/features/checker/workload_rules.h"
 
 #include <algorithm>
 #include <cassert>

@@ -3,8 +3,8 @@
 #include <cstring>
 #include <string_view>
 
-#include "core/io/lua/lua_math.h"
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_math.h"
+#include "core/features/lua/lua_sandbox.h"
 
 namespace loom {
 

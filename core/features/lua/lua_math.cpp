@@ -1,10 +1,10 @@
-#include "core/io/lua/lua_math.h"
+#include "core/features/lua/lua_math.h"
 
 #include <cmath>
 
 #include "core/base/portable.h"
-#include "core/io/lua/lua_sandbox.h"
-#include "core/io/lua/portable_angles.h"
+#include "core/features/lua/lua_sandbox.h"
+#include "core/features/lua/portable_angles.h"
 
 namespace loom {
 

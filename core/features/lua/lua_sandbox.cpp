@@ -1,4 +1,4 @@
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -4,7 +4,7 @@
 #include <initializer_list>
 #include <string>
 
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/io/lua/portable_angles.h"
+#include "core/features/lua/portable_angles.h"
 
 #include <cmath>
 #include <cstdint>

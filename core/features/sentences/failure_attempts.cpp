@@ -1,9 +1,9 @@
-#include "core/scenario/failures/sentences/failure_attempts.h"
+#include "core/features/sentences/failure_attempts.h"
 
 #include "core/base/units.h"
+#include "core/features/sentences/failure_subjects.h"
+#include "core/features/sentences/typed_phrases.h"
 #include "core/scenario/failures/fault_distribution.h"
-#include "core/scenario/failures/sentences/failure_subjects.h"
-#include "core/scenario/failures/sentences/typed_phrases.h"
 
 namespace loom {
 

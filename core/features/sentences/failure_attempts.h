@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "core/scenario/failures/sentences/sentence_parts.h"
+#include "core/features/sentences/sentence_parts.h"
 
 namespace loom {
 

@@ -1,11 +1,11 @@
-#include "core/scenario/failures/sentences/failure_clocks.h"
+#include "core/features/sentences/failure_clocks.h"
 
 #include <array>
 #include <cmath>
 #include <optional>
 
 #include "core/base/ranges.h"
-#include "core/scenario/failures/sentences/typed_phrases.h"
+#include "core/features/sentences/typed_phrases.h"
 
 namespace loom {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/wall_time.h"
-#include "core/scenario/failures/sentences/failure_mentions.h"
+#include "core/features/sentences/failure_mentions.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/scenario/failures/sentences/failure_mentions.h"
+#include "core/features/sentences/failure_mentions.h"
 
 #include <algorithm>
 #include <cctype>
@@ -10,11 +10,11 @@
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
+#include "core/features/sentences/failure_clocks.h"
+#include "core/features/sentences/failure_roles.h"
+#include "core/features/sentences/typed_phrases.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/failures/fault_targets.h"
-#include "core/scenario/failures/sentences/failure_clocks.h"
-#include "core/scenario/failures/sentences/failure_roles.h"
-#include "core/scenario/failures/sentences/typed_phrases.h"
 
 namespace loom {
 

@@ -1,6 +1,6 @@
-#include "core/scenario/failures/sentences/failure_roles.h"
+#include "core/features/sentences/failure_roles.h"
 
-#include "core/scenario/failures/sentences/typed_phrases.h"
+#include "core/features/sentences/typed_phrases.h"
 
 namespace loom {
 

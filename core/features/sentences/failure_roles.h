@@ -1,7 +1,7 @@
 // What the words beside a number in a typed failure say that it stands for.
 #pragma once
 
-#include "core/scenario/failures/sentences/failure_mentions.h"
+#include "core/features/sentences/failure_mentions.h"
 
 namespace loom {
 

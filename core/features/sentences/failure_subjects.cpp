@@ -1,4 +1,4 @@
-#include "core/scenario/failures/sentences/failure_subjects.h"
+#include "core/features/sentences/failure_subjects.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,9 +7,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
+#include "core/features/sentences/typed_phrases.h"
 #include "core/model/cost/places.h"
 #include "core/scenario/failures/fault_targets.h"
-#include "core/scenario/failures/sentences/typed_phrases.h"
 
 namespace loom {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/failures/sentences/sentence_parts.h"
+#include "core/features/sentences/sentence_parts.h"
 
 namespace loom {
 

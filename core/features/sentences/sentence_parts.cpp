@@ -1,4 +1,4 @@
-#include "core/scenario/failures/sentences/sentence_parts.h"
+#include "core/features/sentences/sentence_parts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/sentences/typed_phrases.h"
 #include "core/scenario/failures/failures_file.h"
-#include "core/scenario/failures/sentences/typed_phrases.h"
 
 namespace loom {
 

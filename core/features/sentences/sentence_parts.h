@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/scenario/failures/sentences/failure_mentions.h"
+#include "core/features/sentences/failure_mentions.h"
 
 namespace loom {
 

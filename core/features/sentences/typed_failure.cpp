@@ -1,4 +1,4 @@
-#include "core/scenario/failures/sentences/typed_failure.h"
+#include "core/features/sentences/typed_failure.h"
 
 #include <algorithm>
 #include <cmath>
@@ -6,13 +6,13 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/sentences/failure_attempts.h"
+#include "core/features/sentences/failure_subjects.h"
+#include "core/features/sentences/sentence_parts.h"
+#include "core/features/sentences/typed_phrases.h"
 #include "core/scenario/failures/failure_keys_readable.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/failures/fault_distribution.h"
-#include "core/scenario/failures/sentences/failure_attempts.h"
-#include "core/scenario/failures/sentences/failure_subjects.h"
-#include "core/scenario/failures/sentences/sentence_parts.h"
-#include "core/scenario/failures/sentences/typed_phrases.h"
 
 namespace loom {
 

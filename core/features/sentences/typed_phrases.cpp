@@ -1,4 +1,4 @@
-#include "core/scenario/failures/sentences/typed_phrases.h"
+#include "core/features/sentences/typed_phrases.h"
 
 #include <algorithm>
 #include <array>

@@ -25,7 +25,11 @@ std::optional<ThreeAnswers> modelledAnswersOfRequests(const Run& simulated) {
     const std::optional<double> formula = simulated.scenario->system->expected("meanLatency");
     const auto requests = static_cast<std::size_t>(figureValue(simulated.systemFigures, "requests").value_or(0));
     if (!formula || requests == 0) return std::nullopt;
-    return ThreeAnswers{.tasks = requests, .formula = *formula, .simulated = meanLatencyOf(simulated), .hasOwnFormula = true, .isMakespan = false};
+    return ThreeAnswers{.tasks = requests,
+                        .formula = *formula,
+                        .simulated = meanLatencyOf(simulated),
+                        .hasOwnFormula = true,
+                        .isMakespan = false};
 }
 
 const AnswerModel* requestAnswerModel(const Scenario& scenario) {

@@ -126,7 +126,8 @@ ReportSection timeSplitSection(const RunSectionInput& input) {
     if (metrics.makespan <= 0) return section;
     section.table(std::move(path));
     // Tasks that only communicated would be reported as idle.
-    if (const SystemPlan* plan = input.scenario().system.get(); plan != nullptr && !plan->graphShowsJob && metrics.busySeconds == 0)
+    if (const SystemPlan* plan = input.scenario().system.get();
+        plan != nullptr && !plan->graphShowsJob && metrics.busySeconds == 0)
         return section;
     const auto share = [&](double part) {
         return percentOf(part / (metrics.makespan * input.scenario().platform->totalCores()));

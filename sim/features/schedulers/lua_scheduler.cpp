@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/io/archive/input_file.h"
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "sim/features/schedulers/script_advice.h"
 #include "sim/features/schedulers/script_values.h"
 

@@ -4,7 +4,7 @@
 #include <lua.hpp>
 
 #include "core/model/graph/task_graph.h"
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "sim/features/schedulers/script_context.h"
 
 namespace loom::script {

@@ -1,9 +1,9 @@
 // The pages Failures, Scheduler and Text and the what-if sliders, in the window. The job is one task of 10 s on one node.
+#include "app/features/panels/whatif_panel.h"
 #include "app/session/workspace/workspace_file.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
-#include "app/views/whatif/whatif_panel.h"
 #include "core/base/file.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
 #include "tests/app/build/build_room.h"

@@ -10,6 +10,7 @@
 
 #include "app/features/formats/figure_inputs.h"
 #include "app/features/formats/record_figure.h"
+#include "app/features/panels/charts_panel.h"
 #include "app/features/planning/plan_page.h"
 #include "app/features/planning/planner.h"
 #include "app/features/studies/tournament_page.h"
@@ -19,7 +20,6 @@
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"
-#include "app/views/charts/charts_panel.h"
 #include "core/base/file.h"
 #include "core/features/studies/tournament_file.h"
 #include "core/files/runfile/load_scenario.h"

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "core/base/rng.h"
-#include "core/io/lua/portable_angles.h"
+#include "core/features/lua/portable_angles.h"
 
 namespace loom {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "core/scenario/failures/sentences/typed_failure.h"
+#include "core/features/sentences/typed_failure.h"
 #include "tests/core/scenario/said_failures.h"
 
 namespace loom {

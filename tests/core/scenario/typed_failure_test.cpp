@@ -1,4 +1,4 @@
-#include "core/scenario/failures/sentences/typed_failure.h"
+#include "core/features/sentences/typed_failure.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

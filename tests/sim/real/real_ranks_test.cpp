@@ -4,10 +4,10 @@
 #include <numeric>
 #include <stdexcept>
 
+#include "core/features/checker/checker.h"
 #include "core/features/ranks/collectives/collective_names.h"
 #include "core/features/training/data_parallel/data_parallel_plan.h"
 #include "core/features/training/learning/learner.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/features/ranks/real/buffer_collective.h"
 #include "sim/features/ranks/real/collective_proof.h"
 #include "sim/features/ranks/real/matched_logs.h"

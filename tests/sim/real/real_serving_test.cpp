@@ -1,7 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/same_job.h"
 #include "tests/sim/real/real_support.h"

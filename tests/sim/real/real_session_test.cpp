@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/real/real_run.h"
 #include "sim/session/session.h"
 

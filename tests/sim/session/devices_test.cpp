@@ -4,10 +4,10 @@
 #include <cmath>
 #include <random>
 
+#include "core/features/checker/checker.h"
 #include "core/files/runfile/run_file.h"
 #include "core/results/measures/measures.h"
 #include "core/results/prediction/scenario_facts.h"
-#include "core/results/trace/checker/checker.h"
 #include "core/results/trace/committed_spans.h"
 #include "core/scenario/variation.h"
 #include "core/schedule/families.h"

@@ -1,7 +1,7 @@
 // Whole runs with what a scenario can switch on, against times worked out by hand. Every trace satisfies the judge.
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom {

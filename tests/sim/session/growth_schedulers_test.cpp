@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "core/base/rng.h"
+#include "core/features/checker/checker.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 #include "tests/support/paths.h"
 

@@ -1,8 +1,8 @@
 // Tasks that say where they run, under every scheduler.
 #include <gtest/gtest.h>
 
+#include "core/features/checker/checker.h"
 #include "core/model/cost/places.h"
-#include "core/results/trace/checker/checker.h"
 #include "core/scenario/scenario.h"
 #include "core/schedule/scheduler.h"
 #include "sim/session/session.h"

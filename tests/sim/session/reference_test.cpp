@@ -6,7 +6,7 @@
 
 #include "core/base/rng.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "sim/session/session.h"
 #include "tests/support/run_command.h"

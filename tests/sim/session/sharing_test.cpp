@@ -2,7 +2,7 @@
 // which adds up every task's shares.
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "sim/session/session.h"
 

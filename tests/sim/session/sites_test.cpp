@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
+#include "core/features/checker/checker.h"
 #include "core/features/scaling/scaling_history.h"
+#include "core/features/sentences/typed_failure.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sites/site_traffic.h"
-#include "core/results/trace/checker/checker.h"
-#include "core/scenario/failures/sentences/typed_failure.h"
 #include "tests/core/results/bill/bill_support.h"
 
 namespace loom::test {

@@ -2,7 +2,7 @@
 // Every run ends well, the judge finds every assignment, move and start sound, and it is the same again.
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 #include "tests/support/random_scenario.h"
 

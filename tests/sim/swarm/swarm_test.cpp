@@ -3,7 +3,7 @@
 // scenario and reproduces it; LOOM_SWARM_FIRST draws others.
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 #include "sim/features/studies/sweep/sweep.h"
 #include "tests/support/environment.h"

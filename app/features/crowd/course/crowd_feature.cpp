@@ -7,9 +7,8 @@ namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsPeople{
-    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == "people"; }, Text("a crowd"),
-    Text("This run has no crowd. A workload such as digits or labelling has one.")};
+constexpr ViewNeed kNeedsPeople{[](const Scenario& s) { return s.system != nullptr && s.system->system->family == "people"; },
+                                Text("a crowd"), Text("This run has no crowd. A workload such as digits or labelling has one.")};
 
 }  // namespace
 

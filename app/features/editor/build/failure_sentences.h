@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/features/editor/build/editable_sentence.h"
-#include "core/scenario/failures/sentences/typed_failure.h"
+#include "core/features/sentences/typed_failure.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include "app/features/editor/build/build_page.h"
 #include "app/features/editor/build/editable_sentence.h"
 #include "core/base/function.h"
-#include "core/scenario/failures/sentences/typed_failure.h"
+#include "core/features/sentences/typed_failure.h"
 
 class QBoxLayout;
 class QLabel;

@@ -6,9 +6,8 @@ namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsRequests{
-    [](const Scenario& s) { return s.system != nullptr && s.system->system->family == "serving"; },
-    Text("a served model"), Text("This run serves no model. A workload such as llm has requests.")};
+constexpr ViewNeed kNeedsRequests{[](const Scenario& s) { return s.system != nullptr && s.system->system->family == "serving"; },
+                                  Text("a served model"), Text("This run serves no model. A workload such as llm has requests.")};
 
 }  // namespace
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 
 namespace loom {
 

@@ -8,10 +8,10 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "core/features/ranks/collectives/collective_names.h"
 #include "core/features/ranks/model/lua_value_hash.h"
 #include "core/features/ranks/model/rank_syntax.h"
-#include "core/io/lua/lua_sandbox.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -3,9 +3,9 @@
 
 #include "core/model/process/program.h"
 #include "core/results/trace/checker/violation.h"
-#include "core/results/trace/run.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/metrics/node_use.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "sim/features/crowd/driver/crowd_board.h"
 
 namespace loom {

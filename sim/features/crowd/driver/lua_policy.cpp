@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "sim/features/crowd/driver/lua_board.h"
 
 namespace loom {

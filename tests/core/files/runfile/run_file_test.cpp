@@ -14,7 +14,7 @@
 #include "core/model/graph/graph_builder.h"
 #include "core/files/runfile/run_file_parts.h"
 #include "core/scenario/inline_form.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "sim/session/session.h"
 #include "tests/core/files/runfile/run_file_support.h"

@@ -4,12 +4,12 @@
 #include <stdexcept>
 #include <string>
 
+#include "core/features/checker/checker.h"
 #include "core/features/storage/object_event.h"
 #include "core/features/storage/object_rules.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/results/bill/bill.h"
 #include "core/results/measures/measures.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom {

@@ -1,6 +1,6 @@
 // What the checker says of attempts of several parts, of several attempts of one task, of terms of tasks and of what processes
 // compute: for each rule a trace that breaks it and no other, and traces that keep them all.
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 
 #include <string>
 #include <vector>

@@ -1,4 +1,4 @@
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 
 #include <string>
 #include <vector>

@@ -5,7 +5,7 @@
 #include <memory>
 #include <string>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "tests/support/trace_text.h"
 
 namespace loom {

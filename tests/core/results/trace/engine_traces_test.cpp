@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/timeline.h"

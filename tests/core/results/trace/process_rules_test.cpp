@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 
 namespace loom {
 namespace {

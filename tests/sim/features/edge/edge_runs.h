@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "core/features/checker/checker.h"
 #include "core/results/measures/measures.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

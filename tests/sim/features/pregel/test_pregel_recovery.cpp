@@ -8,8 +8,8 @@
 #include <set>
 
 #include "core/base/rng.h"
+#include "core/features/checker/checker.h"
 #include "core/features/pregel/system/pregel_messages.h"
-#include "core/results/trace/checker/checker.h"
 #include "tests/sim/features/pregel/pregel_runs.h"
 
 namespace loom::test {

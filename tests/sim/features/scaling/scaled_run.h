@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/checker/checker.h"
 #include "core/features/scaling/scaling_history.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

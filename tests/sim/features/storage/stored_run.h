@@ -7,10 +7,10 @@
 #include <string>
 #include <utility>
 
+#include "core/features/checker/checker.h"
 #include "core/features/storage/storage_history.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/results/measures/measures.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

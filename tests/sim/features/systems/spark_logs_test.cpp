@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/features/checker/checker.h"
 #include "core/features/dataflow/model/dataflow.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/files/runfile/run_file.h"
-#include "core/results/trace/checker/checker.h"
 #include "core/scenario/editing/pseudonyms.h"
 #include "core/scenario/variation.h"
 #include "core/systems/system_figures.h"

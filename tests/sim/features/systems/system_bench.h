@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/checker/checker.h"
 #include "core/features/dataflow/model/shuffle_rules.h"
 #include "core/features/storage/storage.h"
 #include "core/features/storage/storage_file.h"
 #include "core/features/storage/storage_layout.h"
 #include "core/model/graph/graph_builder.h"
-#include "core/results/trace/checker/checker.h"
 #include "core/scenario/failures/failures_file.h"
 #include "sim/features/storage/storage_service.h"
 #include "sim/features/systems/system_runtime.h"

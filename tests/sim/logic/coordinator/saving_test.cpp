@@ -8,9 +8,9 @@
 #include <stdexcept>
 #include <string>
 
+#include "core/features/checker/checker.h"
 #include "core/model/record/recovery_records.h"
 #include "core/results/prediction/save_outlook.h"
-#include "core/results/trace/checker/checker.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/metrics/recovery_times.h"
 #include "core/scenario/failures/checkpoint_plan.h"

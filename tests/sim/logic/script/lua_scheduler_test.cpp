@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/scenario/scenario.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/analysis/explain/reasons.h"
 #include "tests/support/paths.h"
 #include "tests/support/reference_instance.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "core/features/checker/checker.h"
 #include "core/results/faults/outages.h"
-#include "core/results/trace/checker/checker.h"
 #include "sim/session/session.h"
 
 namespace loom::test {

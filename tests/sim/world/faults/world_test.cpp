@@ -4,8 +4,8 @@
 #include <cmath>
 #include <set>
 
+#include "core/features/checker/failure_rules.h"
 #include "core/results/measures/measures.h"
-#include "core/results/trace/checker/failure_rules.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "tests/sim/world/faults/planned.h"
 #include "tests/sim/world/virtual/world_words.h"

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/features/lua/lua_sandbox.h"
 #include "core/features/programs/protocols/script/script_node.h"
-#include "core/io/lua/lua_sandbox.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/io/lua/lua_sandbox.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "core/io/text/json_value.h"
 
 namespace loom {

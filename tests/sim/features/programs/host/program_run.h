@@ -4,7 +4,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "core/results/trace/words.h"
 #include "core/scenario/scenario.h"
 #include "sim/session/session.h"

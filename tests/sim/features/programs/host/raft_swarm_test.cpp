@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "core/base/rng.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 #include "tests/support/environment.h"
 

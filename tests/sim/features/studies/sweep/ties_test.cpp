@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "core/features/studies/reorder.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/session/session.h"
 #include "tests/support/random_scenario.h"
 
