@@ -5,6 +5,7 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/extension/core_feature.h"
+#include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 
 namespace loom {
@@ -50,6 +51,10 @@ const System* firstSystemFor(const JobFormKind* kind) {
 }
 
 std::vector<ReportTable> SystemPlan::tables(const SystemTotals& /*totals*/) const { return {}; }
+
+Message SystemPlan::titleInTable(const std::string& name) const { return systemFigureTitle(*system, name); }
+
+std::string SystemPlan::textInTable(const Figure& figure) const { return systemFigureText(*this, figure); }
 
 std::optional<double> SystemPlan::expected(std::string_view name) const {
     const std::vector<ExpectedFigure> all = applicableLaws(*this);

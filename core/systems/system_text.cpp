@@ -64,10 +64,6 @@ std::string plainFigureText(const Figure& figure) {
     return systemQuantityText(figure.value, Dimension::number) + (figure.unit.empty() ? "" : " " + figure.unit);
 }
 
-Message SystemPlan::titleInTable(const std::string& name) const { return systemFigureTitle(*system, name); }
-
-std::string SystemPlan::textInTable(const Figure& figure) const { return systemFigureText(*this, figure); }
-
 std::string systemFigureText(const SystemPlan& plan, const Figure& figure) {
     const bool isMoney = !plan.currency.empty() && figure.unit == plan.currency;
     return isMoney || figure.unit == kShareUnit ? shareOrMoneyText(figure.value, figure.unit) : plainFigureText(figure);

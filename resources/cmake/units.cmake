@@ -5,7 +5,7 @@
 loom_unit(model HOT core/base/{hash,portable,rng,spec,stable_sort,statistics,typed_text,units} core/extension/typed_values
   core/model/graph/{csr,data_columns,edge_draft,graph_builder,graph_columns,graph_measures,name_index,task_graph,topological}
   core/model/graph/strong_components  # it shares Boost.Graph with csr
-  core/model/{record,cost} core/laws/serial_total core/results/prediction/scenario_facts core/model/platform/zones/zone_tree
+  core/model/{record,cost} core/model/laws/serial_total core/results/prediction/scenario_facts core/model/platform/zones/zone_tree
   core/model/platform/{full,gpu_cluster,link_names,platform,platform_draft,row_router,star,two_tier,message_cost}
   core/results/trace/{active_transfers,checkpoints,committed_spans,critical_chain,part_ranges,replay,task_fates,timeline,transfer_table}
   core/results/trace/metrics/{bounds,core_*,job_times,link_use,metrics*,node_use}

@@ -102,7 +102,7 @@ bool isFeatureInGeneralCode(const std::string& path, const std::string& name) {
 
 // Headers that cost seconds of compile time wherever they spread. The named ones are included by two or three files.
 bool isHeavyInHeader(const std::string& path, const std::string& name) {
-    if (path == "sim/real/kernels/opencv_classifier.h" || path == "tests/core/laws/law_vectors.h") return false;
+    if (path == "sim/real/kernels/opencv_classifier.h" || path == "tests/core/model/laws/law_vectors.h") return false;
     return startsWithAny(name, {"boost/", "nlohmann/json.hpp", "opencv2/", "qcustomplot", "pugixml"});
 }
 

@@ -8,7 +8,7 @@
 
 #include "core/base/stable_sort.h"
 #include "core/features/durability/failure_chain.h"
-#include "core/laws/storage.h"
+#include "core/model/laws/storage.h"
 
 namespace loom {
 

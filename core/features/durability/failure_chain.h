@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "core/features/durability/loss_trials.h"
-#include "core/laws/reliability.h"
+#include "core/model/laws/reliability.h"
 
 namespace loom {
 

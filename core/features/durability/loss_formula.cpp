@@ -7,8 +7,8 @@
 #include <set>
 
 #include "core/base/ranges.h"
-#include "core/laws/numerics.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/numerics.h"
+#include "core/model/laws/tails.h"
 
 namespace loom {
 

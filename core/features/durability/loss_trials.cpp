@@ -6,7 +6,7 @@
 #include <map>
 
 #include "core/base/ranges.h"
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 
 namespace loom {
 

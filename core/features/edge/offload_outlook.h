@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "core/laws/offload.h"
+#include "core/model/laws/offload.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/scenario.h"
 

@@ -7,7 +7,7 @@
 #include "core/features/dataflow/model/shuffle_law.h"
 #include "core/features/mapreduce/attempt_steps.h"
 #include "core/features/mapreduce/mapreduce_plan.h"
-#include "core/laws/storage.h"
+#include "core/model/laws/storage.h"
 #include "core/model/platform/computing_nodes.h"
 
 namespace loom {

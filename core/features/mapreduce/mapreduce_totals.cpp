@@ -4,7 +4,7 @@
 #include <array>
 
 #include "core/features/mapreduce/mapreduce_messages.h"
-#include "core/laws/storage.h"
+#include "core/model/laws/storage.h"
 
 namespace loom {
 

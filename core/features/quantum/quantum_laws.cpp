@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
-#include "core/laws/queueing.h"
 #include "core/model/cost/estimator.h"
+#include "core/model/laws/queueing.h"
 
 namespace loom {
 namespace {

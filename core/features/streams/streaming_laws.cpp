@@ -3,7 +3,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "core/laws/queueing.h"
+#include "core/model/laws/queueing.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
-#include "core/laws/economy.h"
+#include "core/model/laws/economy.h"
 #include "core/scenario/operations/traffic_prices.h"
 
 namespace loom {

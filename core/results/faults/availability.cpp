@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/laws/reliability.h"
+#include "core/model/laws/reliability.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/faults/fault_walk.h"
 #include "core/results/faults/node_holds.h"

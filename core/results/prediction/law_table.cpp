@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
-#include "core/laws/checkpoint.h"
+#include "core/model/laws/checkpoint.h"
 #include "core/results/trace/metrics/bounds.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/failures/fault_distribution.h"

@@ -5,9 +5,9 @@
 #include <cmath>
 
 #include "core/extension/core_feature.h"
-#include "core/laws/checkpoint.h"
-#include "core/laws/serial_total.h"
-#include "core/laws/speedup.h"
+#include "core/model/laws/checkpoint.h"
+#include "core/model/laws/serial_total.h"
+#include "core/model/laws/speedup.h"
 #include "core/results/prediction/law_table.h"
 #include "core/results/prediction/save_outlook.h"
 #include "core/results/prediction/scenario_features.h"

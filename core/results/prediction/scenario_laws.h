@@ -17,7 +17,7 @@ struct LawInput {
 };
 
 struct LawValue {
-    std::string id;  // of the catalogue (core/laws/catalog.h)
+    std::string id;  // of the catalogue (core/model/laws/catalog.h)
     Message title;
     Message formula;
     std::optional<double> value;  // SI base unit, always finite; empty when there is none, and `note` says why

@@ -10,8 +10,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/laws/checkpoint.h"
 #include "core/model/cost/places.h"
+#include "core/model/laws/checkpoint.h"
 #include "core/scenario/check_terms.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/scenario/task_workload.h"

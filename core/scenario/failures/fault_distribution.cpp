@@ -8,7 +8,7 @@
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
 #include "core/base/statistics.h"
-#include "core/laws/reliability.h"
+#include "core/model/laws/reliability.h"
 
 namespace loom {
 

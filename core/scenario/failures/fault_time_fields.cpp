@@ -10,7 +10,7 @@
 #include "core/base/typed_text.h"
 #include "core/base/wall_time.h"
 #include "core/io/fields/json_values.h"
-#include "core/laws/reliability.h"
+#include "core/model/laws/reliability.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/fault_distribution.h"
 

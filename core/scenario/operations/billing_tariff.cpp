@@ -1,7 +1,7 @@
 #include "core/scenario/operations/billing_tariff.h"
 
 #include "core/base/ranges.h"
-#include "core/laws/economy.h"
+#include "core/model/laws/economy.h"
 #include "core/model/platform/location.h"
 #include "core/systems/system.h"
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
-#include "core/laws/wide_area.h"
+#include "core/model/laws/wide_area.h"
 #include "core/model/platform/topologies.h"
 
 namespace loom {

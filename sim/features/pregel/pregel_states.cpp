@@ -9,7 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/features/pregel/system/pregel_laws.h"
 #include "core/features/pregel/system/pregel_messages.h"
-#include "core/laws/checkpoint.h"
+#include "core/model/laws/checkpoint.h"
 #include "core/scenario/failures/crash_rates.h"
 #include "core/scenario/failures/failures_file.h"
 

@@ -13,7 +13,7 @@
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/json_values.h"
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 #include "core/scenario/scenario_fields.h"
 #include "tests/core/io/fields/schema_writer.h"
 #include "tests/support/paths.h"

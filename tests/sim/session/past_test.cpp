@@ -11,7 +11,7 @@
 
 #include "core/features/formats/export/write_swf.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/laws/queueing.h"
+#include "core/model/laws/queueing.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "sim/features/planning/calibrate/past_sentences.h"
 #include "sim/session/session.h"

@@ -9,8 +9,8 @@
 
 #include "core/base/statistics.h"
 #include "core/features/crowd/model/crowd_formulas.h"
-#include "core/laws/queueing.h"
-#include "core/laws/training.h"
+#include "core/model/laws/queueing.h"
+#include "core/model/laws/training.h"
 
 namespace loom::laws {
 

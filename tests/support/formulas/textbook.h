@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "core/laws/messages.h"
+#include "core/model/laws/messages.h"
 
 namespace loom::laws {
 

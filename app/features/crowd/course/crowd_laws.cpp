@@ -5,7 +5,7 @@
 
 #include "core/features/crowd/model/crowd_formulas.h"
 #include "core/features/crowd/model/redundancy.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/tails.h"
 
 namespace loom {
 

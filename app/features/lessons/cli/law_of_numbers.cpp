@@ -6,7 +6,7 @@
 #include "app/cli/common/output.h"
 #include "app/features/lessons/course/play/lesson_laws.h"
 #include "core/base/units.h"
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 
 namespace loom::cli {
 

@@ -9,7 +9,7 @@
 #include "core/base/join.h"
 #include "core/features/alerts/results/alert_records.h"
 #include "core/io/text/text_escape.h"
-#include "core/laws/economy.h"
+#include "core/model/laws/economy.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <vector>
 
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 #include "core/features/crowd/model/redundancy.h"
 
 namespace loom::laws {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/laws/messages.h"
+#include "core/model/laws/messages.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 
 #include "core/features/ranks/collectives/collective_names.h"
 #include "core/features/ranks/collectives/collective_phases.h"
-#include "core/laws/messages.h"
+#include "core/model/laws/messages.h"
 
 namespace loom {
 

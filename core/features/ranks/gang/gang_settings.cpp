@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "core/base/param_defs.h"
-#include "core/laws/checkpoint.h"
+#include "core/model/laws/checkpoint.h"
 
 namespace loom {
 

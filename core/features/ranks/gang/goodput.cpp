@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "core/base/portable.h"
-#include "core/laws/checkpoint.h"
-#include "core/laws/queueing.h"
+#include "core/model/laws/checkpoint.h"
+#include "core/model/laws/queueing.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include "core/base/param_defs.h"
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/tails.h"
 
 namespace loom {
 

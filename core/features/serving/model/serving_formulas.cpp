@@ -5,7 +5,7 @@
 #include <cmath>
 
 #include "core/features/serving/model/serving_job.h"
-#include "core/laws/queueing.h"
+#include "core/model/laws/queueing.h"
 
 namespace loom {
 

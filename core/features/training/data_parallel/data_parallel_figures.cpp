@@ -11,7 +11,7 @@
 #include "core/features/ranks/gang/gang_tally.h"
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/synchronous_law.h"
-#include "core/laws/training.h"
+#include "core/model/laws/training.h"
 #include "core/systems/system_text.h"
 
 namespace loom {

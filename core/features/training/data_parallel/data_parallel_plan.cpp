@@ -15,7 +15,7 @@
 #include "core/features/training/model/training_job.h"
 #include "core/features/training/model/transformer.h"
 #include "core/io/report/report.h"
-#include "core/laws/training.h"
+#include "core/model/laws/training.h"
 #include "core/workloads/system_job.h"
 
 namespace loom {

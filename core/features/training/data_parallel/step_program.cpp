@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/features/ranks/collectives/collective_formula.h"
-#include "core/laws/training.h"
+#include "core/model/laws/training.h"
 
 namespace loom {
 

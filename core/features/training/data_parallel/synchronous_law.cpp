@@ -4,7 +4,7 @@
 #include <functional>
 #include <span>
 
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 
 namespace loom {
 

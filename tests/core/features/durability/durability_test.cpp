@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/features/durability/durability_text.h"
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 #include "tests/support/shared_data.h"
 
 namespace loom {

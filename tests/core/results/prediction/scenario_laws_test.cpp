@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "core/model/graph/graph_builder.h"
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 #include "core/workloads/registry.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include "core/base/rng.h"
 #include "core/features/edge/minimum_cut.h"
 #include "core/features/edge/offload_outlook.h"
-#include "core/laws/queueing.h"
+#include "core/model/laws/queueing.h"
 #include "core/schedule/decision_messages.h"
 #include "sim/analysis/explain/reasons.h"
 #include "tests/sim/features/edge/edge_runs.h"

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "core/laws/queueing.h"
-#include "core/laws/reliability.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/queueing.h"
+#include "core/model/laws/reliability.h"
+#include "core/model/laws/tails.h"
 #include "core/results/trace/task_fates.h"
 #include "tests/sim/logic/coordinator/told_run.h"
 

@@ -9,8 +9,8 @@
 #include <numeric>
 
 #include "core/base/rng.h"
-#include "core/laws/messages.h"
-#include "core/laws/queueing.h"
+#include "core/model/laws/messages.h"
+#include "core/model/laws/queueing.h"
 #include "core/model/platform/platform.h"
 #include "tests/support/flow_driver.h"
 #include "tests/support/transfer_race.h"

@@ -1,4 +1,4 @@
-// The costs a scenario can switch on, against the closed forms of core/laws and the law vectors' numbers.
+// The costs a scenario can switch on, against the closed forms of core/model/laws and the law vectors' numbers.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -8,11 +8,11 @@
 #include <vector>
 
 #include "core/features/schedulers/policies.h"
-#include "core/laws/checkpoint.h"
-#include "core/laws/economy.h"
-#include "core/laws/reliability.h"
-#include "core/laws/storage.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/checkpoint.h"
+#include "core/model/laws/economy.h"
+#include "core/model/laws/reliability.h"
+#include "core/model/laws/storage.h"
+#include "core/model/laws/tails.h"
 
 namespace loom {
 

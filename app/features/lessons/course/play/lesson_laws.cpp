@@ -11,14 +11,14 @@
 #include "app/features/lessons/course/play/failure_laws.h"
 #include "core/base/nearest.h"
 #include "core/base/units.h"
-#include "core/laws/checkpoint.h"
-#include "core/laws/economy.h"
-#include "core/laws/protocols.h"
-#include "core/laws/queueing.h"
-#include "core/laws/speedup.h"
-#include "core/laws/storage.h"
-#include "core/laws/tails.h"
-#include "core/laws/training.h"
+#include "core/model/laws/checkpoint.h"
+#include "core/model/laws/economy.h"
+#include "core/model/laws/protocols.h"
+#include "core/model/laws/queueing.h"
+#include "core/model/laws/speedup.h"
+#include "core/model/laws/storage.h"
+#include "core/model/laws/tails.h"
+#include "core/model/laws/training.h"
 
 namespace loom {
 

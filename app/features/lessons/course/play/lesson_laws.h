@@ -1,4 +1,4 @@
-// The formulas of core/laws that expressions can call, as in law("mm1", 0.95, 1).
+// The formulas of core/model/laws that expressions can call, as in law("mm1", 0.95, 1).
 #pragma once
 
 #include <span>

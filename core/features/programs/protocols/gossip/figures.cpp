@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "core/features/programs/protocols/gossip/gossip.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 
 namespace loom::gossip {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 
 namespace loom::membership {
 

@@ -3,7 +3,7 @@
 
 #include "core/features/programs/protocols/membership/opinions.h"
 #include "core/features/programs/protocols/membership/swim.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 
 namespace loom::membership {
 

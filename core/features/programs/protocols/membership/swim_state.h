@@ -3,7 +3,7 @@
 
 #include "core/base/flat_map.h"
 #include "core/features/programs/protocols/membership/swim.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 
 namespace loom::membership {
 

@@ -3,7 +3,7 @@
 
 #include "core/features/programs/protocols/raft/settings.h"
 #include "core/features/programs/protocols/raft_judge/raft_judge.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 
 namespace loom::raft {
 

@@ -7,7 +7,7 @@
 
 #include "core/features/programs/protocols/membership/news_queue.h"
 #include "core/features/programs/protocols/membership/probe_order.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::membership {

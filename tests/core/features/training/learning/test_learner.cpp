@@ -6,7 +6,7 @@
 #include <deque>
 
 #include "core/features/training/learning/learner.h"
-#include "core/laws/training.h"
+#include "core/model/laws/training.h"
 
 namespace loom::test {
 namespace {

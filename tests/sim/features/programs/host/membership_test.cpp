@@ -8,7 +8,7 @@
 #include <set>
 
 #include "core/features/programs/protocols/membership/swim.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 #include "tests/sim/features/programs/host/doubts.h"
 #include "tests/sim/features/programs/host/program_run.h"
 

@@ -9,7 +9,7 @@
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/shard_layout.h"
 #include "core/features/training/learning/learner.h"
-#include "core/laws/training.h"
+#include "core/model/laws/training.h"
 #include "core/scenario/scenario.h"
 #include "core/systems/system_reasons.h"
 #include "tests/support/formulas/textbook.h"

@@ -7,7 +7,7 @@
 #include "core/features/programs/protocols/raft/membership.h"
 #include "core/features/programs/protocols/raft/text.h"
 #include "core/features/programs/protocols/raft_programs.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 #include "tests/core/features/programs/protocols/raft/stage.h"
 
 namespace loom::raft::test {

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "core/features/programs/protocols/raft/words.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 #include "tests/core/features/programs/protocols/raft/stage.h"
 #include "tests/support/environment.h"
 #include "tests/support/shared_data.h"

@@ -3,9 +3,9 @@
 
 #include "core/features/crowd/model/aggregation.h"
 #include "core/features/crowd/model/crowd_formulas.h"
-#include "core/laws/reliability.h"
-#include "core/laws/tails.h"
-#include "tests/core/laws/law_vectors.h"
+#include "core/model/laws/reliability.h"
+#include "core/model/laws/tails.h"
+#include "tests/core/model/laws/law_vectors.h"
 #include "tests/support/formulas/textbook.h"
 
 namespace loom::laws::test {

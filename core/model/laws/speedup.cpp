@@ -1,4 +1,4 @@
-#include "core/laws/speedup.h"
+#include "core/model/laws/speedup.h"
 
 #include <algorithm>
 #include <cmath>

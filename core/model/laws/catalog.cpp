@@ -1,4 +1,4 @@
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 
 namespace loom {
 

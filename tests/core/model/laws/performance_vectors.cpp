@@ -1,10 +1,10 @@
 #include <cmath>
 
-#include "core/laws/serial_total.h"
-#include "core/laws/queueing.h"
-#include "core/laws/speedup.h"
-#include "core/laws/tails.h"
-#include "tests/core/laws/law_vectors.h"
+#include "core/model/laws/serial_total.h"
+#include "core/model/laws/queueing.h"
+#include "core/model/laws/speedup.h"
+#include "core/model/laws/tails.h"
+#include "tests/core/model/laws/law_vectors.h"
 #include "tests/support/formulas/list_bounds.h"
 #include "tests/support/formulas/textbook.h"
 

@@ -1,4 +1,4 @@
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 
 #include <algorithm>
 #include <cmath>

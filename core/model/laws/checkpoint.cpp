@@ -1,4 +1,4 @@
-#include "core/laws/checkpoint.h"
+#include "core/model/laws/checkpoint.h"
 
 #include <cmath>
 

@@ -2,12 +2,12 @@
 #include <cmath>
 #include <numbers>
 
-#include "core/laws/economy.h"
-#include "core/laws/protocols.h"
+#include "core/model/laws/economy.h"
+#include "core/model/laws/protocols.h"
 #include "core/features/scaling/hpa.h"
 #include "core/features/scaling/spark_allocation.h"
 #include "core/features/schedulers/policies.h"
-#include "tests/core/laws/law_vectors.h"
+#include "tests/core/model/laws/law_vectors.h"
 #include "tests/support/formulas/textbook.h"
 
 namespace loom::laws::test {

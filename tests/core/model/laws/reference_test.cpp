@@ -1,4 +1,4 @@
-// Every vector of the reference file: computed by core/laws and compared as its how_to_use says, or named here with
+// Every vector of the reference file: computed by core/model/laws and compared as its how_to_use says, or named here with
 // the engine it needs.
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "tests/core/laws/law_vectors.h"
+#include "tests/core/model/laws/law_vectors.h"
 #include "tests/support/shared_data.h"
 
 namespace loom::laws::test {

@@ -1,4 +1,4 @@
-#include "core/laws/messages.h"
+#include "core/model/laws/messages.h"
 
 #include <algorithm>
 #include <bit>

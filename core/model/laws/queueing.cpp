@@ -1,4 +1,4 @@
-#include "core/laws/queueing.h"
+#include "core/model/laws/queueing.h"
 
 #include <cmath>
 #include <limits>

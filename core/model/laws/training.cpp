@@ -1,4 +1,4 @@
-#include "core/laws/training.h"
+#include "core/model/laws/training.h"
 
 #include <algorithm>
 #include <cmath>

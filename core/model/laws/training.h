@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/laws/messages.h"
+#include "core/model/laws/messages.h"
 
 namespace loom::laws {
 

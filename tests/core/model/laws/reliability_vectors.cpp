@@ -1,9 +1,9 @@
 #include <numeric>
 
-#include "core/laws/checkpoint.h"
-#include "core/laws/reliability.h"
-#include "core/laws/storage.h"
-#include "tests/core/laws/law_vectors.h"
+#include "core/model/laws/checkpoint.h"
+#include "core/model/laws/reliability.h"
+#include "core/model/laws/storage.h"
+#include "tests/core/model/laws/law_vectors.h"
 #include "tests/support/formulas/textbook.h"
 
 namespace loom::laws::test {

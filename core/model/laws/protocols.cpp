@@ -1,9 +1,9 @@
-#include "core/laws/protocols.h"
+#include "core/model/laws/protocols.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 
 namespace loom::laws {
 

@@ -1,11 +1,11 @@
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 #include <sstream>
 
-#include "tests/core/laws/law_vectors.h"
+#include "tests/core/model/laws/law_vectors.h"
 
 namespace loom::laws::test {
 namespace {

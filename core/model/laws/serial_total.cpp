@@ -1,4 +1,4 @@
-#include "core/laws/serial_total.h"
+#include "core/model/laws/serial_total.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,12 +1,12 @@
-#include "core/laws/reliability.h"
+#include "core/model/laws/reliability.h"
 
 #include <algorithm>
 #include <cmath>
 #include <numbers>
 
 #include "core/base/rng.h"
-#include "core/laws/numerics.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/numerics.h"
+#include "core/model/laws/tails.h"
 
 namespace loom::laws {
 

@@ -1,4 +1,4 @@
-// How each reference vector's inputs become calls of core/laws: one row a vector, in tables by topic.
+// How each reference vector's inputs become calls of core/model/laws: one row a vector, in tables by topic.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -12,7 +12,7 @@ using Json = nlohmann::json;
 
 struct LawVector {
     std::string id;                           // of the vector in laws.json
-    Json (*actual)(const Json& inputs);       // what core/laws says, under the keys of the vector's "expected"
+    Json (*actual)(const Json& inputs);       // what core/model/laws says, under the keys of the vector's "expected"
     std::vector<std::string> simulated = {};  // expected keys that are statistics of simulations, not values of the law
 };
 

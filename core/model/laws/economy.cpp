@@ -1,4 +1,4 @@
-#include "core/laws/economy.h"
+#include "core/model/laws/economy.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,4 +1,4 @@
-#include "core/laws/tails.h"
+#include "core/model/laws/tails.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,7 +7,7 @@
 #include <numeric>
 
 #include "core/base/statistics.h"
-#include "core/laws/numerics.h"
+#include "core/model/laws/numerics.h"
 
 namespace loom::laws {
 

@@ -1,10 +1,10 @@
-#include "core/laws/storage.h"
+#include "core/model/laws/storage.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "core/laws/numerics.h"
-#include "core/laws/tails.h"
+#include "core/model/laws/numerics.h"
+#include "core/model/laws/tails.h"
 
 namespace loom::laws {
 
