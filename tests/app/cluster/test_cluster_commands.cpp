@@ -109,7 +109,7 @@ private slots:
     }
 
     void timeGoesOnBetweenTheRecordsOfARealRun() {
-        goTo(3);  // each node has finished a batch, which tells how long the next will take
+        goTo(5);  // each node has finished a batch, which tells how long the next will take
         auto live = std::make_shared<Run>(*state().run());
         auto slow = std::make_shared<Scenario>(*live->scenario);
         slow->platform =
