@@ -57,7 +57,7 @@ endfunction()
 # of their rows of type ROW, and the public library's functions, which stand above the features.
 function(loom_add_library name row)
   set(shared ${ARGN})
-  loom_take(later shared "^[a-z]+/(features|api)/")
+  loom_take(later shared "(^|/)(core|sim|app)/(features|api)/")
   add_library(${name}_shared OBJECT ${shared})
   add_library(${name} STATIC ${later} $<TARGET_OBJECTS:${name}_shared>)
   foreach(target ${name}_shared ${name})

@@ -15,7 +15,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
          {"llm[requests=a.csv]", "llm[requests=requests.jsonl]", "inference[requests=a.csv]", "llm[model=config.json,count=1]"}) {
         const auto made = loom::buildJob(*loom::parseSpec(text), sources);
         if (!made) continue;
-        const auto job = *made->get<ServingJob>();
+        const auto job = *made->get<loom::ServingJob>();
         if (job->requests.empty() || (!job->recorded.empty() && job->recorded.size() != job->requests.size())) std::abort();
         double last = 0;
         for (const loom::ServingRequest& request : job->requests) {

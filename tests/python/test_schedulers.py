@@ -19,10 +19,12 @@ GROWING: dict[str, Any] = {**SMALL, "additions": [{"name": "more", "at": "1 s", 
 SLOW_NODE = {"workload": {"tasks": [{"id": "a", "work": 1e9}]}, "platform": "star[nodes=4]", "secondAttempts": {"after": 1.5},
              "failures": {"slowdowns": [{"node": "n0", "at": 0, "factor": 20}]}}
 
+
 @clusterloom.static
 def all_on_the_first(view: View) -> None:
     for task in view.tasks.topological():
         view.schedule.place(task, 0)
+
 
 class Drawing:
     """A policy with state, which keeps its environment."""
@@ -33,10 +35,12 @@ class Drawing:
     def __call__(self, observation: object, mask: Any) -> int:
         return int(self.random.choice(list(mask.nonzero()[0])))
 
+
 def in_lua(test: unittest.TestCase, scenario: Any, script: str) -> str:
     path = scratch(test) / "twin.lua"
     path.write_text(script)
     return clusterloom.run(scenario, path).fingerprint
+
 
 class EqualRules(unittest.TestCase):
     def test_the_examples_equal_their_twins_in_lua(self) -> None:
@@ -135,6 +139,7 @@ class EqualRules(unittest.TestCase):
         self.assertEqual(fingerprint, in_lua(self, SLOW_NODE, script))
         self.assertNotEqual(fingerprint, clusterloom.run(SLOW_NODE, fifo).fingerprint)
 
+
 class Forms(unittest.TestCase):
     def test_an_online_class_prepares_in_plan_and_hears_of_growth(self) -> None:
         class Listener:
@@ -197,6 +202,7 @@ class Forms(unittest.TestCase):
             fifo(view)
 
         self.assertEqual(clusterloom.run(SMALL, looks_ahead).fingerprint, clusterloom.run(SMALL, "fifo").fingerprint)
+
 
 class Mistakes(unittest.TestCase):
     def test_its_own_exception_comes_back_with_its_line(self) -> None:

@@ -32,7 +32,7 @@ QByteArray readBuildProgress() {
 // Only the complete program can tell a mistake in a file from a missing feature, so both give false.
 bool runsWithoutFeatures(const QString& path) {
     const FilePtr file = QFileInfo(path).size() <= kLargestProbedFile ? readCompiledIn(path) : nullptr;
-    if (file == nullptr) return false;
+    if (file == nullptr || file->question) return false;  // the slider of a question belongs to a feature
     ScenarioFile placed = *file;
     placed.baseFolder = QFileInfo(path).path().toStdString();
     const Result<ScenarioPtr> scenario = resolveScenario(placed);

@@ -28,6 +28,7 @@
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/scenario/own_system.h"
+#include "core/workloads/job_description.h"
 
 namespace loom {
 

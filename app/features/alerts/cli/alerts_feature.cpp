@@ -1,12 +1,11 @@
 #include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/unused_options.h"
+#include "app/features/alerts/cli/commands.h"
 
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declareAlerts;
 
 namespace {
 

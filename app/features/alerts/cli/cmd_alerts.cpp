@@ -4,7 +4,6 @@
 #include <sstream>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
@@ -12,6 +11,7 @@
 #include "app/cli/common/unused_options.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/alerts/cli/commands.h"
 #include "app/features/alerts/cli/series_report.h"
 #include "core/base/trim.h"
 #include "core/features/alerts/results/alert_report.h"

@@ -12,10 +12,10 @@
 #include <string>
 #include <string_view>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/crowd/cli/commands.h"
 #include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"

@@ -3,10 +3,10 @@
 #include <cstdio>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/crowd/cli/commands.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "core/base/ranges.h"
 #include "sim/features/crowd/plan/frontier.h"

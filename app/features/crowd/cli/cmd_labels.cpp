@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/crowd/cli/commands.h"
 #include "core/base/ranges.h"
 #include "core/features/crowd/model/label_report.h"
 #include "core/features/crowd/model/label_tables.h"

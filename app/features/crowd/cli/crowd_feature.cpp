@@ -2,6 +2,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/feature_parts.h"
+#include "app/features/crowd/cli/commands.h"
 #include "app/features/crowd/cli/plan_labelling.h"
 #include "app/features/crowd/cli/real_crowd_report.h"
 #include "core/base/ranges.h"
@@ -13,8 +14,6 @@
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declareLabels, declareFrontier, declareAnswer;
 
 namespace {
 

@@ -5,12 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/durability/cli/commands.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/durability/durability_report.h"

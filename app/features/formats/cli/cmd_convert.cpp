@@ -3,11 +3,11 @@
 #include <filesystem>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/scenario_options.h"
 #include "app/common/version.h"
+#include "app/features/formats/cli/commands.h"
 #include "core/base/ranges.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"

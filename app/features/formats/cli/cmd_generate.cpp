@@ -5,11 +5,11 @@
 #include <utility>
 
 #include "app/cli/cli_feature.h"
-#include "app/cli/commands.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "app/cli/feature_parts.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/formats/cli/commands.h"
 #include "core/base/file.h"
 #include "core/files/export/exporter.h"
 #include "core/model/platform/topologies.h"

@@ -4,6 +4,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/common/kept_files.h"
 #include "app/common/version.h"
+#include "app/features/formats/cli/commands.h"
 #include "core/base/file.h"
 #include "core/features/formats/export/chrome_trace.h"
 #include "core/features/formats/export/player/player.h"
@@ -15,8 +16,6 @@
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declareGenerate, declareConvert;
 
 namespace {
 

@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/output.h"
+#include "app/features/lessons/cli/commands.h"
 #include "app/features/lessons/cli/lesson_results_report.h"
 #include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"

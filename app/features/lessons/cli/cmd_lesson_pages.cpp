@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
+#include "app/features/lessons/cli/commands.h"
 #include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
 #include "app/features/lessons/course/play/lesson_scenarios.h"

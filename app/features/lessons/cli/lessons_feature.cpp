@@ -1,14 +1,12 @@
 #include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/unused_options.h"
+#include "app/features/lessons/cli/commands.h"
 #include "app/features/lessons/cli/law_of_numbers.h"
 
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declareLesson, declareLessonList, declareLessonNew, declareLessonCheck, declareLessonFill, declareLessonPrint,
-    declareLessonExport, declareLessonResults;
 
 namespace {
 

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "app/cli/cli_feature.h"
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/scenario_options.h"
 #include "app/cli/usage.h"
+#include "app/features/planning/cli/commands.h"
 #include "app/features/planning/cli/plan_command.h"
 #include "core/files/runfile/load_scenario.h"
 #include "sim/features/planning/cluster/cluster_study.h"

@@ -2,6 +2,7 @@
 
 #include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
+#include "app/features/planning/cli/commands.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"
 #include "core/systems/system.h"
@@ -12,8 +13,6 @@
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declarePlan;
 
 namespace {
 

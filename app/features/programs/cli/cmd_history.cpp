@@ -1,7 +1,7 @@
 // history: a recorded history of client operations, checked without a run.
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/programs/cli/commands.h"
 #include "core/base/file.h"
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/features/programs/protocols/checkers/history_file.h"

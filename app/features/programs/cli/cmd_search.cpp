@@ -1,10 +1,10 @@
 // `search`, `assignment` and `grade`: find a bug in one program, or in those of a class.
 #include <filesystem>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/programs/cli/commands.h"
 #include "core/base/embedded_file.h"
 #include "core/base/file.h"
 #include "core/features/programs/scenario/search_settings.h"

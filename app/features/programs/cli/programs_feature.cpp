@@ -4,6 +4,7 @@
 #include "app/cli/cmd_registry.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/output.h"
+#include "app/features/programs/cli/commands.h"
 #include "app/features/programs/cli/real_external.h"
 #include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/results/check_sections.h"
@@ -14,8 +15,6 @@
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declareSearch, declareHistory, declareAssignment, declareGrade;
 
 namespace {
 

@@ -4,10 +4,10 @@
 #include <cmath>
 #include <filesystem>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/commands.h"
 #include "core/base/typed_text.h"
 #include "core/io/report/report_value.h"
 #include "core/schedule/scheduler.h"

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "app/cli/common/run_report.h"
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/commands.h"
 #include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "core/base/ranges.h"

@@ -4,11 +4,11 @@
 #include <system_error>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
 #include "app/common/version.h"
 #include "app/features/studies/cli/cmd_sweep.h"
+#include "app/features/studies/cli/commands.h"
 #include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 

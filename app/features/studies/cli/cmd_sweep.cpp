@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/launched.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/commands.h"
 #include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "core/systems/system.h"

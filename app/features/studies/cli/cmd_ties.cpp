@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "app/features/studies/cli/commands.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/studies/sweep/ties.h"
 

@@ -1,14 +1,13 @@
 #include "app/cli/cli_feature.h"
 #include "app/cli/commands.h"
 #include "app/cli/common/unused_options.h"
+#include "app/features/studies/cli/commands.h"
 #include "app/features/studies/cli/study_options.h"
 #include "core/features/studies/tournament_file.h"
 
 namespace loom {
 
 namespace cli {
-
-DeclareCommand declareCompare, declareSweep, declareMerge, declareTournament, declareTies, declareAdversary;
 
 namespace {
 

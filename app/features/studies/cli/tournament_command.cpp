@@ -3,13 +3,13 @@
 #include <optional>
 #include <utility>
 
-#include "app/cli/commands.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
 #include "app/cli/usage.h"
 #include "app/common/version.h"
+#include "app/features/studies/cli/commands.h"
 #include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "app/features/studies/paced_checkpoint.h"

@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/programs/protocols/registry.h"
+#include "core/features/programs/scenario/search_settings.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/text/plain_text.h"
 #include "core/io/text/text_escape.h"

@@ -4,21 +4,27 @@
 
 #include "app/frame/feature.h"
 #include "app/session/studio/studio.h"
+#include "app/views/canvas/vector_paintable.h"
 #include "tests/extension/core/features/relay/baton.h"
 
 namespace loom {
 
 namespace {
 
-class BatonPanel final : public QWidget {
+class BatonPanel final : public QWidget, public VectorPaintable {
 public:
     explicit BatonPanel(Studio* studio) : state_(studio->view()) {
         connect(&state_, &ViewState::runChanged, this, qOverload<>(&QWidget::update));
     }
 
+    void paintVector(QPainter& painter, const QRect& target) override {
+        if (state_.run() && state_.run()->scenario->file.of<Baton>().fetch > 0) painter.fillRect(target, Qt::magenta);
+    }
+
 private:
     void paintEvent(QPaintEvent* /*event*/) override {
-        if (state_.run() && state_.run()->scenario->file.of<Baton>().fetch > 0) QPainter(this).fillRect(rect(), Qt::magenta);
+        QPainter painter(this);
+        paintVector(painter, rect());
     }
 
     ViewState& state_;

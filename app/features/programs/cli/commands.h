@@ -1,0 +1,9 @@
+#pragma once
+
+#include "app/cli/commands.h"
+
+namespace loom::cli {
+
+DeclareCommand declareSearch, declareHistory, declareAssignment, declareGrade;
+
+}  // namespace loom::cli
