@@ -7,8 +7,43 @@ add_library(loom_version STATIC ${LOOM_VERSION_SOURCE})
 add_dependencies(loom_version loom_version_source)
 target_link_libraries(loom_version PRIVATE loom_options)
 
-add_subdirectory(course)
-add_subdirectory(cli)
+file(GLOB_RECURSE LOOM_APP_SOURCES CONFIGURE_DEPENDS *.cpp *.h)
+loom_take(elsewhere LOOM_APP_SOURCES "^app/(python/|window/entry_point)")
+
+# What both programs know of lessons. No Qt.
+loom_take(sources LOOM_APP_SOURCES "/(course|markdown)/")
+loom_add_library(loom_course CourseFeature ${sources})
+file(GLOB LOOM_LESSON_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/[0-9]*.md)
+loom_embed(lessons courseFiles ${LOOM_LESSON_FILES} ${PROJECT_SOURCE_DIR}/resources/lessons/course.txt)
+file(GLOB LOOM_STARTER_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lesson-starter/*.md)
+loom_embed(lessons lessonStarterFiles ${LOOM_STARTER_FILES})
+target_sources(loom_course PRIVATE ${lessons})
+target_link_libraries(loom_course PUBLIC loom_real)
+find_package(ZLIB REQUIRED)
+find_library(LOOM_MD4C_HTML md4c-html REQUIRED)
+foreach(target loom_course_shared loom_course)
+  target_link_libraries(${target} PRIVATE ${LOOM_MD4C_HTML} ZLIB::ZLIB)
+  loom_precompile(${target})
+endforeach()
+
+# The programs called *-minimal have no feature. app/start.sh runs them while the rest is built; they are not installed.
+add_library(loom_minimal STATIC)
+loom_list_features(loom_minimal ROWS CoreFeature SimFeature RealFeature CourseFeature CliFeature)
+target_link_libraries(loom_minimal PRIVATE loom_course_shared loom_real_shared loom_sim_shared loom_core_shared
+                      PUBLIC loom_version loom_options)
+loom_link_hot_first(loom_minimal INTERFACE loom_sim_shared loom_core_shared)
+
+# The command line links no Qt.
+find_package(CLI11 REQUIRED)
+loom_take(sources LOOM_APP_SOURCES /cli/)
+loom_add_library(loom_cli CliFeature ${sources})
+target_link_libraries(loom_cli_shared PRIVATE CLI11::CLI11)
+target_link_libraries(loom_cli PUBLIC loom_course loom_version loom_options PRIVATE CLI11::CLI11)
+add_executable(clusterloom)
+target_link_libraries(clusterloom PRIVATE loom_cli_shared loom_cli)
+add_executable(clusterloom-minimal)
+target_link_libraries(clusterloom-minimal PRIVATE loom_cli_shared loom_minimal)
+
 if(LOOM_GUI)
   include(gui.cmake)
 endif()

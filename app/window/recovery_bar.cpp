@@ -11,8 +11,7 @@
 #include <QPushButton>
 #include <QSettings>
 
-#include "app/session/lesson/lesson_player.h"
-#include "app/views/script/script_panel.h"
+#include "app/window/window_extension.h"
 
 namespace loom {
 
@@ -89,6 +88,8 @@ void RecoveryBar::showRecovery() {
 }
 
 void RecoveryBar::recover() {
+    for (WindowExtension* extension : navigator_.extensions())
+        if (!extension->mayRestore()) return;
     if (!recovery_ || recovery_->found().empty() || !saver_.mayDiscard()) return;
     // No other page shows a script that was never run.
     const auto showScript = [this] {
@@ -106,24 +107,29 @@ void RecoveryBar::lookForUnsaved() {
     navigator_.say(other.isEmpty() ? tr("There is no unsaved work to restore.") : other);
 }
 
-void RecoveryBar::takeOver(const QString& folder) {
-    if (recovery_) recovery_->take(folder);
+void RecoveryBar::takeOver(const QString& folder, const Function<void()>& afterwards) {
+    if (!recovery_) return;
+    connect(
+        recovery_.get(), &Recovery::restored, this, [afterwards] { afterwards(); }, Qt::SingleShotConnection);
+    recovery_->take(folder);
 }
 
 void RecoveryBar::startAgain(double scale) {
-    assert(!handedOver_);
     if (!recovery_) return;
+    const QVariant before = QSettings().value(QStringLiteral("scale"));
+    QSettings().setValue(QStringLiteral("scale"), scale);
+    handOverTo(QApplication::applicationFilePath());
+    if (!handedOver_) QSettings().setValue(QStringLiteral("scale"), before);
+}
+
+void RecoveryBar::handOverTo(const QString& program) {
+    assert(recovery_ && !handedOver_);
     QString error;
     const QString folder = recovery_->handOver(&error);
     if (folder.isEmpty()) return navigator_.say(error);
-    const QVariant before = QSettings().value(QStringLiteral("scale"));
-    QSettings().setValue(QStringLiteral("scale"), scale);
     QStringList arguments{QStringLiteral("--take-over"), folder};
-    if (navigator_.inLesson() && studio_.part<LessonPlayer>().stop())
-        arguments << "--lesson" << studio_.part<LessonPlayer>().path();
-    studio_.part<LessonPlayer>().progress().flush();
-    if (!QProcess::startDetached(QApplication::applicationFilePath(), arguments)) {
-        QSettings().setValue(QStringLiteral("scale"), before);
+    for (WindowExtension* extension : navigator_.extensions()) arguments << extension->prepareRestart();
+    if (!QProcess::startDetached(program, arguments)) {
         recovery_->takeBack(folder);
         return navigator_.say(tr("The program cannot be restarted."));
     }
@@ -134,7 +140,9 @@ void RecoveryBar::startAgain(double scale) {
 // Asks nothing in tests and pictures, or when another process has taken over the workspace.
 bool RecoveryBar::mayClose() {
     if (!recovery_ || handedOver_) return true;
-    if (!saver_.mayDiscard() || (studio_.script().modified() && !navigator_.scriptPanel().mayDiscard())) return false;
+    if (!saver_.mayDiscard()) return false;
+    for (WindowExtension* extension : navigator_.extensions())
+        if (!extension->mayClose()) return false;
     recovery_->forget();
     return true;
 }

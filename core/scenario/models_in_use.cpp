@@ -3,14 +3,16 @@
 #include <utility>
 
 #include "core/base/units.h"
+#include "core/extension/core_feature.h"
+#include "core/scenario/managed_nodes.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/cluster/compute_models.h"
-#include "core/workloads/crowd/label_fields.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/information_modes.h"
 #include "core/scenario/failures/recovery_file.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/shapes_in_use.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -79,15 +81,14 @@ std::size_t changingLinks(const Platform& platform) {
     return count;
 }
 
-}  // namespace
-
-Messages modelsInUse(const Scenario& scenario) {
-    Messages out;
-    if (scenario.file.system && !isForPeople(scenario.file.workload))
+void addSystemModel(const Scenario& scenario, Messages& out) {
+    const char* name = scenario.file.system ? ownSystemOf(scenario.file.workload) : nullptr;
+    const System* own = name != nullptr ? findSystem(name) : nullptr;
+    if (scenario.file.system && (own == nullptr || own->replacesScheduler))
         out.push_back(Message("the system %1 runs the workload, in place of a scheduler", {scenario.file.system->text()}));
-    addCrowdModels(*scenario.platform, scenario.job.get(), jobMayNameNodes(scenario.file), out);
-    if (const std::size_t yours = scenario.file.yourAnswers.size(); yours > 0)
-        out.push_back(Message("%1 %plural{answer of yours is|answers of yours are}1 recorded", {yours}));
+}
+
+void addTaskAndNodeModels(const Scenario& scenario, Messages& out) {
     const std::size_t tasks = scalingTasks(*scenario.graph);
     if (tasks > 0) out.push_back(Message("%1 %plural{task scales|tasks scale}1 with the number of cores", {tasks}));
     addShapeModels(scenario, out);
@@ -111,17 +112,27 @@ Messages modelsInUse(const Scenario& scenario) {
     if (nodes > 0) out.push_back(Message("%1 %plural{node changes|nodes change}1 over time", {nodes}));
     const std::size_t links = changingLinks(*scenario.platform);
     if (links > 0) out.push_back(Message("%1 %plural{link changes|links change}1 over time", {links}));
-    if (!scenario.file.edgeDevices.empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
+    if (!namedClients(scenario.file).empty()) out.emplace_back(Text("edge devices use energy to compute and to communicate"));
     if (scenario.platform->hasMovingNodes()) out.emplace_back(Text("devices move from site to site"));
+}
+
+void addClusterChangeModels(const Scenario& scenario, Messages& out) {
     const FailurePlan& failures = scenario.file.failures;
-    if (const std::optional<Spec>& store = scenario.file.storage.use)
-        out.push_back(Message("data are stored in %1", {store->text()}));
     if (const std::optional<Spec>& rule = scenario.file.autoscaling.rule)
         out.push_back(Message("the cluster grows and shrinks by %1", {rule->text()}));
     if (!failures.spot.empty()) out.emplace_back(Text("spot nodes are interrupted with notice"));
     if (!failures.cuts.empty() || !failures.randomCuts.empty())
         out.push_back(Message("links fail, and transfers stall for up to %1",
                               {formatQuantity(failures.stallTimeout, Dimension::time)}));
+}
+
+}  // namespace
+
+Messages modelsInUse(const Scenario& scenario) {
+    static const std::vector<ModelPhrases> all = collectItems(coreFeatures(), &CoreFeature::addModelPhrases,
+        {{"system", addSystemModel}, {"tasks and nodes", addTaskAndNodeModels}, {"changes", addClusterChangeModels}}, [](const ModelPhrases& row) { return row.name; });
+    Messages out;
+    for (const ModelPhrases& row : all) row.add(scenario, out);
     return out;
 }
 

@@ -76,7 +76,7 @@ Status checkFinished(const ScenarioFile& file) {
         return failureAt("platform.nodes", "names no node");
     Status status = Done{};
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string& place) {
-        const bool leftOut = place == "workload" && (!file.programs.empty() || !file.additions.empty() || file.storage.use);
+        const bool leftOut = place == "workload" && (runsWithoutTasks(file) || !file.additions.empty());
         if (status && hasNoTasks(source) && !leftOut) status = failureAt(place + ".tasks", "names no task");
     });
     return status;

@@ -1,53 +1,36 @@
 // One system, such as Spark: its parameters and presets, the tasks that it makes of a job, and what can be said about a run under
-// it. A system is one folder under core/systems, one row in registry.cpp, and a driver under sim/systems.
+// it. A feature lists it through `addSystems`, and has its driver in sim.
 #pragma once
 
 #include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/base/function.h"
 #include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/base/wall_time.h"
-#include "core/domains/crowd/given_answer.h"
-#include "core/domains/dataflow/system_job.h"
-#include "core/domains/programs/program.h"
 #include "core/io/report/evidence.h"
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/message_cost.h"
 #include "core/model/platform/platform.h"
+#include "core/model/process/program.h"
 #include "core/systems/system_messages.h"
+#include "core/workloads/system_job.h"
 
 namespace loom {
 
+class ReportTable;
+struct Scenario;
 struct System;
 struct SystemTotals;
+class TypedValues;
 
 // A plan refuses a job that would take longer. This is about thirty years, and a ninth of the range of Time.
 inline constexpr double kMaxJobSeconds = 1e9;
-
-// Metrics by row: of every superstep, of every job of a log, the value of every vertex. A cell that is not a number is empty.
-struct SystemTable {
-    struct Column {
-        MetricText words;
-        Dimension dimension = Dimension::number;
-        std::string unit = {};  // kShareUnit or a currency, for a column of numbers
-        // In a column of text, each cell is an index into this list.
-        Messages texts = {};
-    };
-    MetricText words;
-    MetricText key;  // names what the rows are
-    std::vector<Column> columns = {};
-    std::vector<std::string> rows = {};
-    std::vector<double> cells = {};  // row by row
-    bool onRequest = false;          // too long for every report, so it must be asked for by name
-    Messages rowTitles = {};         // what people read in the place of `rows`; empty: the rows themselves
-    bool joinsEqualRows = false;     // people see neighbours that read the same as one row: "0-15"
-    bool isTrivial = false;          // it has nothing to tell of this run, so reports give it to programs only
-};
 
 // A node is rented from one time to another, and not for the whole run.
 struct NodeStay {
@@ -64,8 +47,8 @@ public:
 
     // Metrics beyond the counts of its rules, the peaks of its gauges and the sums by phase and purpose; see system_figures.h.
     [[nodiscard]] virtual std::vector<Figure> figures(const SystemTotals& totals) const = 0;
-    // Tables beyond those of stages and jobs.
-    [[nodiscard]] virtual std::vector<SystemTable> tables(const SystemTotals&) const { return {}; }
+    // Tables beyond those of stages and jobs. Each is a namedTable() with named rows.
+    [[nodiscard]] virtual std::vector<ReportTable> tables(const SystemTotals& totals) const;
     // The formulas' values for the metrics of the same names, and for "makespan".
     [[nodiscard]] virtual std::vector<ExpectedFigure> laws() const = 0;
     // The value that laws() gives the metric called `name`, if any.
@@ -76,6 +59,9 @@ public:
     [[nodiscard]] virtual std::shared_ptr<RecordSink> tally() const { return nullptr; }
     // For the bill: it is shown every valid record, and reports the data that moves without a flow. May be null.
     [[nodiscard]] virtual std::unique_ptr<RecordSink> traffic(const TrafficListener&) const { return nullptr; }
+    // How the table of metrics shows one. The defaults are systemFigureTitle() and systemFigureText().
+    [[nodiscard]] virtual Message titleInTable(const std::string& name) const;
+    [[nodiscard]] virtual std::string textInTable(const Figure& figure) const;
     // What privacy rules forbid beyond the placement of its tasks, which a run without them does not show. May be empty.
     [[nodiscard]] virtual Message privacyRemark() const { return {}; }
     // Adds what has no records, such as steps that repeat an earlier one, to the totals of a SystemTally. Called once.
@@ -109,6 +95,9 @@ public:
     bool failsNodes = false;          // its parameters make nodes fail, apart from the failure plan
     bool dependsOnNetwork = false;    // it was made from SystemSetting::network
     bool dependsOnFailures = false;   // it was made from SystemSetting::crashesOf
+    bool hasStages = true;            // its kinds of task begin and end at times worth a table
+    bool graphShowsJob = true;        // false if tasks communicate in ways that the graph does not show
+    Message doneTitle;                // if all tasks end together, the title of their count, which replaces the metrics of queues
 
     // The nodes of each replica of a service; empty for other systems. An autoscaler starts and stops a replica as a whole, and
     // follows its gauges. Each of these nodes has one task, which holds it while the replica is up and works only in some phases.
@@ -137,7 +126,7 @@ struct GangCrashes {
 struct SystemSetting {
     NetworkFactors network = {};
     WallTime begins = {};
-    std::span<const GivenAnswer> yourAnswers = {};
+    const TypedValues* features = nullptr;  // those of the ScenarioFile; null without one
     // The text of the file that System::fileParameter names, by the path as written.
     Function<Result<std::string>(const std::string& path)> read = {};
     // What the failure plan does to these nodes. Empty if there is none.
@@ -152,9 +141,6 @@ struct SystemInput {
     std::uint64_t seed = 1;
     SystemSetting setting = {};
 };
-
-// Systems of one family can be compared on one job.
-enum class SystemFamily : std::uint8_t { data, ranks, training, federated, people, quantum, streams, serving };
 
 // Parameters that may save a run which failures have spoilt.
 struct SystemRemedy {
@@ -171,8 +157,8 @@ struct System {
     SystemTexts words;
     // Called for a job that has one of the accepted forms. Errors name what of the job or the cluster the system cannot take.
     Result<std::shared_ptr<SystemPlan>> (*plan)(const SystemInput& input) = nullptr;
-    std::vector<JobFormKind> accepts = {JobFormKind::tasks};
-    SystemFamily family = SystemFamily::data;
+    std::vector<const JobFormKind*> accepts = {&kTasksForm};
+    std::string_view family = {};  // systems of one family can be compared on one job; empty for data processing
     std::vector<SystemRemedy> remedies = {};
     // A comparison with few systems also tries these values of one parameter. The first is the default.
     const char* variedParameter = nullptr;
@@ -182,10 +168,17 @@ struct System {
     bool pinsTasks = false;          // each task of its plan names one node, and only its inputs go there; it takes "privacy"
     bool runsContinuously = false;   // its tasks last as long as its input
     bool usesQpus = false;           // it tells QPUs from ordinary nodes
+    bool hasPhases = true;           // its attempts go through phases and move bytes, which its metrics add up
+    bool replacesScheduler = true;   // reports on its own jobs say that it runs in place of a scheduler
+    bool readsGpuMemory = false;     // its plan depends on the memory of a GPU, on any platform
     const char* namesake = nullptr;  // a scheduler that places tasks as this system does, under another name
     bool (*wroteLog)(const std::string& path) = nullptr;  // whether the file is a log of one of its real runs
     const char* fileParameter = nullptr;                  // a parameter whose value may be a file; see namesJobFile()
     std::uint32_t savedFormat = 0;  // the oldest format of saved runs whose readers know it; 0 for the first with systems
+    // Refuses, or warns of, the keys that have no effect under it. The scenario has its plan and graph.
+    Status (*checkScenario)(Scenario& scenario) = nullptr;
+    // Whether two scenarios agree in what its plan reads of SystemSetting::features. Null if that is nothing.
+    bool (*hasSameSettings)(const TypedValues& a, const TypedValues& b) = nullptr;
 };
 
 const std::vector<System>& systemRegistry();
@@ -194,7 +187,7 @@ const std::vector<RegistryEntry>& systemEntries();
 // These give null where there is none.
 const System* findSystem(std::string_view name);  // in any letter case
 const System* systemOfLog(const std::string& path);
-const System* firstSystemFor(JobFormKind kind);
+const System* firstSystemFor(const JobFormKind* kind);
 
 // The tasks of a job, or an error that names the systems which can run it.
 Result<std::shared_ptr<const TaskGraph>> taskGraphOfJob(const SystemJob& job);

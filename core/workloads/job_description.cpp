@@ -2,27 +2,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/extension/core_feature.h"
 #include "core/io/fields/fields.h"
-#include "core/workloads/crowd/label_fields.h"
-#include "core/workloads/dataflow/dataflow_fields.h"
-#include "core/workloads/ranks/rank_fields.h"
-#include "core/workloads/remote/remote_fields.h"
-#include "core/workloads/streams/stream_fields.h"
-#include "core/workloads/vertex/vertex_fields.h"
 
 namespace loom {
 
 std::span<const JobKind> jobKinds() {
-    static constexpr JobKind kinds[]{
-        {"datasets", "dataflow", describeDataflowJob},
-        {"calls", "remoteJob", describeRemoteJob},
-        {"labels", "labelJob", describeLabelJob, "labels", true, labelJobOfFile},
-        {"program", "rankJob", describeRankJob, "program", true, rankJobOfFile},
-        {"ranks", "rankJob", describeRankJob, "program", true},
-        {"operators", "streamJob", describeStreamJob, nullptr, true},
-        {"algorithm", "vertexJob", describeVertexJob, "graph"},
-        {"graph", "vertexJob", describeVertexJob, "graph"},
-    };
+    static const std::vector<JobKind> kinds =
+        collectItems(coreFeatures(), &CoreFeature::addJobKinds, {}, [](const JobKind& kind) { return kind.key; });
     return kinds;
 }
 

@@ -109,26 +109,24 @@ function(loom_precompile target)
     loom_shareable(loom_headers)
     loom_precompile_headers(loom_headers <algorithm> <charconv> <cmath> <deque> <filesystem> <numeric> <set> <unordered_map>
                             <core/results/trace/metrics/metrics.h> <core/results/trace/run.h> <core/schedule/scheduler.h> <core/systems/system.h>
-                            <core/domains/dataflow/system_job.h> <core/model/graph/graph_builder.h>)
+                            <core/workloads/system_job.h> <core/model/graph/graph_builder.h>)
   endif()
   target_precompile_headers(${target} REUSE_FROM loom_headers)
 endfunction()
 
-# loom_unite(TARGET [REGEX...]): compiles the target's files in units. Files that match a REGEX stay apart, and like generated
-# ones they get the flags of the build type.
+# loom_unite(TARGET): compiles the files that the target has now in units. Generated ones get the flags of the build type.
 function(loom_unite target)
   if(NOT LOOM_UNITY)
     return()
   endif()
   get_target_property(sources ${target} SOURCES)
-  list(JOIN ARGN "|" apart)
   foreach(source ${sources})
     if(source MATCHES "^\\$<")
       continue()
     endif()
     get_source_file_property(generated ${source} GENERATED)
     file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR} ${source})
-    if(generated OR NOT path MATCHES "\\.cpp$" OR (apart AND path MATCHES "${apart}"))
+    if(generated OR NOT path MATCHES "\\.cpp$")
       set_source_files_properties(${source} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
       continue()
     endif()

@@ -7,19 +7,20 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include "app/pages/build/file_part.h"
-#include "app/session/edits/names.h"
+#include "app/features/editor/build/file_part.h"
+#include "app/features/editor/edits/names.h"
 #include "app/text/text.h"
-#include "core/scenario/operations/alert_plan.h"
-#include "core/scenario/operations/alert_sentence.h"
+#include "core/features/alerts/scenario/alert_plan.h"
+#include "core/features/alerts/scenario/alert_sentence.h"
+#include "core/features/alerts/scenario/monitoring.h"
 
 namespace loom {
 
 namespace {
 
 Monitoring& monitoringWithItsDefaults(ScenarioFile& file) {
-    if (!file.monitoring) return file.monitoring.emplace();
-    Monitoring& monitoring = *file.monitoring;
+    if (!file.of<MonitoringSettings>()) return file.of<MonitoringSettings>().emplace();
+    Monitoring& monitoring = *file.of<MonitoringSettings>();
     if (!monitoring.defaults && monitoring.rules.empty() && monitoring.goals.empty()) monitoring.defaults = true;
     return monitoring;
 }
@@ -75,7 +76,8 @@ public:
 
 private:
     static void addSeries(ScenarioFile& file) {
-        Monitoring& monitoring = file.monitoring ? *file.monitoring : file.monitoring.emplace();
+        Monitoring& monitoring =
+            file.of<MonitoringSettings>() ? *file.of<MonitoringSettings>() : file.of<MonitoringSettings>().emplace();
         NameSet taken;
         for (const DerivedSeriesSpec& each : monitoring.series) taken.insert(each.name);
         monitoring.series.push_back({FreshNames(std::move(taken)).like("busy1"), "avg_over_time(utilisation[5m])"});
@@ -273,11 +275,11 @@ private:
 }  // namespace
 
 std::vector<EditableSentence> alertRuleSentences(const ScenarioFile& file) {
-    return MonitoringPhrases::rules(wholeFile(file).at("monitoring", &ScenarioFile::monitoring));
+    return MonitoringPhrases::rules(wholeFile(file).of<MonitoringSettings>("monitoring"));
 }
 
 std::vector<EditableSentence> monitorSentences(const ScenarioFile& file) {
-    return MonitoringPhrases::monitor(wholeFile(file).at("monitoring", &ScenarioFile::monitoring));
+    return MonitoringPhrases::monitor(wholeFile(file).of<MonitoringSettings>("monitoring"));
 }
 
 void addAlertRule(ScenarioFile& file, const AlertRuleSpec& rule) { monitoringWithItsDefaults(file).rules.push_back(rule); }

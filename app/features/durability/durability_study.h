@@ -6,10 +6,10 @@
 #include <QMap>
 #include <QString>
 
+#include "app/features/studies/background_study.h"
 #include "app/session/document/document.h"
-#include "app/session/study/background_study.h"
-#include "core/domains/durability/durability_report.h"
-#include "core/results/prediction/scenario_durability.h"
+#include "core/features/durability/durability_report.h"
+#include "core/features/durability/scenario_durability.h"
 
 namespace loom {
 

@@ -1,13 +1,14 @@
 // The panel with a run's privacy rules, the checker's verdict and what the rules cost.
 #include <QTextBrowser>
 
-#include "app/features/list.h"
+#include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "app/views/canvas/latest_job.h"
+#include "core/features/privacy/privacy_section.h"
+#include "core/features/privacy/residency.h"
 #include "core/io/report/write_html.h"
-#include "core/results/sections/privacy_section.h"
 
 namespace loom {
 
@@ -15,7 +16,7 @@ namespace {
 
 // Empty until a run with rules has ended.
 QString privacyPageOf(const RunPtr& run, Language language) {
-    if (!run || run->scenario->residency == nullptr || run->trace->empty()) return {};
+    if (!run || run->scenario->part<Residency>() == nullptr || run->trace->empty()) return {};
     if ((*run->trace)[run->trace->size() - 1].kind != RecordKind::runEnd) return {};
     const RunMeasures measures(*run);
     return toQString(writeHtml(privacySection({measures, ReportAudience::page}), language));
@@ -46,6 +47,10 @@ private:
 
 Feature privacyFeature() {
     Feature feature;
+    feature.excludesNode = [](const Scenario& scenario, NodeId node) {
+        const Residency* rules = scenario.part<Residency>().get();
+        return rules != nullptr && rules->excludes(node);
+    };
     feature.addParts("watch", {{.key = "privacy",
                                 .english = QT_TRANSLATE_NOOP("Views", "Privacy"),
                                 .slot = ViewSlot::fold,

@@ -3,12 +3,12 @@
 
 #include <vector>
 
+#include "app/features/studies/cell_table.h"
 #include "app/session/engine/background_job.h"
-#include "app/views/study/cell_table.h"
 #include "app/views/study/figure_text.h"
 #include "app/views/study/plot_frame.h"
 #include "core/scenario/scenario.h"
-#include "sim/plan/serving/load_curve.h"
+#include "sim/features/serving/plan/load_curve.h"
 
 namespace loom {
 

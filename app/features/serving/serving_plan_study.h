@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "app/session/study/scenario_study.h"
-#include "sim/plan/serving/sizing.h"
+#include "app/features/planning/scenario_study.h"
+#include "sim/features/serving/plan/sizing.h"
 
 namespace loom {
 

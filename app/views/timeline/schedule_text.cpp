@@ -13,11 +13,11 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/canvas/trouble_text.h"
-#include "app/views/timeline/job_rows.h"
+#include "app/views/timeline/feature_rows.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/domains/programs/program.h"
+#include "core/model/process/program.h"
 
 namespace loom {
 

@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "core/base/ranges.h"
+#include "core/extension/core_feature.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
-#include "core/domains/programs/program_figures.h"
 #include "core/io/archive/run_schema.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/systems/system_figures.h"
@@ -138,6 +138,7 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
     if (!count) return count.error();
     if (*count == 0) return failureAt("meta records", "a saved run has records");
     const Result<ScenarioPtr> present = resolveScenario(*file);
+    if (!present && coreFeatures().empty()) return present.error();  // the complete program may read its input files
     RestoredRun run{unchanged(present ? *present : nullptr, parts), nullptr};
     Messages restored;
     if (run.scenario != nullptr) {
@@ -231,10 +232,8 @@ Result<RunPtr> readRun(const std::string& path) {
         Result<std::shared_ptr<MessageLog>> messages = readMessages(opened->file, opened->version);
         if (!messages) return messages.error();
         run->messages = std::move(*messages);
-        ProgramFigures figures(*run->scenario->population, run->messages.get());
-        for (std::size_t i = 0; i < run->trace->size(); ++i) figures.read(i, (*run->trace)[i]);
-        run->figures = figures.at(run->trace->end());
     }
+    callEach(coreFeatures(), &CoreFeature::completeLoadedRun, *run);
     if (const SystemPlan* system = run->scenario->system.get())
         run->systemFigures = systemFigures(*system, systemTotals(*system, *run->trace));
     if (const Status status = readSearch(*parts, *run); !status) return status.error();

@@ -17,7 +17,7 @@ bool usesRevisedModels(const Scenario& scenario) {
         if ((hasTariff && !plan->currency.empty()) || (scenario.file.autoscaling.rule && !plan->stays.empty())) return true;
     }
     if (!isBilled(scenario)) return false;
-    const std::vector<bool> isClient = clientNodes(*scenario.platform, scenario.file.edgeDevices);
+    const std::vector<bool> isClient = clientNodes(*scenario.platform, scenario.file);
     for (std::size_t n = 0; n < isClient.size(); ++n)
         if (isClient[n] || (hasTariff && isGpuNode(scenario.platform->node(NodeId(n))))) return true;
     return false;

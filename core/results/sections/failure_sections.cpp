@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/domains/programs/membership/membership.h"
+#include "core/extension/core_feature.h"
 #include "core/results/faults/availability.h"
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"
@@ -22,7 +22,7 @@ const char* suspicionCauseKey(SuspicionCause cause) {
 }
 
 void addDetection(ReportSection& section, const Scenario& scenario, const RecoveryTimes& times) {
-    const double formula = membership::typicalDetection(scenario.population->programs.back(), scenario.file.detection.hasty);
+    const double formula = firstAnswer(coreFeatures(), &CoreFeature::expectedDetectionTime, scenario).value_or(0);
     ReportTable table({{"", Text("detection")}, {"", Message()}, {"", Text("formula"), seconds}});
     table.add({Text("crashes noticed"), times.detections.size()});
     if (const auto returned = ranges::count(times.detections, SuspicionCause::returned, &NoticedCrash::cause); returned > 0)
@@ -125,8 +125,9 @@ ReportSection timeSplitSection(const RunSectionInput& input) {
         ReportValue::object({{"useful", useful}, {"wasted", time.lost}, {"idle", idle}, {"down", time.down}});
     if (metrics.makespan <= 0) return section;
     section.table(std::move(path));
-    // Ranks that only communicated would be reported as idle.
-    if (const SystemPlan* plan = input.scenario().system.get(); plan != nullptr && plan->ofRanks && metrics.busySeconds == 0)
+    // Tasks that only communicated would be reported as idle.
+    if (const SystemPlan* plan = input.scenario().system.get();
+        plan != nullptr && !plan->graphShowsJob && metrics.busySeconds == 0)
         return section;
     const auto share = [&](double part) {
         return percentOf(part / (metrics.makespan * input.scenario().platform->totalCores()));

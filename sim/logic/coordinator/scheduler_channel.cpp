@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/logic/storage/storage_service.h"
+#include "sim/logic/hosting/store_port.h"
 
 namespace loom {
 

@@ -6,12 +6,12 @@
 #include <QTableView>
 #include <QtTest>
 
+#include "app/features/lessons/page/course_page.h"
+#include "app/features/lessons/session/lesson_player.h"
 #include "app/pages/answers/answers_page.h"
 #include "app/pages/start/card.h"
-#include "app/pages/start/course_page.h"
 #include "app/pages/start/start_page.h"
 #include "app/session/document/examples.h"
-#include "app/session/lesson/lesson_player.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/run_headline.h"
 #include "app/style/theme.h"
@@ -149,7 +149,7 @@ private slots:
         QVERIFY(runHeadline(*studio_).text.contains("Its workers were busy"));
         QVERIFY(click("Watch the cluster") && !studio_->view().ghost());
         studio_->display().compareWith(studio_->real().measured()->serial);
-        QVERIFY(runHeadline(*studio_).text.startsWith("The scenario's cluster needs 11.3 s; the real run took"));
+        QVERIFY(runHeadline(*studio_).text.startsWith("The scenario's cluster needs 15.3 s; the real run took"));
 
         QTest::keyClick(page_->findChild<QSpinBox*>(), Qt::Key_Down);
         QVERIFY(settle() && !wall->isVisible());

@@ -4,9 +4,10 @@
 #include <QtTest>
 #include <QtWidgets>
 
+#include "app/features/editor/script/json_edit.h"
 #include "app/frame/controls.h"
-#include "app/views/script/json_edit.h"
 #include "app/window/main_window.h"
+#include "core/features/storage/storage.h"
 
 namespace loom::test {
 

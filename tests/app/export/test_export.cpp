@@ -13,6 +13,7 @@
 #include <QTableView>
 #include <QTreeWidget>
 
+#include "app/features/studies/compare/comparison.h"
 #include "app/session/engine/exports.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/task_groups.h"
@@ -21,6 +22,7 @@
 #include "core/files/runfile/run_file.h"
 #include "tests/app/export/export_test_base.h"
 #include "tests/app/support/qt_test.h"
+#include "tests/app/support/reference_files.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -120,7 +122,7 @@ private slots:
         QVERIFY(choose("Task graph"));
         QCOMPARE(repeat("graph.pdf"), QString());
         QVERIFY(choose("Comparison"));
-        studio().comparison().add(0);
+        studio().part<Comparison>().add(0);
         QCOMPARE(repeat("panes.png"), QString());
     }
 

@@ -2,12 +2,12 @@
 #include <QHeaderView>
 #include <QtTest>
 
+#include "app/features/studies/cell_table.h"
 #include "app/features/systems/system_cells.h"
 #include "app/models/table_text.h"
-#include "app/views/study/cell_table.h"
-#include "core/domains/durability/durability_report.h"
+#include "core/features/durability/durability_report.h"
 #include "core/systems/system_text.h"
-#include "sim/plan/training/training_tables.h"
+#include "sim/features/training/plan/training_tables.h"
 #include "tests/app/support/exported_headings.h"
 #include "tests/app/support/qt_test.h"
 
@@ -79,10 +79,10 @@ private slots:
     }
 
     void theTablesOfSystemsAreExportedWithoutCapitals() {
-        SystemTable people{{}, {"person", Text("person")}};
-        people.columns = {{{"gpus", Text("GPUs")}}, {.words = {"pay", Text("per hour"), "an hour"}, .unit = "EUR"}};
+        ReportTable people = namedTable({}, {"person", Text("person")});
+        people.addColumns({quantityColumn({"gpus", Text("GPUs")}), moneyColumn({"pay", Text("per hour"), "an hour"}, "EUR")});
         CellTableView view("table", "Table");
-        view.setTable(systemCellTable(reportTableOf(people)));
+        view.setTable(systemCellTable(people));
         QCOMPARE(test::exportedHeadings(view.model()), "person;GPUs;an hour [EUR]");
     }
 

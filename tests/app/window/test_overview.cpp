@@ -1,10 +1,10 @@
 // The scene Overview at 1280x720: what a new user does first.
 #include <QLabel>
 
-#include "app/features/overview/real_run_panel.h"
-#include "app/features/overview/throughput_chart.h"
+#include "app/features/planning/planned_run.h"
+#include "app/pages/overview/real_run_panel.h"
+#include "app/pages/overview/throughput_chart.h"
 #include "app/session/document/examples.h"
-#include "app/session/study/planned_run.h"
 #include "app/style/theme.h"
 #include "app/views/answers/image_wall.h"
 #include "app/views/dag/dag_view.h"
@@ -85,19 +85,19 @@ private slots:
     }
 
     void eachChangeGetsItsReason() {
-        QCOMPARE(window_->page().sentence().text, "Image recognition: fifo finishes 41 tasks on 4 nodes in 11.3 s.");
+        QCOMPARE(window_->page().sentence().text, "Image recognition: fifo finishes 29 tasks on 4 nodes in 15.3 s.");
         QVERIFY(detail().contains("240 images") && triggerAndWait("addNode"));
         QCOMPARE(shown().platform->totalCores(), 5u);
         QCOMPARE(throughput()->twinColumns().last().title, "Baseline");
-        QCOMPARE(detail(), "The main reason is that the 20 “infer” tasks take 4 rounds instead of 5.");
+        QCOMPARE(detail(), "The main reason is that the 14 “infer” tasks take 3 rounds instead of 4.");
         QVERIFY(triggerAndWait("addNode") && triggerAndWait("whyColumn"));
-        QVERIFY2(detail().contains("still take 4 rounds"), qPrintable(detail()));
+        QVERIFY2(detail().contains("still take 3 rounds"), qPrintable(detail()));
         QCOMPARE(child<QLabel>("changeReason")->text(), detail());
         QVERIFY(child<QPushButton>("reasonLesson")->isVisible() && throughput()->isVisible());
         QCOMPARE(document().undoStack().count(), 2);
         QTRY_VERIFY(!child<QPushButton>("reasonLesson")->visibleRegion().isEmpty());
         click("reasonLesson");
-        QTRY_VERIFY(window_->inLesson());
+        QTRY_VERIFY(window_->onStandalonePage());
     }
 
     void aLargeRunGetsItsReasonLaterAndNoOverview() {

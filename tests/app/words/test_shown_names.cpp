@@ -2,18 +2,20 @@
 #include <QtTest>
 #include <QtWidgets>
 
-#include "app/course/catalogue/catalogue.h"
+#include "app/features/editor/build/spec_editor.h"
+#include "app/features/lessons/course/catalogue/catalogue.h"
+#include "app/features/lessons/page/lesson_commands.h"
+#include "app/features/lessons/session/lesson_player.h"
+#include "app/features/lessons/session/prepared_stop.h"
 #include "app/features/systems/system_cells.h"
 #include "app/session/document/examples.h"
 #include "app/session/document/scenario_numbers.h"
-#include "app/session/lesson/lesson_player.h"
-#include "app/session/lesson/prepared_stop.h"
 #include "app/text/language.h"
-#include "app/views/form/spec_editor.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/window/window_parts.h"
-#include "core/domains/programs/program.h"
+#include "core/features/programs/protocols/registry.h"
 #include "core/io/fields/number_walk.h"
+#include "core/model/process/program.h"
 #include "core/results/measures/measures.h"
 #include "core/results/measures/metric_title.h"
 #include "core/schedule/scheduler.h"
@@ -94,7 +96,7 @@ private slots:
     void anExerciseOffersUnitsAndExplainsItsScheduler() {
         QVERIFY(show());
         const LessonPlace exercise{4, 1};
-        window_->parts().lessons.open(toQString(*findLesson("29")), &exercise);
+        window_->findChild<LessonCommands*>()->open(toQString(*findLesson("29")), &exercise);
         QTRY_VERIFY_WITH_TIMEOUT(child<QComboBox>("lessonControl/platform.cloudSpeed") != nullptr, 60'000);
         QCOMPARE(child<QComboBox>("lessonControl/platform.cloudSpeed")->itemText(0), "50 Gflop/s");
         QVERIFY(child<QLabel>("lessonSchedulerMeaning")->text().contains(' '));
@@ -103,7 +105,7 @@ private slots:
     void aCountIsAnsweredAsInTheText() {
         QVERIFY(show());
         const LessonPlace verdict{2, 2};
-        window_->parts().lessons.open(toQString(*findLesson("38")), &verdict);
+        window_->findChild<LessonCommands*>()->open(toQString(*findLesson("38")), &verdict);
         QTRY_VERIFY_WITH_TIMEOUT(child<QLabel>("lessonAnswer") != nullptr, 60'000);
         QCOMPARE(child<QLabel>("lessonAnswer")->text(), "12 alarms");
     }

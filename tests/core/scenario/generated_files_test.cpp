@@ -9,11 +9,11 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "app/course/play/lesson_laws.h"
+#include "app/features/lessons/course/play/lesson_laws.h"
 #include "core/base/join.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/json_values.h"
-#include "core/laws/catalog.h"
+#include "core/model/laws/catalog.h"
 #include "core/scenario/scenario_fields.h"
 #include "tests/core/io/fields/schema_writer.h"
 #include "tests/support/paths.h"

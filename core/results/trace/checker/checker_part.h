@@ -1,10 +1,11 @@
 // What all parts of the checker share: the position in the trace, which nodes are up, and the violations found.
 #pragma once
 
-#include "core/domains/programs/program.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/model/process/program.h"
+#include "core/results/trace/checker/violation.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/metrics/node_use.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 
@@ -12,6 +13,7 @@ struct NodeLife {
     bool up = true;
     std::uint32_t life = 0;  // how often the node has gone down
     Time downSince;
+    Time cordonedSince = Time::never();  // set only while it is up, by AddedRules::ofNodes
 };
 
 struct CheckerState {

@@ -1,9 +1,9 @@
 // Traces of two processes in which one thing cannot have happened.
-#include "core/results/trace/checker/process_rules.h"
+#include "core/features/programs/results/process_rules.h"
 
 #include <gtest/gtest.h>
 
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 
 namespace loom {
 namespace {

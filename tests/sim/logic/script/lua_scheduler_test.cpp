@@ -1,11 +1,11 @@
 // Scripts against the built-in schedulers they describe, and what happens when they err.
-#include "sim/logic/script/lua_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
 #include "core/scenario/scenario.h"
-#include "core/results/trace/checker/checker.h"
+#include "core/features/checker/checker.h"
 #include "sim/analysis/explain/reasons.h"
 #include "tests/support/paths.h"
 #include "tests/support/reference_instance.h"

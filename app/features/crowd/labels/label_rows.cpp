@@ -1,0 +1,60 @@
+#include "app/features/crowd/labels/label_rows.h"
+
+#include "app/features/crowd/labels/label_set_study.h"
+#include "app/features/crowd/labels/labelling_page.h"
+#include "app/features/crowd/labels/labelling_plan_study.h"
+#include "app/features/crowd/labels/labels_page.h"
+#include "app/features/planning/planning_hooks.h"
+#include "app/frame/feature.h"
+#include "app/session/studio/studio.h"
+#include "core/features/crowd/workload/label_file.h"
+
+namespace loom {
+
+namespace {
+
+bool openLabelFile(Studio& studio, const QString& path) {
+    if (!isLabelFile(path.toStdString())) return false;
+    studio.part<LabelSetStudy>().open(path);
+    return true;
+}
+
+Status statusOfLabelFile(Studio& studio) {
+    const std::optional<Error>& error = studio.part<LabelSetStudy>().error();
+    if (error.has_value()) return *error;
+    return Done{};
+}
+
+}  // namespace
+
+void addLabelPages(Feature& feature) {
+    feature.of<PlanningHooks>().plannerOf = [](const ScenarioFile& file) { return asksPeople(file) ? "labelling" : nullptr; };
+    feature.addPage(MainTab::answers,
+                    {.key = "labels",
+                     .english = QT_TRANSLATE_NOOP("Views", "Label sets"),
+                     .make = makeWithStudio<LabelsPage>,
+                     .needsDocument = false,
+                     .manual = "how-to/analyse-labels.md",
+                     .after = "durability"},
+                    {figureRow("label-skills", QT_TRANSLATE_NOOP("Views", "Who is good at what")),
+                     figureRow("label-forecast", QT_TRANSLATE_NOOP("Views", "Forecast for more answers")),
+                     panelRow("label-methods", QT_TRANSLATE_NOOP("Views", "Aggregation methods")),
+                     panelRow("label-items", QT_TRANSLATE_NOOP("Views", "Hard items")),
+                     panelRow("label-workers", QT_TRANSLATE_NOOP("Views", "All workers")),
+                     figureRow("label-confusion", QT_TRANSLATE_NOOP("Views", "Confusion matrix"))});
+    feature.addPage(MainTab::plan,
+                    {.key = "labelling",
+                     .english = QT_TRANSLATE_NOOP("Views", "Labelling"),
+                     .make = makeWithStudio<LabellingPage>,
+                     .manual = "how-to/plan-labelling.md"},
+                    {figureRow("labelling-chart", QT_TRANSLATE_NOOP("Views", "Cost against accuracy")),
+                     panelRow("labelling-ways", QT_TRANSLATE_NOOP("Views", "Table")),
+                     panelRow("labelling-levers", QT_TRANSLATE_NOOP("Views", "Sensitivity"))});
+    feature.files = {{.page = "labels",
+                      .figureOption = LabelSetStudy::kFile,
+                      .open = openLabelFile,
+                      .isBusy = [](Studio& studio) { return studio.part<LabelSetStudy>().busy(); },
+                      .status = statusOfLabelFile}};
+}
+
+}  // namespace loom

@@ -1,0 +1,156 @@
+// `clusterloom plan`: the least cluster, or the cheapest, that meets some goals.
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/cli/cli_feature.h"
+#include "app/cli/common/arguments.h"
+#include "app/cli/common/input.h"
+#include "app/cli/common/output.h"
+#include "app/cli/common/unused_options.h"
+#include "app/cli/scenario_options.h"
+#include "app/cli/usage.h"
+#include "app/features/planning/cli/commands.h"
+#include "app/features/planning/cli/plan_command.h"
+#include "core/files/runfile/load_scenario.h"
+#include "sim/features/planning/cluster/cluster_study.h"
+#include "sim/features/planning/kept_answer.h"
+#include "sim/features/planning/sentence.h"
+
+namespace loom::cli {
+
+namespace {
+
+std::span<const CommandPlanner> commandPlanners() {
+    static const std::vector<CommandPlanner> planners = [] {
+        std::vector<CommandPlanner> all;
+        for (const CliFeature& feature : cliFeatures()) all.push_back(feature.extensions.of<CommandPlanner>());
+        return all;
+    }();
+    return planners;
+}
+
+Status keepClusterPlan(const PlanCommandOptions& options, const PlanKeys& keys, const PlanResult& result) {
+    ScenarioFile file = *result.question.subject->file;
+    file.plan = keys;
+    file.plan["nights"] = std::to_string(result.question.maxRuns);
+    file.plan["answer"] = planSentence(result).english();
+    file.plan["result"] = resultToKeep(result, result.chosen);
+    file.plan["seeds"] = seedsOfAnswer(result);
+    return keepPlan(options, std::move(file));
+}
+
+// `input` has what is assumed of a log.
+int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, const ScenarioPtr& scenario) {
+    const ScenarioFile& file = scenario->file;
+    if (options.goals.empty() && options.minimise.empty() && file.plan.empty() && file.billing.prices.empty())
+        warnOfUnused("--power", "the question has no goal on energy, and no price of electricity");
+    if (!options.also.empty() && (options.keep || !options.keepAs.empty()))
+        reportWarning(Message("the logs of --also are not kept; give them again to get the same answer"));
+    CommandPlanHost host(options);
+    ClusterStudy study{.input = input};
+    InterimAnswers interim;
+    PlanRequest request = static_cast<const PlanRequest&>(options);
+    request.previews = InterimAnswers::areShown();
+    const Status status = studyCluster(request, scenario, host, study, [&](PlanStage stage) {
+        if (stage == PlanStage::previewed) InterimAnswers::print(study.preliminary);
+        if (stage == PlanStage::improved && study.result)
+            interim.say(*study.result, [&result = *study.result] { return planSentence(result); });
+        if (options.printsText()) host.show(reportOfStage(study, stage, options.all));
+    });
+    const bool interrupted = host.progress().cancelled();
+    host.reportKept();
+    if (!status && !interrupted) return reportError(status.error());
+    if (!study.result) return reportError(failure("interrupted before the first configuration was simulated"), kRunFailed);
+    if (!options.printsText()) host.showData(dataOfStudy(study), "cells");
+    if (interrupted) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
+    if (const Status kept = keepClusterPlan(options, study.keys, *study.result); !kept)
+        return reportError(kept.error(), kRunFailed);
+    return study.result->promises() && (!study.check || study.check->holds) ? kDone : kRunFailed;
+}
+
+int runPlanCommand(const PlanCommandOptions& options) {
+    if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
+    if (const Result<ScenarioFile> file = scenarioOfWord(options.input.name)) {
+        const std::span<const CommandPlanner> planners = commandPlanners();
+        // The last feature is asked first, because it may take over the work of one that it builds on.
+        for (auto planner = planners.rbegin(); planner != planners.rend(); ++planner) {
+            if (planner->planFile == nullptr) continue;
+            if (const std::optional<int> status = planner->planFile(options, *file)) return *status;
+        }
+    }
+    PlanInput input = options.input;
+    if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
+        reportWarning(warning);
+    input.overrides.variesCores = true;
+    const Result<ScenarioPtr> scenario = loadScenario(input.name, input.overrides);
+    if (!scenario) return reportError(scenario.error());
+    if (const Status keeping = checkKeeping(options, (*scenario)->file); !keeping) return reportError(keeping.error());
+    if (options.printsText()) printUnderstoodFailures(input.overrides, (*scenario)->file);
+    const std::optional<int> status = firstAnswer(commandPlanners(), &CommandPlanner::planScenario, options, *scenario);
+    return status ? *status : runClusterPlan(options, input, *scenario);
+}
+
+}  // namespace
+
+CommandAction declarePlan(CLI::App& command) {
+    static PlanCommandOptions options;
+    command.add_option("INPUT", options.input.name, "scenario, job log, workload file or generator")
+        ->required()
+        ->transform(inputFile());
+    addList(command, "--goal", options.goals,
+            "'p95(wait) < 10 min', 'end before 06:00', 'cost <= 50 EUR'; any metric; repeatable");
+    addText(command, "--deadline", options.deadline,
+            "by when it must end: 8h, 60d, 9:00, 'tomorrow 9:00', 'Fri 17:00'; counted from --begins");
+    addText(command, "--accuracy", options.accuracy,
+            "for a crowd: the share of the items that must get the right label (default: 95 %)");
+    addText(command, "--share", options.share, "share of the runs that must meet all goals (default: 95 %)");
+    addText(command, "--minimise,--minimize", options.minimise, "cost (default), nodes, any other metric, or a varied path");
+    addList(command, "--vary", options.vary,
+            "PATH=a..b or PATH=a,b,c as in sweep; several make a grid (default: the number of nodes)");
+    addText(
+        command, "--price", options.price,
+        "hourly price of a node or GPU, such as '0.48 EUR', if the scenario has no prices; for serving also 'h100=2.5, l4=0.8'");
+    addOverrides(command, options.input.overrides);
+    command
+        .add_option("--runs,--repeat", options.runs,
+                    "maximum runs per configuration (default: 1000; for a crowd 100, for serving 3)")
+        ->transform(wholeNumber(1, kMaxRunsOfCell));
+    command.add_flag("--check", options.check, "run the answer under 1000 fresh seeds and compare; training is simulated once");
+    CLI::Option* fit = command.add_flag(
+        "--fit", options.fit,
+        "fit speed, overheads and policy on the first part of a log, judge them on the rest, and plan with them");
+    addText(command, "--fit-share", options.fitShare, "share of the jobs used for the fit (default: 50 %)")->needs(fit);
+    addList(command, "--fit-fixed", options.fitFixed, "a path that the fit leaves as it is, such as cluster.nodes; repeatable")
+        ->needs(fit);
+    addList(command, "--also", options.also, "a further Spark log of the same job, on another number of executors; repeatable");
+    command.add_flag("--keep", options.keep, "write question and answer into the scenario");
+    command.add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")
+        ->transform(outputFile());
+    command.add_flag("--no-assumptions", options.brief, "skip the sensitivity analysis, which may take longer than the answer");
+    command.add_flag("--all", options.all, "print every configuration of a large grid");
+    addJobs(command, options.jobs);
+    addFarmOptions(command, options.farm);
+    addJson(command, options.json);
+    command.add_flag("--csv", options.csv, "print the configurations as CSV");
+    for (const TrainingPlanOption& option : kTrainingPlanOptions) {
+        const auto take = [key = option.key](const std::string& value) { options.training[key] = value; };
+        const std::string names = option.name + (option.alias != nullptr ? std::string(",") + option.alias : "");
+        command.add_option_function<std::string>(names, take, option.help)
+            ->check(notEmpty())
+            ->group(option.key == std::string_view("budget") ? command.get_option("--deadline")->get_group()
+                                                             : "Training a transformer");
+    }
+    callEach(commandPlanners(), &CommandPlanner::addOptions, command, options);
+    command.footer(
+        "Without --goal it answers the question saved in the scenario, or else a default one. A recorded log is replayed first.\n"
+        "Ctrl+C stops and prints the answer so far. Exit status: 0 the goals can be met; 1 they cannot, or it was interrupted.");
+    return [](const CLI::App&) {
+        options.cellsOnly = options.csv;
+        return runPlanCommand(options);
+    };
+}
+
+}  // namespace loom::cli

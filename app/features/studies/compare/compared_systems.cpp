@@ -1,0 +1,57 @@
+#include "app/features/studies/compare/compared_systems.h"
+
+#include <algorithm>
+
+#include "app/text/scheduler_text.h"
+#include "core/base/ranges.h"
+#include "core/scenario/own_system.h"
+#include "core/systems/system.h"
+
+namespace loom {
+
+namespace {
+
+// Adds the system once for each value of `key` except its current one. The first value is the default.
+void addSystemVariants(const Spec& system, const char* key, const std::vector<std::string>& values, std::vector<Spec>& choices) {
+    const std::string* own = system.find(key);
+    for (const std::string& value : values) {
+        Spec variant = system;
+        if (value != (own != nullptr ? *own : values.front())) variant.set(key, value);
+        if (const Spec choice = choiceOfSystem(variant); ranges::find(choices, choice) == choices.end())
+            choices.push_back(choice);
+    }
+}
+
+// Copies settings such as stragglers and interruptions from the file's system to another system that supports them.
+Spec withSharedArguments(Spec system, const ScenarioFile& file) {
+    const Result<const RegistryEntry*> entry = findEntry(systemEntries(), system.name, Message("system"));
+    if (!file.system || file.system->name == system.name || !entry) return system;
+    for (const auto& [key, value] : file.system->arguments)
+        if (checkParams({system.name, {{key, value}}}, **entry)) system.set(key, value);
+    return system;
+}
+
+}  // namespace
+
+std::vector<Spec> comparedSystems(const ScenarioFile& file) {
+    constexpr std::size_t kFewSystems = 2, kMaxVariants = 4;
+    const char* const own = leadingSystemOf(file);
+    std::vector<const System*> systems;
+    for (const std::string& name : systemsLike(own != nullptr ? own : ""))
+        if (const System* system = findSystem(name); !system->runsOnlyOwnJobs || (own != nullptr && name == own))
+            systems.push_back(system);
+    std::vector<Spec> choices{choicesInUse(file).front()};
+    for (const System* system : systems) {
+        Spec spec = file.system && file.system->name == system->entry.name ? *file.system : Spec{system->entry.name, {}};
+        if (own != nullptr) spec = withSharedArguments(std::move(spec), file);
+        if (system->variedParameter != nullptr && systems.size() <= kFewSystems) {
+            addSystemVariants(spec, system->variedParameter, system->variedValues, choices);
+            choices.resize(std::min(choices.size(), kMaxVariants));
+        } else if (choiceOfSystem(spec) != choices.front()) {
+            choices.push_back(choiceOfSystem(spec));
+        }
+    }
+    return choices;
+}
+
+}  // namespace loom

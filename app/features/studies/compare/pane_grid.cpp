@@ -1,0 +1,190 @@
+#include "app/features/studies/compare/pane_grid.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <QLabel>
+#include <QPainter>
+#include <QRegularExpression>
+
+#include "app/features/studies/compare/compared_runs.h"
+#include "app/features/studies/compare/difference_strip.h"
+#include "app/features/studies/compare/pane_legend.h"
+#include "app/features/studies/compare/run_chooser.h"
+#include "app/frame/controls.h"
+#include "app/style/theme.h"
+#include "app/text/marks.h"
+#include "app/text/run_messages.h"
+#include "app/views/timecanvas/time_canvas.h"
+#include "app/views/timeline/timeline_view.h"
+
+namespace loom {
+
+namespace {
+constexpr int kPaneMargin = 8, kLeastPaneHeight = 60, kNarrowPane = 600, kLegendDelayMs = 100;
+}  // namespace
+
+PaneGrid::PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent)
+    : QWidget(parent),
+      comparison_(comparison),
+      panes_(firstTwo ? Comparison::kFewest : comparison->sides().size()),
+      legend_(new PaneLegend(this)) {
+    setBackgroundRole(QPalette::Base);
+    // A long run is read in slices, so what the legend has to explain becomes known late.
+    legendDelay_.setSingleShot(true);
+    connect(&legendDelay_, &QTimer::timeout, this, [this] {
+        if (gatherLegend()) placePanes();
+    });
+    for (std::size_t i = 0; i < panes_.size(); ++i) {
+        Pane& pane = panes_[i];
+        const QString letter = Comparison::letterOf(i);
+        if (columns() == 1) {
+            pane.chooser = new RunChooser(comparison, i, this);
+            connect(pane.chooser, &RunChooser::wrong, this, &PaneGrid::wrong);
+        }
+        pane.title = plainLabel();
+        pane.title->setParent(this);
+        pane.title->setObjectName(QStringLiteral("compareTitle") + letter);
+        pane.timeline = new TimelineView(&comparison->sides()[i]->view, this);
+        pane.timeline->setObjectName(QStringLiteral("comparePane") + letter);
+        connect(pane.timeline->canvas(), &Canvas::twinChanged, &legendDelay_, [this] {
+            if (!legendDelay_.isActive()) legendDelay_.start(kLegendDelayMs);
+        });
+    }
+    if (firstTwo) {
+        strip_ = new DifferenceStrip(&comparison->sides().front()->view, this);
+        connect(strip_, &DifferenceStrip::timeChosen, this, &PaneGrid::timeChosen);
+        const auto showDifference = [this] {
+            strip_->setDifference(comparison_->diff().difference(), comparison_->diff().parting());
+        };
+        connect(&comparison_->diff(), &RunDiff::changed, this, showDifference);
+        showDifference();
+    }
+    connect(comparison_, &Comparison::linkedChanged, this, &PaneGrid::placePanes);
+    connect(&Theme::instance(), &Theme::changed, this, &PaneGrid::refresh);
+    setFocusProxy(timeline(0));
+}
+
+int PaneGrid::columnsFor(std::size_t panes) { return panes <= kMaxStacked ? 1 : panes <= 8 ? 2 : panes <= 12 ? 3 : 4; }
+int PaneGrid::rowsFor(std::size_t panes) { return (static_cast<int>(panes) + columnsFor(panes) - 1) / columnsFor(panes); }
+
+QString PaneGrid::titleOf(std::size_t place, bool named) const {
+    using Runs = ComparedRuns;
+    const CompareSide& side = *comparison_->sides()[place];
+    const auto cell = [&](int column) { return Runs::cell(*comparison_, side, column).text; };
+    QStringList parts;
+    if (named) parts << cell(Runs::nameColumn);
+    if (columns() == 1 && !side.wrong.isEmpty() && !side.isRefused())
+        parts << QStringLiteral("⚠ ") + side.wrong;
+    else
+        parts << cell(Runs::makespanColumn);
+    const QList<int> shown = Runs::columnsOf(*comparison_);
+    if (side.seconds() > 0 && shown.contains(Runs::accuracyColumn)) parts << tr("%1 right").arg(cell(Runs::accuracyColumn));
+    if (side.seconds() > 0 && shown.contains(Runs::payColumn))
+        parts << cell(Runs::payColumn);
+    else if (columns() == 1 && side.seconds() > 0)
+        parts << cell(Runs::ratioColumn) << tr("%1 busy").arg(cell(Runs::utilisationColumn))
+              << (side.digest->jobs ? tr("mean wait %1").arg(cell(Runs::meanWaitColumn))
+                                    : tr("%1 moved").arg(cell(Runs::movedColumn)));
+    if (columns() == 1 && side.seconds() > 0 && side.digest->bill && side.digest->bill->cost) parts << cell(Runs::costColumn);
+    return parts.join(QStringLiteral(" · "));
+}
+
+void PaneGrid::refresh() {
+    for (std::size_t i = 0; i < count(); ++i) {
+        const Pane& pane = panes_[i];
+        const CompareSide& side = *comparison_->sides()[i];
+        if (pane.chooser != nullptr) pane.chooser->fillChoices();
+        pane.title->setText(titleOf(i, pane.chooser == nullptr));
+        pane.title->setToolTip(side.wrong.isEmpty() ? QString() : plainTip(side.wrong));
+        QFont weight = font();
+        weight.setBold(side.seconds() > 0 && side.seconds() == comparison_->best());
+        pane.title->setFont(weight);
+        pane.timeline->canvas()->setAccessibleName(tr("Timeline of %1").arg(comparison_->nameOf(side)));
+        pane.timeline->canvas()->setEmptyText(
+            side.isRefused() ? side.wrong.section(QRegularExpression(QStringLiteral("^system\\W ?")), -1) : QString());
+    }
+    gatherLegend();
+    placePanes();
+}
+
+std::vector<PaneGrid::Cell> PaneGrid::arrange(const QRect& area, int headHeight) {
+    const int axis = comparison_->linked() ? fontMetrics().height() + 9 : 0;
+    const int cellWidth = area.width() / columns(), cellHeight = (area.height() - axis) / rows();
+    std::vector<Cell> cells;
+    double gutter = cellWidth < kNarrowPane && strip_ == nullptr ? 0 : kTimelineGutter;
+    for (const Pane& pane : panes_) {
+        const int i = static_cast<int>(cells.size());
+        const bool lowest = i + columns() >= static_cast<int>(count());
+        const QPoint corner = area.topLeft() + QPoint(i % columns() * cellWidth, i / columns() * cellHeight);
+        const QSize body(cellWidth, std::max(1, cellHeight - headHeight + (lowest ? axis : 0)));
+        cells.push_back({QRect(corner.x() + kPaneMargin, corner.y(), cellWidth - 2 * kPaneMargin, headHeight),
+                         QRect(corner + QPoint(0, headHeight), body)});
+        TimeCanvas* canvas = pane.timeline->canvas();
+        canvas->setAxisShown(lowest || !comparison_->linked());
+        gutter = std::max(gutter, TimeLayout::widestGutter(canvas->source().outline(), canvas->font(), cellWidth));
+    }
+    gutter = std::min(gutter, std::ceil(cellWidth / 3.0));  // the same limit as in a single timeline
+    for (const Pane& pane : panes_) pane.timeline->canvas()->setPaneGutter(gutter);
+    if (strip_ != nullptr) strip_->setGutter(static_cast<int>(gutter));
+    return cells;
+}
+
+std::vector<const TimeCanvas*> PaneGrid::canvases() const {
+    std::vector<const TimeCanvas*> all;
+    for (const Pane& pane : panes_) all.push_back(pane.timeline->canvas());
+    return all;
+}
+
+bool PaneGrid::gatherLegend() { return legend_->gather(canvases(), timeline(0)->size(), false); }
+
+void PaneGrid::placePanes() {
+    const int room = width() / columns() - 2 * kPaneMargin, stripHeight = strip_ != nullptr ? strip_->sizeHint().height() : 0;
+    QSize chooser(0, 0);
+    for (const Pane& pane : panes_)
+        if (pane.chooser != nullptr) chooser = chooser.expandedTo(pane.chooser->sizeHint());
+    chooser.setWidth(std::min(chooser.width(), room * 2 / 3));
+    int headHeight = chooser.height();
+    for (const Pane& pane : panes_) headHeight = std::max(headHeight, pane.title->heightForWidth(room - chooser.width()) + 4);
+    const int foot = legend_->heightForWidth(width()) + stripHeight;
+    setMinimumHeight(rows() * (headHeight + kLeastPaneHeight) + foot + fontMetrics().height() + 9);
+    const std::vector<Cell> cells = arrange(rect().adjusted(0, 0, 0, -foot), headHeight);
+    for (std::size_t i = 0; i < count(); ++i) {
+        if (panes_[i].chooser != nullptr)
+            panes_[i].chooser->setGeometry(QRect(cells[i].head.topLeft(), QSize(chooser.width(), headHeight)));
+        panes_[i].title->setGeometry(cells[i].head.adjusted(chooser.width(), 0, 0, 0));
+        panes_[i].timeline->setGeometry(cells[i].body);
+    }
+    if (strip_ != nullptr) strip_->setGeometry(0, height() - foot, width(), stripHeight);
+    legend_->setGeometry(0, height() - foot + stripHeight, width(), foot - stripHeight);
+}
+
+void PaneGrid::resizeEvent(QResizeEvent*) {
+    placePanes();
+    if (gatherLegend()) placePanes();  // rows fold at small sizes
+}
+
+void PaneGrid::paintFigure(QPainter& painter, const QRect& target) {
+    constexpr int kTitleFlags = int{Qt::AlignVCenter} | int{Qt::TextWordWrap};
+    const QRect room(0, 0, target.width() / columns() - 2 * kPaneMargin, 0);
+    int headHeight = 0;
+    for (std::size_t i = 0; i < count(); ++i)
+        headHeight =
+            std::max(headHeight, panes_[i].title->fontMetrics().boundingRect(room, kTitleFlags, titleOf(i, true)).height() + 8);
+    for (const Pane& pane : panes_) pane.timeline->finishRendering();
+    PaneLegend legend;
+    legend.gather(canvases(), arrange(target, headHeight).front().body.size(), true);
+    legend.paintAtFoot(painter, target);
+    const std::vector<Cell> cells = arrange(target.adjusted(0, 0, 0, -legend.heightForWidth(target.width())), headHeight);
+    for (std::size_t i = 0; i < count(); ++i) {
+        painter.save();
+        painter.setFont(panes_[i].title->font());
+        painter.setPen(Theme::instance().colors().text);
+        painter.drawText(cells[i].head, kTitleFlags, titleOf(i, true));
+        painter.restore();
+        panes_[i].timeline->paintVector(painter, cells[i].body);
+    }
+    placePanes();
+}
+
+}  // namespace loom

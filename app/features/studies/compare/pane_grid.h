@@ -1,0 +1,72 @@
+// The timelines of the compared runs on one scale: up to four one above another, more as small multiples.
+#pragma once
+
+#include <vector>
+
+#include <QTimer>
+#include <QWidget>
+
+#include "app/features/studies/compare/comparison.h"
+
+class QLabel;
+
+namespace loom {
+
+class DifferenceStrip;
+class PaneLegend;
+class RunChooser;
+class TimeCanvas;
+class TimelineView;
+
+// GUI thread. Shows the sides that the comparison has when it is made; they must outlive it.
+class PaneGrid : public QWidget {
+    Q_OBJECT
+
+public:
+    static constexpr std::size_t kMaxStacked = 4;
+
+    // With `firstTwo` it shows only the first two runs and their difference.
+    PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent = nullptr);
+
+    [[nodiscard]] static int columnsFor(std::size_t panes);
+    [[nodiscard]] static int rowsFor(std::size_t panes);
+
+    void refresh();
+    [[nodiscard]] std::size_t count() const { return panes_.size(); }
+    [[nodiscard]] TimelineView* timeline(std::size_t place) const { return panes_[place].timeline; }
+    void paintFigure(QPainter& painter, const QRect& target);
+
+signals:
+    void wrong(const QString& sentence);
+    void timeChosen(loom::Time time);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    struct Pane {
+        RunChooser* chooser = nullptr;  // null in small multiples
+        QLabel* title = nullptr;
+        TimelineView* timeline = nullptr;
+    };
+    struct Cell {
+        QRect head, body;
+    };
+    [[nodiscard]] int columns() const { return columnsFor(count()); }
+    [[nodiscard]] int rows() const { return rowsFor(count()); }
+    [[nodiscard]] QString titleOf(std::size_t place, bool named) const;
+    // Also tells every timeline whether it has the axis and where its plot begins.
+    std::vector<Cell> arrange(const QRect& area, int headHeight);
+    // Returns whether the legend's texts have changed.
+    bool gatherLegend();
+    [[nodiscard]] std::vector<const TimeCanvas*> canvases() const;
+    void placePanes();
+
+    Comparison* comparison_;
+    std::vector<Pane> panes_;
+    PaneLegend* legend_;
+    QTimer legendDelay_;
+    DifferenceStrip* strip_ = nullptr;
+};
+
+}  // namespace loom

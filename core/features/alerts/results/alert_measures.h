@@ -1,0 +1,25 @@
+// Metrics of monitoring: of all rules together, and of each rule and goal.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "core/results/measures/measures.h"
+
+namespace loom {
+
+struct AlertAnalysis;
+
+// Null without monitoring, and where the run kept too few records. The first call plays the monitor over the records.
+const AlertAnalysis* measuredAlerts(const RunMeasures& measures);
+
+std::vector<MeasureDef> alertMeasures();
+
+// "NodeDown.timeToDetect", "api.burnRate"
+void addRuleAndGoalMetrics(const RunMeasures& measures, std::vector<PartMetric>& all);
+
+// None unless the name is that of an alert metric in this scenario.
+std::optional<RecordDetail> detailForAlertMetric(const Scenario& scenario, std::string_view name);
+
+}  // namespace loom

@@ -1,0 +1,209 @@
+#include "core/features/jobs/import/workload_draft.h"
+
+#include <algorithm>
+#include <cassert>
+#include <cmath>
+
+#include "core/base/join.h"
+#include "core/base/units.h"
+#include "core/io/text/text_window.h"
+#include "core/model/graph/graph_measures.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kMostBytes = 18446744073709551616.0;  // of one object: 2^64
+constexpr double kLatest = 1e15;  // s: a clock that says more says nothing
+
+}  // namespace
+
+WorkloadDraft::WorkloadDraft(std::string format, const ImportLimits& limits, const Assumptions& assume)
+    : ImportContext(limits, assume) {
+    report_.importer = result_.format = std::move(format);
+}
+
+namespace {
+
+// A column that stays empty while nothing is known.
+template <class T>
+void setCell(std::vector<T>& column, std::uint32_t index, T value, T unknown, bool known) {
+    if (!known) return;
+    if (column.size() <= index) column.resize(index + 1, unknown);
+    column[index] = value;
+}
+
+}  // namespace
+
+void WorkloadDraft::ignoreKey(std::string_view key) {
+    constexpr std::size_t kMaxNamed = 20, kLongestKey = 60;
+    if (ignoredKeys_.size() < kMaxNamed && !ignoredKeys_.contains(key)) ignoredKeys_.emplace(key.substr(0, kLongestKey));
+}
+
+void WorkloadDraft::setCluster(const LoggedCluster& cluster) {
+    result_.cluster = cluster;
+    report_.cluster = cluster.spec();
+    report_.hasMixedNodes = !cluster.mixed.empty();
+    tellRead(cluster.sentence());
+    if (report_.hasMixedNodes) tellRead(kMixedClusterLine);
+}
+
+bool WorkloadDraft::countEdge() {
+    if (error_) return false;
+    if (++edges_ <= limits_.edges) return true;
+    fail("", Message("more than %1 dependencies", {limits_.edges}));
+    return false;
+}
+
+void WorkloadDraft::addEdge(std::uint32_t from, std::uint32_t to) {
+    if (!countEdge()) return;
+    if (from != to) return builder_.addEdge(TaskId(from), TaskId(to));
+    if (selfLoops_.empty() || selfLoops_.back() != from) selfLoops_.push_back(from);
+}
+
+void WorkloadDraft::addEdge(std::uint32_t from, std::uint32_t to, double bytes) {
+    if (from == to) return addEdge(from, to);
+    if (!countEdge()) return;
+    const double size = bytes * assume_.sizeFactor;
+    if (!(size < kMostBytes))
+        return fail(nameOf(to), Message("task '%1' gets %2 bytes from '%3'; less than 2^64 are possible",
+                                        {nameOf(to), exactNumber(size), nameOf(from)}));
+    builder_.addEdge(TaskId(from), TaskId(to), size);
+    if (!(size > 0)) return;
+    ++result_.fileCount;
+    edgeBytes_ += size;
+}
+
+RecordedMachine& WorkloadDraft::machine(std::string_view name) {
+    const std::uint32_t number = machineNames_.number(name);
+    if (number == recorded_.machines.size()) recorded_.machines.push_back({std::string(name), {}, {}, {}});
+    return recorded_.machines[number];
+}
+
+void WorkloadDraft::record(std::uint32_t task, const TaskRecord& record) {
+    if (error_) return;
+    setCell(recorded_.machine, task, record.machine, RecordedRun::kNoMachine, record.machine != RecordedRun::kNoMachine);
+    const auto putTime = [&](std::vector<double>& column, double time) {
+        setCell(column, task, time, RecordedRun::kUnknown, std::abs(time) <= kLatest);
+    };
+    putTime(recorded_.submit, record.submit);
+    putTime(recorded_.start, record.start);
+    putTime(recorded_.finish, record.finish);
+}
+
+void WorkloadDraft::declareMakespan(double seconds) {
+    if (seconds >= 0) recorded_.makespan = seconds;
+    if (seconds < 0) tellDropped(Message("the declared makespan of %1 s is no time and is ignored", {exactNumber(seconds)}));
+}
+
+void WorkloadDraft::declareSpan(double origin, double seconds) {
+    recorded_.origin = origin;
+    recorded_.makespan = seconds;
+    spanDeclared_ = true;
+}
+
+void WorkloadDraft::closeRecord() {
+    RecordedRun& run = recorded_;
+    if (!run.machine.empty()) run.machine.resize(taskCount(), RecordedRun::kNoMachine);
+    double first = std::numeric_limits<double>::infinity(), last = -first;
+    for (std::vector<double>* column : {&run.submit, &run.start, &run.finish}) {
+        if (!column->empty()) column->resize(taskCount(), RecordedRun::kUnknown);
+        for (const double time : *column) first = time < first ? time : first;
+    }
+    for (const double time : run.finish) last = time > last ? time : last;
+    if (!spanDeclared_ && std::isfinite(first)) {
+        if (tasks_.keepsZero()) first = std::min(first, 0.0);
+        run.origin = first;
+        for (std::vector<double>* column : {&run.submit, &run.start, &run.finish})
+            for (double& time : *column) time -= first;
+        if (!run.makespan && std::isfinite(last)) run.makespan = last - first;
+    }
+    if (run.makespan || !run.machines.empty()) result_.recorded = std::make_shared<const RecordedRun>(std::move(run));
+}
+
+void WorkloadDraft::compareDeclared() {
+    const auto compare = [&](const Message& what, std::optional<double> said, double found) {
+        if (!said) return;
+        const Message numbers("%1 %2", {exactNumber(*said), what});
+        if (std::abs(*said - found) <= 1e-9 * std::abs(found)) return tellRead(Message("declares %1, which agrees", {numbers}));
+        tellAssumed(Message("declares %1 but holds %2, which counts", {numbers, exactNumber(found)}));
+    };
+    compare(Message("tasks"), declared.tasks, static_cast<double>(taskCount()));
+    compare(Message("dependencies"), declared.edges, static_cast<double>(result_.graph->edgeCount()));
+    if (!declared.criticalPath || result_.unknown.runtimes > 0) return;
+    const TaskGraph& graph = *result_.graph;
+    const auto time = [&](TaskId task) { return graph.work(task) * 1e-9; };
+    compare(Message("s of critical path"), declared.criticalPath, criticalPath(graph, time, [](EdgeId) { return 0.0; }).length);
+}
+
+// Tasks that name themselves are reported beside a cycle: dropping them alone would not always help.
+Error WorkloadDraft::withSelfLoops(const Error& error) const {
+    if (selfLoops_.empty()) return error;
+    Message cause;
+    for (std::size_t i = 0; i < std::min<std::size_t>(selfLoops_.size(), 5); ++i)
+        cause += Message("%select{, '|'}1%2'", {i == 0, nameOf(selfLoops_[i])});
+    if (selfLoops_.size() > 5) cause += Message(" and %1 more", {selfLoops_.size() - 5});
+    cause = selfLoops_.size() == 1 ? Message("task %1 depends on itself", {cause})
+                                   : Message("tasks %1 depend on themselves", {cause});
+    return failureAt(nameOf(selfLoops_[0]), "%1%2", {cause, error.cause.empty() ? Message() : Message("; %1", {error.cause})});
+}
+
+Result<ImportedWorkload> WorkloadDraft::build() {
+    tasks_.build(builder_, result_);
+    if (!error_) files_.build(edges_, result_);
+    if (error_) return *error_;
+    // A format has files or bytes on edges. Above 2^64 the sum says only that it is large.
+    if (edgeBytes_ > 0) result_.fileBytes = edgeBytes_ < 1.8e19L ? static_cast<std::uint64_t>(std::round(edgeBytes_)) : ~0ull;
+    Result<TaskGraph> graph = builder_.build();
+    if (!graph) return withSelfLoops(graph.error());
+    if (!selfLoops_.empty()) return withSelfLoops(Error{});
+    result_.graph = std::make_shared<const TaskGraph>(std::move(*graph));
+    compareDeclared();
+    if (assume_.demand.total() == 1) closeRecord();  // the record is of other arrivals
+    if (!ignoredKeys_.empty())
+        tellDropped(Message("these keys are not modelled and are ignored: %1", {joinTexts(ignoredKeys_, ", ")}));
+    tellAssumed(tasks_.garbledNames(),
+                Text("%1 %plural{task has a name that is|tasks have names that are}1 no UTF-8; save the file as UTF-8"));
+    if (dependent_ && result_.graph->edgeCount() == 0 && taskCount() > 1)
+        tellAssumed(Message("no task depends on another: all %1 can run at once", {taskCount()}));
+    result_.report = std::move(report_);
+    result_.warnings = std::move(warnings_);
+    return std::move(result_);
+}
+
+std::string kindOfName(std::string name) {
+    const std::string whole = name;
+    while (!name.empty() && name.back() >= '0' && name.back() <= '9') name.pop_back();
+    if (name.ends_with("_ID")) name.resize(name.size() - 3);
+    while (!name.empty() && std::string_view("_-.#").find(name.back()) != std::string_view::npos) name.pop_back();
+    return name.empty() ? whole : name;
+}
+
+std::string UniqueNames::take(const std::string& name) {
+    std::string unique = name;
+    std::uint32_t number = taken_.number(name);
+    const std::uint32_t first = number;
+    while (number < copies_.size()) {
+        unique = name + " (" + std::to_string(++copies_[first]) + ")";
+        number = taken_.number(unique);
+    }
+    if (number != first) repeated_.add(name);
+    copies_.push_back(1);
+    return unique;
+}
+
+Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(std::string_view content, WorkloadDraft& draft)) {
+    assert(input.text.ended() && input.missing.empty());
+    WorkloadDraft draft(input.format, input.limits, input.assume);
+    if (const Status filled = fill(input.text.rest(), draft); !filled) return filled.error();
+    return draft.build();
+}
+
+Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(TextWindow& text, WorkloadDraft& draft)) {
+    WorkloadDraft draft(input.format, input.limits, input.assume);
+    if (!input.missing.empty()) draft.tellDropped(input.missing);
+    if (const Status filled = fill(input.text, draft); !filled) return filled.error();
+    return draft.build();
+}
+
+}  // namespace loom
