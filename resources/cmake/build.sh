@@ -19,6 +19,7 @@ configure() { cmake "$@" --preset "$preset" "${settings[@]}" >"$folder/configure
 if ! { configure && ! grep -q 'require your cache to be deleted' "$folder/configure.log"; } && ! configure --fresh; then
   grep -A 6 'CMake Error' "$folder/configure.log" | head -n 20 >&2
   echo "error: CMake cannot configure the build; $folder/configure.log has all messages" >&2
+  echo failed >"$folder/progress"
   exit 1
 fi
 exec python3 resources/cmake/build.py "$folder" "${targets[@]}"

@@ -18,7 +18,9 @@ public:
     }
 
     void paintVector(QPainter& painter, const QRect& target) override {
-        if (state_.run() && state_.run()->scenario->file.of<Baton>().fetch > 0) painter.fillRect(target, Qt::magenta);
+        painter.fillRect(target, palette().base());
+        if (!state_.run() || state_.run()->scenario->file.of<Baton>().fetch <= 0) return;
+        painter.fillRect(target.adjusted(10, 10, -10, -10), Qt::magenta);
     }
 
 private:
