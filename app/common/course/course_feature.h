@@ -13,9 +13,13 @@ namespace loom {
 
 struct LessonLaw;
 struct ViewNeed;
+namespace picture {
+struct PictureKind;
+}
 
 struct CourseFeature {
     void (*addLaws)(Listing<LessonLaw>&) = nullptr;
+    void (*addPictures)(Listing<picture::PictureKind>&) = nullptr;
     // By the key of a view, which only one row may name. The needs have static lifetime.
     std::vector<std::pair<std::string_view, const ViewNeed*>> viewNeeds = {};
 };

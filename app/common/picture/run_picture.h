@@ -1,0 +1,31 @@
+// Pictures of a run's subject, such as a hash ring or a roofline. A feature offers them through CourseFeature::addPictures.
+#pragma once
+
+#include <memory>
+
+#include "app/common/picture/drawing.h"
+#include "core/io/report/report.h"
+#include "core/results/trace/run.h"
+
+namespace loom::picture {
+
+// What it shows depends only on the run, the cursor and the size, and reveals nothing that happens after the cursor. It may keep
+// indexes of the run, whose trace may still grow. Not thread-safe.
+class RunPicture {
+public:
+    virtual ~RunPicture() = default;
+
+    // Fills the bounds of the drawing.
+    virtual void draw(Drawing& out, Time cursor) = 0;
+    // The same facts, for screen readers and for copying.
+    [[nodiscard]] virtual ReportTable table(Time cursor) = 0;
+};
+
+struct PictureKind {
+    const char* name = "";  // in a lesson's `show`, and for --view and --figure
+    Text title = {};
+    bool (*suits)(const Run&) = nullptr;
+    std::unique_ptr<RunPicture> (*make)(RunPtr) = nullptr;  // only for a run that it suits
+};
+
+}  // namespace loom::picture
