@@ -6,11 +6,6 @@
 
 namespace loom {
 
-std::span<const PictureExtensions> pictureExtensions() {
-    static const std::vector<PictureExtensions> rows(features().begin(), features().end());
-    return rows;
-}
-
 std::span<const ViewExtensions> viewExtensions() {
     static const std::vector<ViewExtensions> rows(features().begin(), features().end());
     return rows;

@@ -9,7 +9,8 @@
 
 #include <QStringList>
 
-#include "app/common/picture/picture_extensions.h"
+#include "core/base/id.h"
+#include "core/extension/rows.h"
 
 namespace loom {
 
@@ -20,11 +21,13 @@ class StageBand;
 class ViewState;
 struct FailureLedger;
 struct Record;
+struct Run;
+struct Scenario;
 struct ScenarioFile;
 struct TimeOutline;
 
 // A hook without a result is called for every feature. Of the others, the first answer counts.
-struct ViewExtensions : PictureExtensions {
+struct ViewExtensions {
     // These append their rows to the timeline's outline, and number their looks from `firstLook`. `thin` may be null.
     std::unique_ptr<QueueRows> (*makeQueueRows)(const ScheduleIndex&, const ScheduleIndex* thin, std::uint8_t firstLook,
                                                 TimeOutline&) = nullptr;

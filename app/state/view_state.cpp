@@ -74,6 +74,12 @@ void ViewState::announceGrowth() {
     emit runGrew();
 }
 
+void ViewState::setAliases(picture::Aliases aliases) {
+    if (aliases_ == aliases) return;
+    aliases_ = std::move(aliases);
+    if (run_) emit runChanged();
+}
+
 void ViewState::followEnd() {
     if (showsAll())
         fitRange();

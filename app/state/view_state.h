@@ -8,6 +8,7 @@
 
 #include <QObject>
 
+#include "app/common/picture/aliases.h"
 #include "app/common/picture/selection.h"
 #include "app/state/catch_up.h"
 #include "core/results/trace/replay.h"
@@ -68,6 +69,11 @@ public:
     // Tells the views that the trace of the run has grown (called by the frame tick while the engine writes). The range
     // follows unless the user has zoomed in.
     void announceGrowth();
+    // The names of a lesson's story, which outlast the run. Views keep names with the run, so a change emits runChanged().
+    [[nodiscard]] const picture::Aliases& aliases() const { return aliases_; }
+    void setAliases(picture::Aliases aliases);
+    // What views write for this name of a node, process, task or site.
+    [[nodiscard]] QString nameOf(std::string_view raw) const { return QString::fromStdString(aliases_.nameOf(raw)); }
 
     // The moment every view shows, and the state of the run there.
     [[nodiscard]] Time cursor() const { return cursor_; }
@@ -142,6 +148,7 @@ private:
     RunPtr run_;
     RunPtr ghost_;
     RunPtr recorded_;
+    picture::Aliases aliases_;
     std::unique_ptr<Replay> replay_;
     mutable std::shared_ptr<FailureHistory> failures_;  // of run_
     mutable std::shared_ptr<const PlaybackPace> pace_;

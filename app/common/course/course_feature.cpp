@@ -7,4 +7,9 @@ std::span<const CourseFeature> courseFeatures() {
     return rows;
 }
 
+std::span<const PictureExtensions> pictureExtensions() {
+    static const std::vector<PictureExtensions> rows(courseFeatures().begin(), courseFeatures().end());
+    return rows;
+}
+
 }  // namespace loom

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/common/picture/picture_extensions.h"
 #include "core/extension/rows.h"
 
 namespace loom {
@@ -17,7 +18,7 @@ namespace picture {
 struct PictureKind;
 }
 
-struct CourseFeature {
+struct CourseFeature : PictureExtensions {
     void (*addLaws)(Listing<LessonLaw>&) = nullptr;
     void (*addPictures)(Listing<picture::PictureKind>&) = nullptr;
     // By the key of a view, which only one row may name. The needs have static lifetime.

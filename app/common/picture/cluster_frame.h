@@ -39,6 +39,7 @@ struct ClusterFrame : ClusterMoment {
     [[nodiscard]] const TaskGraph& graph() const { return *run.scenario->graph; }
     [[nodiscard]] Time now() const { return replay.time(); }
     [[nodiscard]] double line() const { return out.lineHeight(); }
+    [[nodiscard]] std::string nameOf(NodeId node) const { return out.nameOf(platform().node(node).name); }
     // How much of the interval has passed, from 0 to 1.
     [[nodiscard]] double shareOf(Time begin, Time end) const {
         return end <= now() ? 1 : now() <= begin ? 0 : (now() - begin).seconds() / (end - begin).seconds();

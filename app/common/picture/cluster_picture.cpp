@@ -33,18 +33,19 @@ CrossedData crossedSoFar(const ClusterFrame& frame) {
 
 void drawSiteCaption(const ClusterFrame& frame, std::size_t number, const MappedSite& site, Rect room) {
     Drawing& out = frame.out;
-    Messages parts{site.title()};
+    const std::string name = out.nameOf(site.name);
+    Messages parts{MappedSite{name, site.location, site.sharesName}.title()};
     const auto isExcluded = [&](NodeId node) {
         return firstAnswer(pictureExtensions(), &PictureExtensions::excludesNode, *frame.run.scenario, node);
     };
     const std::vector<NodeId>& nodes = frame.layout.groups()[number].nodes;
     if (!nodes.empty() && ranges::all_of(nodes, isExcluded)) parts.emplace_back(Text("closed to some data"));
     for (const std::string_view more : {site.location.region, site.location.provider})
-        if (!more.empty() && more != site.name) parts.push_back(Message::verbatim(more));
+        if (!more.empty() && more != site.name) parts.push_back(Message::verbatim(out.nameOf(more)));
     const bool hasTwoLines = room.h > 2 * frame.line();
     const Rect title = hasTwoLines ? room.takeTop(room.h / 2) : room;
     while (!parts.empty() && !out.text(title, joinMessages(parts, Text("%1 · %2")))) parts.pop_back();
-    if (parts.empty()) out.text(title, std::string(site.name));
+    if (parts.empty()) out.text(title, name);
     if (!hasTwoLines) room.takeLeft(out.widthOf(out.say(joinMessages(parts, Text("%1 · %2")))) + frame.line());
     if (frame.sites == nullptr) return;
     // The largest routes that begin here follow, for as long as there is room.
@@ -52,7 +53,7 @@ void drawSiteCaption(const ClusterFrame& frame, std::size_t number, const Mapped
         const CrossedData sent = route.from == number ? route.until(frame.now()) : CrossedData();
         if (sent.bytes == 0) continue;
         const Wiring::Group& to = frame.wiring.groups[route.to];
-        const std::string way = "→ " + (to.name == site.name ? out.say(tierName(to.tier)) : to.name) + ' ';
+        const std::string way = "→ " + (to.name == site.name ? out.say(tierName(to.tier)) : out.nameOf(to.name)) + ' ';
         std::string text = way + out.say(amountOf(frame, sent));
         if (out.widthOf(text) > room.w) text = way + roundedQuantity(sent.bytes, Dimension::bytes);
         if (!out.text(room, text, {sent.forbidden > 0 ? Ink::failed : Ink::muted})) return;
@@ -84,7 +85,7 @@ void drawGroups(const ClusterFrame& frame) {
         if (const std::optional<SiteMap>& sites = frame.wiring.sites)
             drawSiteCaption(frame, g, sites->sites()[g], room);
         else
-            frame.out.text(room, frame.wiring.groups[g].name, {isDown ? Ink::failed : Ink::muted});
+            frame.out.text(room, frame.out.nameOf(frame.wiring.groups[g].name), {isDown ? Ink::failed : Ink::muted});
     }
 }
 
@@ -148,7 +149,7 @@ bool drawCommands(const ClusterFrame& frame, Rect room) {
     if (frame.selected.message().valid()) return isSimulated && offer(Text("Drop the message"), Command::fail);
     if (const LinkId link = frame.selected.link(); link.valid() && isSimulated) {
         isCut(frame.replay, link) ? offer(kRepair, Command::repair) : offer(Text("Cut the link"), Command::fail);
-        frame.out.text(room, frame.platform().link(link).name, {Ink::text, 1});
+        frame.out.text(room, frame.out.nameOf(frame.platform().link(link).name), {Ink::text, 1});
         return true;
     }
     if (!node.valid()) return false;
@@ -157,7 +158,7 @@ bool drawCommands(const ClusterFrame& frame, Rect room) {
     if (isSimulated && (status.hasFailed() || status.speedFactor < 1)) offer(kRepair, Command::repair);
     if (isSimulated && status.up && frame.graph().taskCount() > 0 && frame.platform().computes(node))
         offer(Text("Slow down"), Command::slowDown);
-    frame.out.text(room, frame.platform().node(node).name, {Ink::text, 1});
+    frame.out.text(room, frame.nameOf(node), {Ink::text, 1});
     return true;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cassert>
 #include <charconv>
+#include <numbers>
 
 #include "core/base/ranges.h"
 
@@ -82,6 +83,17 @@ Path curveBetween(Point from, Point control, Point to) {
     for (int step = 0; step <= kSteps; ++step) {
         const double t = static_cast<double>(step) / kSteps;
         path.push_back(from * ((1 - t) * (1 - t)) + control * (2 * t * (1 - t)) + to * (t * t));
+    }
+    return path;
+}
+
+Path arcAround(Point centre, double radius, double fromTurns, double toTurns) {
+    constexpr double kStepsPerTurn = 96;
+    const int steps = 1 + static_cast<int>(kStepsPerTurn * std::abs(toTurns - fromTurns));
+    Path path;
+    for (int step = 0; step <= steps; ++step) {
+        const double angle = 2 * std::numbers::pi * (fromTurns + (toTurns - fromTurns) * step / steps);
+        path.push_back(centre + Point{std::sin(angle), -std::cos(angle)} * radius);
     }
     return path;
 }

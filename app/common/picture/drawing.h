@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/common/picture/aliases.h"
 #include "app/common/picture/selection.h"
 #include "core/base/function.h"
 #include "core/base/message.h"
@@ -52,8 +53,10 @@ double crossingOf(const Path& path, Point a, Point b);
 double distanceToPath(const Path& path, Point point);
 // A parabola that is drawn towards `control`.
 Path curveBetween(Point from, Point control, Point to);
+// Turns count clockwise from the top. The path has at least two points.
+Path arcAround(Point centre, double radius, double fromTurns, double toTurns);
 
-// The painter takes the colours from its theme. Those from `ready` on are the states of tasks.
+// The painter takes the colours from its theme. Those from `ready` to `retry` are the states of tasks.
 enum class Ink : std::uint8_t {
     none,
     panel,
@@ -69,8 +72,15 @@ enum class Ink : std::uint8_t {
     running,
     done,
     failed,
-    retry
+    retry,
+    firstSeries
 };
+
+inline constexpr std::size_t kSeriesInks = 8;
+// The colours for categories, which repeat. Some are too pale for text.
+constexpr Ink seriesInk(std::size_t index) {
+    return static_cast<Ink>(static_cast<std::size_t>(Ink::firstSeries) + index % kSeriesInks);
+}
 
 struct Fill {
     Ink ink = Ink::none;
@@ -113,6 +123,7 @@ struct Typeface {
     double line = 16;  // the height of a line of text, by which everything is sized
     Function<double(const std::string&, bool bold)> width = {};
     Language language = Language::english;
+    Aliases aliases = {};
 };
 
 struct TextStyle {
@@ -137,6 +148,8 @@ public:
     [[nodiscard]] double lineHeight() const { return typeface_.line; }
     [[nodiscard]] double widthOf(const std::string& text, bool bold = false) const { return typeface_.width(text, bold); }
     [[nodiscard]] std::string say(const Message& message) const { return message.render({typeface_.language}); }
+    [[nodiscard]] const Aliases& aliases() const { return typeface_.aliases; }
+    [[nodiscard]] std::string nameOf(std::string_view raw) const { return typeface_.aliases.nameOf(raw); }
 
     void reserve(std::size_t shapes) { shapes_.reserve(shapes); }
     void box(const Rect& rect, Fill fill, Stroke stroke = {}, double radius = 0, const Target& target = {});
@@ -152,6 +165,8 @@ public:
     // Takes its place from the right of `room`.
     bool button(Rect& room, const std::string& text, const Target& target);
 
+    // Keeps later texts away.
+    void occupy(const Rect& rect) { texts_.push_back(rect); }
     // Whether it lies within the bounds, and covers no text.
     [[nodiscard]] bool isFree(const Rect& rect) const;
 

@@ -82,7 +82,7 @@ void drawSwitches(const ClusterFrame& frame, const std::vector<CableState>& cabl
         const LinkLoad own = backplane[v].valid() && frame.loadOf ? frame.loadOf(backplane[v]) : LinkLoad();
         const Stroke outline{own.flows > 0 ? inkOfLoad(own) : Ink::edge, 1 + 2 * std::min(1.0, own.utilisation)};
         frame.out.box(box, {Ink::ground}, isDown ? Stroke{Ink::failed, 2, true} : outline, box.h, target);
-        const std::string& name = vertices[v].name;
+        const std::string name = frame.out.nameOf(vertices[v].name);
         const std::string shown = name == "switch" ? frame.out.say(Text("switch", "network")) : name;
         frame.out.text(box.inset(3, 0), (isDown ? "✕ " : "") + shown, {isDown ? Ink::failed : Ink::muted, 0.5});
     }

@@ -24,7 +24,7 @@ Fill shadeOf(const ClusterFrame& frame, NodeId node) {
 
 // A host's name is enough where its domain does not fit.
 bool drawName(const ClusterFrame& frame, NodeId node, const Rect& room, const TextStyle& style) {
-    const std::string& name = frame.platform().node(node).name;
+    const std::string name = frame.nameOf(node);
     if (node == frame.platform().storage() && name == "storage") return frame.out.text(room, Text("Storage", "node"), style);
     return frame.out.text(room, name, style) || frame.out.text(room, name.substr(0, name.find('.')), style);
 }
@@ -34,7 +34,7 @@ bool drawFailedCell(const ClusterFrame& frame, NodeId node) {
     const Rect& own = frame.layout.box(node.value);
     const Rect box = Rect::around(own.centre(), std::max(own.w, 11.0), std::max(own.h, 11.0));
     frame.out.box(box, {Ink::failed}, {}, 0, {node});
-    if (frame.out.text(box, "✕ " + frame.platform().node(node).name, {Ink::none, 0.5, false, {Ink::failed}})) return true;
+    if (frame.out.text(box, "✕ " + frame.nameOf(node), {Ink::none, 0.5, false, {Ink::failed}})) return true;
     const Point arm = Point{0.3, 0.3} * std::min(box.w, box.h);
     for (const Point each : {arm, arm.normal()}) frame.out.line({box.centre() - each, box.centre() + each}, {Ink::panel});
     return false;
@@ -120,7 +120,7 @@ void drawCharge(const ClusterFrame& frame, Rect box, double charge) {
 // Beside the name stand what is wrong, or else the battery and the buttons that break the node.
 void drawTitle(const ClusterFrame& frame, NodeId node, Rect room, const Message& trouble) {
     Drawing& out = frame.out;
-    room.takeLeft(out.widthOf(frame.platform().node(node).name, true) + 0.3 * frame.line());
+    room.takeLeft(out.widthOf(frame.nameOf(node), true) + 0.3 * frame.line());
     if (out.text(room, trouble, {Ink::warning, 1})) return;
     if (const auto charge = frame.sites != nullptr ? frame.sites->chargeOf(node, frame.now()) : std::nullopt;
         charge && room.w > 1.3 * frame.line()) {

@@ -1,4 +1,4 @@
-// The part of a feature's window row that the live picture reads. It needs no Qt.
+// The part of a feature's course row that the live picture reads.
 #pragma once
 
 #include <memory>
@@ -34,7 +34,7 @@ struct PictureExtensions {
     bool (*excludesNode)(const Scenario&, NodeId) = nullptr;
 };
 
-// Defined in app/frame/view_extensions.cpp, where the whole rows are known.
+// Defined in app/common/course/course_feature.cpp, where the whole rows are known.
 std::span<const PictureExtensions> pictureExtensions();
 
 }  // namespace loom

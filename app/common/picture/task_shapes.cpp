@@ -34,8 +34,8 @@ std::optional<double> progressOf(const ClusterFrame& frame, CoreUse use) {
 }
 
 std::string titleOfTask(const ClusterFrame& frame, TaskId task, bool isRepeated) {
-    const std::string_view name = frame.graph().name(task);
-    return (isRepeated ? "↻ " : "") + std::string(name.substr(name.rfind('/') + 1));
+    const std::string name = frame.out.nameOf(frame.graph().name(task));
+    return (isRepeated ? "↻ " : "") + name.substr(name.rfind('/') + 1);
 }
 
 void drawAttempt(const ClusterFrame& frame, const CoreUse& use, const Rect& bar) {
@@ -60,7 +60,7 @@ void drawAttempt(const ClusterFrame& frame, const CoreUse& use, const Rect& bar)
     const Rect first = hasTwoLines ? room.takeTop(room.h / 2) : room;
     // Where the name is too long, the kind of task or the number at the end of the name still tells something.
     const std::string title = titleOfTask(frame, use.task, isRepeated);
-    for (const std::string& form : {title, std::string(frame.graph().kindName(frame.graph().kind(use.task))),
+    for (const std::string& form : {title, out.nameOf(frame.graph().kindName(frame.graph().kind(use.task))),
                                     title.substr(title.find_last_not_of("0123456789") + 1)}) {
         if (!out.text(first, form)) continue;
         if (!hasTwoLines) room.takeLeft(out.widthOf(form) + 0.4 * frame.line());
@@ -154,7 +154,7 @@ void drawQueue(const ClusterFrame& frame) {
         const TaskStatus& status = frame.replay.tasks()[task.index()];
         const bool isRepeated = status.attempts > 0 && frame.history.isRepeated(task);
         std::string text = titleOfTask(frame, task, isRepeated);
-        if (status.node.valid()) text += " → " + frame.platform().node(status.node).name;
+        if (status.node.valid()) text += " → " + frame.nameOf(status.node);
         const double width = std::min(room.w, out.widthOf(text) + 0.8 * line);
         if (width > row.w && room.h < 1.2 * line) break;
         if (width > row.w) row = room.takeTop(std::min(room.h, 1.55 * line));

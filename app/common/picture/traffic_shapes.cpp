@@ -47,7 +47,7 @@ Message labelOfTransfer(const ClusterFrame& frame, const ActiveTransfer& transfe
     const TaskId producer = graph.producer(transfer.data);
     const std::string_view name =
         graph.dataName(transfer.data).empty() && producer.valid() ? graph.name(producer) : graph.dataName(transfer.data);
-    return name.empty() || name.size() > 24 ? Message::verbatim(size) : Message("%1 · %2", {name, size});
+    return name.empty() || name.size() > 24 ? Message::verbatim(size) : Message("%1 · %2", {frame.out.nameOf(name), size});
 }
 
 Packet packetOfTransfer(const ClusterFrame& frame, const ActiveTransfer& transfer, const std::vector<Path>& partitions) {

@@ -2,7 +2,7 @@
 #include <QCoreApplication>
 #include <QLabel>
 #include <QLineEdit>
-#include "app/common/picture/feature_histories.h"
+
 #include "app/features/alerts/alerts_panel.h"
 #include "app/features/alerts/monitoring_sentences.h"
 #include "app/features/editor/build/failures_page.h"
@@ -15,7 +15,6 @@
 #include "core/features/alerts/scenario/alert_plan.h"
 #include "core/features/alerts/scenario/alert_sentence.h"
 #include "core/features/alerts/scenario/monitoring.h"
-#include "core/results/trace/run.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
@@ -87,28 +86,6 @@ private:
     }
 };
 
-class AlertMarks final : public AlertHistory {
-public:
-    explicit AlertMarks(const Scenario& scenario) : scenario_(scenario) {}
-
-    State read(const Record& record) override {
-        const AlertMark mark = alertMarkOf(record);
-        const std::uint32_t rule = first_.try_emplace(mark.alert, mark).first->second.rule;
-        return {mark.alert, rule, mark.state == AlertState::pending, mark.state == AlertState::firing};
-    }
-    [[nodiscard]] std::string nameOfRule(std::uint32_t rule) const override {
-        AlertMark ofRule;
-        ofRule.rule = rule;
-        return alertName(scenario_, ofRule);
-    }
-    [[nodiscard]] std::string nameOf(std::uint32_t alert) const override { return alertName(scenario_, first_.at(alert)); }
-    [[nodiscard]] NodeId nodeOf(std::uint32_t alert) const override { return alertNode(scenario_, first_.at(alert)); }
-
-private:
-    const Scenario& scenario_;
-    std::map<std::uint32_t, AlertMark> first_;  // the first record of each alert
-};
-
 void followMonitoringLists(std::string& path, const ScenarioFile& before, const ScenarioFile& after) {
     const MonitoringSettings &old = before.of<MonitoringSettings>(), &now = after.of<MonitoringSettings>();
     if (!old || !now) return;
@@ -125,9 +102,6 @@ Feature alertsFeature() {
     feature.describeRecord = AlertHooks::describeRecord;
     feature.subjectOfRecord = AlertHooks::subjectOfRecord;
     feature.followLists = followMonitoringLists;
-    feature.makeAlertHistory = [](const Run& run) -> std::unique_ptr<AlertHistory> {
-        return std::make_unique<AlertMarks>(*run.scenario);
-    };
     feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
         if (file.of<MonitoringSettings>() != other.of<MonitoringSettings>())
             phrases << QCoreApplication::translate("RunWords", "changed monitoring");

@@ -5,7 +5,6 @@
 #include "app/session/engine/digest.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "core/features/edge/device_meter.h"
 #include "core/features/edge/edge_measures.h"
 #include "core/features/edge/edge_summary.h"
 #include "core/model/platform/edge_device_spec.h"
@@ -60,14 +59,6 @@ QString requestTimeInLesson(const Run& run, bool) {
     return digest ? digest->costs(*run.scenario, Digest()).text : QString();
 }
 
-NodeCharges readBatteries(const Run& run) {
-    if (run.scenario->platform->edgeDevices() == nullptr) return {};
-    return [levels = batteryLevels(run)](NodeId node, Time time) -> std::optional<double> {
-        if (levels.empty() || levels[node.index()].time.empty()) return std::nullopt;
-        return batteryLevelAt(levels[node.index()], time);
-    };
-}
-
 }  // namespace
 
 Feature edgeFeature() {
@@ -75,7 +66,6 @@ Feature edgeFeature() {
     feature.makeDigest = requestDigestOf;
     feature.of<LessonHooks>().remark = requestTimeInLesson;
     feature.explainChange = explainChangedRequests;
-    feature.readCharges = readBatteries;
     feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
         if (file.of<EdgeDeviceSpecs>() != other.of<EdgeDeviceSpecs>())
             phrases << QCoreApplication::translate("RunWords", "changed edge devices");

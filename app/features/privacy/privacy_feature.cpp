@@ -47,10 +47,6 @@ private:
 
 Feature privacyFeature() {
     Feature feature;
-    feature.excludesNode = [](const Scenario& scenario, NodeId node) {
-        const Residency* rules = scenario.part<Residency>().get();
-        return rules != nullptr && rules->excludes(node);
-    };
     feature.addParts("watch", {{.key = "privacy",
                                 .english = QT_TRANSLATE_NOOP("Views", "Privacy"),
                                 .slot = ViewSlot::fold,

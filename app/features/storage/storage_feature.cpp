@@ -8,7 +8,7 @@
 #include "app/features/lessons/page/run_pane.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
-#include "app/features/storage/block_history.h"
+#include "app/features/storage/course/block_history.h"
 #include "app/features/storage/replica_map.h"
 #include "app/features/storage/storage_sentences.h"
 #include "app/features/storage/storage_text.h"
@@ -26,11 +26,6 @@
 namespace loom {
 
 namespace {
-
-std::unique_ptr<StoreHistory> makeBlockHistory(const Run& run) {
-    const StorageLayout* layout = run.scenario->part<StorageLayout>().get();
-    return layout != nullptr && layout->fileSystem ? std::make_unique<BlockHistory>(*layout, *run.trace) : nullptr;
-}
 
 QString describeBlocksOn(const ViewState& state, NodeId node) {
     const auto* history = dynamic_cast<const BlockHistory*>(state.failures().store());
@@ -98,7 +93,6 @@ bool fillPaneWithReplicas(RunPane& pane, LessonPlayer& player) {
 
 Feature storageFeature() {
     Feature feature;
-    feature.makeStoreHistory = makeBlockHistory;
     feature.describeHoldings = describeBlocksOn;
     feature.subjectOfRecord = textOfStoreRecord<StorageText::subject>;
     feature.describeRecord = textOfStoreRecord<StorageText::detail>;

@@ -12,19 +12,6 @@ namespace loom {
 
 namespace {
 
-// Lines and texts take the outline of a state, which has more contrast with the panel than its fill.
-const QColor& colorOfInk(picture::Ink ink, bool fills) {
-    static constexpr std::array kSurfaces{&ThemeColors::panel, &ThemeColors::panel,     &ThemeColors::window,
-                                          &ThemeColors::text,  &ThemeColors::mutedText, &ThemeColors::border,
-                                          &ThemeColors::edge,  &ThemeColors::accent,    &ThemeColors::warning};
-    static_assert(kSurfaces.size() == static_cast<std::size_t>(picture::Ink::ready));
-    const ThemeColors& colors = Theme::instance().colors();
-    const auto index = static_cast<std::size_t>(ink);
-    if (index < kSurfaces.size()) return colors.*kSurfaces[index];
-    const StateStyle& style = colors.state[index - kSurfaces.size() + static_cast<std::size_t>(TaskState::ready)];
-    return fills ? style.fill : style.outline;
-}
-
 QColor fillOfShape(const picture::Shape& shape, const TaskGroups* groups) {
     const TaskId task = shape.target.thing.task();
     const std::uint8_t group = groups != nullptr && task.valid() && shape.fill.ink == picture::Ink::running
@@ -61,7 +48,23 @@ void paintBoxShape(QPainter& painter, const picture::Shape& shape, const QColor&
 
 }  // namespace
 
-picture::Typeface DrawingPainter::useFont(const QFont& font) {
+// Lines and texts take the outline of a state, which has more contrast with the panel than its fill.
+QColor colorOfInk(picture::Ink ink, bool fills) {
+    static constexpr std::array kSurfaces{&ThemeColors::panel, &ThemeColors::panel,     &ThemeColors::window,
+                                          &ThemeColors::text,  &ThemeColors::mutedText, &ThemeColors::border,
+                                          &ThemeColors::edge,  &ThemeColors::accent,    &ThemeColors::warning};
+    static_assert(kSurfaces.size() == static_cast<std::size_t>(picture::Ink::ready));
+    const ThemeColors& colors = Theme::instance().colors();
+    const auto index = static_cast<std::size_t>(ink);
+    if (index < kSurfaces.size()) return colors.*kSurfaces[index];
+    static_assert(picture::kSeriesInks == kGroupColors);
+    if (ink >= picture::Ink::firstSeries)
+        return groupColor(static_cast<std::uint8_t>(index - static_cast<std::size_t>(picture::Ink::firstSeries)));
+    const StateStyle& style = colors.state[index - kSurfaces.size() + static_cast<std::size_t>(TaskState::ready)];
+    return fills ? style.fill : style.outline;
+}
+
+picture::Typeface DrawingPainter::useFont(const QFont& font, const picture::Aliases& aliases) {
     constexpr std::size_t kMaxWidths = 20'000;
     if (font != fonts_[0] || widths_[0].size() > kMaxWidths) widths_ = {};
     fonts_ = {font, font};
@@ -71,7 +74,7 @@ picture::Typeface DrawingPainter::useFont(const QFont& font) {
         if (isNew) known->second = QFontMetricsF(fonts_[bold]).horizontalAdvance(toQString(text));
         return known->second;
     };
-    return {QFontMetricsF(font).height(), width, windowLanguage()};
+    return {QFontMetricsF(font).height(), width, windowLanguage(), aliases};
 }
 
 void DrawingPainter::paint(QPainter& painter, const picture::Drawing& drawing, const TaskGroups* groups,
@@ -79,7 +82,6 @@ void DrawingPainter::paint(QPainter& painter, const picture::Drawing& drawing, c
     using Kind = picture::Shape::Kind;
     const double ascent = QFontMetricsF(fonts_[0]).ascent();
     painter.save();
-    painter.fillRect(toQt(drawing.bounds()), Theme::instance().colors().panel);
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     for (const picture::Shape& shape : drawing.shapes()) {
         if (painter.testRenderHint(QPainter::Antialiasing) == isPlainBox(shape))
@@ -96,7 +98,7 @@ void DrawingPainter::paint(QPainter& painter, const picture::Drawing& drawing, c
             painter.setPen(shape.stroke.ink == picture::Ink::none ? inkOn(fillOfShape(shape, nullptr))
                                                                   : colorOfInk(shape.stroke.ink, false));
             painter.drawText(QPointF(shape.rect.x, shape.rect.y + ascent), toQString(shape.text));
-        } else if (const QImage image = imageOf(shape.item); image.isNull()) {
+        } else if (const QImage image = imageOf ? imageOf(shape.item) : QImage(); image.isNull()) {
             painter.fillRect(toQt(shape.rect), Theme::instance().colors().grid);
         } else {
             painter.setOpacity(shape.fill.strength);

@@ -20,14 +20,17 @@ inline QRectF toQt(const picture::Rect& rect) { return {rect.x, rect.y, rect.w, 
 inline picture::Point fromQt(QPointF point) { return {point.x(), point.y()}; }
 inline picture::Rect fromQt(const QRectF& rect) { return {rect.x(), rect.y(), rect.width(), rect.height()}; }
 
+QColor colorOfInk(picture::Ink ink, bool fills);
+
 // GUI thread only.
 class DrawingPainter {
 public:
     // Sets the font for paint(). The result refers to this painter, which remembers the widths of texts.
-    picture::Typeface useFont(const QFont& font);
+    picture::Typeface useFont(const QFont& font, const picture::Aliases& aliases);
+    // Paints no background.
     // Running tasks take the colours of `groups`, which may be null. A null image is painted as an empty tile.
-    void paint(QPainter& painter, const picture::Drawing& drawing, const TaskGroups* groups,
-               const Function<QImage(std::uint32_t item)>& imageOf) const;
+    void paint(QPainter& painter, const picture::Drawing& drawing, const TaskGroups* groups = nullptr,
+               const Function<QImage(std::uint32_t item)>& imageOf = {}) const;
 
 private:
     std::array<QFont, 2> fonts_;  // regular and bold

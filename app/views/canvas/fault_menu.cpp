@@ -65,7 +65,7 @@ public:
     void addMessage(QMenu& menu) const { add(menu, "dropMessage", tr("Drop the message") + "\tX", Kind::crash); }
 
     void addTask(QMenu& menu) const {
-        const QString name = menuNameOf(toQString(scenario_->graph->name(target_.task)));
+        const QString name = menuNameOf(state_.nameOf(scenario_->graph->name(target_.task)));
         add(menu, "failTask", tr("End %1 with an error").arg(name), Kind::taskError);
         add(menu, "corruptTask", tr("Corrupt the result of %1").arg(name), Kind::corruptResult);
     }
@@ -75,7 +75,7 @@ private:
     using Reach = FaultRequest::Reach;
 
     [[nodiscard]] QString nameOf(Reach reach) const {
-        return menuNameOf(toQString(nameInReach(*scenario_->platform, target_.node, reach)));
+        return menuNameOf(state_.nameOf(nameInReach(*scenario_->platform, target_.node, reach)));
     }
     [[nodiscard]] QString crashKey() const { return target_.at == state_.cursor() ? QStringLiteral("\tX") : QString(); }
 

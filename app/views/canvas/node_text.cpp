@@ -13,7 +13,7 @@ QString NodeText::describe(const ViewState& state, NodeId node) {
     const Platform& platform = *state.run()->scenario->platform;
     const NodeInfo& info = platform.node(node);
     const NodeStatus& now = state.replay()->nodes()[node.index()];
-    QStringList lines{QString::fromStdString(info.name)};
+    QStringList lines{state.nameOf(info.name)};
     if (info.cores == 0)
         lines << (node == platform.storage() ? tr("stores the workflow's inputs") : tr("takes no tasks"));
     else

@@ -20,7 +20,7 @@ RunCanvas::RunCanvas(ViewState* state, QWidget* parent) : Canvas(parent), state_
 QString RunCanvas::describe(const Selection& thing) const {
     if (!state_->run()) return {};
     if (thing.task().valid()) return describeTask(thing.task());
-    if (thing.process().valid()) return toQString(state_->run()->scenario->population->processes[thing.process().index()].name);
+    if (thing.process().valid()) return state_->nameOf(state_->run()->scenario->population->processes[thing.process().index()].name);
     return NodeText::describe(*state_, thing.node());
 }
 
@@ -30,8 +30,8 @@ QString RunCanvas::describeTask(TaskId task) const {
     const TaskStatus& now = state_->replay()->tasks()[task.index()];
     QString status = stateName(now.state);
     if (now.state != TaskState::notAdded) status = tr("%1 since %2").arg(status, momentText(now.since));
-    if (now.node.valid()) status += tr(" on %1").arg(toQString(scenario.platform->node(now.node).name));
-    QStringList lines{toQString(graph.name(task)), status};
+    if (now.node.valid()) status += tr(" on %1").arg(state_->nameOf(scenario.platform->node(now.node).name));
+    QStringList lines{state_->nameOf(graph.name(task)), status};
     if (now.attempts > 1) lines << tr("attempt %L1").arg(now.attempts);
     lines << listed({tr("%n predecessor(s)", nullptr, static_cast<int>(graph.predecessors(task).size())),
                      tr("%n successor(s)", nullptr, static_cast<int>(graph.successors(task).size()))});
@@ -49,7 +49,7 @@ QString RunCanvas::summary() const {
     int down = 0;
     for (std::size_t node = 0; node < replay->nodes().size(); ++node)
         if (replay->nodes()[node].hasFailed() && ++down <= kMaxNamed)
-            parts << tr("%1 down").arg(toQString(state_->run()->scenario->platform->node(NodeId(node)).name));
+            parts << tr("%1 down").arg(state_->nameOf(state_->run()->scenario->platform->node(NodeId(node)).name));
     if (down > kMaxNamed) parts << tr("%n more node(s) down", nullptr, down - kMaxNamed);
     const QString selected = describe(state_->selection());
     if (selected.isEmpty()) return listed(parts);

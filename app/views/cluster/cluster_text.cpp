@@ -24,13 +24,13 @@ QStringList ClusterText::ofNode(NodeId node) const {
     const picture::Wiring& wiring = picture_.wiring();
     if (const std::uint32_t site = wiring.groupAt(node, state_.cursor()), home = wiring.homes[node.index()]; site != home)
         lines << tr("Handed over to %1; it began at %2")
-                     .arg(toQString(wiring.groups[site].name), toQString(wiring.groups[home].name));
+                     .arg(state_.nameOf(wiring.groups[site].name), state_.nameOf(wiring.groups[home].name));
     return lines;
 }
 
 QStringList ClusterText::ofLink(LinkId link) const {
     const LinkInfo& info = platform_.link(link);
-    QStringList lines{toQString(info.name)};
+    QStringList lines{state_.nameOf(info.name)};
     lines << tr("%1, latency %2")
                  .arg(quantityText(info.bandwidth, Dimension::bandwidth), quantityText(info.latency, Dimension::time));
     if (picture::isCut(*state_.replay(), link)) lines << TroubleText::word(Trouble::linkCut);
@@ -57,13 +57,13 @@ TwinCell ClusterText::nodeCell(NodeId node, int column) const {
     const auto number = [](std::uint32_t count) { return TwinCell{countText(count), count}; };
     switch (static_cast<ClusterTwinColumn>(column)) {
         case ClusterTwinColumn::node:
-            return {toQString(info.name)};
+            return {state_.nameOf(info.name)};
         case ClusterTwinColumn::rack:
             return {toQString(info.group)};
         case ClusterTwinColumn::state:
             return {NodeText::status(state_, node)};
         case ClusterTwinColumn::task:
-            return {cores.empty() ? QString() : toQString(state_.run()->scenario->graph->name(cores.front().task))};
+            return {cores.empty() ? QString() : state_.nameOf(state_.run()->scenario->graph->name(cores.front().task))};
         case ClusterTwinColumn::busy:
             return number(status.busyCores);
         case ClusterTwinColumn::lanes:
@@ -86,12 +86,12 @@ QList<TwinColumn> ClusterText::networkColumns() {
 TwinCell ClusterText::networkCell(const Selection& thing, int column) const {
     const auto what = static_cast<NetworkColumn>(column);
     if (const NodeId node = thing.node(); node.valid()) {
-        if (what == NetworkColumn::name) return {toQString(platform_.node(node).name)};
+        if (what == NetworkColumn::name) return {state_.nameOf(platform_.node(node).name)};
         return {what == NetworkColumn::state ? NodeText::status(state_, node) : QString()};
     }
     const LinkId link = thing.link();
     const LinkInfo& info = platform_.link(link);
-    if (what == NetworkColumn::name) return {toQString(info.name)};
+    if (what == NetworkColumn::name) return {state_.nameOf(info.name)};
     if (what == NetworkColumn::bandwidth) return {quantityText(info.bandwidth, Dimension::bandwidth), info.bandwidth};
     if (what == NetworkColumn::latency) return {quantityText(info.latency, Dimension::time), info.latency};
     if (what == NetworkColumn::state)

@@ -83,7 +83,7 @@ moment.selectedOn = selectedOn_;
         const double room = std::min(area.width() / 58.0, area.height() / 26.0) / fontMetrics().height();
         if (run->scenario->platform->nodeCount() <= 12) size = std::clamp(0.9 * room, size, 1.6);
     }
-    picture::Drawing made = picture_->draw(moment, viewport, shapes_.useFont(pixelFont(font(), size, false)));
+    picture::Drawing made = picture_->draw(moment, viewport, shapes_.useFont(pixelFont(font(), size, false), state()->aliases()));
     if (waits || isVisible()) inputs_.loadImagesOf(made, waits);
     if (!isVisible()) inputs_.stopWatching();
     return made;
@@ -105,6 +105,7 @@ const ClusterInputs& ClusterView::inputs() const {
 }
 
 void ClusterView::paintDrawing(QPainter& painter, const picture::Drawing& drawing) {
+    painter.fillRect(toQt(drawing.bounds()), Theme::instance().colors().panel);
     shapes_.paint(painter, drawing, colors_.of(*state()->run()->scenario, colorBy()),
                   [this](std::uint32_t item) { return inputs_.image(item); });
 }

@@ -98,14 +98,16 @@ GroupBy DagScene::suitedGrouping() const {
     return blocks.empty() ? GroupBy::level : GroupBy::stage;
 }
 
-std::string_view DagScene::labelOf(TaskId task) const {
-    const std::string_view name = graph->name(task);
+std::string DagScene::labelOf(TaskId task) const {
+    const std::string name = aliases.nameOf(graph->name(task));
     return blocks.empty() ? name : name.substr(name.rfind('/') + 1);
 }
 
-DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks) {
+DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks,
+                       picture::Aliases aliases) {
     auto scene = std::make_shared<DagScene>();
     scene->graph = std::move(graph);
+    scene->aliases = std::move(aliases);
     scene->blocks = std::move(blocks);
     const TaskGraph& tasks = *scene->graph;
     const LayoutOptions options = scene->isSmall() ? optionsForNames(*scene) : LayoutOptions();

@@ -4,10 +4,11 @@
 #include <algorithm>
 #include <array>
 #include <memory>
-#include <string_view>
+#include <string>
 
 #include <QRectF>
 
+#include "app/common/picture/aliases.h"
 #include "app/views/dag/block_layout.h"
 #include "app/views/dag/grouping.h"
 #include "app/views/dag/layered_layout.h"
@@ -62,6 +63,7 @@ inline constexpr double kNamePixelSize = 12;
 // Immutable once built; shared between the GUI thread and the edge worker.
 struct DagScene {
     std::shared_ptr<const TaskGraph> graph;
+    picture::Aliases aliases;
     LayeredLayout layout;
     NodeGrid grid;
     std::vector<TaskBlock> blocks;  // empty: the graph is laid out as a whole
@@ -76,7 +78,7 @@ struct DagScene {
     // The grouping that gives a handful of named groups, if any does.
     [[nodiscard]] GroupBy suitedGrouping() const;
     // The task's name without what the frame of its workload or addition says.
-    [[nodiscard]] std::string_view labelOf(TaskId task) const;
+    [[nodiscard]] std::string labelOf(TaskId task) const;
     [[nodiscard]] QRectF boxOf(TaskId task) const {
         return {layout.x[task.index()] - layout.nodeWidth / 2, layout.y[task.index()] - kNodeHeight / 2, layout.nodeWidth, kNodeHeight};
     }
@@ -91,6 +93,7 @@ struct DagScene {
 using DagScenePtr = std::shared_ptr<const DagScene>;
 
 // Any thread. Null when cancelled.
-DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks = {});
+DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks = {},
+                       picture::Aliases aliases = {});
 
 }  // namespace loom

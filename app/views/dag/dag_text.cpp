@@ -19,13 +19,15 @@ enum class GraphColumn { name, state, node, since, attempts, kind, predecessors 
 
 }  // namespace
 
+QString DagText::nameOf(std::string_view raw) const { return toQString(view_.scene()->aliases.nameOf(raw)); }
+
 QString DagText::describeBox(int index) const {
     const PlaceRange range = view_.box(index).range;
     const auto tasks = view_.grouping().tasks(range);
     return QStringList{
-        GroupText(view_.scenario(), view_.grouping()).heading(range), GroupText::progress(countStates(replay_, tasks)).front(),
+        GroupText(view_.scenario(), view_.scene()->aliases, view_.grouping()).heading(range), GroupText::progress(countStates(replay_, tasks)).front(),
         tr("from %1 to %2")
-            .arg(toQString(view_.scene()->graph->name(tasks.front())), toQString(view_.scene()->graph->name(tasks.back())))}
+            .arg(nameOf(view_.scene()->graph->name(tasks.front())), nameOf(view_.scene()->graph->name(tasks.back())))}
         .join(u'\n');
 }
 
@@ -33,7 +35,7 @@ QString DagText::tipAt(QPointF position) const {
     if (const int index = view_.groups().boxAt(position); index >= 0)
         return describeBox(index) +
                (view_.box(index).range == view_.scope() ? QString() : u'\n' + tr("Double-click or Enter opens the group."));
-    const GroupText text(view_.scenario(), view_.grouping());
+    const GroupText text(view_.scenario(), view_.scene()->aliases, view_.grouping());
     for (const GroupLink& link : view_.groups().links) {
         const QRectF reach =
             link.band ? link.shape.boundingRect() : QRectF(link.shape[1], link.shape[2]).normalized().adjusted(0, -2, 0, 2);
@@ -61,7 +63,7 @@ TwinCell DagText::twinCell(int row, int column) const {
     const auto what = static_cast<GraphColumn>(column);
     QStringList before;
     if (row < view_.boxCount()) {
-        const GroupText text(view_.scenario(), view_.grouping());
+        const GroupText text(view_.scenario(), view_.scene()->aliases, view_.grouping());
         if (what == GraphColumn::name) return {text.heading(view_.box(row).range)};
         if (what == GraphColumn::state)
             return {GroupText::progress(countStates(replay_, view_.grouping().tasks(view_.box(row).range))).front()};
@@ -75,11 +77,11 @@ TwinCell DagText::twinCell(int row, int column) const {
     const TaskStatus& status = replay_.tasks()[task.index()];
     switch (what) {
         case GraphColumn::name:
-            return {toQString(graph.name(task))};
+            return {nameOf(graph.name(task))};
         case GraphColumn::state:
             return {stateName(status.state)};
         case GraphColumn::node:
-            return {status.node.valid() ? toQString(view_.scenario().platform->node(status.node).name) : QString()};
+            return {status.node.valid() ? nameOf(view_.scenario().platform->node(status.node).name) : QString()};
         case GraphColumn::since:
             return {momentText(status.since), status.since.seconds()};
         case GraphColumn::attempts:
@@ -91,7 +93,7 @@ TwinCell DagText::twinCell(int row, int column) const {
     }
     const auto count = static_cast<int>(graph.predecessors(task).size());
     if (count > kMaxNamed) return {tr("%Ln task(s)", nullptr, count)};
-    for (const TaskId other : graph.predecessors(task)) before << toQString(graph.name(other));
+    for (const TaskId other : graph.predecessors(task)) before << nameOf(graph.name(other));
     return {listed(before)};
 }
 

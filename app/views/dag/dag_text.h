@@ -21,6 +21,8 @@ public:
     static void paintLegend(QPainter& painter, const GraphFrame& now, QRectF line, bool withBars);
 
 private:
+    [[nodiscard]] QString nameOf(std::string_view raw) const;
+
     const GraphViewport& view_;
     const Replay& replay_;
 };

@@ -25,7 +25,8 @@ constexpr int kGraphModes = static_cast<int>(GraphMode::levels) + 1;
 DagView::DagView(ViewState* state, QWidget* parent)
     : RunCanvas(state, parent),
       sceneJob_([this](DagScenePtr built) {
-          if (built && run_ && built->graph == scenario().graph) takeScene(std::move(built));
+          if (built && run_ && built->graph == scenario().graph && built->aliases == this->state()->aliases())
+              takeScene(std::move(built));
       }),
       view_(*this, [this] {
           setNotice(view_.notice());
@@ -64,9 +65,11 @@ void DagView::followRun() {
     if (!run_ || scenario().graph->taskCount() == 0) return takeScene(nullptr);
     const auto graph = scenario().graph;
     const std::vector<TaskBlock> blocks = taskBlocks(scenario());
-    if (!scene() || scene()->blocks != blocks || !scene()->sameShape(*graph)) {
+    const picture::Aliases& aliases = state()->aliases();
+    if (!scene() || scene()->blocks != blocks || scene()->aliases != aliases || !scene()->sameShape(*graph)) {
         takeScene(nullptr);
-        return sceneJob_.request([graph, blocks](const Progress* progress) { return buildScene(graph, progress, blocks); }, true);
+        return sceneJob_.request(
+            [graph, blocks, aliases](const Progress* progress) { return buildScene(graph, progress, blocks, aliases); }, true);
     }
     view_.setScene(run_->scenario, scene()->graph == graph ? scene() : scene()->reweighted(graph));
 }
@@ -315,7 +318,7 @@ void DagView::paintVector(QPainter& painter, const QRect& target) {
     const QRect area = target.adjusted(12, line + 6, -12, -line - 6);
     GroupLayout boxes;
     if (!view_.showsTasksIn(area) || !view_.map().paintFigure(painter, frame(), area)) {
-        boxes = layOutGroups(scenario(), view_.grouping(), view_.scope(), area, font());
+        boxes = layOutGroups(scenario(), scene()->aliases, view_.grouping(), view_.scope(), area, font());
         paintGroups(painter, frame(), *scene(), view_.grouping(), boxes, -1);
     }
     // Qt's SVG generator ignores clipping, so the lines of text get a ground of their own.

@@ -32,10 +32,10 @@ std::uint32_t roundCount(std::uint32_t count) {
 
 class GroupPlacer {
 public:
-    GroupPlacer(const Scenario& scenario, const Grouping& grouping, PlaceRange scope, const QRectF& area, const QFont& font)
+    GroupPlacer(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope, const QRectF& area, const QFont& font)
         : graph_(*scenario.graph),
           grouping_(grouping),
-          text_(scenario, grouping),
+          text_(scenario, aliases, grouping),
           scope_(scope),
           area_(area),
           heading_(headingFontOf(font)),
@@ -316,14 +316,14 @@ std::size_t GroupLayout::tasksInCards() const {
     return tasks;
 }
 
-GroupLayout layOutGroups(const Scenario& scenario, const Grouping& grouping, PlaceRange scope, const QRectF& area,
+GroupLayout layOutGroups(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope, const QRectF& area,
                          const QFont& font) {
     const double line = QFontMetricsF(font).height();
     if (const double scale = std::min({area.width() / (32 * line), area.height() / (16 * line), 1.6}); scale > 1.1) {
-        GroupLayout large = GroupPlacer(scenario, grouping, scope, area, resizedFont(font, scale)).place();
+        GroupLayout large = GroupPlacer(scenario, aliases, grouping, scope, area, resizedFont(font, scale)).place();
         if (large.tasksInCards() == 0) return large;
     }
-    return GroupPlacer(scenario, grouping, scope, area, font).place();
+    return GroupPlacer(scenario, aliases, grouping, scope, area, font).place();
 }
 
 }  // namespace loom

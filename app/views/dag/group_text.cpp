@@ -57,7 +57,7 @@ QString GroupText::kindOf(PlaceRange range) const {
     if (grouping_.by == GroupBy::level || grouping_.groups[grouping_.groupAt(range.begin)] != range) return {};
     const TaskGraph& graph = *scenario_.graph;
     const TaskId task = grouping_.order[range.begin];
-    QString kind = taskKindText(graph.kindName(graph.kind(task))).simplified();
+    QString kind = taskKindText(aliases_.nameOf(graph.kindName(graph.kind(task)))).simplified();
     // Nextflow names a kind by its whole path of modules.
     if (kind.size() > kLongestChipLabel || kind.count(u'.') > 1) kind = kind.section(u'.', -1).section(u':', -1);
     const QString piece = grouping_.by == GroupBy::stage ? pieceName(scenario_, task).simplified() : QString();
@@ -93,7 +93,7 @@ QString GroupText::heading(PlaceRange range) const {
 QStringList GroupText::labels(PlaceRange range) const {
     static const QRegularExpression leadingZeros(QStringLiteral("^0+(?=\\d+$)"));
     QStringList names;
-    for (const TaskId task : grouping_.tasks(range)) names << toQString(scenario_.graph->name(task));
+    for (const TaskId task : grouping_.tasks(range)) names << toQString(aliases_.nameOf(scenario_.graph->name(task)));
     qsizetype prefix = sharedPrefix(names);
     // Indices in brackets stay whole, and so does a name that no heading explains.
     if (const qsizetype bracket = names.front().indexOf(u'('); bracket >= 0) prefix = std::min(prefix, bracket + 1);

@@ -6,6 +6,7 @@
 #include <QCoreApplication>
 #include <QStringList>
 
+#include "app/common/picture/aliases.h"
 #include "app/views/dag/grouping.h"
 #include "core/results/trace/replay.h"
 
@@ -23,8 +24,9 @@ class GroupText {
     Q_DECLARE_TR_FUNCTIONS(loom::GroupText)
 
 public:
-    // Both arguments must outlive the object.
-    GroupText(const Scenario& scenario, const Grouping& grouping) : scenario_(scenario), grouping_(grouping) {}
+    // The arguments must outlive the object.
+    GroupText(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping)
+        : scenario_(scenario), aliases_(aliases), grouping_(grouping) {}
 
     // A range is one group, several whole groups or a part of one: "map", "Levels 1–40", "map: 1–500".
     [[nodiscard]] QString name(PlaceRange range) const;
@@ -45,6 +47,7 @@ private:
     [[nodiscard]] QString kindOf(PlaceRange range) const;
 
     const Scenario& scenario_;
+    const picture::Aliases& aliases_;
     const Grouping& grouping_;
 };
 

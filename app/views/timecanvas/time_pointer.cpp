@@ -77,7 +77,7 @@ FaultRequest TimePointer::faultTargetAt(QPointF position) const {
     for (const FaultRequest::Reach reach : {FaultRequest::Reach::rack, FaultRequest::Reach::node}) {
         target.reach = reach;
         const std::string name = nameInReach(*state_.run()->scenario->platform, target.node, reach);
-        if (toQString(name) == outline.groups[band->index].name) return target;
+        if (state_.nameOf(name) == outline.groups[band->index].name) return target;
     }
     return {};
 }

@@ -49,12 +49,12 @@ TimeMark failureMark(const QString& form, QStringList names, Time at, const Run&
 }
 
 // All outages must begin at the same instant.
-TimeMark outageMark(std::span<const NodeOutage> outages, const Run& run) {
+TimeMark outageMark(std::span<const NodeOutage> outages, const Run& run, const picture::Aliases& aliases) {
     const Platform& platform = *run.scenario->platform;
     QStringList names;
     for (const NodeOutage& outage : outages) {
         const std::string whole = failedWhole(outage, platform);
-        names << toQString(whole.empty() ? platform.node(outage.node).name : whole);
+        names << toQString(aliases.nameOf(whole.empty() ? platform.node(outage.node).name : whole));
     }
     const NodeOutage& first = outages.front();
     const QString form = !failedWhole(first, platform).empty() ? crashForm(FaultScope::rack)
@@ -85,28 +85,28 @@ void addPlanned(const std::vector<Fault>& faults, const Run& run, const TimeScal
             marks.push_back(make(faults[i], at, i));
 }
 
-void addPlan(const Run& run, const TimeScale& range, std::vector<TimeMark>& marks, std::set<Time>& crashTimes) {
+void addPlan(const Run& run, const picture::Aliases& aliases, const TimeScale& range, std::vector<TimeMark>& marks, std::set<Time>& crashTimes) {
     const FailurePlan& plan = run.scenario->file.failures;
     addPlanned(plan.crashes, run, range, marks, [&](const NodeCrash& crash, Time at, std::size_t index) {
-        if (crash.scope == FaultScope::disk) return TimeMark{at, flagText(crashForm(crash.scope), crash.node, at, run), index};
+        if (crash.scope == FaultScope::disk) return TimeMark{at, flagText(crashForm(crash.scope), aliases.nameOf(crash.node), at, run), index};
         if (!crashTimes.insert(at).second) return TimeMark{at};
         QStringList names;
         for (const NodeCrash& each : plan.crashes)
-            if (each.scope != FaultScope::disk && plannedTime(each, run) == at) names << toQString(each.node);
+            if (each.scope != FaultScope::disk && plannedTime(each, run) == at) names << toQString(aliases.nameOf(each.node));
         TimeMark mark = failureMark(crashForm(crash.scope), names, at, run);
         mark.handle = index;
         return mark;
     });
     addPlanned(plan.slowdowns, run, range, marks, [&](const Slowdown& slow, Time at, std::size_t) {
-        return TimeMark{at, flagText(FaultMarkText::tr("%1 slows down at %2"), slow.node, at, run), std::nullopt, false};
+        return TimeMark{at, flagText(FaultMarkText::tr("%1 slows down at %2"), aliases.nameOf(slow.node), at, run), std::nullopt, false};
     });
     addPlanned(plan.pauses, run, range, marks, [&](const NodePause& pause, Time at, std::size_t) {
-        return TimeMark{at, flagText(FaultMarkText::tr("%1 pauses at %2"), pause.node, at, run), std::nullopt, false};
+        return TimeMark{at, flagText(FaultMarkText::tr("%1 pauses at %2"), aliases.nameOf(pause.node), at, run), std::nullopt, false};
     });
     std::set<Time> cutTimes;  // both directions of a cable have one flag
     addPlanned(plan.cuts, run, range, marks, [&](const LinkCut& cut, Time at, std::size_t) {
         return TimeMark{
-            at, cutTimes.insert(at).second ? flagText(FaultMarkText::tr("link %1 is cut at %2"), cut.link, at, run) : QString()};
+            at, cutTimes.insert(at).second ? flagText(FaultMarkText::tr("link %1 is cut at %2"), aliases.nameOf(cut.link), at, run) : QString()};
     });
 }
 
@@ -118,17 +118,18 @@ bool plansFaults(const Run& run) {
            !(plan.crashes.empty() && plan.slowdowns.empty() && plan.pauses.empty() && plan.cuts.empty());
 }
 
-std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::span<const NodeOutage> outages) {
+std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::span<const NodeOutage> outages,
+                                 const picture::Aliases& aliases) {
     std::vector<TimeMark> marks;
     std::set<Time> flagged;
-    if (plansFaults(run)) addPlan(run, range, marks, flagged);
+    if (plansFaults(run)) addPlan(run, aliases, range, marks, flagged);
     auto outage = ranges::lower_bound(outages, range.begin, {}, &NodeOutage::at);
     const auto end = std::ranges::upper_bound(outage, outages.end(), range.end, {}, &NodeOutage::at);
     const bool areFew = !incidentsOf({outage, end}, kMaxFlags).empty();
     while (outage != end) {
         if (!flagged.contains(outage->at))
             marks.push_back(
-                areFew ? outageMark({outage, std::ranges::upper_bound(outage, end, outage->at, {}, &NodeOutage::at)}, run)
+                areFew ? outageMark({outage, std::ranges::upper_bound(outage, end, outage->at, {}, &NodeOutage::at)}, run, aliases)
                        : TimeMark{outage->at});
         outage = std::ranges::lower_bound(outage + 1, end, range.time(range.x(outage->at) + 3), {}, &NodeOutage::at);
     }

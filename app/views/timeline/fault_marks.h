@@ -4,6 +4,7 @@
 #include <span>
 #include <vector>
 
+#include "app/common/picture/aliases.h"
 #include "app/views/timecanvas/time_source.h"
 #include "app/views/timeline/lost_work.h"
 #include "core/results/trace/run.h"
@@ -14,6 +15,7 @@ namespace loom {
 bool plansFaults(const Run& run);
 // The planned crashes, slowdowns and link cuts in the range, then those `outages` that were not planned. A planned crash has its
 // index in the plan as its handle. Where marks are many they have no text, and there is at most one to a pixel.
-std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::span<const NodeOutage> outages);
+std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::span<const NodeOutage> outages,
+                                 const picture::Aliases& aliases = {});
 
 }  // namespace loom

@@ -58,7 +58,7 @@ QString NoteRows::describe(const TimeBar& bar) const {
         lines << labelled(momentText(record->time), RecordText::kind(record->kind)) << RecordText::subject(*record, scenario)
               << RecordText::detail(*record, scenario);
     } else {
-        const QString node = RecordText::node(thingOf(bar).node(), *scenario.platform);
+        const QString node = index_.nameOf(RecordText::node(thingOf(bar).node(), *scenario.platform));
         lines << (bar.look == kSchedulerLook ? nameOfNote(bar) : tr("The scheduler went down with %1.").arg(node))
               << tr("%1 to %2").arg(momentText(bar.begin), momentText(bar.end));
     }
@@ -86,7 +86,7 @@ QString NoteRows::nameOfNote(const TimeBar& bar) const {
     const std::uint32_t workload = workloadOfNote(bar.place.row).value_or(0);
     const QString text =
         tr("%1 on %2")
-            .arg(toQString(schedulerOf(scenario.file, workload).name), RecordText::node(thingOf(bar).node(), *scenario.platform));
+            .arg(toQString(schedulerOf(scenario.file, workload).name), index_.nameOf(RecordText::node(thingOf(bar).node(), *scenario.platform)));
     return scenario.members.empty() ? text : labelled(toQString(workloadName(scenario, workload)), text);
 }
 

@@ -54,7 +54,7 @@ void ScheduleCanvas::followRuns() {
                                  : tr("One row for each node, one lane for each core, one bar for each attempt of a task"));
     setEmptyText(shown != nullptr ? QString() : tr("What each node does, and when, appears here once a run has begun."));
     setSource(shown != nullptr ? &shown->source() : schedule_.get());
-    schedule_->setRuns(shown != nullptr ? nullptr : state()->run(), state()->ghost());
+    schedule_->setRuns(shown != nullptr ? nullptr : state()->run(), state()->ghost(), state()->aliases());
     for (const auto& rows : featureRows_) rows->followRuns();
     reading_.restart();
     followJob();

@@ -14,6 +14,10 @@ constexpr ViewNeed kNeedsPrivacyRules{[](const Scenario& s) { return s.part<Resi
 CourseFeature privacyCourseFeature() {
     CourseFeature feature;
     feature.viewNeeds = {{"privacy", &kNeedsPrivacyRules}};
+    feature.excludesNode = [](const Scenario& scenario, NodeId node) {
+        const Residency* rules = scenario.part<Residency>().get();
+        return rules != nullptr && rules->excludes(node);
+    };
     return feature;
 }
 

@@ -1,4 +1,4 @@
-#include "app/features/storage/block_history.h"
+#include "app/features/storage/course/block_history.h"
 
 #include <algorithm>
 #include <cassert>

@@ -1,0 +1,21 @@
+// The names that a story gives to the nodes, clients, tasks, sites and values of a run, such as "the till" for "n0".
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace loom::picture {
+
+struct Aliases {
+    // A name of the run, and the story's. A final * in the first matches any rest, which replaces a * in the second.
+    std::vector<std::pair<std::string, std::string>> names = {};
+
+    // An exact name wins over a family, and a longer family over a shorter one. A name without an alias stays as it is.
+    [[nodiscard]] std::string nameOf(std::string_view raw) const;
+
+    friend bool operator==(const Aliases&, const Aliases&) = default;
+};
+
+}  // namespace loom::picture

@@ -1,0 +1,44 @@
+#include <map>
+
+#include "app/common/course/course_feature.h"
+#include "app/common/picture/feature_histories.h"
+#include "core/features/alerts/results/alert_records.h"
+#include "core/results/trace/run.h"
+
+namespace loom {
+
+namespace {
+
+class AlertMarks final : public AlertHistory {
+public:
+    explicit AlertMarks(const Scenario& scenario) : scenario_(scenario) {}
+
+    State read(const Record& record) override {
+        const AlertMark mark = alertMarkOf(record);
+        const std::uint32_t rule = first_.try_emplace(mark.alert, mark).first->second.rule;
+        return {mark.alert, rule, mark.state == AlertState::pending, mark.state == AlertState::firing};
+    }
+    [[nodiscard]] std::string nameOfRule(std::uint32_t rule) const override {
+        AlertMark ofRule;
+        ofRule.rule = rule;
+        return alertName(scenario_, ofRule);
+    }
+    [[nodiscard]] std::string nameOf(std::uint32_t alert) const override { return alertName(scenario_, first_.at(alert)); }
+    [[nodiscard]] NodeId nodeOf(std::uint32_t alert) const override { return alertNode(scenario_, first_.at(alert)); }
+
+private:
+    const Scenario& scenario_;
+    std::map<std::uint32_t, AlertMark> first_;  // the first record of each alert
+};
+
+}  // namespace
+
+CourseFeature alertsCourseFeature() {
+    CourseFeature feature;
+    feature.makeAlertHistory = [](const Run& run) -> std::unique_ptr<AlertHistory> {
+        return std::make_unique<AlertMarks>(*run.scenario);
+    };
+    return feature;
+}
+
+}  // namespace loom
