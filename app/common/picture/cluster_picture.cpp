@@ -230,6 +230,7 @@ Drawing ClusterPicture::draw(const ClusterMoment& moment, const Viewport& viewpo
     drawAddButton(frame);
     const std::vector<LoadLabel> loads = drawCables(frame);
     const std::size_t unnamed = drawNodes(frame);
+    if (history_.processes() != nullptr) history_.processes()->drawSets(frame);
     drawCutsInBundles(frame);
     drawForbiddenRoutes(frame);
     drawMark(frame, moment.hovered, 1.2);

@@ -33,6 +33,8 @@ public:
     virtual void drawDisc(const ClusterFrame& frame, NodeId node) const = 0;
     // Takes rows from the top of `room` for as long as that is higher than `needed`.
     virtual void drawRows(const ClusterFrame& frame, NodeId node, Rect& room, double needed) const = 0;
+    // Outlines the sets of nodes that programs declare, such as quorums.
+    virtual void drawSets(const ClusterFrame& frame) const = 0;
     // Fills `packets` up to kMaxPackets, and returns how many messages it has left out.
     virtual std::size_t addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions,
                                    std::vector<Packet>& packets) const = 0;
