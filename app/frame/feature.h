@@ -68,7 +68,7 @@ struct TileRow {
 struct SceneInfo {
     const char* key =
         nullptr;  // of the main view; a later scene of the same key replaces this one for the runs that open with it
-    const char* english = nullptr;
+    const char* english = nullptr;  // null: the title of the main view
     std::vector<ViewPlace> main{};  // from top to bottom
     std::vector<TileRow> tiles{};   // in place of `main`
     // From top to bottom. Views other than "inspector" and "cluster" replace the cluster until the user asks for it.

@@ -46,7 +46,9 @@ std::vector<ViewInfo> joinViewsOfFeatures() {
 
 }  // namespace
 
-QString ViewInfo::title() const { return viewText(english); }
+QString ViewInfo::title() const {
+    return messageContext != nullptr ? messageText(Text(english, messageContext)) : viewText(english);
+}
 
 QString ViewInfo::whyAbsent(Studio& studio) const {
     const RunPtr& run = studio.view().run();

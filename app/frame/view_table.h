@@ -57,6 +57,8 @@ struct ViewInfo {
     const char* manual = nullptr;  // the file of resources/manual that F1 opens; a part without one uses that of its page
     const char* alias = nullptr;   // a released key that findView() also accepts
     const char* after = "";        // the key of the preceding row, as in Listing::add()
+    // If set, `english` is translated as a Text with this context, because code without Qt has made the title.
+    const char* messageContext = nullptr;
 
     // Feature::addPage() and Feature::addParts() set these.
     MainTab tab = MainTab::start;  // of pages only

@@ -14,6 +14,8 @@
 
 namespace loom {
 
+class AttemptStyle;
+class GanttModel;
 class Platform;
 class QueueRows;
 class ScheduleIndex;
@@ -33,6 +35,7 @@ struct ViewExtensions {
                                                 TimeOutline&) = nullptr;
     std::unique_ptr<StageBand> (*makeStageBand)(const ScheduleIndex&, bool isOpen, std::uint8_t firstLook,
                                                 TimeOutline&) = nullptr;
+    std::unique_ptr<AttemptStyle> (*makeAttemptStyle)(const GanttModel&) = nullptr;  // the model outlives it
 
     // The event log's columns for what a record is about, and for what else it says.
     QString (*subjectOfRecord)(const Record&, const Scenario&) = nullptr;

@@ -1,5 +1,8 @@
 #include "app/common/picture/aliases.h"
 
+#include "core/model/process/program.h"
+#include "core/scenario/scenario.h"
+
 namespace loom::picture {
 
 std::string Aliases::nameOf(std::string_view raw) const {
@@ -15,6 +18,14 @@ std::string Aliases::nameOf(std::string_view raw) const {
         if (const std::size_t star = name.find('*'); star != std::string::npos) name.replace(star, 1, raw.substr(stem.size()));
     }
     return name;
+}
+
+std::string Aliases::nameOf(ProcessId process, const Scenario& scenario) const {
+    const ProcessPlace& place = scenario.population->processes[process.index()];
+    const bool isItsNode = place.address.empty() && scenario.population->programs.size() == 1;
+    for (const std::string& raw : {isItsNode ? scenario.platform->node(place.node).name : place.address, place.name})
+        if (std::string name = nameOf(raw); !raw.empty() && name != raw) return name;
+    return place.name;
 }
 
 }  // namespace loom::picture

@@ -6,6 +6,12 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/id.h"
+
+namespace loom {
+struct Scenario;
+}
+
 namespace loom::picture {
 
 struct Aliases {
@@ -14,6 +20,8 @@ struct Aliases {
 
     // An exact name wins over a family, and a longer family over a shorter one. A name without an alias stays as it is.
     [[nodiscard]] std::string nameOf(std::string_view raw) const;
+    // The alias of its address or, if it has none and only one program runs, of its node; or else nameOf() its full name.
+    [[nodiscard]] std::string nameOf(ProcessId process, const Scenario& scenario) const;
 
     friend bool operator==(const Aliases&, const Aliases&) = default;
 };

@@ -180,9 +180,10 @@ void drawHeader(const ClusterFrame& frame, const Rect& header, bool namesTime) {
         out.text(room, totalsOf(frame), {Ink::muted, 1});
 }
 
-void drawFooter(const ClusterFrame& frame, const Rect& footer) {
+void drawFooter(const ClusterFrame& frame, const Rect& footer, const Message& marks) {
     Messages parts;
     if (const StoreHistory* store = frame.failures.store()) parts = store->troublesAfter(frame.replay.position());
+    if (!marks.empty()) parts.push_back(marks);
     if (frame.wiring.sites && frame.sites != nullptr)
         parts.push_back(frame.run.detail == RecordDetail::full
                             ? Message("Between sites so far: %1", {amountOf(frame, crossedSoFar(frame))})
@@ -238,9 +239,10 @@ Drawing ClusterPicture::draw(const ClusterMoment& moment, const Viewport& viewpo
     drawRecoveries(frame);
     const std::size_t leftOut = drawTraffic(frame, drawPartitions(frame), loads);
     if (!viewport.isFigure) drawPlacements(frame);
+    const Message marks = firstAnswer(pictureExtensions(), &PictureExtensions::drawMarks, frame);
     out.setBounds(viewport.area);
     drawHeader(frame, header, viewport.isFigure);
-    drawFooter(frame, footer);
+    drawFooter(frame, footer, marks);
     notice_ = unnamed > 0   ? Text("zoom into the cluster for the names of nodes")
               : leftOut > 0 ? Text("not all transfers and messages are drawn")
                             : Message();

@@ -13,13 +13,15 @@
 namespace loom {
 
 class AlertHistory;
+class Message;
 class StoreHistory;
 struct Run;
 struct Scenario;
 
 namespace picture {
 class ProcessLayer;
-}
+struct ClusterFrame;
+}  // namespace picture
 
 // From 0 to 1; none for a node without a battery.
 using NodeCharges = Function<std::optional<double>(NodeId, Time)>;
@@ -32,6 +34,8 @@ struct PictureExtensions {
     NodeCharges (*readCharges)(const Run&) = nullptr;
     // Whether some data may not go to the node.
     bool (*excludesNode)(const Scenario&, NodeId) = nullptr;
+    // Draws over the nodes, tasks and transfers. Returns what the footer says about that.
+    Message (*drawMarks)(const picture::ClusterFrame&) = nullptr;
 };
 
 // Defined in app/common/course/course_feature.cpp, where the whole rows are known.

@@ -261,7 +261,8 @@ void WatchPage::offerScenes() {
     for (const SceneInfo* scene : watchScenes()) {
         if (keys.contains(scene->key) || !(isOffered(scene->key) || showsScene(scene->key))) continue;
         keys << scene->key;
-        titles << viewText(sceneOfView(scene->key, run())->english);
+        const char* english = sceneOfView(scene->key, run())->english;
+        titles << (english != nullptr ? viewText(english) : findView(scene->key)->title());
     }
     for (int index = 0; index < scenes_->count(); ++index) listed << scenes_->itemText(index);
     if (listed != titles) {

@@ -20,7 +20,7 @@ RunCanvas::RunCanvas(ViewState* state, QWidget* parent) : Canvas(parent), state_
 QString RunCanvas::describe(const Selection& thing) const {
     if (!state_->run()) return {};
     if (thing.task().valid()) return describeTask(thing.task());
-    if (thing.process().valid()) return state_->nameOf(state_->run()->scenario->population->processes[thing.process().index()].name);
+    if (thing.process().valid()) return toQString(state_->aliases().nameOf(thing.process(), *state_->run()->scenario));
     return NodeText::describe(*state_, thing.node());
 }
 

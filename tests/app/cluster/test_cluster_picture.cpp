@@ -2,7 +2,7 @@
 #include <QTest>
 
 #include "app/common/picture/cluster_picture.h"
-#include "app/features/programs/process_shapes.h"
+#include "app/features/programs/course/process_shapes.h"
 #include "app/session/engine/network_moment.h"
 #include "core/base/ranges.h"
 #include "sim/session/session.h"

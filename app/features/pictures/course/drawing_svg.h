@@ -1,0 +1,15 @@
+// Writes a drawing as an SVG element for a web page, in the colours of the light theme on white.
+#pragma once
+
+#include <string>
+
+#include "app/common/picture/drawing.h"
+
+namespace loom::picture {
+
+// Estimates the widths of texts, because the reader's fonts are not known.
+Typeface svgTypeface(Language language, Aliases aliases = {});
+// The drawing was made with svgTypeface(). Images stay blank. Screen readers say `title`.
+std::string svgOf(const Drawing& drawing, const std::string& title);
+
+}  // namespace loom::picture

@@ -1,0 +1,169 @@
+#include "app/features/pictures/picture_view.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include <QEvent>
+#include <QPainter>
+#include <QPainterPath>
+
+#include "app/style/theme.h"
+#include "app/text/text.h"
+#include "app/views/canvas/box_painting.h"
+#include "app/views/canvas/paint_helpers.h"
+#include "core/model/process/program.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kPictureTextSize = 0.9;  // relative to the widget's font
+
+Selection thingNamedInCell(const ReportCell& cell, const Scenario& scenario) {
+    if (cell.value().kind() != ReportValue::Kind::text) return {};
+    const std::string name = cell.value().text({});
+    if (const NodeId node = scenario.platform->find(name); node.valid()) return node;
+    for (std::size_t p = 0; !name.empty() && scenario.population && p < scenario.population->processes.size(); ++p)
+        if (const ProcessPlace& process = scenario.population->processes[p]; process.name == name || process.address == name)
+            return ProcessId(p);
+    return scenario.graph->find(name).value_or(TaskId::none());
+}
+
+}  // namespace
+
+PictureView::PictureView(const picture::PictureKind& kind, ViewState* state, QWidget* parent)
+    : RunCanvas(state, parent), kind_(kind) {
+    setObjectName(QLatin1String(kind.name) + QStringLiteral("Picture"));
+    setAccessibleName(messageText(kind.title));
+    setAccessibleDescription(messageText(Message("A picture of the run at the cursor's time")));
+    for (const auto signal : {&ViewState::runChanged, &ViewState::runGrew, &ViewState::cursorChanged})
+        connect(state, signal, this, [this] {
+            drawing_.reset();
+            table_.reset();
+        });
+    connect(state, &ViewState::runChanged, this, [this] { subject_.reset(); });
+    connect(state, &ViewState::selectionChanged, this, [this] { row_ = -1; });
+}
+
+bool PictureView::event(QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange) drawing_.reset();
+    return RunCanvas::event(event);
+}
+
+picture::RunPicture* PictureView::subject() const {
+    if (const RunPtr& run = state()->run(); !subject_ && run && kind_.suits(*run)) subject_ = kind_.make(run);
+    return subject_.get();
+}
+
+picture::Drawing PictureView::draw(const QRect& area, double textSize) const {
+    const picture::Typeface typeface = shapes_.useFont(pixelFont(font(), textSize, false), state()->aliases());
+    picture::Drawing out(fromQt(area).inset(0.6 * typeface.line, 0.3 * typeface.line), typeface);
+    if (subject() != nullptr && !out.bounds().empty()) subject()->draw(out, state()->cursor());
+    return out;
+}
+
+const picture::Drawing& PictureView::drawing() const {
+    if (drawing_) return *drawing_;
+    // On a large screen the text grows, so that a class can read it.
+    const double room = std::min(width() / 50.0, height() / 24.0) / fontMetrics().height();
+    return drawing_.emplace(draw(rect(), kPictureTextSize * std::clamp(room, 1.0, 1.6)));
+}
+
+void PictureView::paintDrawing(QPainter& painter, const QRect& area, const picture::Drawing& drawing) const {
+    if (subject() == nullptr) return paintEmptyCanvas(painter, area, state()->run() ? messageText(kNothingToPicture) : QString());
+    painter.fillRect(area, Theme::instance().colors().panel);
+    shapes_.paint(painter, drawing);
+}
+
+// The selection glows, because a sharp frame has a meaning of its own in many pictures.
+void PictureView::paintCanvas(QPainter& painter) {
+    paintDrawing(painter, rect(), drawing());
+    painter.setRenderHint(QPainter::Antialiasing);
+    for (const bool isSelection : {false, true}) {
+        painter.setPen(QPen(withOpacity(Theme::instance().colors().selection, isSelection ? 0.45 : 0.2), 4, Qt::SolidLine,
+                            Qt::RoundCap, Qt::RoundJoin));
+        for (const QPolygonF& outline : outlinesOf(isSelection ? state()->selection() : state()->hovered()))
+            painter.drawPolyline(outline);
+    }
+}
+
+void PictureView::paintVector(QPainter& painter, const QRect& target) {
+    paintDrawing(painter, target, draw(target, kPictureTextSize));
+    drawing_.reset();  // the painter's font is now that of the figure
+}
+
+// A node and a process on it stand for each other.
+bool PictureView::standsFor(const Selection& shown, const Selection& thing) const {
+    const auto runsOn = [this](const Selection& process, const Selection& node) {
+        return process.process().valid() && state()->nodeOf(process) == node.node();
+    };
+    return shown == thing || runsOn(shown, thing) || runsOn(thing, shown);
+}
+
+std::vector<QPolygonF> PictureView::outlinesOf(const Selection& thing) const {
+    std::vector<QPolygonF> outlines;
+    if (thing.empty()) return outlines;
+    for (const picture::Shape& shape : drawing().shapes()) {
+        if (!standsFor(shape.target.thing, thing)) continue;
+        QPainterPath box;
+        if (shape.path.empty()) box.addRoundedRect(toQt(shape.rect.inset(-2, -2)), shape.radius + 2, shape.radius + 2);
+        QPolygonF& outline = outlines.emplace_back(box.toFillPolygon());
+        for (const picture::Point point : shape.path) outline << toQt(point);
+    }
+    return outlines;
+}
+
+const ReportTable& PictureView::table() const {
+    if (table_) return *table_;
+    const ReportTable& made = table_.emplace(subject() != nullptr ? subject()->table(state()->cursor()) : ReportTable());
+    columns_.clear();
+    for (std::size_t column = 0; column < made.columns.size(); ++column)
+        if (made.columns[column].title) columns_.push_back(column);
+    return made;
+}
+
+QList<TwinColumn> PictureView::twinColumns() const {
+    QList<TwinColumn> columns;
+    for (const ReportColumn& column : table().columns)
+        if (column.title) columns << TwinColumn{messageText(*column.title), toQString(column.unit)};
+    return columns;
+}
+
+// The twin's model follows the cursor with a delay, so it may ask for a cell that has gone.
+TwinCell PictureView::twinCell(int row, int column) const {
+    if (row >= twinRowCount() || column >= std::ssize(columns_)) return {};
+    const ReportCell cell = table().row(row)[columns_[column]];
+    const std::string text = cell.text(table().columns[columns_[column]], {windowLanguage()});
+    if (cell.value().kind() == ReportValue::Kind::text) return {state()->nameOf(text)};
+    const bool isNumber = cell.value().kind() != ReportValue::Kind::boolean && std::isfinite(cell.value().number());
+    return {toQString(text), isNumber ? QVariant(cell.value().number()) : QVariant()};
+}
+
+Selection PictureView::twinThing(int row) const {
+    if (row >= twinRowCount()) return {};
+    for (const ReportCell& cell : table().row(row))
+        if (const Selection thing = thingNamedInCell(cell, *state()->run()->scenario); !thing.empty()) return thing;
+    return {};
+}
+
+QRectF PictureView::twinRect(int row) const {
+    QRectF all;
+    for (const QPolygonF& outline : outlinesOf(twinThing(row))) all |= outline.boundingRect();
+    return all;
+}
+
+int PictureView::selectedTwinRow() const {
+    constexpr int kMaxSearched = 1000;  // screen readers ask while the run plays
+    if (row_ >= 0 && row_ < twinRowCount() && twinThing(row_) == state()->selection()) return row_;
+    for (int row = 0; !state()->selection().empty() && row < std::min(twinRowCount(), kMaxSearched); ++row)
+        if (standsFor(twinThing(row), state()->selection())) return row;
+    return -1;
+}
+
+void PictureView::selectTwinRow(int row) {
+    RunCanvas::selectTwinRow(row);
+    row_ = row;
+    contentChanged();
+}
+
+}  // namespace loom
