@@ -10,10 +10,13 @@ function hintParts(hints) {
     element("details", { ontoggle: () => selectInRuns(task) }, element("summary", {}, say("hint")), html("p", words)));
 }
 
-// A solution or a try, below the run that it is compared with.
-async function showBeside(number, label, select) {
+// A solution or a try, below the run that it is compared with. The runs of a try that varies several stand alone.
+async function showBeside(variants, label, select) {
   const known = currentStop().runs.filter((run) => run.sight !== "hidden").slice(-1).map((run) => ({ ...run, sight: "seen" }));
-  await showRuns([...known, { ...recordings[number], label, select, sight: "fresh", introduced: true }]);
+  const isOne = variants.length === 1;
+  const runs = variants.map(([number, stills, base]) =>
+    ({ ...recordings[number], stills, label: isOne ? label : `${base} · ${label}`, select, sight: "fresh", introduced: true }));
+  await showRuns(isOne ? [...known, ...runs] : runs);
   byId("stage").lastElementChild?.scrollIntoView({ block: "nearest" });
 }
 
@@ -21,12 +24,12 @@ const PARTS = {
   prose: (words) => html("div", words),
   notes: (notes) => element("div", {}, ...notes.map(([words, task]) =>
     element("p", {}, task ? button(`▸ ${words}`, () => selectInRuns(task), "link") : html("span", words)))),
-  request(words, hints, changes, solution, number, select) {
+  request(words, hints, changes, solution, variant, select) {
     const box = element("div", { className: "box" }, element("p", {}, html("b", words)), ...hintParts(hints));
     const told = element("p", {});
     const solve = () => {
       told.innerHTML = solution;
-      showBeside(number, say("solution"), select);
+      showBeside([variant], say("solution"), select);
     };
     if (changes) box.append(element("p", {}, say("needsProgram")), button(say("showSolution"), solve, "solve"), told);
     else if (select) box.append(button(say("showMe"), () => selectInRuns(select), "solve"));
@@ -92,7 +95,7 @@ function goTo(index) {
     real ? element("p", { className: "box" }, say("realMissing"), sentenceGap(), real.packed ? say("realRecorded") : "") : "",
     judged ? verdictPart(judged) : "",
     ...parts.map(([kind, ...rest]) => PARTS[kind](...rest)),
-    element("div", { className: "line" }, ...tries.map(([words, number]) => button(words, () => showBeside(number, words), "try"))),
+    element("div", { className: "line" }, ...tries.map(([words, variants]) => button(words, () => showBeside(variants, words), "try"))),
     ...(ask ? askParts(ask) : []),
   );
   const flags = judged?.seconds ? [[guessOf(judged).first * judged.seconds, say("labelled", say("yourGuess"), guessedNumber(judged))]] : [];

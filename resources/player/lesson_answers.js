@@ -1,16 +1,17 @@
 // The lesson as app/features/lessons/course/pages/exported_lesson.cpp writes it, and the student's guesses. Words of the lesson are safe HTML.
 
-const [lessonId, revision, questionsHash, askRows, stopRows, runRows, playerPage, concept] =
+const [lessonId, revision, questionsHash, askRows, stopRows, runRows, playerPage, concept, packedStills] =
   JSON.parse(byId("lesson").textContent);
 
 // `solution` is undefined where a real run is missing. `seconds` is the size of the unit where a guess is a moment, else 0.
 const asks = new Map(askRows.map(([name, question, choices, hints, unit, units, tolerance, right, solution, tempting, seconds]) =>
   [name, { name, question, choices, hints, unit, units, tolerance, right: Number(right), solution, tempting, seconds }]));
-const recordings = runRows.map(([label, real, repeat, packed]) => ({ label, real, repeat, packed }));
+const recordings = runRows.map(([label, real, repeat, packed, names]) => ({ label, real, repeat, packed, storyNames: new Map(names) }));
 const SIGHTS = ["hidden", "fresh", "seen"]; // in the order of RunSight
 const stops = stopRows.map(([step, heading, parts, runs, tries, graph, ask, judged]) => ({
   step, heading, parts, tries, graph, ask: asks.get(ask), judged: asks.get(judged),
-  runs: runs.map(([number, sight, introduced, at, chart]) => ({ ...recordings[number], sight: SIGHTS[sight], introduced, at, chart })),
+  runs: runs.map(([number, sight, introduced, at, chart, stills]) =>
+    ({ ...recordings[number], sight: SIGHTS[sight], introduced, at, chart, stills })),
 }));
 
 const html = (tag, innerHTML, className = "") => element(tag, { innerHTML, className });

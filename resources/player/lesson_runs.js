@@ -7,27 +7,38 @@ function inflated(packed) {
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
 }
 
-// A hidden run is shown up to the moment of its view, and not at all where that is the start.
+// Puts the story's names into the rows that model.js reads.
+function withStoryNames(data, names) {
+  for (const [table, column] of Object.entries({ nodes: 0, processes: 0, tasks: 0, marks: 2, transfers: 4 })) {
+    for (const row of data[table]) row[column] = names.get(row[column]) ?? row[column];
+  }
+  return data;
+}
+
+// A hidden run is played up to the moment of its view, and not at all where that is the start.
 async function unpackedRun(run) {
   const until = run.sight === "hidden" ? run.at : undefined;
-  if (!run.packed || until === 0) return { ...run, end: 0, names: [] };
-  const json = await inflated(run.packed);
-  const { end, nodes, processes } = JSON.parse(json);
+  const pictures = packedStills[run.stills] && (await inflated(packedStills[run.stills]));
+  if (!run.packed || until === 0) return { ...run, pictures, end: 0, names: [] };
+  const data = withStoryNames(JSON.parse(await inflated(run.packed)), run.storyNames);
+  const [json, { end, nodes, processes }] = [JSON.stringify(data), data];
   const names = [...nodes, ...processes].map(([name]) => name);
-  return { ...run, json, until, names, end: until ? 1.5 * until : end, chart: run.chart && (await inflated(run.chart)) };
+  return { ...run, pictures, json, until, names, end: until ? 1.5 * until : end, chart: run.chart && (await inflated(run.chart)) };
 }
 
 function runFigure(run, shared) {
   const caption = html("figcaption", run.introduced ? run.label : "");
+  const pictures = run.pictures && html("div", run.pictures);
   if (run.sight === "hidden" && !run.json) {
-    return element("figure", {}, caption, element("div", { className: "curtain" }, element("b", {}, "?"), say("guessFirst")));
+    return element("figure", {}, caption, pictures || element("div", { className: "curtain" }, element("b", {}, "?"), say("guessFirst")));
   }
   if (!run.json) return element("figure", {}, caption, element("p", {}, say("realMissing")));
   if (run.repeat > 1) caption.append(element("small", {}, say("firstOf", run.repeat)));
   const cursor = run.sight === "fresh" ? undefined : (run.cursor ?? Infinity); // undefined: it plays
-  const playerSetup = { ...shared, json: run.json, until: run.until, curtain: run.sight !== "seen", cursor, flags: run.flags ?? [], select: run.select };
-  const frame = element("iframe", { playerSetup, srcdoc: playerPage, title: caption.textContent || say("timeline") });
-  return element("figure", {}, caption, frame, run.chart ? html("div", run.chart) : "");
+  const playerSetup = { ...shared, json: run.json, until: run.until, curtain: run.sight !== "seen", cursor, flags: run.flags ?? [],
+    select: run.storyNames.get(run.select) ?? run.select };
+  const frame = element("iframe", { playerSetup, storyNames: run.storyNames, srcdoc: playerPage, title: caption.textContent || say("timeline") });
+  return element("figure", {}, caption, pictures, frame, run.chart ? html("div", run.chart) : "");
 }
 
 async function showRuns(wanted, graph = "") {
@@ -50,5 +61,5 @@ async function showRuns(wanted, graph = "") {
 }
 
 function selectInRuns(name) {
-  for (const frame of document.querySelectorAll("iframe")) frame.contentWindow.selectByName?.(name);
+  for (const frame of document.querySelectorAll("iframe")) frame.contentWindow.selectByName?.(frame.storyNames.get(name) ?? name);
 }

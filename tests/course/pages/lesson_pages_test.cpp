@@ -75,6 +75,26 @@ TEST(PrintedLesson, NothingBeforeTheSolutionsAnswers) {
     }
 }
 
+TEST(PrintedLesson, AStillBeforeAQuestionKnowsNothingOfTheFuture) {
+    // The runs differ only after the view's moment.
+    const auto pageOf = [](const std::string& crash, PrintedAnswers answers) {
+        const std::string text =
+            "---\ntitle: Till\nnames: n0 = <till>\n---\n```scenario s\n"
+            R"({"clusterloom": 1, "platform": "star[nodes=2]", "workload": {"tasks": [{"id": "a", "work": 37e9}]},)"
+            R"("failures": {"crashes": [{"node": "n0", "at": )" +
+            crash +
+            "}]}}\n```\n```run r\ns\n```\n```view\nopen: r\nshow: cluster, timeline\nat: 5 s\n```\n"
+            "```ask when\nWhen?\nnumber: r.makespan s, within 5 %\n```\n```reveal\nshow: r\nat: 25 s\n```\n";
+        return printedLesson(PlayedLesson::play(parseLesson(text, "till.en.md").value()).value(), answers, {}).value();
+    };
+    const std::string sheet = pageOf("10", PrintedAnswers::none), solved = pageOf("10", PrintedAnswers::end);
+    EXPECT_EQ(sheet, pageOf("20", PrintedAnswers::none));
+    EXPECT_THAT(sheet, HasSubstr(">Cluster at 5 s</text>"));
+    EXPECT_THAT(sheet, HasSubstr(">&lt;till&gt;</text>"));
+    EXPECT_THAT(solved, HasSubstr(">Cluster at 25 s</text>"));
+    EXPECT_THAT(solved, Not(HasSubstr(">n0</text>")));
+}
+
 TEST(LessonPages, NameTheConcept) {
     EXPECT_THAT(*printedLesson(threeTasksPlayed(), PrintedAnswers::end, {}), HasSubstr("imbalance</small></h1>"));
     EXPECT_THAT(*exportedLesson(threeTasksPlayed(), {}), HasSubstr("imbalance"));

@@ -9,9 +9,10 @@
 
 namespace loom {
 
-std::string timelinePicture(const Run& run, Language language, double leastEnd) {
+std::string timelinePicture(const Run& run, Language language, double leastEnd, const ShownNames& names) {
     ReportView view(run, language);
     view.leastEnd = leastEnd;
+    view.names = names;
     return bareGanttSvg(view) + belowTimelineSvg(view);
 }
 
@@ -25,7 +26,7 @@ std::string replicaPicture(const Run& run, Language language, Time at) {
     return firstAnswer(coreFeatures(), &CoreFeature::pictureOfData, run, language, at);
 }
 
-std::string graphTable(const TaskGraph& graph, Language language) {
+std::string graphTable(const TaskGraph& graph, Language language, const ShownNames& names) {
     constexpr std::size_t kMaxColumns = 12;
     if (graph.taskCount() > kMaxColumns || graph.edgeCount() == 0) return {};
     ReportTable table;
@@ -33,10 +34,10 @@ std::string graphTable(const TaskGraph& graph, Language language) {
     ReportRow work{Text("Work")}, waits{Text("Waits for")};
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
         const TaskId task(t);
-        table.columns.push_back({"", Message::verbatim(graph.name(task))});
+        table.columns.push_back({"", Message::verbatim(names.of(graph.name(task)))});
         work.emplace_back(graph.work(task) > 0 ? formatQuantity(graph.work(task), Dimension::work) : "");
         std::string before;
-        for (const TaskId each : graph.predecessors(task)) before.append(before.empty() ? "" : ", ").append(graph.name(each));
+        for (const TaskId each : graph.predecessors(task)) before.append(before.empty() ? "" : ", ").append(names.of(graph.name(each)));
         waits.emplace_back(before);
     }
     table.add(std::move(work));

@@ -9,6 +9,7 @@
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
 #include "app/features/lessons/course/pages/page_parts.h"
+#include "app/features/lessons/course/pages/stop_stills.h"
 #include "app/features/lessons/course/play/lesson_stops.h"
 #include "core/base/hash.h"
 #include "core/base/units.h"
@@ -64,7 +65,7 @@ public:
         }
         PlayerList all;
         all.add(lesson_.id, lesson_.revision, hex64(questions_.value()), asks_, stops, runs_, playerPage({}, language_, {}),
-                lesson_.conceptName);
+                lesson_.conceptName, stills_);
         return pageOpening(lesson_.title, language_, {"style.css", "prose.css", "lesson.css"}).append(playerFile("lesson.html")) +
                pageClosing("lesson", playerValue(all), kLessonScripts);
     }
@@ -74,11 +75,12 @@ private:
 
     [[nodiscard]] PlayerList remarks(const std::vector<LessonRemark>& all) const {
         PlayerList rows;
-        for (const LessonRemark& remark : all) rows.addRow(words(remark.words), remark.task);
+        for (const LessonRemark& remark : all)
+            if (!remark.words.empty()) rows.addRow(words(remark.words), remark.task);
         return rows;
     }
 
-    std::size_t numberOf(const LessonRunPtr& recorded) {
+    std::size_t numberOf(const LessonRunPtr& recorded, const std::string& name) {
         const auto [known, fresh] = numbers_.emplace(recorded, runs_.size());
         if (!fresh) return known->second;
         PlayerList row;
@@ -88,15 +90,32 @@ private:
             RunBackground background;
             if (tasks > 0 && tasks <= kMaxExplainedTasks) background.decisions = backgroundOf(*run, progress_).decisions;
             row.add(deflatedText(playerJson(*run, background, {language_, {}, {}}, progress_, kLessonRunLimits)));
+            const ShownNames names = shownNamesOf(lesson_, name, *run->scenario);
+            PlayerList pairs;
+            for (const auto& [raw, alias] : names.changed) pairs.addRow(raw, alias);
+            row.add(pairs);
         }
         runs_.add(row);
         return known->second;
     }
 
-    std::size_t numberOf(const RunRecipe& recipe) {
-        const Result<LessonRunPtr> run = recordedRun(played_, recipe, progress_);
-        if (!run) fault_ = run.error();
-        return run ? numberOf(*run) : 0;
+    // Neighbouring stops often show the same stills.
+    std::size_t numberOfStills(const std::string& html) {
+        const auto [known, fresh] = stillNumbers_.emplace(html.empty() ? html : deflatedText(html), stills_.size());
+        if (fresh) stills_.add(known->first);
+        return known->second;
+    }
+
+    // A solution or a try: its run, its stills, and the label of the run that it starts from.
+    PlayerList variantRow(const LessonStop& stop, const RunRecipe& recipe) {
+        const Result<LessonRunPtr> made = recordedRun(played_, recipe, progress_);
+        if (!made) {
+            fault_ = made.error();
+            return {};
+        }
+        const LessonRunPtr base = played_.run(recipe.base);
+        return PlayerList().add(numberOf(*made, recipe.base), numberOfStills(stillsOf(lesson_, stop, {recipe.base}, (*made)->run)),
+                                words(base ? base->label : recipe.base));
     }
 
     void addAsk(const AskBlock& ask, bool solvable) {
@@ -117,38 +136,43 @@ private:
         asks_.add(row);
     }
 
-    void addPart(const LessonPart& part, PlayerList& parts) {
+    void addPart(const LessonStop& stop, const LessonPart& part, PlayerList& parts) {
         if (const auto* prose = std::get_if<ProseBlock>(&part))
             parts.addRow("prose", markdownHtml(played_.filled(withoutHeading(prose->markdown))));
         if (const auto* ask = std::get_if<AskBlock>(&part)) addAsk(*ask, played_.missingRealRuns(part).empty());
         if (const auto* request = std::get_if<DoBlock>(&part)) {
             const bool changes = changesTheRun(*request);
             parts.addRow("request", words(request->request), remarks(request->hints), changes, solutionHtml(played_, *request),
-                         numberOf(request->play), request->play.select);
+                         variantRow(stop, request->play), request->play.select);
         }
+        if (const auto* view = std::get_if<ViewBlock>(&part)) parts.addRow("notes", remarks(view->notes));
         if (const auto* reveal = std::get_if<RevealBlock>(&part)) parts.addRow("notes", remarks(reveal->notes));
     }
 
     PlayerList stopRow(const LessonStop& stop) {
         PlayerList parts, runs, tries;
-        for (std::size_t i = stop.first; i < stop.end; ++i) addPart(lesson_.parts[i], parts);
+        for (std::size_t i = stop.first; i < stop.end; ++i) addPart(stop, lesson_.parts[i], parts);
         std::vector<LessonRunPtr> charted;
         for (const StopRun& each : stop.runs)
-            if (each.sight != RunSight::hidden && viewShows(stop.view, "charts")) charted.push_back(played_.run(each.name));
+            if (each.sight != RunSight::hidden && stopShows(stop, "charts")) charted.push_back(played_.run(each.name));
         const double end = latestEnd(charted), most = longestQueue(charted);
         std::string graph;
         for (const StopRun& each : stop.runs) {
             const LessonRunPtr recorded = played_.run(each.name);
             const bool opened = recorded->run && stop.view != nullptr && stop.view->open == each.name;
             const bool queue = recorded->run && each.sight != RunSight::hidden && most > 0;
-            if (opened && each.introduced && viewShows(stop.view, "graph"))
-                graph = graphTable(*recorded->run->scenario->graph, language_);
-            runs.addRow(numberOf(recorded), static_cast<int>(each.sight), each.introduced,
+            if (opened && each.introduced && stopShows(stop, "graph"))
+                graph = graphTable(*recorded->run->scenario->graph, language_, shownNamesOf(lesson_, each.name, *recorded->run->scenario));
+            runs.addRow(numberOf(recorded, each.name), static_cast<int>(each.sight), each.introduced,
                         opened ? stop.view->at.value_or(0) : 0.0,
-                        queue ? deflatedText(queuePicture(*recorded->run, language_, end, most)) : "");
+                        queue ? deflatedText(queuePicture(*recorded->run, language_, end, most)) : "",
+                        numberOfStills(stillsOf(lesson_, stop, each, recorded->run)));
         }
-        if (stop.reveal != nullptr)
-            for (const LessonVariant& each : stop.reveal->tries) tries.addRow(words(each.words), numberOf(each.recipe));
+        for (std::size_t i = 0; stop.reveal != nullptr && i < stop.reveal->tries.size(); ++i) {
+            PlayerList variants;
+            for (const RunRecipe& recipe : stop.reveal->tries[i].recipes) variants.add(variantRow(stop, recipe));
+            tries.addRow(words(stop.reveal->tries[i].words), variants);
+        }
         const auto nameOf = [](const AskBlock* ask) { return ask != nullptr ? ask->name : std::string(); };
         return PlayerList().add(stop.step, stop.step < lesson_.steps.size() ? words(lesson_.steps[stop.step].heading) : "", parts,
                                 runs, tries, graph, nameOf(stop.ask), nameOf(stop.judged));
@@ -159,7 +183,8 @@ private:
     const Progress& progress_;
     Language language_;
     std::map<LessonRunPtr, std::size_t> numbers_;  // each run's index in runs_
-    PlayerList asks_, runs_;
+    std::map<std::string, std::size_t> stillNumbers_;  // the same for stills_
+    PlayerList asks_, runs_, stills_;
     Hasher questions_;  // invalidates the guesses stored in the browser when the questions change
     std::optional<Error> fault_;
 };

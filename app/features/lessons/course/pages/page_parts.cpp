@@ -28,7 +28,7 @@ std::string_view withoutHeading(std::string_view markdown) {
     return beginsWithHeading(text) ? text.substr(std::min(text.find('\n'), text.size())) : markdown;
 }
 
-bool viewShows(const ViewBlock* view, std::string_view key) { return view != nullptr && ranges::count(view->show, key) > 0; }
+bool stopShows(const LessonStop& stop, std::string_view key) { return ranges::count(stop.views, key) > 0; }
 
 double latestEnd(std::span<const LessonRunPtr> runs) {
     double end = 0;
@@ -47,7 +47,7 @@ double longestQueue(std::span<const LessonRunPtr> runs) {
 }
 
 std::string solutionHtml(const PlayedLesson& played, const DoBlock& request) {
-    std::string html = xmlText(request.play.select);
+    std::string html = xmlText(played.lesson().aliasesOf(request.play.base).nameOf(request.play.select));
     for (const Setting& setting : request.play.settings) {
         const auto control = ranges::find(request.controls, setting.path, &LessonControl::path);
         if (control == request.controls.end()) continue;

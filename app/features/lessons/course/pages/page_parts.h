@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "app/features/lessons/course/play/lesson_stops.h"
 #include "app/features/lessons/course/play/played_lesson.h"
 #include "core/features/formats/export/report.h"
 
@@ -15,8 +16,7 @@ Language pageLanguage(const Lesson& lesson);
 
 bool beginsWithHeading(std::string_view markdown);
 std::string_view withoutHeading(std::string_view markdown);
-// `view` may be null.
-bool viewShows(const ViewBlock* view, std::string_view key);
+bool stopShows(const LessonStop& stop, std::string_view key);
 // The latest end, in seconds; runs that are not made count as zero.
 double latestEnd(std::span<const LessonRunPtr> runs);
 // The largest number of waiting tasks in any of the runs.

@@ -6,6 +6,7 @@
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
 #include "app/features/lessons/course/pages/page_parts.h"
+#include "app/features/lessons/course/pages/stop_stills.h"
 #include "app/features/lessons/course/pages/worksheet_secrets.h"
 #include "app/features/lessons/course/play/lesson_stops.h"
 #include "core/base/ranges.h"
@@ -91,32 +92,60 @@ private:
                "<i class=\"blank\"></i></span></header>\n<h1>" + xmlText(lesson_.title) + subtitle + "</h1>\n";
     }
 
-    [[nodiscard]] std::string pictures(const std::vector<LessonRunPtr>& runs, const ViewBlock* view) const {
-        const double end = latestEnd(runs), queue = viewShows(view, "charts") ? longestQueue(runs) : 0;
+    [[nodiscard]] std::string figure(const LessonRun& run, const std::string& drawings) const {
+        if (drawings.empty()) return {};
+        std::string caption = run.label.empty() ? say(Text("One solution")) : words(run.label);
+        if (run.setup.repeat > 1) caption += say(Message(" (the first of %1 runs)", {std::to_string(run.setup.repeat)}));
+        return "<figure><figcaption>" + caption + "</figcaption>" + drawings + "</figure>\n";
+    }
+
+    // The drawings of the report, on the time axis that `all` share.
+    [[nodiscard]] std::string charts(const LessonStop& stop, const std::string& name, const Run& run,
+                                     const std::vector<LessonRunPtr>& all) const {
+        const double end = latestEnd(all), queue = stopShows(stop, "charts") ? longestQueue(all) : 0;
+        std::string html = stopShows(stop, "replicas") ? replicaPicture(run, language_, Time::never()) : "";
+        if (showsTimeView(stop.views) && (run.scenario->graph->taskCount() > 0 || !hasMessageStill(stop, run)))
+            html += timelinePicture(run, language_, end, shownNamesOf(lesson_, name, *run.scenario));
+        return queue > 0 ? html + queuePicture(run, language_, end, queue) : html;
+    }
+
+    // `name` is that of the run, or of the one that it starts from.
+    [[nodiscard]] std::string wholeFigure(const LessonStop& stop, const std::string& name, const LessonRun& made,
+                                          const std::vector<LessonRunPtr>& all) const {
+        return made.run ? figure(made, stillsOf(lesson_, stop, {name}, made.run) + charts(stop, name, *made.run, all)) : "";
+    }
+
+    [[nodiscard]] std::string notesOf(const LessonStop& stop) const {
         std::string html;
-        for (const LessonRunPtr& each : runs) {
-            if (!each->run) continue;
-            const std::string seeds = std::to_string(each->setup.repeat);
-            html += "<figure><figcaption>" + (each->label.empty() ? say(Text("One solution")) : words(each->label));
-            if (each->setup.repeat > 1) html += say(Message(" (the first of %1 runs)", {seeds}));
-            html += "</figcaption>";
-            if (viewShows(view, "replicas")) html += replicaPicture(*each->run, language_, Time::never());
-            html += timelinePicture(*each->run, language_, end);
-            if (queue > 0) html += queuePicture(*each->run, language_, end, queue);
-            html += "</figure>\n";
+        for (const LessonRemark& note : stop.notes) {
+            if (note.words.empty()) continue;
+            const picture::Aliases names = lesson_.aliasesOf(note.run.empty() && !stop.runs.empty() ? stop.runs.back().name : note.run);
+            const std::string thing = note.task.empty() ? note.text : names.nameOf(note.task);
+            html += "<p class=\"aside\">" + (thing.empty() ? "" : xmlText(thing) + say(Text(": "))) + words(note.words) + "</p>\n";
         }
         return html;
     }
 
-    // Draws each run that the window shows at this stop, once.
+    // Draws what the window shows at this stop, unless the worksheet has it already.
     void drawKnownRuns(const LessonStop& stop) {
-        std::vector<LessonRunPtr> runs;
+        std::vector<LessonRunPtr> fresh;
         for (const StopRun& each : stop.runs)
-            if (each.sight != RunSight::hidden && secrets_.mayDraw(each.name) && drawn_.insert(each.name).second)
-                runs.push_back(played_.run(each.name));
-        worksheet_ += pictures(runs, stop.view);
+            if (each.sight != RunSight::hidden && secrets_.mayDraw(each.name) && !drawn_.contains(each.name))
+                fresh.push_back(played_.run(each.name));
+        for (const StopRun& each : stop.runs) {
+            const LessonRun& made = *played_.run(each.name);
+            if (!made.run || secrets_.hasSecret(each.name)) continue;
+            std::string stills = stillsOf(lesson_, stop, each, made.run);
+            if (!stills_.insert(each.name + stills).second) stills.clear();
+            const bool isFresh = each.sight != RunSight::hidden && !drawn_.contains(each.name);
+            const std::string below = isFresh ? charts(stop, each.name, *made.run, fresh) : "";
+            if (!below.empty()) drawn_.insert(each.name);
+            // The label of a hidden run may quote the answer.
+            worksheet_ += each.sight == RunSight::hidden && !stills.empty() ? "<figure>" + stills + "</figure>\n"
+                                                                            : figure(made, stills + below);
+        }
         // The window shows the replicas of a hidden run as they are at the time up to which the run is revealed.
-        if (!viewShows(stop.view, "replicas") || !stop.view->at || drawn_.contains(stop.view->open)) return;
+        if (!stopShows(stop, "replicas") || stop.view == nullptr || !stop.view->at || drawn_.contains(stop.view->open)) return;
         if (const LessonRunPtr open = played_.run(stop.view->open); open && open->run && stop.ask != nullptr)
             worksheet_ += "<figure>" + replicaPicture(*open->run, language_, Time::fromSeconds(*stop.view->at)) + "</figure>\n";
     }
@@ -130,8 +159,8 @@ private:
                 markdownHtml(played_.filled(secrets_.masked(title ? withoutHeading(prose->markdown) : prose->markdown)));
         } else if (const auto* view = std::get_if<ViewBlock>(&part)) {
             const LessonRunPtr open = played_.run(view->open);
-            if (open && open->run && viewShows(view, "graph") && number_ == 0)
-                worksheet_ += graphTable(*open->run->scenario->graph, language_);
+            if (open && open->run && stopShows(stop, "graph") && number_ == 0)
+                worksheet_ += graphTable(*open->run->scenario->graph, language_, shownNamesOf(lesson_, view->open, *open->run->scenario));
         } else if (const auto* request = std::get_if<DoBlock>(&part)) {
             const bool puzzle = changesTheRun(*request);
             const std::string text = secrets_.masked(request->request);
@@ -168,19 +197,22 @@ private:
             const Result<LessonRunPtr> run = recordedRun(played_, request->play, progress_);
             if (!run) return run.error();
             solutions_ += "<div class=\"task\">" + numbered(request->request) + "<p>" + solutionHtml(played_, *request) +
-                          "</p></div>\n" + pictures({*run}, stop.view);
+                          "</p></div>\n" + wholeFigure(stop, request->play.base, **run, {*run});
         }
         if (onSheet) return Done{};
         if (request != nullptr)
             solutions_ += "<div class=\"task\">" + needsProgram() + "<p>" + words(request->request) + "</p></div>\n";
         if (const auto* prose = std::get_if<ProseBlock>(&part)) solutions_ += markdownHtml(played_.filled(prose->markdown));
+        if (std::holds_alternative<ViewBlock>(part) && stop.reveal == nullptr) {
+            for (const StopRun& each : stop.runs)
+                solutions_ += figure(*played_.run(each.name), stillsOf(lesson_, stop, each, played_.run(each.name)->run));
+            solutions_ += notesOf(stop);
+        }
         if (const auto* reveal = std::get_if<RevealBlock>(&part)) {
             std::vector<LessonRunPtr> runs;
             for (const std::string& name : reveal->show) runs.push_back(played_.run(name));
-            solutions_ += pictures(runs, stop.view);
-            for (const LessonRemark& note : reveal->notes)
-                solutions_ += "<p class=\"aside\">" + (note.task.empty() ? "" : xmlText(note.task) + say(Text(": "))) +
-                              words(note.words) + "</p>\n";
+            for (std::size_t i = 0; i < runs.size(); ++i) solutions_ += wholeFigure(stop, reveal->show[i], *runs[i], runs);
+            solutions_ += notesOf(stop);
         }
         return Done{};
     }
@@ -211,7 +243,7 @@ private:
     Language language_;
     bool solved_;
     WorksheetSecrets secrets_;
-    std::set<std::string> drawn_;
+    std::set<std::string> drawn_, stills_;  // the runs whose charts the worksheet has, and its stills after their run's name
     std::map<std::string, int> mentions_;  // for each heading, the line of a text that refers to a picture
     std::set<std::string> illustrated_;    // headings whose sections have a picture
     int number_ = 0;                       // the number of the last question or puzzle

@@ -86,9 +86,13 @@ std::string WorksheetSecrets::masked(std::string_view markdown) {
     return out.append(markdown.substr(done));
 }
 
-bool WorksheetSecrets::mayDraw(const std::string& run) {
+bool WorksheetSecrets::hasSecret(const std::string& run) const {
     const auto secret = secrets_.lower_bound({run});
-    if (secret != secrets_.end() && secret->first.run == run) return false;
+    return secret != secrets_.end() && secret->first.run == run;
+}
+
+bool WorksheetSecrets::mayDraw(const std::string& run) {
+    if (hasSecret(run)) return false;
     given_.insert({Term{run}, Term{run, "makespan"}});
     return true;
 }

@@ -22,6 +22,7 @@ public:
 
     // Replaces each secret value by a blank and its question's number. The other values count as shown.
     std::string masked(std::string_view markdown);
+    [[nodiscard]] bool hasSecret(const std::string& run) const;
     // Returns false if the run has a secret value. Otherwise its makespan counts as shown.
     bool mayDraw(const std::string& run);
     void ask(const AskBlock& question, int number);
