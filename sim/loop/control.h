@@ -23,6 +23,8 @@ public:
     Progress progress;  // cancel() stops the run within milliseconds; done/total count committed tasks
     // If set before the run, the only metrics that will be read beside the makespan. A system may then leave out its others.
     const std::vector<std::string>* wantedMetrics = nullptr;
+    // Cleared before a simulation that nobody will watch or save, which then leaves out what only pictures need.
+    bool wantsPictures = true;
 
     [[nodiscard]] bool wantsMetrics() const { return wantedMetrics == nullptr || !wantedMetrics->empty(); }
     void post(ControlInput input) {

@@ -85,6 +85,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     run->scenario = scenario;
     run->trace = std::make_shared<Trace>();
     run->detail = detail;
+    run->keepsPictures = control.wantsPictures;
     if (baseline != nullptr) {
         run->baselineMakespan = baseline->totals.lastCommit.seconds();
         run->baselineCost = billOf(*baseline).value_or(Bill()).cost;

@@ -13,7 +13,15 @@ namespace {
 
 constexpr std::uint64_t kMaxChunkBytes = std::uint64_t{1} << 32;
 
-std::string chunkBytes(const MessageLog& messages, std::size_t first, std::size_t count) {
+// The entries of one log, followed by those of another, which may be null.
+struct JoinedLogs {
+    const MessageLog& first;
+    const MessageLog* second = nullptr;
+    [[nodiscard]] std::size_t size() const { return first.size() + (second != nullptr ? second->size() : 0); }
+    Words operator[](std::size_t i) const { return i < first.size() ? first[i] : (*second)[i - first.size()]; }
+};
+
+std::string chunkBytes(const JoinedLogs& messages, std::size_t first, std::size_t count) {
     std::size_t words = 0;
     for (std::size_t i = 0; i < count; ++i) words += messages[first + i].size();
     std::string bytes(4 * count + 8 * words, '\0');
@@ -44,7 +52,7 @@ Status appendChunk(const std::string& bytes, std::size_t count, MessageLog& into
     return Done{};
 }
 
-Status writeLogChunks(SqliteFile& file, const std::string& table, const MessageLog& messages) {
+Status writeLogChunks(SqliteFile& file, const std::string& table, const JoinedLogs& messages) {
     Result<SqliteStatement> row = file.prepare("INSERT INTO " + table + " VALUES(?, ?, ?, ?)");
     if (!row) return row.error();
     for (std::size_t first = 0; first < messages.size(); first += MessageLog::kChunkMessages) {
@@ -85,8 +93,8 @@ Result<std::shared_ptr<MessageLog>> readLogChunks(SqliteFile& file, const std::s
 
 Status writeMessages(SqliteFile& file, const Run& run) {
     if (run.messages == nullptr) return Done{};
-    if (Status status = writeLogChunks(file, "messages", *run.messages); !status || run.messages->shown == nullptr) return status;
-    return writeLogChunks(file, "shown", run.messages->shown->entries());
+    if (Status status = writeLogChunks(file, "messages", {*run.messages}); !status || run.messages->shown == nullptr) return status;
+    return writeLogChunks(file, "shown", {run.messages->shown->entries(), run.messages->drawn.get()});
 }
 
 Result<std::shared_ptr<MessageLog>> readMessages(SqliteFile& file, std::uint32_t version) {
@@ -97,7 +105,13 @@ Result<std::shared_ptr<MessageLog>> readMessages(SqliteFile& file, std::uint32_t
     if (!entries) return entries.error();
     if (*messages == nullptr) *messages = std::make_shared<MessageLog>();
     (*messages)->shown = std::make_shared<ShownLog>();
-    for (std::size_t i = 0; *entries != nullptr && i < (*entries)->size(); ++i) (*messages)->shown->restore((**entries)[i]);
+    (*messages)->drawn = std::make_shared<MessageLog>();
+    for (std::size_t i = 0; *entries != nullptr && i < (*entries)->size(); ++i) {
+        if (const Words entry = (**entries)[i]; !entry.empty() && static_cast<std::uint8_t>(entry[0]) == MessageLog::kDrawnMark)
+            (*messages)->drawn->append(entry);
+        else
+            (*messages)->shown->restore(entry);
+    }
     return messages;
 }
 

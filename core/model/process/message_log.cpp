@@ -33,6 +33,7 @@ const std::uint64_t* MessageLog::store(Words words) {
     std::copy(words.begin(), words.end(), begin + 1);
     next_ += needed;
     room_ -= needed;
+    bytes_ += needed * sizeof(std::uint64_t);
     return begin;
 }
 

@@ -24,6 +24,8 @@ public:
 
     // Appending thread only. The message's number is size() before the call. False when the log is full.
     bool append(Words words);
+    // Appending thread only. The size of all that was appended.
+    [[nodiscard]] std::size_t bytes() const { return bytes_; }
     // Any thread. Messages [0, size()) will never change.
     [[nodiscard]] std::size_t size() const { return published_.load(std::memory_order_acquire); }
     // Empty for an unknown message number, since not every run keeps payloads.
@@ -33,6 +35,10 @@ public:
     std::shared_ptr<ShownLog> shown;
     // It is set before the first record, too. Null in a saved run.
     std::shared_ptr<TimerLog> timers;
+    // The values that scripts give to pictures only, outside the trace and its fingerprint; null where they are not kept. It is
+    // set before the first record. The first byte of each entry is kDrawnMark, with which no entry of a ShownLog begins.
+    std::shared_ptr<MessageLog> drawn;
+    static constexpr std::uint8_t kDrawnMark = 'D';
 
 private:
     using Chunk = std::array<const std::uint64_t*, kChunkMessages>;  // each entry points to a count, which the words follow
@@ -44,6 +50,7 @@ private:
     std::vector<std::unique_ptr<std::uint64_t[]>> blocks_;
     std::uint64_t* next_ = nullptr;  // the next free word in the last block
     std::size_t room_ = 0;           // words left in the last block
+    std::size_t bytes_ = 0;
     std::atomic<std::size_t> published_{0};
 };
 

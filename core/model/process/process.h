@@ -14,6 +14,8 @@
 
 namespace loom {
 
+class MessageLog;
+
 // The payload of messages, inputs and disk writes. Plain 64-bit words can be recorded, hashed, stored and sent unchanged.
 using Words = std::span<const std::uint64_t>;
 
@@ -80,8 +82,9 @@ public:
     static constexpr std::uint32_t kCut = 0xFFFFFFFFu;
 
     // `lastWait` is shared by all processes of a run.
-    ProcessContext(Time now, ProcessId self, RandomStream& rng, StableStorage& disk, WaitId& lastWait, Requests& requests)
-        : now_(now), self_(self), rng_(&rng), disk_(&disk), lastWait_(&lastWait), requests_(&requests) {}
+    ProcessContext(Time now, ProcessId self, RandomStream& rng, StableStorage& disk, WaitId& lastWait, Requests& requests,
+                   MessageLog* drawn = nullptr)
+        : now_(now), self_(self), rng_(&rng), disk_(&disk), lastWait_(&lastWait), requests_(&requests), drawn_(drawn) {}
 
     [[nodiscard]] Time now() const { return now_; }
     [[nodiscard]] ProcessId self() const { return self_; }
@@ -123,6 +126,8 @@ public:
     // For JSON programs, whose names the host numbers as they appear. json_body.h has sendBody().
     void show(std::string_view name, std::string_view json);
     void role(std::string_view name);
+    // MessageLog::drawn of the run, which may be null.
+    [[nodiscard]] MessageLog* drawn() const { return drawn_; }
     // Ends the run as failed.
     void fail(const Message& why) { requests_->failure = why; }
 
@@ -144,6 +149,7 @@ private:
     StableStorage* disk_;
     WaitId* lastWait_;
     Requests* requests_;
+    MessageLog* drawn_;
 };
 
 struct Countdown {

@@ -40,6 +40,15 @@ struct ProgramLabels {
     std::vector<std::string> figures;    // the names of all metrics that a run may have
 };
 
+// How a variable is drawn; resources/manual/how-to/draw-a-protocol.md describes the values that fit.
+struct DrawnVariable {
+    enum class As : std::uint8_t { list, ring, tree, stamp, set };
+    std::string name;
+    As as = As::list;
+    std::string partner = {};  // the variable with a list's number of committed entries, or with a ring's keys; may be empty
+    double size = 0x1p32;      // a ring's positions are below it
+};
+
 struct Program;
 
 // A program of a scenario, with its processes in the order of their nodes.
@@ -168,6 +177,7 @@ struct Program {
     Message whyAbsent = {};
     // Names the parameters and statements that have no effect. May be null.
     Messages (*warnings)(const ProgramInstance&) = nullptr;
+    std::vector<DrawnVariable> pictures = {};
 };
 
 }  // namespace loom

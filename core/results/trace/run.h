@@ -29,6 +29,7 @@ struct Run {
     Outcome outcome = Outcome::stuck;
     Message failure;     // one sentence when the outcome is not `finished`
     RecordDetail detail = RecordDetail::full;  // what the trace keeps
+    bool keepsPictures = true;  // whether a full run also keeps what only pictures need
     RunTotals totals;        // of a simulated run
     std::vector<std::vector<Figure>> figures;  // by program
     std::vector<Figure> systemFigures;         // of a run under a system

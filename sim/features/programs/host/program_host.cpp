@@ -124,7 +124,7 @@ template <class Call>
 void ProgramHost::call(ProcessId process, Context& context, Call&& body) {
     Resident& here = resident(process);
     requests_.clear();
-    ProcessContext asks(context.now(), process, here.rng, here.disk, lastWait_, requests_);
+    ProcessContext asks(context.now(), process, here.rng, here.disk, lastWait_, requests_, json_ ? log_->drawn.get() : nullptr);
     body(*here.process, asks);
     if (json_ && population_.programOf(process).program->json)
         json_->number(requests_, population_.processes[process.index()].name, mail_.size());

@@ -93,6 +93,7 @@ Result<JudgedTrial> TrialRunner::run(ScenarioFile file, const Scenario& like) co
     const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), like);
     if (!scenario) return scenario.error();
     RunControl control;
+    control.wantsPictures = false;
     control.progress.isPartOf(progress_);
     RunPtr growing;
     std::uint64_t steps = 0;  // timers leave no records

@@ -88,7 +88,10 @@ struct SharedWork {
 // Of one thread. Keeps its last scenario, so that the next shares what does not vary.
 class SweepWorker {
 public:
-    SweepWorker(SharedWork& shared, const Progress& progress) : shared_(&shared) { control_.progress.isPartOf(progress); }
+    SweepWorker(SharedWork& shared, const Progress& progress) : shared_(&shared) {
+        control_.progress.isPartOf(progress);
+        control_.wantsPictures = false;
+    }
 
     bool run(std::size_t number) {
         const auto [work, run] = shared_->find(number);

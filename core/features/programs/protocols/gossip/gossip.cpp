@@ -82,6 +82,7 @@ Program gossipProgram() {
                               {"known already", Tone::answer},
                               {"value", Tone::strong},
                               {"difference", Tone::answer}};
+    program.pictures = {{"round", DrawnVariable::As::stamp}};
     program.ends = true;
     program.make = gossip::makeMember;
     program.figures = gossip::makeFigures;

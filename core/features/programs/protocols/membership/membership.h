@@ -22,6 +22,9 @@ enum State : std::uint32_t { seesAll, suspectsSome, missesSome };
 // member has failed.
 enum Value : std::uint16_t { meant, alive, suspected, dead, unanswered };
 
+// The name of the picture of those whom a member suspects or has declared dead.
+inline constexpr const char* kDrawnSuspects = "suspects";
+
 ProgramLabels words();
 
 // For `heartbeat` and `phi`: the member that watches all others at first. Unset if everybody watches everybody.

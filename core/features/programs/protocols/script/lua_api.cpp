@@ -71,6 +71,22 @@ public:
         const std::string_view name = text(1);
         node_.show(name, json(2, {.isLenient = true}));
     }
+    // Size is neither charged nor refused, so that a run goes the same way whether or not its pictures are kept.
+    void draw() {
+        const std::string_view name = text(1);
+        luaL_argexpected(state_, lua_isnil(state_, 3) || lua_isstring(state_, 3), 3, "string or number");
+        if (!node_.keepsDrawn(name)) return;
+        shared_.key.clear();
+        shared_.json.clear();
+        Message problem = lua_isnil(state_, 3) ? Message() : appendJson(state_, 3, shared_.key);
+        if (problem.empty()) problem = appendJson(state_, 2, shared_.json, {.isLenient = true});
+        if (problem.empty())
+            node_.draw(name, shared_.key, shared_.json);
+        else if (problem.is(kLuaValueTooLarge))
+            node_.draw(name, {}, {});
+        else
+            node_.mistake = std::move(problem);
+    }
     void print() {
         int count = lua_gettop(state_);
         while (count > 1 && lua_isnil(state_, count)) --count;
@@ -149,7 +165,7 @@ constexpr LuaNodeFunction kLuaNodeFunctions[] = {{"send", &LuaNodeCall::send},  
                                                  {"work", &LuaNodeCall::work},          {"write", &LuaNodeCall::write, 0, true},
                                                  {"read", &LuaNodeCall::read, 1, true}, {"show", &LuaNodeCall::show},
                                                  {"print", &LuaNodeCall::print},        {"role", &LuaNodeCall::role},
-                                                 {"measure", &LuaNodeCall::measure}};
+                                                 {"measure", &LuaNodeCall::measure},    {"draw", &LuaNodeCall::draw}};
 
 // The upvalues are the LuaNodeState and the function's index.
 int callNodeFunction(lua_State* state) {
@@ -189,11 +205,12 @@ int drawNodeExponential(lua_State* state) {
 
 }  // namespace
 
-void addNodeGlobals(lua_State* state, LuaNodeState* shared, std::string_view constants) {
+void addNodeGlobals(lua_State* state, LuaNodeState* shared, std::string_view constants, bool hasPictures) {
     pushJson(state, constants);
     for (lua_pushnil(state); lua_next(state, -2) != 0;) lua_setglobal(state, lua_tostring(state, -2));
     lua_newtable(state);
     for (const LuaNodeFunction& function : kLuaNodeFunctions) {
+        if (function.body == &LuaNodeCall::draw && !hasPictures) continue;
         lua_pushlightuserdata(state, shared);
         lua_pushinteger(state, &function - kLuaNodeFunctions);
         lua_pushcclosure(state, callNodeFunction, 2);
@@ -212,6 +229,7 @@ void addNodeGlobals(lua_State* state, LuaNodeState* shared, std::string_view con
 }
 
 bool isNodeGlobal(std::string_view name) {
+    if (name == "draw") return false;
     for (const char* other : {"me", "index", "nodes", "peers", "params", "message_loss", "disk", "hash", "exponential", "on"})
         if (name == other) return true;
     return ranges::any_of(kLuaNodeFunctions, [&](const LuaNodeFunction& each) { return !each.isOfDisk && name == each.name; });

@@ -17,8 +17,8 @@ struct LuaNodeState {
 };
 
 // Adds the functions, the table `on` and the members of `constants`. If `shared` is null, the functions that need a process do
-// nothing. It must outlive the interpreter.
-void addNodeGlobals(lua_State* state, LuaNodeState* shared, std::string_view constants);
+// nothing. It must outlive the interpreter. Only a program with pictures has draw(), so that others may use the name.
+void addNodeGlobals(lua_State* state, LuaNodeState* shared, std::string_view constants, bool hasPictures = false);
 bool isNodeGlobal(std::string_view name);
 
 // Pushes the function of a timer or a remote call.

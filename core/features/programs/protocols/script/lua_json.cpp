@@ -46,7 +46,7 @@ public:
         } else {
             return Message("a function, an infinite number or NaN cannot be sent or stored");
         }
-        return out_.size() > kLuaJsonMegabytes << 20U ? Message("a value may take at most %1 MB", {kLuaJsonMegabytes})
+        return out_.size() > kLuaJsonMegabytes << 20U ? Message(kLuaValueTooLarge, {kLuaJsonMegabytes})
                                                       : Message();
     }
 
@@ -71,7 +71,7 @@ private:
         const bool omits = depth == 0 && !options_.without.empty();
         std::vector<Member> members;
         for (lua_pushnil(state_); lua_next(state_, index) != 0; lua_insert(state_, -2)) {
-            if (lua_checkstack(state_, 4) == 0) return Message("a value may take at most %1 MB", {kLuaJsonMegabytes});
+            if (lua_checkstack(state_, 4) == 0) return Message(kLuaValueTooLarge, {kLuaJsonMegabytes});
             const int slot = lua_gettop(state_) - 1;
             if (lua_isinteger(state_, -2) != 0)
                 members.push_back({false, lua_tointeger(state_, -2), {}, slot});

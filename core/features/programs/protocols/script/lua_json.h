@@ -17,6 +17,8 @@ struct LuaJsonOptions {
     std::span<const std::string_view> without = {};  // if not empty, the value is written as an object without these keys
 };
 
+inline constexpr Text kLuaValueTooLarge("a value may take at most %1 MB");
+
 // Returns why the value has no JSON form, or an empty message. It raises no Lua error.
 Message appendJson(lua_State* state, int index, std::string& out, const LuaJsonOptions& options = {});
 

@@ -52,7 +52,7 @@ struct LuaDeclarationPass {
 
 // Runs the whole top level.
 struct LuaTopLevel {
-    const ProgramScript& script;
+    const Program& program;
     std::string constants;
     LuaNodeState* shared = nullptr;
 
@@ -68,12 +68,12 @@ struct LuaTopLevel {
             LuaSandbox::of(state).seed(self.shared->node->context().rng().next());
             LuaSandbox::of(state).limitMemory(self.shared->node->memoryShare());
         }
-        addNodeGlobals(state, self.shared, self.constants);
-        lua_register(state, "program", self.script.isDeclared ? keepDeclaration : refuseDeclaration);
+        addNodeGlobals(state, self.shared, self.constants, !self.program.pictures.empty());
+        lua_register(state, "program", self.program.script->isDeclared ? keepDeclaration : refuseDeclaration);
         return 0;
     }
     Result<std::unique_ptr<LuaSandbox>> run(void* laterContext) {
-        Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load(script.fileName, script.source, this, prepare);
+        Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load(program.script->fileName, program.script->source, this, prepare);
         if (sandbox) (*sandbox)->setContext(laterContext);
         return sandbox;
     }
@@ -82,11 +82,11 @@ struct LuaTopLevel {
 class LuaNode final : public ScriptNode {
 public:
     LuaNode(const Population& population, const ProgramInstance& instance, std::size_t member)
-        : ScriptNode(population, instance, member), script_(*instance.program->script) {}
+        : ScriptNode(population, instance, member), program_(*instance.program) {}
 
 private:
     Status onStart(bool recovers) override {
-        Result<std::unique_ptr<LuaSandbox>> loaded = LuaTopLevel{script_, constants(), &shared_}.run(nullptr);
+        Result<std::unique_ptr<LuaSandbox>> loaded = LuaTopLevel{program_, constants(), &shared_}.run(nullptr);
         if (!loaded) return translatable(loaded.error());
         sandbox_ = std::move(*loaded);
         return inLua([&](lua_State* state) {
@@ -133,7 +133,7 @@ private:
         return error;
     }
 
-    const ProgramScript& script_;
+    const Program& program_;
     LuaNodeState shared_{this};
     std::unique_ptr<LuaSandbox> sandbox_;
 };
@@ -188,6 +188,16 @@ Messages misleadingAssignments(const ProgramInstance& instance) {
     return warnings;
 }
 
+Messages luaProgramWarnings(const ProgramInstance& instance) {
+    const ProgramScript& script = *instance.program->script;
+    Messages warnings = misleadingAssignments(instance);
+    for (const DrawnVariable& picture : instance.program->pictures)
+        for (const std::string& name : {picture.name, picture.partner})
+            if (!name.empty() && script.source.find(name) == script.source.rfind(name))
+                warnings.push_back(Message("%1: a picture needs '%2', which occurs nowhere else in the file", {script.fileName, name}));
+    return warnings;
+}
+
 Program luaProgramCalled(const std::string& name) {
     Program program = jsonProgram({name, {}, {}, {}});
     program.make = [](const Population& population, const ProgramInstance& instance, std::size_t member) {
@@ -202,7 +212,7 @@ Program luaProgramCalled(const std::string& name) {
     program.laws = [](const Population& population, const ProgramInstance& instance, const Platform&) {
         return *luaPredictions(population, instance);  // `check` has seen it succeed
     };
-    program.warnings = misleadingAssignments;
+    program.warnings = luaProgramWarnings;
     program.figures = makeScriptFigures;
     program.rules = makeInvariantRules;
     return program;
@@ -234,7 +244,7 @@ std::string_view luaSourceOf(const Program& program) {
 }
 
 Result<std::unique_ptr<LuaSandbox>> openLuaDeclaration(const Population& population, const ProgramInstance& instance) {
-    return LuaTopLevel{*instance.program->script, scriptConstants(population, instance, 0)}.run(nullptr);
+    return LuaTopLevel{*instance.program, scriptConstants(population, instance, 0)}.run(nullptr);
 }
 
 bool looksLikeNodeProgram(std::string_view source) {

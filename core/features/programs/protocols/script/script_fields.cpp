@@ -62,6 +62,20 @@ void describeScriptMetric(Fields& f, ScriptMetric& metric) {
     if (f.has("expect")) f.require("formula");
 }
 
+void describeScriptPicture(Fields& f, DrawnVariable& picture) {
+    constexpr double kLargestRing = 0x1p64;
+    std::string keys;
+    f.key("name").required().notEmpty().text(picture.name);
+    f.key("as").required().choice(picture.as, {"list", "ring", "tree", "stamp", "set"});
+    f.key("committed").text(picture.partner);
+    f.key("keys").text(keys);
+    f.key("size").number(picture.size, 1, kLargestRing);
+    if (f.has("committed") && picture.as != DrawnVariable::As::list) f.fail("committed", Message("only a list has this key"));
+    for (const char* key : {"keys", "size"})
+        if (f.has(key) && picture.as != DrawnVariable::As::ring) f.fail(key, Message("only a ring has this key"));
+    if (!keys.empty()) picture.partner = keys;
+}
+
 Status checkScriptNames(const Program& program, const ProgramScript& script) {
     std::vector<std::string> params, metrics, services;
     for (const ParamDef& param : program.entry.params) params.push_back(param.name);
@@ -97,6 +111,7 @@ Status readScriptDeclaration(std::string_view json, Program& program, ProgramScr
         if (f.has("faults")) program.tolerates = faults;
         f.key("params").atMost(kMaxDeclared, kTooMany).objects("parameter", program.entry.params, describeScriptParam);
         f.key("metrics").atMost(kMaxDeclared, kTooMany).objects("metric", script.metrics, describeScriptMetric);
+        f.key("pictures").atMost(kMaxDeclared, kTooMany).objects("picture", program.pictures, describeScriptPicture);
         declareLuaOnly(f.key("invariants"));
     });
     if (!read) return read;

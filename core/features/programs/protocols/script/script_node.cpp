@@ -6,6 +6,7 @@
 
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
+#include "core/features/programs/protocols/drawn/drawn_values.h"
 #include "core/features/programs/protocols/registry.h"
 #include "core/features/programs/protocols/script/program_script.h"
 #include "core/io/text/lines.h"
@@ -243,8 +244,21 @@ void ScriptNode::show(std::string_view name, std::string_view json) {
     const auto last = shown_.find(name);
     if ((last != shown_.end() && last->second == json && name != kPrintVariable) || !mayRequest(name.size() + json.size()))
         return;
+    if (context_->drawn() != nullptr) mistake = whyNotDrawable(population_, *instance_.program, name, json);
+    if (!mistake.empty()) return;
     shown_[std::string(name)] = json;
     context_->show(name, json);
+}
+
+bool ScriptNode::keepsDrawn(std::string_view name) {
+    if (!drawnSlotOf(*instance_.program, name)) mistake = Message("the program declares no picture of '%1'", {name});
+    return mistake.empty() && context_->drawn() != nullptr && !DrawnEntry::isFull(*context_->drawn());
+}
+
+void ScriptNode::draw(std::string_view name, std::string_view key, std::string_view json) {
+    if (!json.empty()) mistake = whyNotDrawable(population_, *instance_.program, name, json, key);
+    if (const auto slot = drawnSlotOf(*instance_.program, name); slot && mistake.empty())
+        DrawnEntry{context_->self(), *slot, context_->now(), key, json}.appendTo(*context_->drawn());
 }
 
 void ScriptNode::role(std::string_view name) {

@@ -49,6 +49,10 @@ public:
     void write(std::string_view key, std::string_view json);
     [[nodiscard]] std::string_view read(std::string_view key) const;
     void show(std::string_view name, std::string_view json);
+    // Whether the run keeps the values of draw(), which may be called only then. It refuses a name that no picture has.
+    bool keepsDrawn(std::string_view name);
+    // `key` is empty for a whole value. An empty `json` stands for one that is too large, and ends the pictures.
+    void draw(std::string_view name, std::string_view key, std::string_view json);
     void role(std::string_view name);
     void measure(std::string_view name, double sample);
     static std::uint32_t hashOf(std::string_view json);
