@@ -22,6 +22,7 @@ program {
     {name = "stop", default = 15.0, unit = "s", min = 0, help = "when mining ends"},
     {name = "bug", default = "none", choices = {"none", "drop-orphans", "newest-block"}, help = "the bug to plant"},
   },
+  pictures = {{name = "chain", as = "tree"}, {name = "height", as = "stamp"}},
   metrics = {
     {name = "blocks_mined"},
     {name = "chain_length", of = "max"},
@@ -62,6 +63,7 @@ local function follow(block)
   tip = block
   show("tip", tip.id)
   show("height", tip.height)
+  draw("chain", tip)
 end
 
 local function add(block)

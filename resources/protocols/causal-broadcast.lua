@@ -29,6 +29,7 @@ program {
     {name = "count", default = 6, min = 1, help = "how many messages each node sends"},
     {name = "bug", default = "none", choices = {"none", "fifo-only"}, help = "the bug to plant"},
   },
+  pictures = {{name = "delivered", as = "list"}, {name = "clock", as = "stamp"}},
   metrics = {
     {name = "broadcasts"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",

@@ -14,6 +14,7 @@ program {
     {name = "placement", default = "ring", choices = {"ring", "modulo"}, help = "how a key's hash selects its node"},
     {name = "bug", default = "none", choices = {"none", "no-wrap", "no-retry"}, help = "the bug to plant"},
   },
+  pictures = {{name = "hash values", as = "ring", keys = "stored"}},
   metrics = {
     {name = "keys_moved", unit = "%", formula = "ring: 1 / n; modulo: 1 - 1 / n",
      expect = function() return params.placement == "ring" and 1 / #nodes or 1 - 1 / #nodes end},
@@ -28,21 +29,25 @@ program {
   },
 }
 
--- Returns the function that maps a key to one of the first `size` nodes. The salt gives each run another ring.
-local function placement(size, salt)
+local salt -- gives each run another ring
+
+-- Returns the function that maps a key's position to one of the first `size` nodes.
+local function placement(size)
   if params.placement == "modulo" then
-    return function(key) return nodes[hash(salt .. "/" .. key) % size + 1] end
+    return function(position) return nodes[position % size + 1] end
   end
-  local points, node_at = {}, {}
+  local points, node_at, own = {}, {}, {}
   for i = 1, size do
     for vnode = 1, params.vnodes do
       local point = hash(salt .. "/" .. nodes[i] .. "#" .. vnode)
       points[#points + 1], node_at[point] = point, nodes[i]
+      if i == index then own[vnode] = point end
     end
   end
   table.sort(points)
-  return function(key)
-    local position, low, high = hash(salt .. "/" .. key), 1, #points + 1
+  draw("hash values", own)
+  return function(position)
+    local low, high = 1, #points + 1
     while low < high do -- a binary search for the next point
       local middle = (low + high) // 2
       if points[middle] < position then low = middle + 1 else high = middle end
@@ -52,11 +57,12 @@ local function placement(size, salt)
   end
 end
 
-local stored, stored_count = {}, 0
+local stored, stored_count = {}, 0 -- the position of each key, or true until the salt is known
 local size = 0 -- how many nodes are on the ring, as far as this node knows
 
-local function store(key)
-  if not stored[key] then stored[key], stored_count = true, stored_count + 1 end
+local function store(key, position)
+  if not stored[key] then stored_count = stored_count + 1 end
+  stored[key] = position
 end
 
 local function send_reliably(node, body)
@@ -67,15 +73,16 @@ end
 
 local function load_keys(owner)
   for key = 1, params.count do
-    if owner(key) == me then store(key) end
+    local position = hash(salt .. "/" .. key)
+    if stored[key] or owner(position) == me then store(key, position) end
   end
   measure("largest_load_over_mean", stored_count * size / params.count)
 end
 
 local function rebalance(owner)
   local batches, before = {}, stored_count
-  for key in pairs(stored) do
-    local node = owner(key)
+  for key, position in pairs(stored) do
+    local node = owner(position)
     if node ~= me then
       batches[node] = batches[node] or {}
       table.insert(batches[node], key)
@@ -89,12 +96,17 @@ end
 
 function on.ring(msg)
   if size == 0 then
-    size = math.max(#nodes - 1, 1)
-    load_keys(placement(size, msg.salt))
+    size, salt = math.max(#nodes - 1, 1), msg.salt
+    load_keys(placement(size))
+    draw("stored", stored)
   end
   if msg.size > size then
-    size = msg.size
-    rebalance(placement(size, msg.salt))
+    if msg.salt ~= salt then -- the first node has restarted
+      for key in pairs(stored) do stored[key] = hash(msg.salt .. "/" .. key) end
+    end
+    size, salt = msg.size, msg.salt
+    rebalance(placement(size))
+    draw("stored", stored)
   end
   role(index <= size and "member" or "joining")
   show("keys", stored_count)
@@ -102,7 +114,8 @@ function on.ring(msg)
 end
 
 function on.handover(msg)
-  for _, key in ipairs(msg.keys) do store(key) end
+  for _, key in ipairs(msg.keys) do store(key, not salt or hash(salt .. "/" .. key)) end
+  if salt then draw("stored", stored) end
   show("keys", stored_count)
   if msg.msg_id then reply(msg, {}) end
 end
@@ -110,9 +123,9 @@ end
 -- The first node announces who is on the ring.
 function start()
   if index > 1 then return end
-  local salt = math.random(1000000000)
+  local chosen = math.random(1000000000)
   local function announce(members)
-    for _, node in ipairs(nodes) do send_reliably(node, {type = "ring", size = members, salt = salt}) end
+    for _, node in ipairs(nodes) do send_reliably(node, {type = "ring", size = members, salt = chosen}) end
   end
   announce(#nodes - 1)
   after(1, function() announce(#nodes) end)

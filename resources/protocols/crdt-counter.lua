@@ -13,6 +13,7 @@ program {
     {name = "interval", default = 0.3, unit = "s", min = 0.001, help = "how often a node sends its state to the others"},
     {name = "bug", default = "none", choices = {"none", "one-total", "no-disk"}, help = "the bug to plant"},
   },
+  pictures = {{name = "plus", as = "list"}, {name = "minus", as = "list"}, {name = "value", as = "stamp"}},
   metrics = {
     {name = "broadcasts"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",

@@ -11,6 +11,7 @@ program {
     {name = "interval", default = 0.3, unit = "s", min = 0.001, help = "how often a node sends its state to the others"},
     {name = "bug", default = "none", choices = {"none", "last-writer-wins"}, help = "the bug to plant"},
   },
+  pictures = {{name = "elements", as = "list"}},
   metrics = {
     {name = "broadcasts"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",

@@ -30,6 +30,7 @@ program {
     {name = "timing", default = "random", choices = {"random", "mean"}, help = "how long the confirmations take"},
     {name = "count", default = 200, min = 1, help = "how many attacks are made"},
   },
+  pictures = {{name = "chain", as = "tree"}, {name = "lead", as = "stamp"}},
   metrics = {
     {name = "attacks"},
     {name = "double_spends", of = "mean", unit = "%",
@@ -42,6 +43,16 @@ local longest = 2000 -- an attack is given up after so many blocks, which matter
 local q, p, z = params.share, 1 - params.share, params.confirmations
 local attack = 0
 local timer
+
+-- Block k of this node's branch. Both branches of an attack begin at its block 0.
+local head = {}
+local function draw_head(k, label)
+  if attack > params.count then return end
+  local fork = 10000 * attack
+  local id = fork + (index - 1) * 5000 + k
+  head.id, head.parent, head.label = id, k > 1 and id - 1 or k == 1 and fork or nil, label
+  draw("chain", head)
+end
 
 -- Leaves the old branch and mines a new one. wait(k) is the time that block k takes, and found(k) follows it.
 local function mine(wait, found, k)
@@ -62,7 +73,11 @@ end
 function on.payment(msg)
   if msg.attack <= attack then return end
   attack = msg.attack
-  mine(honest_wait, function(k) send(msg.src, {type = "block", attack = attack, height = k}) end, 1)
+  draw_head(0)
+  mine(honest_wait, function(k)
+    draw_head(k, k == 1 and "payment" or k == z and "delivery" or nil)
+    send(msg.src, {type = "block", attack = attack, height = k})
+  end, 1)
 end
 
 -- The attacker
@@ -84,10 +99,12 @@ function next_attack()
   send(nodes[1], {type = "payment", attack = attack}) -- the one after the last attack stops the miners
   mine(function() return exponential(interval / q) end, function()
     secret = secret + 1
+    draw_head(secret)
     compare_branches()
   end, 1)
   if attack > params.count then return end
   show("attack", attack)
+  draw_head(1, "secret")
   return compare_branches()
 end
 

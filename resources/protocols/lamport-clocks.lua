@@ -13,6 +13,7 @@ program {
     {name = "skew", default = 0.1, unit = "s", min = 0, help = "how far the last node's physical clock is ahead of the first's"},
     {name = "bug", default = "none", choices = {"none", "no-merge", "wall-clock"}, help = "the bug to plant"},
   },
+  pictures = {{name = "clock", as = "stamp"}},
   metrics = {
     {name = "received_before_sent", of = "mean", unit = "%"},
     {name = "largest_timestamp", of = "max"},

@@ -19,6 +19,7 @@ program {
     {name = "order", default = "random", choices = {"random", "ascending", "descending"}, help = "the order of the ids on the ring"},
     {name = "bug", default = "none", choices = {"none", "duplicate-ids"}, help = "the bug to plant"},
   },
+  pictures = {{name = "uid", as = "stamp"}},
   metrics = {
     {name = "messages_per_election", of = "messages", formula = "n (1 + 1/2 + ... + 1/n) + n", expect = expected_messages},
     {name = "time_to_elect", of = "max", unit = "s"},

@@ -11,6 +11,7 @@ program {
   params = {
     {name = "bug", default = "none", choices = {"none", "no-tie-break"}, help = "the bug to plant"},
   },
+  pictures = {{name = "timestamp", as = "stamp"}, {name = "permissions", as = "set"}},
   metrics = {
     {name = "acquisitions"},
     {name = "messages_per_acquisition", of = "messages", per = "acquisitions",
@@ -37,12 +38,13 @@ local function request()
   timestamp = clock
   role("waiting")
   show("timestamp", timestamp)
-  local missing = #peers
-  if missing == 0 then enter() end
+  local permissions = {}
+  if #peers == 0 then enter() end
   for _, peer in ipairs(peers) do
     rpc(peer, {type = "request", timestamp = timestamp}, function()
-      missing = missing - 1
-      if missing == 0 then enter() end
+      permissions[#permissions + 1] = peer
+      draw("permissions", permissions)
+      if #permissions == #peers then enter() end
     end)
   end
 end
@@ -74,5 +76,6 @@ function on.release(msg)
   holder, timestamp, deferred = nil, nil, {}
   role("idle")
   show("deferred", 0)
+  draw("permissions", nil)
   if #waiting > 0 then request() end
 end

@@ -16,6 +16,7 @@ program {
     {name = "backoff", default = 0.5, unit = "s", min = 0.001, help = "the longest wait before a node proposes"},
     {name = "bug", default = "none", choices = {"none", "own-value", "broken-promise", "no-disk"}, help = "the bug to plant"},
   },
+  pictures = {{name = "slot", as = "list"}, {name = "promised", as = "stamp"}, {name = "quorum", as = "set"}},
   metrics = {
     {name = "ballots"},
     {name = "messages_per_ballot", of = "messages", per = "ballots", -- fewer if a higher ballot interrupts it
@@ -45,12 +46,19 @@ program {
 
 -- The acceptor
 
-local acceptor
+local acceptor, decided
+
+local function draw_slot()
+  local accepted = acceptor.accepted
+  local value = decided or accepted.value
+  draw("slot", value and {term = value == accepted.value and accepted.ballot or nil, value = value, committed = decided ~= nil}, 1)
+end
 
 local function save()
   if params.bug ~= "no-disk" then disk.write("acceptor", acceptor) end
   show("promised", acceptor.promised)
   show("accepted", acceptor.accepted)
+  draw_slot()
 end
 
 function on.prepare(msg)
@@ -71,12 +79,11 @@ end
 
 -- The learner
 
-local decided
-
 function on.decide(msg)
   decided = msg.value
   role("decided")
   show("decided", decided)
+  draw_slot()
   measure("time_to_decide", now())
 end
 
@@ -85,13 +92,15 @@ end
 local highest = 0 -- the highest ballot that a rejection has named
 
 local function ask_majority(request, done)
-  local answers = {}
+  local answers, quorum = {}, {}
   for _, node in ipairs(nodes) do
     rpc(node, request, function(answer)
       if answer.type == "reject" then
         highest = math.max(highest, answer.promised)
       else
         table.insert(answers, answer)
+        quorum[#answers] = node
+        if #answers <= #nodes // 2 + 1 then draw("quorum", quorum) end
         if #answers == #nodes // 2 + 1 then done(answers) end
       end
     end)

@@ -15,6 +15,7 @@ program {
     {name = "timeout", default = 0.25, unit = "s", min = 0.001, help = "the silence after which a node is suspected"},
     {name = "bug", default = "none", choices = {"none", "early-reply", "local-reads"}, help = "the bug to plant"},
   },
+  pictures = {{name = "data", as = "list"}, {name = "view members", as = "set"}},
   metrics = {
     {name = "failovers"},
     {name = "replications"},
@@ -33,6 +34,7 @@ local function adopt(new)
   view = new
   disk.write("view", view)
   show("view", view)
+  draw("view members", view.members)
   local name = me == view_server and "view server" or "spare"
   for i, node in ipairs(view.members) do
     if node == me then name = i == 1 and "primary" or "backup" end

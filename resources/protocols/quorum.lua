@@ -31,6 +31,7 @@ program {
     {name = "timeout", default = 0.2, unit = "s", min = 0.001, help = "how long a node waits for a reply"},
     {name = "bug", default = "none", choices = {"none", "no-overlap", "no-write-back"}, help = "the bug to plant"},
   },
+  pictures = {{name = "replicas", as = "list"}, {name = "write quorum", as = "set"}, {name = "read quorum", as = "set"}},
   metrics = {
     {name = "stale_reads", of = "mean", unit = "%", -- the clients measure this
      formula = "C(n - w, r) / C(n, r)", expect = expected_stale_reads,
@@ -60,6 +61,7 @@ function on.put(msg)
   if newer(msg.entry, disk.read(key, unwritten)) then
     disk.write(key, msg.entry)
     show(key, msg.entry)
+    draw("replicas", msg.entry.value, key)
   end
   reply(msg, {})
 end
@@ -67,8 +69,9 @@ end
 -- The coordinator, which is the node that the client asks
 
 -- Collects the answers of `size` random replicas. One that is silent goes to the back of the queue.
-local function ask_quorum(size, request, done)
-  local queue, answers = {}, {}
+-- Those that have answered are drawn as `picture`, if there is one.
+local function ask_quorum(size, picture, request, done)
+  local queue, answers, members = {}, {}, {}
   for i, node in ipairs(nodes) do table.insert(queue, math.random(i), node) end
   local function ask_next()
     local node = table.remove(queue, 1)
@@ -78,14 +81,16 @@ local function ask_quorum(size, request, done)
         return ask_next()
       end
       table.insert(answers, answer)
+      members[#answers] = node
+      if picture then draw(picture, members) end
       if #answers == size then done(answers) end
     end, params.timeout)
   end
   for _ = 1, size do ask_next() end
 end
 
-local function get_newest(key, done)
-  ask_quorum(r, {type = "get", key = key}, function(answers)
+local function get_newest(key, picture, done)
+  ask_quorum(r, picture, {type = "get", key = key}, function(answers)
     local newest = unwritten
     for _, answer in ipairs(answers) do
       if newer(answer.entry, newest) then newest = answer.entry end
@@ -95,21 +100,22 @@ local function get_newest(key, done)
 end
 
 function on.write(msg)
-  get_newest(msg.key, function(newest)
+  draw("read quorum", nil)
+  get_newest(msg.key, nil, function(newest)
     -- Overlapping quorums need no clock. It orders the writes that smaller quorums hide from each other.
     local version = math.max(newest.version, disk.read("last version", 0), math.floor(1000 * now())) + 1
     disk.write("last version", version)
     local entry = {version = version, writer = me, value = msg.value}
-    ask_quorum(w, {type = "put", key = msg.key, entry = entry}, function() reply(msg, {}) end)
+    ask_quorum(w, "write quorum", {type = "put", key = msg.key, entry = entry}, function() reply(msg, {}) end)
   end)
 end
 
 function on.read(msg)
-  get_newest(msg.key, function(newest)
+  get_newest(msg.key, "read quorum", function(newest)
     local function answer() reply(msg, {value = newest.value}) end
     -- Without overlap, writing the value back would guarantee nothing.
     if r + w <= #nodes or params.bug == "no-write-back" then return answer() end
-    ask_quorum(w, {type = "put", key = msg.key, entry = newest}, answer)
+    ask_quorum(w, "write quorum", {type = "put", key = msg.key, entry = newest}, answer)
   end)
 end
 

@@ -13,6 +13,7 @@ program {
     {name = "timeout", default = 0.2, unit = "s", min = 0.001, help = "how long a node waits for a reply"},
     {name = "bug", default = "none", choices = {"none", "no-retry", "no-disk"}, help = "the bug to plant"},
   },
+  pictures = {{name = "delivered", as = "list"}},
   metrics = {
     {name = "broadcasts"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",

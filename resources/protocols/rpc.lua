@@ -20,6 +20,7 @@ program {
     {name = "attempts", default = 100, min = 1, help = "how often a request is sent at most"},
     {name = "bug", default = "none", choices = {"none", "no-deduplication", "no-disk"}, help = "the bug to plant"},
   },
+  pictures = {{name = "executed calls", as = "list"}, {name = "counter", as = "stamp"}},
   metrics = {
     {name = "calls"},
     {name = "requests_per_call", of = "messages", types = {"increment"}, per = "calls",
@@ -78,8 +79,10 @@ function on.increment(msg)
   if execute then
     executed[msg.id] = true
     if params.bug ~= "no-disk" then disk.write(msg.id, true) end
-    disk.write("counter", disk.read("counter", 0) + msg.delta)
-    show("counter", disk.read("counter"))
+    local counter = disk.read("counter", 0) + msg.delta
+    disk.write("counter", counter)
+    show("counter", counter)
+    if msg.delta ~= 0 then draw("executed calls", msg.id, counter) end -- under the value that the counter has reached
   end
   if msg.src ~= me then
     measure("executions_per_call", execute)

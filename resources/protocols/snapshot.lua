@@ -16,6 +16,7 @@ program {
     {name = "count", default = 20, min = 1, help = "how many messages each node sends"},
     {name = "bug", default = "none", choices = {"none", "no-channel-state", "no-fifo"}, help = "the bug to plant"},
   },
+  pictures = {{name = "snapshot", as = "list"}, {name = "balance", as = "stamp"}, {name = "awaited markers", as = "set"}},
   metrics = {
     {name = "markers", of = "messages", types = {"marker"},
      formula = "n (n - 1)", expect = function() return #nodes * (#nodes - 1) end},
@@ -75,6 +76,7 @@ function deliver.marker(msg)
     end
   end
   recording[msg.src] = nil
+  draw("awaited markers", recording)
   show("snapshot", snapshot)
   if not next(recording) then
     role("recorded")

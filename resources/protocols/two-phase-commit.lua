@@ -14,6 +14,7 @@ program {
     {name = "timeout", default = 0.2, unit = "s", min = 0.001, help = "how long a node waits for a reply"},
     {name = "bug", default = "none", choices = {"none", "timeout-abort", "no-disk"}, help = "the bug to plant"},
   },
+  pictures = {{name = "transactions", as = "list"}, {name = "yes votes", as = "set"}},
   metrics = {
     {name = "transactions"},
     {name = "commit_rate", of = "mean", unit = "%"},
@@ -38,6 +39,7 @@ local function finish(txn, outcome)
   if in_doubt[txn] then measure("longest_time_in_doubt", now() - in_doubt[txn].since) end
   outcomes[txn], in_doubt[txn] = outcome, nil
   show("last", outcome .. " " .. txn)
+  draw("transactions", outcome, txn)
   save()
 end
 
@@ -64,6 +66,7 @@ function on.prepare(msg)
   end
   if not outcomes[msg.txn] and not in_doubt[msg.txn] then
     in_doubt[msg.txn] = {coordinator = msg.src, since = now()}
+    draw("transactions", "in doubt", msg.txn)
     save()
     await(msg.txn)
   end
@@ -95,12 +98,13 @@ end
 function on.transact(msg)
   measure("transactions")
   decisions[msg.txn] = "pending"
-  local missing, outcome = #nodes, "commit"
+  local missing, yes = #nodes, {}
   for _, node in ipairs(nodes) do
     rpc(node, {type = "prepare", txn = msg.txn, refuse = msg.refuse}, function(vote)
-      if not (vote and vote.yes) then outcome = "abort" end
+      if vote and vote.yes then yes[#yes + 1] = node end
+      draw("yes votes", yes)
       missing = missing - 1
-      if missing == 0 then decide(msg, outcome) end
+      if missing == 0 then decide(msg, #yes == #nodes and "commit" or "abort") end
     end, params.timeout)
   end
 end

@@ -19,6 +19,7 @@ program {
     {name = "count", default = 5, min = 1, help = "how many messages each node sends"},
     {name = "bug", default = "none", choices = {"none", "sender-only"}, help = "the bug to plant"},
   },
+  pictures = {{name = "clock", as = "stamp"}},
   metrics = {
     {name = "concurrent_messages", of = "mean", unit = "%"}, -- sent concurrently with the receiver's last event
   },
