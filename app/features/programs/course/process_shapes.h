@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/common/picture/process_layer.h"
+#include "core/features/programs/protocols/drawn/drawn_history.h"
 #include "core/features/programs/protocols/history.h"
 #include "core/model/process/message_paths.h"
 #include "core/model/process/timer_log.h"
@@ -21,6 +22,7 @@ public:
     [[nodiscard]] Fill fillOf(const ClusterFrame& frame, NodeId node) const override;
     void drawDisc(const ClusterFrame& frame, NodeId node) const override;
     void drawRows(const ClusterFrame& frame, NodeId node, Rect& room, double needed) const override;
+    void drawSets(const ClusterFrame& frame) const override;
     std::size_t addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions,
                            std::vector<Packet>& packets) const override;
 
@@ -41,6 +43,7 @@ private:
 
     const Run& run_;
     ProcessHistory history_;
+    DrawnHistory drawn_;
     MessagePaths messages_;
     std::vector<std::vector<ProcessId>> onNode_;      // fixtures come last
     std::vector<std::vector<std::uint32_t>> timers_;  // by process: its entries in the TimerLog

@@ -1,10 +1,11 @@
-#include "app/features/programs/process_shapes.h"
+#include "app/features/programs/course/process_shapes.h"
 
 #include <algorithm>
-#include <numbers>
 #include <tuple>
 
 #include "app/common/picture/cluster_frame.h"
+#include "app/features/programs/course/program_words.h"
+#include "app/features/programs/course/set_shapes.h"
 #include "core/base/ranges.h"
 #include "core/model/process/json_body.h"
 
@@ -18,18 +19,12 @@ const Program& programAt(const ClusterFrame& frame, ProcessId process) {
     return *frame.run.scenario->population->programOf(process).program;
 }
 
-Fill fillOfTone(Tone tone) {
-    return {tone == Tone::active    ? Ink::accent
-            : tone == Tone::strong  ? Ink::done
-            : tone == Tone::trouble ? Ink::ready
-                                    : Ink::edge};
-}
-
 }  // namespace
 
 ProcessShapes::ProcessShapes(const Run& run, const Population& population)
     : run_(run),
       history_(population.processes.size(), *run.trace),
+      drawn_(run, history_),
       messages_(population, *run.trace),
       onNode_(run.scenario->platform->nodeCount()),
       timers_(population.processes.size()) {
@@ -45,6 +40,7 @@ void ProcessShapes::update(std::size_t records) {
         history_.update(records);
         messages_.update(records);
     }
+    drawn_.update();
     if (const TimerLog* log = run_.messages ? run_.messages->timers.get() : nullptr)
         for (; timersRead_ < log->size(); ++timersRead_)
             timers_[(*log)[timersRead_].process.index()].push_back(static_cast<std::uint32_t>(timersRead_));
@@ -83,8 +79,9 @@ std::vector<std::string> ProcessShapes::wordsOf(const ClusterFrame& frame, Proce
     const Program& program = programAt(frame, process);
     const ProgramLabels& labels = labelsOf(program, frame.run.messages.get());
     const ProcessHistory::State state = history_.stateAt(process, frame.replay.position());
-    // The names in a user's program are code, and are not translated.
-    const auto named = [&](const std::string& name) { return program.json ? name : frame.out.say(Message::ofRegistry(name)); };
+    const auto named = [&](const std::string& name) {
+        return frame.out.say(programWord(*run_.scenario->population, program, name, frame.out.aliases()));
+    };
     std::vector<std::string> words;
     if (!state.up) return words;
     if (state.state < labels.states.size()) words.push_back(named(labels.states[state.state].name));
@@ -105,21 +102,15 @@ double ProcessShapes::timeLeft(const ClusterFrame& frame, ProcessId process) con
 }
 
 void ProcessShapes::drawTimerArc(const ClusterFrame& frame, ProcessId process, const Rect& disc) const {
-    constexpr int kSteps = 40;
     const double left = timeLeft(frame, process), width = std::min(0.28 * frame.line(), disc.w / 14);
-    Path arc;
-    for (int step = 0; step <= kSteps && left > 0; ++step) {
-        const double angle = 2 * std::numbers::pi * left * step / kSteps;
-        arc.push_back(disc.centre() + Point{std::sin(angle), -std::cos(angle)} * (disc.w / 2 + width));
-    }
-    frame.out.line(std::move(arc), {Ink::muted, width}, {process});
+    if (left > 0) frame.out.line(arcAround(disc.centre(), disc.w / 2 + width, 0, left), {Ink::muted, width}, {process});
 }
 
 Fill ProcessShapes::fillOfProcess(const ClusterFrame& frame, ProcessId process) const {
     const std::vector<ProgramLabel>& states = labelsOf(programAt(frame, process), frame.run.messages.get()).states;
     const ProcessHistory::State state = history_.stateAt(process, frame.replay.position());
     const Tone tone = state.up && state.state < states.size() ? states[state.state].tone : Tone::quiet;
-    return tone == Tone::quiet ? Fill{Ink::panel} : fillOfTone(tone);
+    return {tone == Tone::quiet ? Ink::panel : inkOfTone(tone)};
 }
 
 Fill ProcessShapes::fillOf(const ClusterFrame& frame, NodeId node) const {
@@ -155,7 +146,9 @@ void ProcessShapes::drawDisc(const ClusterFrame& frame, NodeId node) const {
     const auto height = [&] { return frame.line() * static_cast<double>(words.size() + 1); };
     while (words.size() > 1 && std::hypot(out.widthOf(words.back()), height() - 0.5 * frame.line()) > disc.w) words.pop_back();
     Rect room = Rect::around(disc.centre(), disc.w, height());
-    out.text(room.takeTop(frame.line()), frame.platform().node(node).name, {Ink::none, 0.5, true, fill});
+    const std::string name = out.nameOf(frame.platform().node(node).name);
+    if (const Rect top = room.takeTop(frame.line()); !out.text(top, name, {Ink::none, 0.5, true, fill}))
+        out.label(top.centre(), name, fill);
     for (const std::string& word : words) out.text(room.takeTop(frame.line()), word, {Ink::none, 0.5, false, fill});
     if (runs) drawTimerArc(frame, processes.front(), disc);
     for (std::ptrdiff_t i = 1; i < std::ssize(processes) && i <= kMaxOnRim; ++i) {
@@ -163,7 +156,9 @@ void ProcessShapes::drawDisc(const ClusterFrame& frame, NodeId node) const {
         const Population& population = *frame.run.scenario->population;
         const std::string& address = population.processes[processes[i].index()].address;
         out.box(box, {Ink::ground}, {Ink::edge}, box.w, {processes[i]});
-        out.text(box, address.empty() ? population.programOf(processes[i]).name : address, {Ink::text, 0.5});
+        const std::string& raw = address.empty() ? population.programOf(processes[i]).name : address;
+        if (const std::string told = out.nameOf(raw); !out.text(box, told, {Ink::text, 0.5}) && told != raw)
+            out.label(box.centre(), told, {Ink::ground}, {processes[i]});
     }
 }
 
@@ -186,6 +181,8 @@ void ProcessShapes::drawRows(const ClusterFrame& frame, NodeId node, Rect& room,
         if (room.h > needed) drawProcessRow(frame, process, room.takeTop(std::min(room.h, 1.35 * frame.line())));
 }
 
+void ProcessShapes::drawSets(const ClusterFrame& frame) const { drawNodeSets(frame, drawn_); }
+
 // Its path is empty if it stays within one box.
 Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePath& message,
                                       const std::vector<Path>& partitions) const {
@@ -202,9 +199,8 @@ Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePa
     packet.target = {MessageKey(message.number)};
     const ProgramLabel* word = messageWord(population, message.from, message.to, message.kind, frame.run.messages.get());
     if (word == nullptr) return packet;
-    packet.ink = fillOfTone(word->tone).ink;
-    packet.label =
-        population.programOf(message.from).program->json ? Message::verbatim(word->name) : Message::ofRegistry(word->name);
+    packet.ink = inkOfMessage(population, message, *word);
+    packet.label = programWord(population, programAt(frame, message.from), word->name, frame.out.aliases());
     if (packet.isLost) packet.label = Message("%1 lost", {packet.label});
     return packet;
 }
