@@ -72,7 +72,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     Result<ScheduledGraphs> graphs = ScheduledGraphs::open(*scenario, own, log, &control.progress);
     if (!graphs) return graphs.error();
     if (const Status possible = checkAutoscaler(*scenario, *graphs); !possible) return possible.error();
-    if (const Status loads = checkFeaturesCanRun(*scenario); !loads) return loads.error();
+    if (const Status loads = checkEach(simFeatures(), &SimFeature::checkRun, *scenario); !loads) return loads.error();
     const DiskModel disks = disksOf(*scenario);
     const FailurePlan failures = settledFailures(*scenario);
     Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, failures),
@@ -121,7 +121,7 @@ RunPtr simulateBaseline(const Scenario& scenario, RunControl& control, Baseline 
 
 Status checkRunCanBegin(const Scenario& scenario) {
     const Result<ScheduledGraphs> graphs = ScheduledGraphs::open(scenario, nullptr, nullptr, nullptr);
-    if (const Status loads = checkFeaturesCanRun(scenario); !loads) return loads;
+    if (const Status loads = checkEach(simFeatures(), &SimFeature::checkRun, scenario); !loads) return loads;
     return graphs ? checkAutoscaler(scenario, *graphs) : graphs.error();
 }
 

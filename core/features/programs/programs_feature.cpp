@@ -48,8 +48,9 @@ void restoreProgramFigures(Run& run) {
 }
 
 void addProgramsScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
-    keys.add("secondAttempts", {{"programs", describePrograms}, {"search", describeSettings<SearchSettings, describeSearch>}});
-    keys.add("real", {{"detection", describeDetection}});
+    keys.add("secondAttempts",
+             {{"programs", describePrograms, "additions"}, {"search", describeSettings<SearchSettings, describeSearch>}});
+    keys.add("real", {{"detection", describeDetection, "giveUp"}});
 }
 
 void addProgramsFileChecks(Listing<FileCheck>& checks) {
@@ -75,7 +76,7 @@ std::optional<std::vector<std::string>> metricKeysOfProgram(const Scenario& scen
     const Program& own = *instance->program;
     std::vector<std::string> keys;
     for (const Program& program : own.script != nullptr ? std::span(&own, 1) : std::span<const Program>(programRegistry()))
-        for (const std::string& figure : program.words.figures) keys.push_back(figureKey(figure));
+        for (const MeasureDef& metric : program.words.figures) keys.push_back(figureKey(metric.name));
     return keys;
 }
 

@@ -37,7 +37,7 @@ struct ProgramLabels {
     std::vector<std::string> values;
     std::vector<std::string> lists;
     std::vector<ProgramLabel> messages;  // Tone::quiet and Tone::answer are hidden at first
-    std::vector<std::string> figures;    // the names of all metrics that a run may have
+    std::vector<MeasureDef> figures;     // all metrics that a run may have
 };
 
 // How a variable is drawn; resources/manual/how-to/draw-a-protocol.md describes the values that fit.

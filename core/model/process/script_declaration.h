@@ -18,9 +18,8 @@ struct ScriptMetric {
     std::vector<std::string> types;  // the message types that count; empty: all
     std::string per;                 // the metric that divides this one; may be empty
     std::string formula, source;
+    std::string title;  // the name in reports, which has spaces for underscores
 
-    // The name in reports, which has spaces for underscores.
-    [[nodiscard]] std::string title() const;
     // The shown variable that records its samples.
     [[nodiscard]] std::string variable() const { return "measure(" + name + ")"; }
 };

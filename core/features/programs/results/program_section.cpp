@@ -25,15 +25,16 @@ std::vector<ExpectedFigure> lawsOfProgram(const Scenario& scenario, const Progra
     return laws;
 }
 
-std::string programFigureText(const Figure& value) {
-    if (value.unit == "s") return seconds(value.value);
-    if (value.unit == kShareUnit) return figure(100 * value.value, 4) + " %";
-    return figure(value.value, 4) + (value.unit.empty() ? "" : " " + value.unit);
+std::string programFigureText(std::span<const MeasureDef> metrics, const Figure& value) {
+    const MeasureDef metric = declarationOf(metrics, value.name);
+    if (metric.unit == MeasureUnit::seconds) return seconds(value.value);
+    if (metric.unit == MeasureUnit::share) return figure(100 * value.value, 4) + " %";
+    return figure(value.value, 4) + (metric.symbol().empty() ? "" : " " + metric.symbol());
 }
 
 // Adds the notes of the laws that it shows to `notes`.
-ReportTable programFigureTable(const std::vector<Figure>& figures, const std::vector<ExpectedFigure>& laws, bool isReal,
-                               Messages& notes) {
+ReportTable programFigureTable(std::span<const MeasureDef> metrics, const std::vector<Figure>& figures,
+                               const std::vector<ExpectedFigure>& laws, bool isReal, Messages& notes) {
     ReportTable table({{"", Text("metric")},
                        {"", isReal ? Text("measured") : Text("simulated")},
                        {"", laws.empty() ? Text() : Text("formula")},
@@ -42,10 +43,10 @@ ReportTable programFigureTable(const std::vector<Figure>& figures, const std::ve
         const Message title = Message::ofRegistry(each.name);
         const ExpectedFigure* law = findExpected(laws, each.name);
         if (law == nullptr) {
-            table.add({title, programFigureText(each)});
+            table.add({title, programFigureText(metrics, each)});
             continue;
         }
-        table.add({title, programFigureText(each), programFigureText(law->figure), law->formula});
+        table.add({title, programFigureText(metrics, each), programFigureText(metrics, law->figure), law->formula});
         if (!law->note.empty()) notes.push_back(Message("%1: %2", {title, law->note}));
     }
     return table;
@@ -79,7 +80,8 @@ ReportSection programsSection(const RunSectionInput& input) {
         // The detector follows the programs of the file.
         const std::string spec = (p < file.programs.size() ? file.programs[p].run : file.detection.use.value_or(Spec())).text();
         const std::vector<ExpectedFigure> laws = lawsOfProgram(scenario, program);
-        ReportTable table = programFigureTable(input.run().figures[p], laws, input.run().world == WorldKind::real, notes);
+        ReportTable table = programFigureTable(program.program->words.figures, input.run().figures[p], laws,
+                                               input.run().world == WorldKind::real, notes);
         table.caption = Message("%1: %2, %3 %plural{process|processes}3", {program.name, spec, program.count});
         if (table.size() == 0 && !program.program->isService) section.paragraph(table.caption);
         section.table(std::move(table));
@@ -126,7 +128,7 @@ ReportSection historySection(const HistoryFile& file, const HistoryCheck& check,
     const std::string workload(file.workload->name);
     const std::vector<Figure> figures = historyFigures(*file.workload, file.history);
     ReportTable table = ReportTable::ofFacts(Text("metric"), Text("value"));
-    for (const Figure& each : figures) table.add({Message::ofRegistry(each.name), programFigureText(each)});
+    for (const Figure& each : figures) table.add({Message::ofRegistry(each.name), programFigureText(kClientMetrics, each)});
     ReportSection section;
     section.table(std::move(table));
     section.data = ReportValue::object({{"workload", workload}, {"result", validityName(check.validity)}});
@@ -150,8 +152,8 @@ ReportSection programLawsSection(const Scenario& scenario) {
                        {"", Text("note")}});
     for (const ProgramInstance& program : scenario.population->programs)
         for (const ExpectedFigure& law : lawsOfProgram(scenario, program))
-            table.add({program.name, Message::ofRegistry(law.figure.name), programFigureText(law.figure), law.formula, law.source,
-                       law.note});
+            table.add({program.name, Message::ofRegistry(law.figure.name), programFigureText(program.program->words.figures, law.figure),
+                       law.formula, law.source, law.note});
     ReportSection section;
     if (table.size() == 0) section.line(Text("No formula is known for the programs of this scenario."));
     section.table(std::move(table));

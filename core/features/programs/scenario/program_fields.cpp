@@ -58,6 +58,7 @@ void describeProgramSpec(Fields& f, ProgramSpec& program) {
 void describePrograms(Fields& f, ScenarioFile& file) {
     f.key("programs", "programs that run beside the workload; without a workload there are no tasks")
         .since(kWithPrograms)
+        .parametersIn("run")
         .objects("program", file.programs, describeProgramSpec);
 }
 

@@ -47,8 +47,6 @@ std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& 
     callEach(simFeatures(), &SimFeature::addSweptMetrics, scenario, groups);
     for (const SweptMetrics& group : groups.ordered([](const SweptMetrics& each) { return each.names.back(); }))
         if (group.matter) std::ranges::for_each(group.names, add);
-    if (scenario.system != nullptr && scenario.system->ofRanks)
-        for (const char* name : {"formula.makespan", "system.exposedSeconds", "system.mfu", "system.finalLoss"}) add(name);
     for (const std::string& name : keyMeasures(scenario)) add(name);
     if (!isBilled(scenario)) return names;
     const RecordDetail least = detailForBill(scenario);
@@ -163,7 +161,10 @@ private:
         row.metrics = metrics;
         row.metrics.nodeUtilisation = std::vector<double>();
         for (std::size_t p = 0; p < finished.figures.size(); ++p)
-            for (const Figure& each : finished.figures[p]) row.figures.push_back({finished.scenario->population->programs[p].name, each});
+            for (const Figure& each : finished.figures[p]) {
+                const ProgramInstance& of = finished.scenario->population->programs[p];
+                row.figures.push_back({of.name, each, declarationOf(of.program->words.figures, each.name).symbol()});
+            }
     }
 
     // Every row has the utilisation. Whether a run without records gives it shows only when that run has ended.

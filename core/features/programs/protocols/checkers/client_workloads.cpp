@@ -150,14 +150,14 @@ std::vector<Figure> historyFigures(const ClientWorkload& workload, const ClientH
         if (each.function == "read") ++reads;
     }
     const double wanted = std::max(invoked, static_cast<double>(planned));
-    std::vector<Figure> figures{{"operations", invoked, ""}};
-    if (wanted > 0) figures.push_back({"availability", static_cast<double>(latencies.size()) / wanted, kShareUnit});
+    std::vector<Figure> figures{{"operations", invoked}};
+    if (wanted > 0) figures.push_back({"availability", static_cast<double>(latencies.size()) / wanted});
     if (hasTimes) {
-        figures.push_back({"median latency", latencies.quantile(0.5), "s"});
-        figures.push_back({"99 % latency", latencies.quantile(0.99), "s"});
+        figures.push_back({"median latency", latencies.quantile(0.5)});
+        figures.push_back({"99 % latency", latencies.quantile(0.99)});
     }
     if (reads > 0 && workload.staleReads != nullptr)
-        figures.push_back({"stale reads", static_cast<double>(workload.staleReads(history)) / reads, kShareUnit});
+        figures.push_back({"stale reads", static_cast<double>(workload.staleReads(history)) / reads});
     return figures;
 }
 

@@ -43,6 +43,13 @@ Result<const ClientWorkload*> findClientWorkload(const std::string& name);
 Status checkInvocation(const ClientWorkload& workload, const ClientOperation& operation);
 // Every operation must have passed checkInvocation().
 HistoryCheck checkHistory(const ClientWorkload& workload, const ClientHistory& history);
+inline constexpr MeasureDef kClientMetrics[]{{"operations"},
+                                             {"availability", Text(), MeasureUnit::share},
+                                             {"median latency", Text(), MeasureUnit::seconds},
+                                             {"99 % latency", Text(), MeasureUnit::seconds},
+                                             {"stale reads", Text(), MeasureUnit::share},
+                                             {"messages per operation"},
+                                             {"valid"}};
 // The metrics of all operations but the final reads. Operations that were `planned` and never invoked count as unavailable.
 std::vector<Figure> historyFigures(const ClientWorkload& workload, const ClientHistory& history, std::size_t planned = 0);
 

@@ -80,7 +80,7 @@ std::vector<ExpectedFigure> formulasOfServers(const Population& population, cons
     if (servers.program->laws == nullptr) return {};
     std::vector<ExpectedFigure> formulas = servers.program->laws(population, servers, platform);
     ranges::erase_if(formulas, [&](const ExpectedFigure& each) {
-        return ranges::count(clients.program->words.figures, each.figure.name) == 0;
+        return ranges::count(clients.program->words.figures, each.figure.name, &MeasureDef::name) == 0;
     });
     return formulas;
 }
@@ -97,7 +97,7 @@ public:
         if (!recorder_) return {};
         std::vector<Figure> figures = recorder_->figures(end);
         if (clients_.params.boolean("check"))
-            figures.push_back({"valid", recorder_->check(end).validity == Validity::valid ? 1.0 : 0.0, ""});
+            figures.push_back({"valid", recorder_->check(end).validity == Validity::valid ? 1.0 : 0.0});
         return figures;
     }
 
@@ -133,8 +133,7 @@ Program clientsProgram() {
     Program program =
         jsonProgram({"clients", "Sends the requests of a workload to a program, and checks the history of its replies",
                      "Jepsen's Maelstrom", workloadClientParams()});
-    program.words.figures = {"operations",  "availability",           "median latency", "99 % latency",
-                             "stale reads", "messages per operation", "valid"};
+    program.words.figures = {std::begin(kClientMetrics), std::end(kClientMetrics)};
     program.make = makeWorkloadClient;
     program.ends = program.isFixture = true;
     program.sizes = {"count", "keys"};

@@ -90,7 +90,7 @@ void HistoryRecorder::crash(std::size_t index, const Record& record) {
 std::vector<Figure> HistoryRecorder::figures(Time end) const {
     std::vector<Figure> figures = historyFigures(plan_.workload, history_, end >= plan_.lastOperation ? plan_.operations : 0);
     if (const double operations = figures.front().value; operations > 0)
-        figures.push_back({"messages per operation", static_cast<double>(serverMessages_) / operations, ""});
+        figures.push_back({"messages per operation", static_cast<double>(serverMessages_) / operations});
     return figures;
 }
 

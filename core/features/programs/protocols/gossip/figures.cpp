@@ -45,15 +45,15 @@ public:
             double mean = 0, square = 0;
             for (const double value : values_) mean += value / members;
             for (const double value : values_) square += (value - mean) * (value - mean) / members;
-            return {{"mean", mean, ""},
-                    {"deviation", std::sqrt(square), ""},
-                    {"messages a member", static_cast<double>(messages_) / members, ""}};
+            return {{"mean", mean},
+                    {"deviation", std::sqrt(square)},
+                    {"messages a member", static_cast<double>(messages_) / members}};
         }
-        return {{"rounds", static_cast<double>(lastRound_), ""},
-                {"time to the last", lastTime_.seconds(), "s"},
-                {"never told", 1 - static_cast<double>(informed_) / members, ""},
-                {"news a member", static_cast<double>(news_) / members, ""},
-                {"messages a member", static_cast<double>(messages_) / members, ""}};
+        return {{"rounds", static_cast<double>(lastRound_)},
+                {"time to the last", lastTime_.seconds()},
+                {"never told", 1 - static_cast<double>(informed_) / members},
+                {"news a member", static_cast<double>(news_) / members},
+                {"messages a member", static_cast<double>(messages_) / members}};
     }
 
 private:
@@ -80,17 +80,17 @@ std::vector<ExpectedFigure> laws(const Population&, const ProgramInstance& insta
     const Message fanout =
         instance.params.integer("fanout") == 1 ? Message() : Message("the formula assumes one contact per round");
     if (stop == "coin" && mode == "push")
-        return {{{"never told", laws::rumourResidue(static_cast<double>(instance.params.integer("k"))), ""},
+        return {{{"never told", laws::rumourResidue(static_cast<double>(instance.params.integer("k")))},
                  Message("s = e^-(k+1)(1-s)"),
                  "Demers et al. 1987",
                  fanout}};
     if (stop != "never" || mode == "average" || mode == "pull") return {};
     if (mode == "push")
-        return {{{"rounds", laws::pushGossipRounds(members) + 1.1, ""},
+        return {{{"rounds", laws::pushGossipRounds(members) + 1.1},
                  Message("lg n + ln n + 1.1"),
                  "Pittel 1987; the constant is simulated",
                  fanout}};
-    return {{{"rounds", laws::pushPullGossipRounds(members) + 1, ""},
+    return {{{"rounds", laws::pushPullGossipRounds(members) + 1},
              Message("log3 n + ln ln n + 1"),
              "Karp et al. 2000; the constant is simulated",
              fanout}};

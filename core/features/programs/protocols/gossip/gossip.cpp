@@ -74,8 +74,9 @@ Program gossipProgram() {
     program.defaults.nodes = 100;
     program.words.states = {{"uninformed", Tone::quiet}, {"informed", Tone::strong}, {"silent", Tone::active}};
     program.words.detail = "round";
-    program.words.figures = {"mean",       "deviation",     "rounds",           "time to the last",
-                             "never told", "news a member", "messages a member"};
+    program.words.figures = {
+        {"mean"},       {"deviation"},     {"rounds"},           {"time to the last", Text(), MeasureUnit::seconds},
+        {"never told"}, {"news a member"}, {"messages a member"}};
     program.words.values = {"estimate, millionths"};
     program.words.messages = {{"news", Tone::strong},
                               {"question", Tone::quiet},

@@ -64,7 +64,7 @@ public:
         ++rounds_;
     }
     [[nodiscard]] std::vector<Figure> figures(Time) const override {
-        return {{"rounds", rounds_, ""}, {"meanResponse", rounds_ > 0 ? response_ / rounds_ : 0, "s"}};
+        return {{"rounds", rounds_}, {"meanResponse", rounds_ > 0 ? response_ / rounds_ : 0}};
     }
 
 private:
@@ -91,7 +91,7 @@ Program loadProgram() {
         kWithShapes};
     program.words.states = {{"resting", Tone::quiet}, {"busy", Tone::active}};
     program.words.detail = "round";
-    program.words.figures = {"rounds", "meanResponse"};
+    program.words.figures = {{"rounds"}, {"meanResponse", Text(), MeasureUnit::seconds}};
     program.ends = true;
     program.cores = 1;
     program.background = true;

@@ -17,8 +17,8 @@ struct Mean {
         ++count;
     }
     // Adds no metric if nothing was counted.
-    void tell(const char* name, const char* unit, std::vector<Figure>& figures) const {
-        if (count > 0) figures.push_back({name, sum / static_cast<double>(count), unit});
+    void tell(const char* name, std::vector<Figure>& figures) const {
+        if (count > 0) figures.push_back({name, sum / static_cast<double>(count)});
     }
 };
 
@@ -51,17 +51,16 @@ public:
         double lived = lived_;
         for (const Member& member : members_)
             if (member.crashed.isNever() && !member.up.isNever()) lived += (end - member.up).seconds();
-        std::vector<Figure> figures{{"false suspicions", static_cast<double>(falseSuspicions_), ""}};
+        std::vector<Figure> figures{{"false suspicions", static_cast<double>(falseSuspicions_)}};
         const bool probes = probe_ > Time::zero();
-        if (probes) figures.push_back({"false deaths", static_cast<double>(falseDeaths_), ""});
-        suspicion_.tell("time to first suspicion", "s", figures);
-        death_.tell("time to first declared dead", "s", figures);
-        known_.tell("time until all know", "s", figures);
-        if (lived > 0) figures.push_back({"messages a member a second", static_cast<double>(messages_) / lived, "1/s"});
-        firstProbe_.tell("probe periods to the first ping", "", figures);
-        if (probes) figures.push_back({"probes", static_cast<double>(probes_), ""});
-        if (probes_ > 0)
-            figures.push_back({"failed probes", static_cast<double>(failedProbes_) / static_cast<double>(probes_), ""});
+        if (probes) figures.push_back({"false deaths", static_cast<double>(falseDeaths_)});
+        suspicion_.tell("time to first suspicion", figures);
+        death_.tell("time to first declared dead", figures);
+        known_.tell("time until all know", figures);
+        if (lived > 0) figures.push_back({"messages a member a second", static_cast<double>(messages_) / lived});
+        firstProbe_.tell("probe periods to the first ping", figures);
+        if (probes) figures.push_back({"probes", static_cast<double>(probes_)});
+        if (probes_ > 0) figures.push_back({"failed probes", static_cast<double>(failedProbes_) / static_cast<double>(probes_)});
         return figures;
     }
 
@@ -153,12 +152,12 @@ std::vector<ExpectedFigure> heartbeatLaws(const Population&, const ProgramInstan
     const double messages = one ? (members - 1) / members / interval : (members - 1) / interval;
     const std::string source = "a crash falls anywhere between two heartbeats";
     const bool phi = instance.program->entry.name == "phi";
-    return {{{"time to first suspicion", timeout - interval / 2, "s"},
+    return {{{"time to first suspicion", timeout - interval / 2},
              phi ? Message("interval / 2 + pause + y deviation, phi(y) = threshold") : Message("timeout - interval / 2"),
              source,
              phi ? Message("assumes that messages take no time and that past heartbeats were regular")
                  : Message("messages take no time")},
-            {{"messages a member a second", messages, "1/s"},
+            {{"messages a member a second", messages},
              one ? Message("(n - 1) / (n interval)") : Message("(n - 1) / interval"),
              "counted",
              Message()}};
@@ -166,16 +165,16 @@ std::vector<ExpectedFigure> heartbeatLaws(const Population&, const ProgramInstan
 
 std::vector<ExpectedFigure> swimLaws(const Population& population, const ProgramInstance& instance, const Platform&) {
     const SwimSettings settings(instance.params);
-    std::vector<ExpectedFigure> laws{{{"probe periods to the first ping", laws::swimDetectionPeriods(instance.count), ""},
+    std::vector<ExpectedFigure> laws{{{"probe periods to the first ping", laws::swimDetectionPeriods(instance.count)},
                                       Message("1 / (1 - (1 - 1/(n-1))^(n-1))"),
                                       "Das, Gupta, Motivala 2002, section 3",
                                       Message()},
-                                     {{"messages a member a second", 2 / settings.probe.seconds(), "1/s"},
+                                     {{"messages a member a second", 2 / settings.probe.seconds()},
                                       Message("2 / probe"),
                                       "a ping and its answer",
                                       Message("gossip, indirect pings and table exchanges are not counted")}};
     if (population.messageLoss)
-        laws.push_back({{"failed probes", laws::swimFailedProbes(*population.messageLoss, settings.helpers), ""},
+        laws.push_back({{"failed probes", laws::swimFailedProbes(*population.messageLoss, settings.helpers)},
                         Message("(1 - q^2) (1 - q^4)^k, q = 1 - loss"),
                         "Das, Gupta, Motivala 2002, section 3.1",
                         instance.count < settings.helpers + 2 ? Message("there are fewer helpers than wanted") : Message()});

@@ -21,9 +21,14 @@ ProgramLabels serverLabels() {
                     {"leader", Tone::strong},
                     {"learner", Tone::quiet}};
     words.detail = "term";
-    words.figures = {"elections",          "time without a leader", "split votes",
-                     "election time",      "median commit latency", "99 % commit latency",
-                     "messages a command", "commands committed"};
+    words.figures = {{"elections"},
+                     {"time without a leader", Text(), MeasureUnit::seconds},
+                     {"split votes", Text(), MeasureUnit::share},
+                     {"election time", Text(), MeasureUnit::seconds},
+                     {"median commit latency", Text(), MeasureUnit::seconds},
+                     {"99 % commit latency", Text(), MeasureUnit::seconds},
+                     {"messages a command"},
+                     {"commands committed"}};
     words.values = {"commit", "vote", "first index", "leader", "voters", "outgoing voters", "learners", "last read"};
     words.lists = {"terms", "commands"};
     words.messages = messageWords();
@@ -34,7 +39,10 @@ ProgramLabels clientLabels() {
     ProgramLabels words;
     words.states = {{"busy", Tone::active}, {"done", Tone::quiet}};
     words.detail = "answered";
-    words.figures = {"commands answered", "median latency", "99 % latency", "requests a command"};
+    words.figures = {{"commands answered"},
+                     {"median latency", Text(), MeasureUnit::seconds},
+                     {"99 % latency", Text(), MeasureUnit::seconds},
+                     {"requests a command"}};
     words.values = {"answered after, ns"};
     words.messages = messageWords();
     return words;

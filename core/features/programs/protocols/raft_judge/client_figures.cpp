@@ -22,14 +22,11 @@ public:
     [[nodiscard]] std::vector<Figure> figures(Time) const override {
         const auto answered = static_cast<double>(latencies_.size());
         if (latencies_.empty())
-            return {{"commands answered", 0, ""},
-                    {"median latency", 0, "s"},
-                    {"99 % latency", 0, "s"},
-                    {"requests a command", 0, ""}};
-        return {{"commands answered", answered, ""},
-                {"median latency", latencies_.quantile(0.5), "s"},
-                {"99 % latency", latencies_.quantile(0.99), "s"},
-                {"requests a command", static_cast<double>(requests_) / answered, ""}};
+            return {{"commands answered", 0}, {"median latency", 0}, {"99 % latency", 0}, {"requests a command", 0}};
+        return {{"commands answered", answered},
+                {"median latency", latencies_.quantile(0.5)},
+                {"99 % latency", latencies_.quantile(0.99)},
+                {"requests a command", static_cast<double>(requests_) / answered}};
     }
 
 private:

@@ -56,19 +56,18 @@ public:
 
     [[nodiscard]] std::vector<Figure> figures(Time end) const override {
         const double leaderless = (leaderless_ + (led_ ? Time::zero() : end - since_)).seconds();
-        std::vector<Figure> all{{"elections", static_cast<double>(campaigns_.size()), ""},
-                                {"time without a leader", leaderless, "s"}};
+        std::vector<Figure> all{{"elections", static_cast<double>(campaigns_.size())}, {"time without a leader", leaderless}};
         if (!winnableCampaigns_.empty()) {
             const auto winnable = static_cast<double>(winnableCampaigns_.size());
-            all.push_back({"split votes", (winnable - static_cast<double>(won_)) / winnable, kShareUnit});
+            all.push_back({"split votes", (winnable - static_cast<double>(won_)) / winnable});
         }
-        if (successions_ > 0) all.push_back({"election time", succeeding_.seconds() / static_cast<double>(successions_), "s"});
+        if (successions_ > 0) all.push_back({"election time", succeeding_.seconds() / static_cast<double>(successions_)});
         if (!latencies_.empty()) {
-            all.push_back({"median commit latency", latencies_.quantile(0.5), "s"});
-            all.push_back({"99 % commit latency", latencies_.quantile(0.99), "s"});
-            all.push_back({"messages a command", static_cast<double>(messages_) / static_cast<double>(latencies_.size()), ""});
+            all.push_back({"median commit latency", latencies_.quantile(0.5)});
+            all.push_back({"99 % commit latency", latencies_.quantile(0.99)});
+            all.push_back({"messages a command", static_cast<double>(messages_) / static_cast<double>(latencies_.size())});
         }
-        all.push_back({"commands committed", static_cast<double>(committedCommands_), ""});
+        all.push_back({"commands committed", static_cast<double>(committedCommands_)});
         return all;
     }
 

@@ -55,7 +55,7 @@ std::vector<ExpectedFigure> serverLaws(const Population& population, const Progr
     const double sync = settings.sync.seconds();
     const Means means = meansOver(nodes, sync, platform);
     const bool lossy = population.messageLoss != 0.0;
-    std::vector<ExpectedFigure> all{{{"median commit latency", means.commit, "s"},
+    std::vector<ExpectedFigure> all{{{"median commit latency", means.commit},
                                      Message("the (n/2)-th shortest round trip to a follower + sync"),
                                      "Ongaro 2014, section 10.2",
                                      lossy          ? kNoLoss
@@ -77,11 +77,11 @@ std::vector<ExpectedFigure> serverLaws(const Population& population, const Progr
         note = Message("the formula is for timeouts from T to 2T");
     if (settings.periodicTimer)
         note = Message("the formula is for timers that every heartbeat restarts; those of hashicorp/raft take longer");
-    all.push_back({{"election time", range * (laws::raftElectionTime(heard, live, members, more) + 0.25 - heartbeat / 2), "s"},
+    all.push_back({{"election time", range * (laws::raftElectionTime(heard, live, members, more) + 0.25 - heartbeat / 2)},
                    Message("T ((1 + 1/(s+1) + l) / (1 - P) + l + W) - heartbeat / 2"),
                    "Ongaro 2014, chapter 9",
                    note});
-    all.push_back({{"split votes", laws::raftSplitVote(heard, live, members), kShareUnit},
+    all.push_back({{"split votes", laws::raftSplitVote(heard, live, members)},
                    Message("sum C(s,k) l^k (1-l)^(s-k)"),
                    "Ongaro 2014, chapter 9",
                    settings.preVote ? Message("the formula is for elections without a pre-vote, which prevents most") : note});

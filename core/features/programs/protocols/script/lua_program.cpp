@@ -162,7 +162,7 @@ Result<std::vector<ExpectedFigure>> luaPredictions(const Population& population,
     if (const Status ran = (*sandbox)->run(evaluate, kHandlerInstructions); !ran) return ran.error();
     for (std::size_t i = 0; i < metrics.size(); ++i)
         if (const ScriptMetric& metric = metrics[i]; std::isfinite(values[i]))
-            laws.push_back({{metric.title(), values[i], metric.unit}, Message::ofRegistry(metric.formula), metric.source, {}});
+            laws.push_back({{metric.title, values[i]}, Message::ofRegistry(metric.formula), metric.source, {}});
     return laws;
 }
 

@@ -119,7 +119,12 @@ Status readScriptDeclaration(std::string_view json, Program& program, ProgramScr
         script.metrics.emplace_back().name = "messages";
         script.metrics.back().of = ScriptMetric::Of::messages;
     }
-    for (const ScriptMetric& metric : script.metrics) program.words.figures.push_back(metric.title());
+    for (ScriptMetric& metric : script.metrics) {  // the program keeps the script, and so these texts
+        for (const char c : metric.name) metric.title += c == '_' ? ' ' : c;
+        program.words.figures.push_back({.name = metric.title.c_str(), .ownUnit = metric.unit});
+        for (const MeasureUnit unit : {MeasureUnit::seconds, MeasureUnit::bytes, MeasureUnit::perSecond, MeasureUnit::share})
+            if (metric.unit == MeasureDef{.unit = unit}.symbol()) program.words.figures.back().unit = unit;
+    }
     for (const ParamDef& param : program.entry.params)
         if (param.name == "count" && param.type == ParamType::integer && param.low >= 0) program.sizes = {param.name};
     return checkScriptNames(program, script);

@@ -38,8 +38,7 @@ public:
             const auto per = ranges::find(metrics_, metric.per, &ScriptMetric::name);
             const double divisor = per == metrics_.end() ? 1 : total(*per);
             if (divisor == 0) continue;
-            if (const double value = total(metric) / divisor; std::isfinite(value))
-                all.push_back({metric.title(), value, metric.unit});
+            if (const double value = total(metric) / divisor; std::isfinite(value)) all.push_back({metric.title, value});
         }
         return all;
     }
