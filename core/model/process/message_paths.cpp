@@ -1,6 +1,7 @@
 #include "core/model/process/message_paths.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/ranges.h"
 #include "core/model/process/json_body.h"
@@ -17,7 +18,8 @@ const ProgramLabel* messageWord(const Population& population, ProcessId from, Pr
     return kind < labels.size() ? &labels[kind] : nullptr;
 }
 
-MessagePaths::MessagePaths(const Population& population, const Trace& trace) : population_(&population), trace_(&trace) {
+MessagePaths::MessagePaths(const Population& population, const Trace& trace, Function<bool(const Record& sent)> hides)
+    : population_(&population), trace_(&trace), hides_(std::move(hides)) {
     for (Half& half : halves_) {
         half.sent.resize(population.processes.size());
         half.lost.resize(population.processes.size());
@@ -27,7 +29,7 @@ MessagePaths::MessagePaths(const Population& population, const Trace& trace) : p
 MessagePaths::Half& MessagePaths::halfOf(const Record& sent) {
     const ProgramLabel* word = messageWord(*population_, ProcessId(sent.a), ProcessId(sent.b), sent.extra);
     const bool hidden = word != nullptr && (word->tone == Tone::quiet || word->tone == Tone::answer);
-    return halves_[static_cast<std::size_t>(hidden ? Group::hidden : Group::shown)];
+    return halves_[static_cast<std::size_t>(hidden || (hides_ && hides_(sent)) ? Group::hidden : Group::shown)];
 }
 
 bool MessagePaths::update(std::size_t records) {

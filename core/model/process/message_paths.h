@@ -7,6 +7,7 @@
 #include <span>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/model/process/program.h"
 #include "core/model/record/trace.h"
 
@@ -32,8 +33,8 @@ public:
     // Heartbeats and acknowledgements, whose tone is `quiet` or `answer`, are hidden by default.
     enum class Group : std::uint8_t { shown, hidden };
 
-    // Both arguments must outlive this object.
-    MessagePaths(const Population& population, const Trace& trace);
+    // Population and trace must outlive this object. `hides` may hide more messages, and must not change its answer for one.
+    MessagePaths(const Population& population, const Trace& trace, Function<bool(const Record& sent)> hides = {});
 
     // Reads at most `records` more; true while some are left.
     bool update(std::size_t records = std::numeric_limits<std::size_t>::max());
@@ -53,6 +54,8 @@ public:
     [[nodiscard]] std::size_t numberCount() const { return fates_.size(); }
     // Finds the first outcome of a message. Returns false if no message has this number.
     [[nodiscard]] bool pathOf(std::uint32_t number, MessagePath& path) const;
+    // For one of the records of lostBy().
+    [[nodiscard]] MessagePath pathEndedBy(std::uint32_t record) const { return path(sentOf(record), record); }
     // The index of the record that sent a message for which pathOf() succeeds.
     [[nodiscard]] std::size_t sendRecord(std::uint32_t number) const { return fates_[number].sent; }
 
@@ -81,6 +84,7 @@ private:
 
     const Population* population_;
     const Trace* trace_;
+    Function<bool(const Record&)> hides_;
     std::size_t read_ = 0;
     std::array<Half, 2> halves_;
     std::vector<Fate> fates_;  // by message number

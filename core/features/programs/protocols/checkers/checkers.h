@@ -21,12 +21,19 @@ std::size_t staleSetReads(const ClientHistory& history);
 std::size_t staleCounterReads(const ClientHistory& history);
 std::size_t staleRegisterReads(const ClientHistory& history);
 
+struct StaleRead {
+    const ClientOperation* read;
+    std::size_t missed;  // the call of the update
+};
+std::vector<StaleRead> findStaleRegisterReads(const ClientHistory& history);
+
 // The `ok` operations in the order of their completions; all of them if `function` is empty.
 std::vector<const ClientOperation*> completedOperations(const ClientHistory& history, std::string_view function = {});
 // A value cut short for a sentence.
 std::string abridgedValue(std::string_view json);
 // The rule broke when the operation completed. `why` continues "'read' returned 7, but".
-HistoryCheck wrongResult(const char* rule, const ClientOperation& operation, const Message& why);
+HistoryCheck wrongResult(const char* rule, const ClientOperation& operation, const Message& why,
+                         const ClientOperation* rival = nullptr);
 // The same for a final read, which proves nothing unless the faults have healed.
 HistoryCheck wrongFinalRead(const char* rule, const ClientHistory& history, const ClientOperation& read, const Message& why);
 

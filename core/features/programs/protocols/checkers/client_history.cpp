@@ -29,12 +29,12 @@ std::string abridgedValue(std::string_view json) {
     return validUtf8(json.substr(0, kLongest)) + (json.size() > kLongest ? "..." : "");
 }
 
-HistoryCheck wrongResult(const char* rule, const ClientOperation& operation, const Message& why) {
+HistoryCheck wrongResult(const char* rule, const ClientOperation& operation, const Message& why, const ClientOperation* rival) {
     const std::string result = operation.failed() ? "error " + std::to_string(operation.error)
                                : operation.result == "null" && operation.function != "read" ? operation.function + "_ok"
                                                                                             : abridgedValue(operation.result);
     return {Validity::invalid, rule, Message("'%1' returned %2, but %3", {abridgedValue(operation.text()), result, why}),
-            operation.end};
+            operation.end, rival != nullptr ? std::optional(rival->call) : std::nullopt};
 }
 
 HistoryCheck wrongFinalRead(const char* rule, const ClientHistory& history, const ClientOperation& read, const Message& why) {

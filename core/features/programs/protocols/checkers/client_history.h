@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -56,6 +57,7 @@ struct HistoryCheck {
     const char* rule = "";
     Message text = {};
     std::size_t position = 0;  // as ClientOperation::call
+    std::optional<std::size_t> rival = {};  // the call of an earlier operation that a wrong result contradicts
 };
 
 }  // namespace loom

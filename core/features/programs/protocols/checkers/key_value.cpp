@@ -34,8 +34,8 @@ public:
     }
 
     // A read is stale if an update lies wholly between it and every update that can have written its value.
-    [[nodiscard]] std::size_t staleReads() const {
-        if (hasAppends_) return 0;
+    void addStaleReads(std::vector<StaleRead>& stale) const {
+        if (hasAppends_) return;
         std::map<std::uint64_t, std::uint64_t> lastEnd{{initial_, 0}};  // by value
         std::map<std::uint64_t, std::uint64_t> lastCall{{0, 0}};        // of the updates that had ended, by position
         for (const Operation& each : operations_) {
@@ -45,9 +45,11 @@ public:
         }
         std::uint64_t latest = 0;
         for (auto& [end, call] : lastCall) call = latest = std::max(latest, call);
-        return static_cast<std::size_t>(ranges::count_if(operations_, [&](const Operation& each) {
-            return each.kind == Kind::read && lastEnd[each.value] < std::prev(lastCall.upper_bound(each.call))->second;
-        }));
+        for (std::size_t i = 0; i < operations_.size(); ++i) {
+            const Operation& each = operations_[i];
+            const std::uint64_t update = std::prev(lastCall.upper_bound(each.call))->second;
+            if (each.kind == Kind::read && lastEnd[each.value] < update) stale.push_back({sources_[i], update - 1});
+        }
     }
 
 private:
@@ -93,7 +95,17 @@ private:
         if (verdict == linearizability::Verdict::undecided)
             return {Validity::undecided, "linearizability", Text("too many operations overlap or have no known outcome"),
                     sources[index]->call};
-        return wrongResult("linearizability", *sources[index], Text("no order of the operations on this key explains that"));
+        return wrongResult("linearizability", *sources[index], Text("no order of the operations on this key explains that"),
+                           rivalOf(chosen[index]));
+    }
+
+    // The last operation that had ended before a read or a swap began, if it left another value than the one that was found.
+    [[nodiscard]] const ClientOperation* rivalOf(const Operation& wrong) const {
+        if (hasAppends_ || (wrong.kind != Kind::read && wrong.kind != Kind::swap)) return nullptr;
+        for (std::size_t i = operations_.size(); i-- > 0;)
+            if (operations_[i].end < wrong.call && operations_[i].kind != Kind::noSwap)
+                return operations_[i].value != (wrong.kind == Kind::read ? wrong.value : wrong.expected) ? sources_[i] : nullptr;
+        return nullptr;
     }
 
     const std::vector<const ClientOperation*>& sources_;
@@ -124,11 +136,13 @@ HistoryCheck checkRegisters(const ClientHistory& history) {
     return worst;
 }
 
-std::size_t staleRegisterReads(const ClientHistory& history) {
-    std::size_t stale = 0;
+std::vector<StaleRead> findStaleRegisterReads(const ClientHistory& history) {
+    std::vector<StaleRead> stale;
     for (const auto& [key, operations] : operationsByKey(history))
-        stale += RegisterHistory(operations, history.initial).staleReads();
+        RegisterHistory(operations, history.initial).addStaleReads(stale);
     return stale;
 }
+
+std::size_t staleRegisterReads(const ClientHistory& history) { return findStaleRegisterReads(history).size(); }
 
 }  // namespace loom

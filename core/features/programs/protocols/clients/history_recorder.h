@@ -14,6 +14,8 @@ public:
     void read(std::size_t index, const Record& record) override;
 
     [[nodiscard]] const ClientHistory& history() const { return history_; }
+    [[nodiscard]] const ClientPlan& plan() const { return plan_; }
+    [[nodiscard]] Time patience() const { return patience_; }
     // Both are for a run that ended at `end`.
     [[nodiscard]] std::vector<Figure> figures(Time end) const;
     [[nodiscard]] HistoryCheck check(Time end) const;
