@@ -28,9 +28,6 @@ public:
     [[nodiscard]] std::optional<TimeBar> barAt(TimeLane lane, Time time) const override;
     [[nodiscard]] std::vector<TimeBar> barsOf(const Selection& thing) const override;
     [[nodiscard]] bool isDown(std::uint32_t row, Time time) const override;
-    bool arrows(const TimeScale&, std::span<const std::uint32_t>, std::size_t, std::vector<TimeArrow>&) const override {
-        return true;
-    }
     [[nodiscard]] std::vector<TimeMark> marks(const TimeScale& range) const override;
     [[nodiscard]] Selection thingOf(const TimeBar& bar) const override;
     [[nodiscard]] QStringList namesOf(const TimeBar& bar) const override;

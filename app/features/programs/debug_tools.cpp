@@ -71,10 +71,10 @@ void DebugTools::showActions() {
     back_->setVisible(isShown && showsVariant(studio_));
     code_->setVisible(isShown && hasCode);
     editor_->setVisible(hasCode && code_->isChecked());
-    // The cluster has the editor's place while that is closed. Only a large window has room for both.
+    // The cluster has the editor's place while that is closed. In a small window it otherwise joins the pictures.
     using enum ProgramsView::ClusterPlace;
     const SideColumn& column = page_.sideColumn();
-    view_.showSide(column.showsInspector, editor_->isHidden() ? first : column.hasInspectorButton ? none : side);
+    view_.showSide(column.showsInspector, editor_->isHidden() ? first : column.hasInspectorButton ? below : side);
 }
 
 Headline DebugTools::headline() const {

@@ -247,7 +247,7 @@ void FatePanel::showProcess() {
     for (std::size_t value = 0; program != nullptr && value < records_->labels(*program).values.size(); ++value)
         if (const QString now = records_->valueOf(process_, static_cast<std::uint16_t>(value), ProgramRecords::kFullLength);
             !now.isEmpty())
-            lines << labelled(ProgramRecords::labelText(*program, records_->labels(*program).values[value]), now);
+            lines << labelled(records_->labelText(*program, records_->labels(*program).values[value]), now);
     text_->setText(lines.join(QLatin1Char('\n')));
     if (records_->run().world == WorldKind::simulated && state.up) offerCrash(process_);
 }

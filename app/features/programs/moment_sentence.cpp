@@ -75,21 +75,28 @@ private:
         return all;
     }
 
-    // Counts the processes in each state that is not quiet.
+    [[nodiscard]] QString headingOf(const std::string& state) const {
+        if (state == "suspects some") return MomentPhrases::tr("Suspecting another node");
+        if (state == "misses some") return MomentPhrases::tr("Taking another node for dead");
+        const QString word = records_.labelText(*program_.program, state);
+        return word.left(1).toUpper() + word.mid(1);
+    }
+
+    // Names or counts the processes in each state that is not quiet.
     [[nodiscard]] QStringList counts() const {
-        QStringList parts, none;  // "0 of 8 informed" is said only if there is nothing else to say
+        constexpr qsizetype kNamed = 3;
+        QStringList parts, none;  // "Informed: 0 of 8." is said only if there is nothing else to say
         const std::vector<ProgramLabel>& states = records_.labels(*program_.program).states;
         for (std::uint32_t state = 0; state < states.size(); ++state) {
-            const auto count =
-                ranges::count_if(members_, [&](const Member& member) { return member.state.up && member.state.state == state; });
+            const auto isInState = [&](const Member& member) { return member.state.up && member.state.state == state; };
+            const auto count = static_cast<qsizetype>(ranges::count_if(members_, isInState));
             if (states[state].tone == Tone::quiet || (count == 0 && states[state].tone != Tone::strong)) continue;
-            (count > 0 ? parts : none) << MomentPhrases::tr("%1 of %2 %3")
-                                              .arg(countText(static_cast<qulonglong>(count)), countText(members_.size()),
-                                                   ProgramRecords::labelText(*program_.program, states[state].name));
+            const QString who = count > 0 && count <= kNamed
+                                    ? listed(namesOf(isInState))
+                                    : MomentPhrases::tr("%1 of %2").arg(countText(static_cast<qulonglong>(count)), countText(members_.size()));
+            (count > 0 ? parts : none) << MomentPhrases::tr("%1.").arg(labelled(headingOf(states[state].name), who));
         }
-        if (parts.isEmpty()) parts = none;
-        return parts.isEmpty() ? QStringList()
-                               : QStringList{MomentPhrases::tr("%1.").arg(labelled(toQString(program_.name), listed(parts)))};
+        return parts.isEmpty() ? none : parts;
     }
 
     const ProgramRecords& records_;

@@ -173,7 +173,7 @@ bool fillPaneWithProcesses(RunPane& pane, LessonPlayer& player) {
     auto* row = new QHBoxLayout(picture);
     row->setContentsMargins(0, 0, 0, 0);
     TimeCanvas* canvas = nullptr;
-    if (stage.runs().size() == 1) {
+    if (pane.hasRoomForDetails()) {
         auto* view = new ProgramsView(&stage.studio());
         view->showSide(false, ProgramsView::ClusterPlace::none);
         canvas = view->canvas();
@@ -183,22 +183,20 @@ bool fillPaneWithProcesses(RunPane& pane, LessonPlayer& player) {
         picture->feed(canvas);
         row->addWidget(canvas, 1);
     }
-    auto* ring = new ProcessCluster(records);
-    ring->setFixedWidth(13 * pane.fontMetrics().height());
-    QSizePolicy policy = ring->sizePolicy();
-    policy.setRetainSizeWhenHidden(true);  // the axes of all panes have one length
-    ring->setSizePolicy(policy);
-    row->addWidget(ring);
-    if (run->trace->empty()) ring->hide();
-    QObject::connect(ring, &ProcessCluster::cutRequested, &pane, [&stage, index](const ProcessCluster::Cut& cut) {
-        if (index == stage.focus()) cutNetwork(stage.studio(), cut.one, cut.other);
-    });
+    const auto makeCluster = [records, &stage, index]() -> ClusterView* {
+        auto* ring = new ProcessCluster(records);
+        QObject::connect(ring, &ProcessCluster::cutRequested, ring, [&stage, index](const ProcessCluster::Cut& cut) {
+            stage.change(index, [cut](Studio& studio) { cutNetwork(studio, cut.one, cut.other); });
+        });
+        return ring;
+    };
     QObject::connect(records, &ProgramRecords::grew, &pane, &RunPane::refresh);
     pane.setPicture({.widget = picture,
                      .canvas = canvas,
                      .marksEnd = false,
                      .remark = [records] { return momentSentence(*records); },
-                     .addControls = addCutControls});
+                     .addControls = addCutControls,
+                     .makeCluster = makeCluster});
     return true;
 }
 

@@ -2,16 +2,18 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <QCoreApplication>
+#include <QFontMetricsF>
 
 #include "app/models/record_text.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "app/views/canvas/task_groups.h"
 #include "app/views/canvas/time_axis.h"
+#include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/fault_marks.h"
 #include "core/base/ranges.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -26,9 +28,9 @@ struct ProcessPhrases {
     Q_DECLARE_TR_FUNCTIONS(ProcessRows)
 };
 
-// The author of a JSON program chooses no tones, so each type of message gets a colour.
-std::uint8_t messageLook(const Program& program, const ProgramLabel& label, std::size_t kind) {
-    return program.json ? static_cast<std::uint8_t>(kTones + kind % kGroupColors) : static_cast<std::uint8_t>(label.tone);
+// Each ink has two looks: a bold one, and one for minor messages.
+std::uint8_t messageLook(const picture::MessageIndex& index, const MessagePath& message) {
+    return static_cast<std::uint8_t>(2 * static_cast<int>(index.inkOf(message)) + (index.isMinor(message) ? 1 : 0));
 }
 
 }  // namespace
@@ -66,11 +68,9 @@ std::vector<BarLook> ProcessRows::barLooks() const {
 std::vector<ArrowLook> ProcessRows::arrowLooks() const {
     if (causality_) return CausalArrows::looks();
     std::vector<ArrowLook> looks;
-    for (std::uint8_t tone = 0; tone < kTones; ++tone) {
-        const bool aside = static_cast<Tone>(tone) == Tone::quiet || static_cast<Tone>(tone) == Tone::answer;
-        looks.push_back({toneColor(static_cast<Tone>(tone), true), aside ? 0.8 : 1.6});
-    }
-    for (std::uint8_t group = 0; group < kGroupColors; ++group) looks.push_back({groupColor(group), 1.6});
+    for (int ink = 0; ink <= static_cast<int>(picture::seriesInk(picture::kSeriesInks - 1)); ++ink)
+        for (const double width : {picture::kMessageWidth, picture::kMinorMessageWidth})
+            looks.push_back({colorOfInk(static_cast<picture::Ink>(ink), false), width});
     return looks;
 }
 
@@ -86,47 +86,49 @@ std::vector<TimeLegendEntry> ProcessRows::legend(LegendScope) const {
         };
         if (ranges::none_of(entries, same)) entries.push_back(entry);
     };
+    const picture::MessageIndex& index = records_->index();
+    if (const Message stamps = stampLegend(index, records_->state().aliases()); !stamps.empty()) add({messageText(stamps)});
     for (const ProgramInstance& program : records_->population()->programs) {
         if (program.program == nullptr) continue;
         for (const ProgramLabel& word : records_->labels(*program.program).states)
             if (records_->occurs(word))
-                add({ProgramRecords::labelText(*program.program, word.name), looks[static_cast<std::size_t>(word.tone)],
+                add({records_->labelText(*program.program, word.name), looks[static_cast<std::size_t>(word.tone)],
                      word.tone == Tone::quiet ? 6.0 : 12.0});
-        for (std::size_t kind = 0; const ProgramLabel& word : records_->labels(*program.program).messages) {
-            const std::uint8_t look = messageLook(*program.program, word, kind++);
-            const bool aside = word.tone == Tone::quiet || word.tone == Tone::answer;
-            if (records_->occurs(word) && (all_ || !aside) && !causality_)
-                add({ProgramRecords::labelText(*program.program, word.name),
-                     {arrowLooks()[look].color, {}, BarShape::slim},
-                     aside ? 1.0 : 2.0});
-        }
     }
-    if (hasLost_ || (all_ && hasLostRoutine_)) add({ProcessPhrases::tr("lost"), {looks[kDownLook].fill, {}, BarShape::cross}});
+    for (const auto& [key, first] : index.types()) {
+        // The reply to a JSON request shares its colour.
+        const bool isMinor = index.isMinor(first), isJson = records_->population()->programs[key.first].program->json;
+        if (!causality_ && (!isMinor || (all_ && !isJson)))
+            add({records_->kindOf(first), {colorOfInk(index.inkOf(first), false), {}, BarShape::slim}, isMinor ? 1.0 : 2.0});
+    }
+    if (!allMessages()) add({messageText(Text("ticks: folded messages"))});
+    if (hasLost_) add({ProcessPhrases::tr("lost"), {looks[kDownLook].fill, {}, BarShape::cross}});
     return entries;
 }
 
 void ProcessRows::refresh() {
-    outline_ = {.isSequence = true};
+    outline_ = {.needsLegend = true, .isSequence = true};
     firstItems_ = {0};
-    hasRoutine_ = hasLost_ = hasLostRoutine_ = false;
+    hasRoutine_ = hasLost_ = false;
     if (records_->population() == nullptr) return;
+    if (const bool folds = picture::foldsAtFirst(*records_->population()); std::exchange(foldsAtFirst_, folds) != folds) all_ = !folds;
     const std::vector<ProcessPlace>& places = records_->population()->processes;
     for (std::size_t i = 0; i < places.size(); ++i) {
         outline_.rows.push_back({records_->shortNameOf(ProcessId(i)), ProcessId(i), places[i].program});
         firstItems_.push_back(firstItems_.back() + records_->history().turns(ProcessId(i)).size());
         hasRoutine_ |= !records_->paths().sentBy(ProcessId(i), MessagePaths::Group::hidden).empty();
         hasLost_ |= !records_->paths().lostBy(ProcessId(i), MessagePaths::Group::shown).empty();
-        hasLostRoutine_ |= !records_->paths().lostBy(ProcessId(i), MessagePaths::Group::hidden).empty();
+        hasLost_ |= !records_->paths().lostBy(ProcessId(i), MessagePaths::Group::hidden).empty();
     }
     spread_ = gossip::spreadOf(*records_->population(), records_->history());
     if (spread_.members > 0)
         outline_.rows.push_back({.name = ProcessPhrases::tr("Informed nodes"), .isNote = true, .isHead = true, .isChart = true});
-    for (const ProgramRecords::Cut& cut : records_->cuts()) outline_.regions.push_back(regionOf(cut));
+    for (const picture::MessageIndex::Cut& cut : records_->index().cuts()) outline_.regions.push_back(regionOf(cut));
     outline_.hasMarks = violation_ || plansFaults(records_->run());
 }
 
 std::vector<TimeMark> ProcessRows::marks(const TimeScale& range) const {
-    std::vector<TimeMark> all = faultMarks(records_->run(), range, {});
+    std::vector<TimeMark> all = faultMarks(records_->run(), range, {}, records_->state().aliases());
     if (violation_ && violation_->at >= range.begin && violation_->at <= range.end) all.insert(all.begin(), *violation_);
     return all;
 }
@@ -150,11 +152,10 @@ QString ProcessRows::describeCurve(std::uint32_t /*row*/, Time time) const {
         .arg(countText(spread_.informedAt(time)), countText(spread_.members), momentText(time));
 }
 
-TimeRegion ProcessRows::regionOf(const ProgramRecords::Cut& cut) const {
-    TimeRegion region;
-    region.begin = cut.begin;
-    region.end = cut.end;
-    region.sides.assign(outline_.rows.size(), TimeRegion::kApart);
+TimeRegion ProcessRows::regionOf(const picture::MessageIndex::Cut& cut) const {
+    static_assert(TimeRegion::kApart == picture::MessageIndex::Cut::kApart);
+    TimeRegion region{cut.sides, cut.begin, cut.end};
+    region.sides.resize(outline_.rows.size(), TimeRegion::kApart);
     const std::vector<Partition>& plan = records_->run().scenario->file.failures.partitions;
     if (cut.partition >= plan.size()) return region;
     const Partition& partition = plan[cut.partition];
@@ -164,15 +165,10 @@ TimeRegion ProcessRows::regionOf(const ProgramRecords::Cut& cut) const {
     for (std::size_t side = 0; side < partition.groups.size(); ++side) {
         constexpr qsizetype kNamed = 8;
         QStringList names;
-        for (const NodeId node : groups[side]) names << toQString(platform.node(node).name);
+        for (const NodeId node : groups[side]) names << records_->state().nameOf(platform.node(node).name);
         const qsizetype more = names.size() - kNamed;
         if (more > 1) names = names.first(kNamed) << ProcessPhrases::tr("%n more", nullptr, static_cast<int>(more));
         sides << listed(names);
-        for (std::size_t row = 0; row < processCount(); ++row) {
-            const NodeId node = records_->population()->processes[row].node;
-            if (ranges::find(groups[side], node) != groups[side].end())
-                region.sides[row] = static_cast<std::uint8_t>(std::min<std::size_t>(side, TimeRegion::kApart - 1));
-        }
     }
     region.text = Theme::instance().colors().down.glyph + QLatin1Char(' ') +
                   labelled(ProcessPhrases::tr("network partition"), sides.join(QStringLiteral(" | ")));
@@ -231,26 +227,47 @@ bool ProcessRows::isDown(std::uint32_t row, Time time) const {
     return turns > 0 && barOf(row, turns - 1).look == kDownLook;
 }
 
-bool ProcessRows::arrows(const TimeScale& range, std::span<const std::uint32_t> /*rows*/, std::size_t most,
-                         std::vector<TimeArrow>& out) const {
-    const std::size_t first = records_->momentBefore(range.begin),
-                      last = records_->momentBefore(range.end + Time::fromNanoseconds(1));
-    std::vector<MessagePath> found;
-    // Routine messages come first, so that the others are drawn over them.
-    if (all_) records_->paths().find(MessagePaths::Group::hidden, first, last, most, found);
-    records_->paths().find(MessagePaths::Group::shown, first, last, most, found);
+picture::MessageDiagram ProcessRows::diagramIn(const TimeLayout& layout) const {
+    return {.index = records_->index(),
+            .plot = fromQt(layout.plot),
+            .begin = layout.scale.begin,
+            .end = layout.scale.end,
+            .until = records_->run().trace->end(),
+            .top = layout.bandOf(0).top,
+            .pitch = layout.pitch,
+            .barHeight = layout.laneBox({0}).height(),
+            .lineHeight = QFontMetricsF(layout.smallFont).height(),
+            .folds = !all_};
+}
+
+bool ProcessRows::placeArrows(const TimeLayout& layout, std::size_t most, std::vector<PlacedTimeArrow>& out) const {
+    const picture::MessageDiagram diagram = diagramIn(layout);
+    const std::vector<MessagePath> found = diagram.index.messages(diagram.begin, diagram.end, diagram.folds, most);
     if (found.size() > most) return false;
     for (const MessagePath& path : found) {
-        const ProgramLabel* word = records_->labelOf(path);
-        auto look = static_cast<std::uint8_t>(Tone::active);
-        if (causality_)
-            look = static_cast<std::uint8_t>(causality_->of(path.number));
-        else if (word != nullptr && path.from.valid())
-            look = messageLook(*records_->population()->programOf(path.from).program, *word, path.kind);
-        out.push_back({path.from.valid() ? path.from.value : TimeArrow::kOutside, path.to.value, path.sent,
-                       std::min(path.ended, records_->run().trace->end()), look, path.lost, MessageKey(path.number)});
+        if (path.from == path.to) continue;
+        const picture::MessageArrow placed = diagram.arrowOf(path);
+        const std::uint8_t look = causality_ ? static_cast<std::uint8_t>(causality_->of(path.number)) : messageLook(diagram.index, path);
+        out.push_back({{(path.from.valid() ? path.from : path.to).value, path.to.value, path.sent, std::min(path.ended, diagram.until), look,
+                        path.lost, MessageKey(path.number)},
+                       {toQt(placed.tail), toQt(placed.tip)}});
     }
     return true;
+}
+
+void ProcessRows::annotate(TimeScene& scene) const {
+    const TimeLayout& layout = scene.layout;
+    // The label of an input to the first row may stand above the plot.
+    scene.notes = {fromQt(layout.plot.adjusted(-8, -layout.plot.top(), 2, 0)),
+                   scene.notePainter.useFont(layout.smallFont, records_->state().aliases())};
+    for (const TimeScene::PlacedName& name : scene.names) scene.notes.occupy(fromQt(name.box));
+    for (const TimeScene::PlacedMark& mark : scene.marks) scene.notes.occupy(fromQt(mark.flag));
+    for (const QRectF& label : scene.regionLabels) scene.notes.occupy(fromQt(label));
+    std::vector<picture::MessageArrow> arrows;
+    for (const auto& [arrow, line] : scene.arrows)
+        if (MessagePath path; records_->paths().pathOf(arrow.thing.message().value, path))
+            arrows.push_back({path, fromQt(line.p1()), fromQt(line.p2())});
+    diagramIn(layout).annotate(scene.notes, arrows);
 }
 
 std::vector<TimeTraffic> ProcessRows::traffic(std::uint32_t first, std::uint32_t rows, const std::vector<Time>& edges) const {
@@ -269,8 +286,7 @@ std::vector<TimeTraffic> ProcessRows::traffic(std::uint32_t first, std::uint32_t
     const MessagePaths& paths = records_->paths();
     for (std::uint32_t row = 0; row < rows; ++row) {
         for (const MessagePaths::Group group : {MessagePaths::Group::shown, MessagePaths::Group::hidden}) {
-            if (group == MessagePaths::Group::hidden && !all_) continue;
-            count(paths.sentBy(ProcessId(first + row), group), row, &TimeTraffic::sent);
+            if (group == MessagePaths::Group::shown || all_) count(paths.sentBy(ProcessId(first + row), group), row, &TimeTraffic::sent);
             count(paths.lostBy(ProcessId(first + row), group), row, &TimeTraffic::lost);
         }
     }
@@ -296,20 +312,11 @@ QString ProcessRows::describe(const TimeBar& bar) const {
     return lines.join(QLatin1Char('\n'));
 }
 
-QString ProcessRows::nameOf(const TimeArrow& arrow) const {
-    MessagePath path;
-    if (!records_->paths().pathOf(arrow.thing.message().value, path)) return {};
-    const QString said = records_->tell(path);
-    return said.isEmpty() ? records_->kindOf(path) : said;
-}
-
 QString ProcessRows::describe(const TimeArrow& arrow) const {
     MessagePath path;
     if (!records_->paths().pathOf(arrow.thing.message().value, path)) return {};
-    QStringList lines;
-    const QString kind = records_->kindOf(path);
-    lines << endsOf(path);
-    lines << (path.from.valid() && !records_->tell(path).isEmpty() ? labelled(kind, records_->tell(path)) : nameOf(arrow));
+    const QString kind = records_->kindOf(path), said = records_->tell(path);
+    QStringList lines{endsOf(path), said.isEmpty() ? kind : path.from.valid() ? labelled(kind, said) : said};
     if (arrow.lost)
         lines << ProcessPhrases::tr("sent at %1, lost at %2: %3")
                      .arg(briefSeconds(path.sent.seconds(), path.ended.seconds()),

@@ -1,6 +1,7 @@
 // A run's processes as rows of a time canvas: their states are bars, their messages arrows, cuts of the network regions.
 #pragma once
 
+#include "app/features/programs/course/message_shapes.h"
 #include "app/features/programs/program_records.h"
 #include "app/views/timecanvas/causal_arrows.h"
 #include "core/features/programs/protocols/gossip/spread.h"
@@ -15,8 +16,10 @@ public:
 
     // To be called when the records are replaced or have grown.
     void refresh();
-    // Also shows heartbeats and replies.
+    // Unfolds or folds heartbeats, replies and repeats. Until then, and again for another kind of program, foldsAtFirst() decides.
     void setAllMessages(bool all) { all_ = all; }
+    [[nodiscard]] bool folds() const { return !all_; }
+    [[nodiscard]] bool foldsAtFirst() const { return foldsAtFirst_; }
     [[nodiscard]] bool allMessages() const { return all_ || !hasRoutine_; }
     [[nodiscard]] bool hasRoutine() const { return hasRoutine_; }
     // Draws the messages by their relation to one event, or by their kind if it is null.
@@ -35,15 +38,14 @@ public:
     [[nodiscard]] bool isDown(std::uint32_t row, Time time) const override;
     [[nodiscard]] TimeChart chart(std::uint32_t /*row*/, const TimeScale& range, std::size_t columns) const override;
     [[nodiscard]] QString describeCurve(std::uint32_t /*row*/, Time time) const override;
-    bool arrows(const TimeScale& range, std::span<const std::uint32_t> /*rows*/, std::size_t most,
-                std::vector<TimeArrow>& out) const override;
+    bool placeArrows(const TimeLayout& layout, std::size_t most, std::vector<PlacedTimeArrow>& out) const override;
+    void annotate(TimeScene& scene) const override;
     [[nodiscard]] std::vector<TimeTraffic> traffic(std::uint32_t first, std::uint32_t rows,
                                                    const std::vector<Time>& edges) const override;
     [[nodiscard]] std::vector<TimeMark> marks(const TimeScale& range) const override;
     [[nodiscard]] Selection thingOf(const TimeBar& bar) const override { return ProcessId(bar.place.row); }
     [[nodiscard]] QStringList namesOf(const TimeBar& bar) const override;
     [[nodiscard]] std::optional<BarRemark> remarkOn(const TimeBar& bar) const override;
-    [[nodiscard]] QString nameOf(const TimeArrow& arrow) const override;
     [[nodiscard]] QString describe(const TimeBar& bar) const override;
     [[nodiscard]] QString describe(const TimeArrow& arrow) const override;
     [[nodiscard]] QStringList totals(TimeInterval interval) const override;
@@ -58,12 +60,13 @@ private:
     [[nodiscard]] std::size_t turnsUntil(std::uint32_t row, Time time) const;
     [[nodiscard]] TimeBar barOf(std::uint32_t row, std::size_t turn) const;
     [[nodiscard]] QString endsOf(const MessagePath& path) const;
-    [[nodiscard]] TimeRegion regionOf(const ProgramRecords::Cut& cut) const;
+    [[nodiscard]] TimeRegion regionOf(const picture::MessageIndex::Cut& cut) const;
+    [[nodiscard]] picture::MessageDiagram diagramIn(const TimeLayout& layout) const;
 
     const ProgramRecords* records_;
-    bool all_ = false;
-    bool hasRoutine_ = false;  // the run has heartbeats or replies
-    bool hasLost_ = false, hasLostRoutine_ = false;
+    bool all_ = false, foldsAtFirst_ = true;
+    bool hasRoutine_ = false;  // the run has messages that can be folded
+    bool hasLost_ = false;
     CausalityPtr causality_;
     std::optional<TimeMark> violation_;
     gossip::Spread spread_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/features/programs/course/program_words.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -42,16 +43,10 @@ void ProgramRecords::take() {
     run_ = state_->run();
     population_ = run_ ? run_->scenario->population : nullptr;
     if (population_ && population_->empty()) population_.reset();
-    cuts_.clear();
     occurring_.clear();
     looked_ = 0;
-    history_.reset();
-    paths_.reset();
+    index_ = population_ ? std::make_unique<picture::MessageIndex>(run_) : nullptr;
     leaders_.assign(population_ ? population_->programs.size() : 0, {});
-    if (population_) {
-        history_ = std::make_unique<ProcessHistory>(population_->processes.size(), *run_->trace);
-        paths_ = std::make_unique<MessagePaths>(*population_, *run_->trace);
-    }
     emit replaced();
     if (population_) reading_.start();
 }
@@ -63,26 +58,18 @@ void ProgramRecords::nameStates() {
         if (program.program == nullptr) continue;
         for (const ProgramLabel& word : labels(*program.program).states)
             names.states.push_back(labelText(*program.program, word.name));
-        names.detail = registryText(program.program->words.detail);
+        names.detail = labelText(*program.program, program.program->words.detail);
     }
 }
 
 const ProgramLabels& ProgramRecords::labels(const Program& program) const { return labelsOf(program, run_->messages.get()); }
 
-const ProgramLabel* ProgramRecords::labelOf(const MessagePath& path) const {
-    return messageWord(*population_, path.from, path.to, path.kind, run_->messages.get());
-}
-
-QString ProgramRecords::labelText(const Program& program, const std::string& name) {
-    return program.json ? toQString(name) : registryText(name);
+QString ProgramRecords::labelText(const Program& program, const std::string& name) const {
+    return messageText(picture::programWord(*population_, program, name, state_->aliases()));
 }
 
 void ProgramRecords::noteWord(const Record& record) {
     const std::size_t processes = population_->processes.size();
-    if (record.kind == RecordKind::messageSent && record.a < processes && record.b < processes)
-        if (const ProgramLabel* word =
-                messageWord(*population_, ProcessId(record.a), ProcessId(record.b), record.extra, run_->messages.get()))
-            occurring_.insert(word->name);
     if ((record.kind != RecordKind::stateEntered && record.kind != RecordKind::processUp) || record.subject >= processes) return;
     const std::size_t state = record.kind == RecordKind::stateEntered ? record.a : 0;
     if (const ProgramLabels* words = wordsOf(record.process()); words != nullptr && state < words->states.size())
@@ -106,20 +93,13 @@ Time ProgramRecords::supersededAt(ProcessId process, const ProcessHistory::State
 }
 
 bool ProgramRecords::read(std::size_t records) {
-    history_->update(records);
-    const bool more = paths_->update(records);
+    const bool more = index_->update(records);
     nameStates();  // a running program may have named new ones
-    for (; looked_ < history_->read(); ++looked_) {
+    for (; looked_ < history().read(); ++looked_) {
         const Record& record = (*run_->trace)[looked_];
         noteWord(record);
         if (record.kind == RecordKind::stateEntered && record.subject < population_->processes.size())
-            noteLeader(record.process(), history_->stateOf(static_cast<std::uint32_t>(looked_)));
-        if (record.kind == RecordKind::partitionBegin) {
-            cuts_.push_back({record.subject, record.time});
-        } else if (record.kind == RecordKind::partitionEnd) {
-            for (Cut& cut : cuts_)
-                if (cut.partition == record.subject && cut.end.isNever()) cut.end = record.time;
-        }
+            noteLeader(record.process(), history().stateOf(static_cast<std::uint32_t>(looked_)));
     }
     emit grew();
     return more;
@@ -127,12 +107,7 @@ bool ProgramRecords::read(std::size_t records) {
 
 std::size_t ProgramRecords::moment() const {
     const Replay* replay = state_->replay();
-    return replay == nullptr ? 0 : std::min(replay->position(), history_->read());
-}
-
-std::size_t ProgramRecords::momentBefore(Time time) const {
-    if (time <= Time::zero()) return 0;
-    return std::min(run_->trace->upperBound(time - Time::fromNanoseconds(1)), history_->read());
+    return replay == nullptr ? 0 : std::min(replay->position(), history().read());
 }
 
 const ProgramLabels* ProgramRecords::wordsOf(ProcessId process) const {
@@ -141,26 +116,18 @@ const ProgramLabels* ProgramRecords::wordsOf(ProcessId process) const {
 }
 
 QString ProgramRecords::nameOf(ProcessId process) const {
-    return process.index() < population_->processes.size() ? toQString(population_->processes[process.index()].name) : QString();
+    if (process.index() >= population_->processes.size()) return {};
+    const QString alias = shortNameOf(process);
+    return alias != toQString(index_->shortNameOf(process)) ? alias : state_->nameOf(population_->processes[process.index()].name);
 }
 
-QString ProgramRecords::shortNameOf(ProcessId process) const {
-    if (const std::string& address = population_->processes[process.index()].address; !address.empty()) return toQString(address);
-    const Platform& platform = *run_->scenario->platform;
-    const NodeId node = population_->processes[process.index()].node;
-    return population_->programs.size() == 1 && node.index() < platform.nodeCount() ? toQString(platform.node(node).name)
-                                                                                    : nameOf(process);
-}
+QString ProgramRecords::shortNameOf(ProcessId process) const { return state_->nameOf(index_->shortNameOf(process)); }
 
-QString ProgramRecords::kindOf(const MessagePath& path) const {
-    if (const ProgramLabel* word = labelOf(path))
-        return labelText(*population_->programOf(path.from.valid() ? path.from : path.to).program, word->name);
-    return path.from.valid() ? tr("message") : tr("input");
-}
+QString ProgramRecords::kindOf(const MessagePath& path) const { return messageText(index_->typeOf(path, state_->aliases())); }
 
 QString ProgramRecords::valueOf(ProcessId process, std::uint16_t value, qsizetype length) const {
     const Program* program = population_->programOf(process).program;
-    const std::optional<std::uint64_t> now = history_->valueAt(process, value, moment());
+    const std::optional<std::uint64_t> now = history().valueAt(process, value, moment());
     if (!now || program == nullptr) return {};
     return program->json ? spacedBody(valueText(*program, run_->messages.get(), *now), length) : countText(*now);
 }
@@ -193,8 +160,8 @@ QStringList ProgramRecords::wordsFor(ProcessId process, const ProcessHistory::St
 }
 
 Tone ProgramRecords::toneOf(ProcessId process, const ProcessHistory::State& state) const {
-    const ProgramLabels* words = wordsOf(process);
-    return words != nullptr && state.state < words->states.size() ? words->states[state.state].tone : Tone::quiet;
+    const ProgramLabel* role = index_->roleOf(process, state);
+    return role != nullptr ? role->tone : Tone::quiet;
 }
 
 }  // namespace loom

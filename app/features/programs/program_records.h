@@ -8,10 +8,9 @@
 #include <QObject>
 #include <QStringList>
 
+#include "app/features/programs/course/message_index.h"
 #include "app/state/catch_up.h"
 #include "app/state/view_state.h"
-#include "core/features/programs/protocols/history.h"
-#include "core/model/process/message_paths.h"
 
 namespace loom {
 
@@ -28,30 +27,22 @@ public:
     [[nodiscard]] ViewState& state() const { return *state_; }
     // Null without a run or without programs. The following accessors require it to be set.
     [[nodiscard]] const Population* population() const { return population_.get(); }
-    [[nodiscard]] const ProcessHistory& history() const { return *history_; }
-    [[nodiscard]] const MessagePaths& paths() const { return *paths_; }
+    [[nodiscard]] const picture::MessageIndex& index() const { return *index_; }
+    [[nodiscard]] const ProcessHistory& history() const { return index_->history(); }
+    [[nodiscard]] const MessagePaths& paths() const { return index_->paths(); }
     [[nodiscard]] const Run& run() const { return *run_; }
-
-    // The interval of a network partition, with its index in the failure plan.
-    struct Cut {
-        std::uint32_t partition = 0;
-        Time begin, end = Time::never();
-    };
-    [[nodiscard]] const std::vector<Cut>& cuts() const { return cuts_; }
 
     // The number of records up to the cursor.
     [[nodiscard]] std::size_t moment() const;
     // The count of records before a time.
-    [[nodiscard]] std::size_t momentBefore(Time time) const;
+    [[nodiscard]] std::size_t momentBefore(Time time) const { return index_->momentBefore(time); }
     // What a message carried, in the words of its program; empty where that is not known.
     [[nodiscard]] QString tell(const MessagePath& path, qsizetype length = kBriefLength) const;
     // A value of the process at the cursor; empty if it has none yet.
     [[nodiscard]] QString valueOf(ProcessId process, std::uint16_t value, qsizetype length) const;
     [[nodiscard]] const ProgramLabels& labels(const Program& program) const;
-    // Null if the message's kind has no name.
-    [[nodiscard]] const ProgramLabel* labelOf(const MessagePath& path) const;
-    // The names in a user's program are code, and are not translated.
-    [[nodiscard]] static QString labelText(const Program& program, const std::string& name);
+    // A role, a type or a variable as programWord() has it.
+    [[nodiscard]] QString labelText(const Program& program, const std::string& name) const;
     [[nodiscard]] QString kindOf(const MessagePath& path) const;
     [[nodiscard]] QString nameOf(ProcessId process) const;
     // The process's address, or the name of its node if the cluster runs only one program.
@@ -68,7 +59,7 @@ public:
     [[nodiscard]] Time supersededAt(ProcessId process, const ProcessHistory::State& state) const;
 
     void finishReading() { reading_.finish(); }
-    // Whether this state or message kind occurs in the records read so far.
+    // Whether this state occurs in the records read so far.
     [[nodiscard]] bool occurs(const ProgramLabel& word) const { return occurring_.contains(word.name); }
 
 signals:
@@ -94,13 +85,11 @@ private:
     ViewState* state_;
     RunPtr run_;
     std::shared_ptr<const Population> population_;
-    std::unique_ptr<ProcessHistory> history_;
-    std::unique_ptr<MessagePaths> paths_;
+    std::unique_ptr<picture::MessageIndex> index_;
     std::vector<StateNames> names_;  // by program
-    std::vector<Cut> cuts_;
     std::vector<std::vector<ProcessHistory::State>> leaders_;  // by program; terms ascend
     std::set<std::string> occurring_;
-    std::size_t looked_ = 0;  // number of records searched for partitions
+    std::size_t looked_ = 0;  // number of records searched for states
     CatchUp reading_;
 };
 

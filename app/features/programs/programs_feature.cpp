@@ -8,7 +8,6 @@
 #include "app/features/lessons/lesson_hooks.h"
 #include "app/features/programs/debug_tools.h"
 #include "app/features/programs/process_pictures.h"
-#include "app/features/programs/process_shapes.h"
 #include "app/features/programs/program_code.h"
 #include "app/features/programs/program_editor.h"
 #include "app/features/programs/programs_view.h"
@@ -27,7 +26,7 @@ namespace loom {
 
 namespace {
 
-// The figure is the diagram of messages, which the logs and the side column surround.
+// The figure is the diagram of messages, which the pictures and the side column surround.
 QWidget* makeProgramsView(Studio& studio) {
     auto* view = new ProgramsView(&studio);
     ViewHooks::attach(view, {.isBusy = [view] { return view->busy(); },
@@ -68,17 +67,13 @@ void extendWatchForPrograms(WatchPage& page, QObject* owner) {
         "programs", [tools] { return tools->headline(); },
         [view] {
             return view->showsAllMessages() ? QString()
-                                            : viewText(QT_TRANSLATE_NOOP("Views", "heartbeats and replies are hidden"));
+                                            : viewText(QT_TRANSLATE_NOOP("Views", "heartbeats and replies are folded"));
         });
     QObject::connect(view, &ProgramsView::headlineChanged, owner, [&page] { page.showSentence(); });
     QObject::connect(view, &ProgramsView::shownMessagesChanged, owner, [&page] { page.showNotice(); });
     QObject::connect(&page, &WatchPage::arranged, owner, [&page, cut] { cut->setVisible(page.showsScene("programs")); });
     QObject::connect(&page, &WatchPage::sentenceShown, owner,
                      [&page, heal] { heal->setVisible(page.showsScene("programs") && networkIsCut(page.studio())); });
-}
-
-std::unique_ptr<picture::ProcessLayer> makeProcessShapes(const Run& run) {
-    return run.scenario->population ? std::make_unique<picture::ProcessShapes>(run, *run.scenario->population) : nullptr;
 }
 
 }  // namespace
@@ -91,7 +86,6 @@ Feature programsFeature() {
     feature.of<LessonHooks>().fillPane = fillPaneWithProcesses;
     feature.explainChange = explainChangedProtocol;
     feature.of<EditorHooks>().detectors = [] { return &detectorEntries(); };
-    feature.makeProcessLayer = makeProcessShapes;
     feature.addDifferences = [](const ScenarioFile& file, const ScenarioFile& other, QStringList& phrases) {
         if (file.programs != other.programs) phrases << QCoreApplication::translate("RunWords", "changed programs");
     };
@@ -112,11 +106,7 @@ Feature programsFeature() {
                        .hasOwnSide = true,
                        .choosesScheduler = false,
                        .pose = [](Studio& studio) { studio.part<RunVerdict>().showViolation(); }}};
-    feature.files = {{.page = "watch",
-                      .figureOption = nullptr,
-                      .open = ProgramEditor::openIfProgram,
-                      .isBusy = [](Studio&) { return false; },
-                      .status = [](Studio&) -> Status { return Done{}; }}};
+    feature.addFiles = [](Listing<FeatureFiles>& files) { files.add(kAtEnd, {{"program", ProgramEditor::openIfProgram}}); };
     feature.openMenus = {{"openProtocol", QT_TRANSLATE_NOOP("Views", "Protocol"),
                           QT_TRANSLATE_NOOP("Views", "a classic, or your own in Lua"), "fork", ProgramEditor::fillProtocols}};
     return feature;

@@ -1,5 +1,7 @@
 #include "app/features/programs/programs_view.h"
 
+#include <utility>
+
 #include <QCheckBox>
 #include <QFormLayout>
 #include <QHBoxLayout>
@@ -7,17 +9,17 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QScrollBar>
 #include <QSplitter>
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include "app/features/pictures/course/picture_kinds.h"
+#include "app/features/pictures/picture_view.h"
 #include "app/features/programs/fate_panel.h"
 #include "app/features/programs/moment_sentence.h"
 #include "app/features/programs/process_cluster.h"
 #include "app/frame/controls.h"
 #include "app/session/studio/network_cuts.h"
-#include "app/text/text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "core/base/function.h"
 
@@ -28,19 +30,20 @@ namespace {
 // Its figure also depends on whether all messages are shown.
 class MessagesCanvas : public TimeCanvas {
 public:
-    MessagesCanvas(ViewState* state, const TimeSource* source, QCheckBox* all) : TimeCanvas(state, source), all_(all) {}
+    MessagesCanvas(ViewState* state, const ProcessRows* rows, QCheckBox* all) : TimeCanvas(state, rows), rows_(rows), all_(all) {}
 
     [[nodiscard]] FigureOptions figureOptions() const override {
         FigureOptions options = TimeCanvas::figureOptions();
-        if (all_->isChecked()) options["messages"] = "all";
+        if (rows_->folds() != rows_->foldsAtFirst()) options["messages"] = rows_->folds() ? "folded" : "all";
         return options;
     }
     void setFigureOptions(const FigureOptions& options) override {
-        all_->setChecked(options["messages"] == "all");
+        all_->setChecked(rows_->foldsAtFirst() ? options["messages"] == "all" : options["messages"] != "folded");
         TimeCanvas::setFigureOptions(options);
     }
 
 private:
+    const ProcessRows* rows_;
     QCheckBox* all_;
 };
 
@@ -51,7 +54,6 @@ ProgramsView::ProgramsView(Studio* studio, QWidget* parent)
       studio_(studio),
       records_(&studio->view()),
       rows_(&records_),
-      log_(&records_),
       variables_(&records_),
       relating_([this](CausalityPtr found) {
           ofSelection_ = std::move(found);
@@ -76,16 +78,15 @@ ProgramsView::ProgramsView(Studio* studio, QWidget* parent)
     above->setSpacing(2);
     above->addWidget(canvas_, 1);
     above->addWidget(makeStepRow());
-    auto* left = new QSplitter(Qt::Vertical);
-    left->addWidget(diagram);
+    left_ = new QSplitter(Qt::Vertical);
+    left_->addWidget(diagram);
     lower_ = new QSplitter(Qt::Horizontal);
     lower_->setChildrenCollapsible(false);
-    lower_->addWidget(makeLog());
     lower_->addWidget(makeVariables());
-    left->addWidget(lower_);
-    left->setStretchFactor(0, 1);
-    left->setChildrenCollapsible(false);
-    left->setSizes({10'000, 1});  // the diagram gets all height that the logs do not need
+    left_->addWidget(lower_);
+    left_->setStretchFactor(0, 1);
+    left_->setChildrenCollapsible(false);
+    left_->setSizes({10'000, 1});  // the diagram gets all height that the panels do not need
     side_ = new QSplitter(Qt::Vertical);
     clusterCard_ = cardAround(ring_);
     side_->addWidget(clusterCard_);
@@ -94,7 +95,7 @@ ProgramsView::ProgramsView(Studio* studio, QWidget* parent)
     side_->addWidget(fateCard_);
     side_->setSizes({2400, 3200});
     columns_ = new QSplitter(Qt::Horizontal);
-    columns_->addWidget(left);
+    columns_->addWidget(left_);
     columns_->addWidget(side_);
     columns_->setSizes({12300, 3660});
     auto* column = new QVBoxLayout(this);
@@ -128,7 +129,7 @@ QToolButton* ProgramsView::addStep(const QString& name, const QString& text, con
 
 QWidget* ProgramsView::makeStepRow() {
     all_->setObjectName(QStringLiteral("allMessages"));
-    all_->setToolTip(tr("Also show heartbeats and replies"));
+    all_->setToolTip(tr("Unfold heartbeats, replies and repeated messages"));
     connect(all_, &QCheckBox::toggled, this, [this](bool on) {
         rows_.setAllMessages(on);
         emit shownMessagesChanged();
@@ -158,9 +159,18 @@ QWidget* ProgramsView::makeStepRow() {
     line->addWidget(new QLabel(tr("State")));
     line->addWidget(
         addStep(QStringLiteral("turnForward"), QStringLiteral("▶"), tr("Next state change (E)"), [play] { play->stepTurn(1); }));
+    showsVariables_ = new QCheckBox(tr("Variables"));
+    showsVariables_->setObjectName(QStringLiteral("showVariables"));
+    connect(showsVariables_, &QCheckBox::toggled, this, &ProgramsView::showLowerPanels);
+    QPushButton* write = linkButton(tr("Send a write…"));
+    write_ = write;
+    write->setObjectName(QStringLiteral("sendWrite"));
+    connect(write, &QPushButton::clicked, this, &ProgramsView::writeToLeader);
     auto* boxes = new QHBoxLayout;
     boxes->addWidget(happensBefore_);
     boxes->addWidget(all_);
+    boxes->addWidget(showsVariables_);
+    boxes->addWidget(write_);
     // A form wraps its row where the editor leaves too little room for one line.
     auto* head = new QWidget;
     auto* form = new QFormLayout(head);
@@ -171,42 +181,6 @@ QWidget* ProgramsView::makeStepRow() {
     boxes->addStrut(steps->sizeHint().height());
     form->addRow(steps, boxes);
     return head;
-}
-
-QWidget* ProgramsView::makeLog() {
-    logBox_ = new QWidget;
-    logTitle_ = new QLabel;
-    logTitle_->setObjectName(QStringLiteral("logTitle"));
-    logTable_ = new QTableView;
-    logTable_->setObjectName(QStringLiteral("serverLogs"));
-    logTable_->setAccessibleName(tr("Logs of the servers"));
-    logTable_->setModel(&log_);
-    logTable_->setItemDelegate(new LogDelegate(logTable_));
-    logTable_->setFrameShape(QFrame::NoFrame);
-    logTable_->setShowGrid(false);
-    logTable_->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    logTable_->setSelectionMode(QAbstractItemView::NoSelection);
-    logTable_->horizontalHeader()->setDefaultSectionSize(104);
-    logTable_->horizontalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    logTable_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 9);
-    logTable_->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    logTable_->verticalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    // Keep the newest entries in view.
-    connect(&log_, &QAbstractItemModel::modelReset, logTable_,
-            [this] { logTable_->horizontalScrollBar()->setValue(logTable_->horizontalScrollBar()->maximum()); });
-    auto* column = new QVBoxLayout(logBox_);
-    column->setContentsMargins(10, 2, 0, 0);
-    column->setSpacing(2);
-    QPushButton* write = linkButton(tr("Send a write…"));
-    write->setObjectName(QStringLiteral("sendWrite"));
-    connect(write, &QPushButton::clicked, this, &ProgramsView::writeToLeader);
-    auto* heading = new QHBoxLayout;
-    logTitle_->setWordWrap(true);
-    heading->addWidget(logTitle_, 1);
-    heading->addWidget(write);
-    column->addLayout(heading);
-    column->addWidget(logTable_, 1);
-    return logBox_;
 }
 
 QWidget* ProgramsView::makeVariables() {
@@ -221,17 +195,24 @@ QWidget* ProgramsView::makeVariables() {
     variableTable_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
     variableTable_->horizontalHeader()->setMinimumSectionSize(5 * fontMetrics().height());
     variableTable_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    variableTable_->verticalHeader()->setDefaultSectionSize(logTable_->verticalHeader()->defaultSectionSize());
+    variableTable_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 9);
     for (const auto signal : {&QTableView::clicked, &QTableView::activated})
         connect(variableTable_, signal, this,
                 [this](const QModelIndex& cell) { studio_->view().select(variables_.processOf(cell.row())); });
     return variableTable_;
 }
 
+const ProgramInstance* ProgramsView::logServers() const {
+    if (!available()) return nullptr;
+    for (const ProgramInstance& each : records_.population()->programs)
+        if (each.program != nullptr && !each.program->words.lists.empty()) return &each;
+    return nullptr;
+}
+
 // The write goes to the selected server, or else to the leader of the latest term.
 void ProgramsView::writeToLeader() {
     studio_->playback().setPlaying(false);
-    const ProgramInstance& servers = *log_.program();
+    const ProgramInstance& servers = *logServers();
     if (!servers.has(studio_->view().selection().process())) {
         const auto rank = [&](ProcessId server) {
             const ProcessHistory::State state = records_.history().stateAt(server, records_.moment());
@@ -250,25 +231,27 @@ void ProgramsView::markViolation(const TimeMark& mark, CausalityPtr causes) {
     rows_.setViolation(mark);
     rows_.refresh();
     all_->setChecked(true);
+    showPictures();
     showCausality();
 }
 
 void ProgramsView::showRun() {
     ofSelection_ = ofViolation_ = nullptr;
     rows_.setViolation(std::nullopt);
-    log_.take();
+    write_->setVisible(logServers() != nullptr);
     showGrowth();
     // All servers of a small cluster are seen without scrolling.
     constexpr int kMaxRows = 5;
     const int rows = available() ? std::min(kMaxRows, static_cast<int>(records_.population()->processes.size())) : 0;
-    for (QTableView* table : {logTable_, variableTable_})
-        table->setMinimumHeight(rows * table->verticalHeader()->defaultSectionSize() + fontMetrics().height() + 16);
+    variableTable_->setMinimumHeight(rows * variableTable_->verticalHeader()->defaultSectionSize() + fontMetrics().height() + 16);
 }
 
 void ProgramsView::showGrowth() {
     rows_.refresh();
     variables_.take();
+    all_->setChecked(!rows_.folds());
     all_->setVisible(rows_.hasRoutine());
+    showPictures();
     emit shownMessagesChanged();
     canvas_->refresh();
     showMoment();
@@ -278,26 +261,59 @@ void ProgramsView::showGrowth() {
 void ProgramsView::showEvent(QShowEvent*) { showMoment(); }
 
 void ProgramsView::showSide(bool why, ClusterPlace cluster) {
-    if (QSplitter* holder = cluster == ClusterPlace::first ? columns_ : side_; clusterCard_->parent() != holder) {
+    clusterPlace_ = cluster;
+    if (QSplitter* holder = cluster == ClusterPlace::first ? columns_ : cluster == ClusterPlace::below ? lower_ : side_;
+        clusterCard_->parent() != holder) {
         holder->insertWidget(0, clusterCard_);
         columns_->setSizes(holder == columns_ ? QList{5200, 7000, 2400} : QList{12300, 3660});
     }
-    clusterCard_->setVisible(cluster != ClusterPlace::none);
     if (QSplitter* holder = why ? side_ : lower_; fateCard_->parent() != holder) {
         holder->addWidget(fateCard_);
-        holder->setSizes(why ? QList{2400, 3200} : QList{3000, 3000, 2000});
+        if (why) side_->setSizes({2400, 3200});
     }
     side_->setVisible(why || cluster == ClusterPlace::side);
     showLowerPanels();
 }
 
+void ProgramsView::showPictures() {
+    bool showsAny = false;
+    for (const std::string name : {"history", "tree", "ring", "lists"}) {
+        const picture::PictureKind* kind = findPictureKind(name);
+        Q_ASSERT(kind != nullptr);
+        const bool isShown = available() && kind->suits(records_.run()) && (name != "history" || ofViolation_);
+        PictureView*& view = pictures_[name];
+        if (isShown && view == nullptr) {
+            view = new PictureView(*kind, &studio_->view());
+            view->setMinimumSize(6 * fontMetrics().height(), 9 * fontMetrics().height());
+            lower_->insertWidget(lower_->indexOf(variableTable_), view);
+        }
+        if (view != nullptr) view->setVisible(isShown);
+        showsAny |= isShown;
+    }
+    if (std::exchange(hasPictures_, showsAny) != showsAny) {
+        left_->setStretchFactor(1, showsAny ? 1 : 0);
+        left_->setSizes(showsAny ? QList{5800, 4200} : QList{10'000, 1});
+    }
+    showLowerPanels();
+}
+
+// Pictures take the place of the table of variables. Beside them there is room for the cluster or for the selection.
 void ProgramsView::showLowerPanels() {
     const Selection& selected = studio_->view().selection();
     const bool isBelow = fateCard_->parent() == lower_, isOpen = selected.message().valid() || selected.process().valid();
+    const bool hasVariables = variables_.rowCount() > 0;
     fateCard_->setVisible(!isBelow || isOpen);
-    logBox_->setVisible(log_.available());
-    variableTable_->setVisible(variables_.rowCount() > 0);
-    lower_->setVisible(log_.available() || variables_.rowCount() > 0 || (isBelow && isOpen));
+    clusterCard_->setVisible(clusterPlace_ == ClusterPlace::below ? hasPictures_ && !ofViolation_ && !(isBelow && isOpen)
+                                                                  : clusterPlace_ != ClusterPlace::none);
+    showsVariables_->setVisible(hasVariables && hasPictures_);
+    variableTable_->setVisible(hasVariables && (!hasPictures_ || showsVariables_->isChecked()));
+    lower_->setVisible(hasPictures_ || hasVariables || (isBelow && isOpen));
+    QList<int> shares;
+    for (int i = 0; i < lower_->count(); ++i) {
+        const QWidget* panel = lower_->widget(i);
+        shares << (panel->isHidden() ? 1 : panel == fateCard_ || panel == clusterCard_ ? 2000 : 3000);
+    }
+    if (std::exchange(shares_, shares) != shares) lower_->setSizes(shares);
 }
 
 void ProgramsView::showMoment() {
@@ -305,9 +321,7 @@ void ProgramsView::showMoment() {
     headline_.text = momentSentence(records_);
     emit headlineChanged();
     if (!available()) return;
-    log_.refresh();
     variables_.refresh();
-    logTitle_->setText(tr("Logs at %1. Solid: committed. Colours are terms.").arg(momentText(studio_->view().cursor())));
     fate_->refresh();
 }
 

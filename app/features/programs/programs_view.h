@@ -1,11 +1,13 @@
-// The programs of a cluster and what they say to each other: a sentence, the diagram over time, their logs, the cluster, and what
+// The programs of a cluster and what they say to each other: a sentence, the diagram over time, their pictures, the cluster, and what
 // is selected.
 #pragma once
+
+#include <map>
+#include <string>
 
 #include <QTableView>
 #include <QWidget>
 
-#include "app/features/programs/log_model.h"
 #include "app/features/programs/process_rows.h"
 #include "app/features/programs/variable_model.h"
 #include "app/session/studio/studio.h"
@@ -14,13 +16,13 @@
 #include "core/base/function.h"
 
 class QCheckBox;
-class QLabel;
 class QSplitter;
 class QToolButton;
 
 namespace loom {
 
 class FatePanel;
+class PictureView;
 class ProcessCluster;
 class TimeCanvas;
 
@@ -37,7 +39,7 @@ public:
     [[nodiscard]] TimeCanvas* canvas() const { return canvas_; }
     // The state at the cursor in one sentence, such as who the leader is.
     [[nodiscard]] const Headline& headline() const { return headline_; }
-    enum class ClusterPlace : std::uint8_t { none, first, side };
+    enum class ClusterPlace : std::uint8_t { none, first, side, below };
     // `why` shows the details of the selection in the side column; otherwise a selection opens beneath the diagram.
     void showSide(bool why, ClusterPlace cluster);
     // Flags a broken rule of the displayed run, and marks the messages that led there.
@@ -57,7 +59,6 @@ protected:
 
 private:
     QWidget* makeStepRow();
-    QWidget* makeLog();
     QWidget* makeVariables();
     QToolButton* addStep(const QString& name, const QString& text, const QString& tip, const Function<void()>& step);
     void showRun();
@@ -65,21 +66,26 @@ private:
     void showMoment();
     void showSelection();
     void showCausality();
+    void showPictures();
     void showLowerPanels();
+    // The program in C++ that keeps a log; null without one.
+    [[nodiscard]] const ProgramInstance* logServers() const;
     void writeToLeader();
 
     Studio* studio_;
     ProgramRecords records_;
     ProcessRows rows_;
-    LogModel log_;
     VariableModel variables_;
     Headline headline_;
-    QSplitter *columns_, *side_, *lower_;
-    QCheckBox *all_, *happensBefore_;
+    QSplitter *columns_, *left_, *side_, *lower_;
+    QCheckBox *all_, *happensBefore_, *showsVariables_;
     TimeCanvas* canvas_;
-    QWidget *logBox_, *fateCard_, *clusterCard_;
-    QLabel* logTitle_;
-    QTableView *logTable_, *variableTable_;
+    QWidget *write_, *fateCard_, *clusterCard_;
+    std::map<std::string, PictureView*> pictures_;  // by kind; made when a run first needs them
+    QList<int> shares_;  // of the lower panels, whose sizes stay as the user has set them until one comes or goes
+    ClusterPlace clusterPlace_ = ClusterPlace::side;
+    bool hasPictures_ = false;
+    QTableView* variableTable_;
     ProcessCluster* ring_;
     FatePanel* fate_;
     CausalityPtr ofSelection_, ofViolation_;  // null unless a message is selected, or a rule broken

@@ -3,7 +3,6 @@
 #include <QFont>
 
 #include "app/style/theme.h"
-#include "app/text/text.h"
 #include "core/base/ranges.h"
 
 namespace loom {
@@ -23,7 +22,7 @@ void VariableModel::take() {
         const std::vector<std::string>& names = records_->labels(*program).values;
         for (std::size_t value = 0; value < names.size(); ++value) {
             if (names[value].starts_with("measure(")) continue;  // the samples of a metric
-            names_ << toQString(names[value]);
+            names_ << records_->labelText(*program, names[value]);
             values_.push_back(static_cast<std::uint16_t>(value));
         }
     }

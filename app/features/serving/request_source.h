@@ -42,9 +42,6 @@ public:
     [[nodiscard]] std::optional<std::size_t> itemOf(const Selection&) const override { return std::nullopt; }
     [[nodiscard]] bool isDown(std::uint32_t, Time) const override { return false; }
     [[nodiscard]] std::vector<ArrowLook> arrowLooks() const override { return {}; }
-    bool arrows(const TimeScale&, std::span<const std::uint32_t>, std::size_t, std::vector<TimeArrow>&) const override {
-        return true;
-    }
     [[nodiscard]] QString describe(const TimeArrow&) const override { return {}; }
 
 private:

@@ -29,10 +29,6 @@ public:
     void cover(TimeLane /*lane*/, const TimeScale& /*range*/, std::span<LaneCell> /*cells*/) const override {}
     [[nodiscard]] std::optional<TimeBar> barAt(TimeLane /*lane*/, Time /*time*/) const override { return std::nullopt; }
     [[nodiscard]] bool isDown(std::uint32_t /*row*/, Time /*time*/) const override { return false; }
-    bool arrows(const TimeScale& /*range*/, std::span<const std::uint32_t> /*rows*/, std::size_t /*most*/,
-                std::vector<TimeArrow>& /*out*/) const override {
-        return true;
-    }
     [[nodiscard]] Selection thingOf(const TimeBar& /*bar*/) const override { return {}; }
     [[nodiscard]] QStringList namesOf(const TimeBar& /*bar*/) const override { return {}; }
     [[nodiscard]] QString describe(const TimeBar& /*bar*/) const override { return {}; }

@@ -51,6 +51,7 @@ void TimePainter::paintPlate(const QRectF& box, const QString& text, const QColo
 }
 
 void TimePainter::paintLabels() {
+    if (!scene_.notes.shapes().empty()) scene_.notePainter.paint(painter_, scene_.notes);
     if (outline_.isSequence && cursor_ < layout_.scale.end) {
         const QRectF future(QPointF(cursorX(), layout_.plot.top()), layout_.plot.bottomRight() + QPointF(2, 0));
         painter_.fillRect(future, withOpacity(colors_.panel, 0.6));
@@ -93,7 +94,6 @@ void TimePainter::paintAxis(const std::vector<QRectF>& taken) {
 }
 
 void TimePainter::paintPlates() {
-    paintInputs();
     for (std::size_t i = 0; i < scene_.regionLabels.size(); ++i)
         paintPlate(scene_.regionLabels[i], outline_.regions[i].text, failureInk());
     for (const auto& [mark, flag] : scene_.marks) paintPlate(flag, mark.text, mark.isFailure ? failureInk() : colors_.warning);
@@ -294,28 +294,6 @@ void TimePainter::paintClaim(const TimeClaim& claim) {
     plate.moveTo(std::max(layout_.plot.left(), std::min(left, layout_.plot.right() - plate.width())),
                  std::max(0.0, boxes.front().top() - plate.height()));
     paintPlate(plate, text, colors_.accent);
-}
-
-// Labels the arrows that come from outside.
-void TimePainter::paintInputs() {
-    constexpr int kMaxMeasured = 100;
-    const double height = layout_.lineHeight + 5;
-    if (layout_.pitch < 2 * height) return;
-    std::vector<QRectF> taken;
-    for (const TimeScene::PlacedName& name : scene_.names) taken.push_back(name.box);
-    int measured = 0;
-    for (const auto& [arrow, line] : scene_.arrows) {
-        if (arrow.from != TimeArrow::kOutside || ++measured > kMaxMeasured) continue;
-        const QString name = scene_.source.nameOf(arrow);
-        const double width = std::ceil(QFontMetricsF(layout_.boldFont).horizontalAdvance(name)) + 14;
-        const QRectF box(std::round(std::min(line.x1() - width / 2, layout_.size.width() - width)),
-                         std::max(0.0, std::round(line.y1() - height)), width, height);
-        if (name.isEmpty() || box.left() < 0 || ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(box); }))
-            continue;
-        taken.push_back(box);
-        paintPlate(box, {}, colors_.edge);
-        paintText(box, name, colors_.text, layout_.boldFont);
-    }
 }
 
 // Paints an arrow to the left edge of a bar, from the callout's right edge if there is room, else from its top or bottom.

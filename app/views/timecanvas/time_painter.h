@@ -36,7 +36,6 @@ private:
     void paintNames();
     void paintChartLabels(const TimeScene::PlacedChart& placed);
     void paintClaim(const TimeClaim& claim);
-    void paintInputs();
     void paintCurve(const QRectF& from, const QRectF& to);
 };
 

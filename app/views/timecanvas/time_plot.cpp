@@ -258,7 +258,7 @@ void TimePlotPainter::paintArrows() {
     const bool heads = layout_.pitch > 18 && scene_.arrows.size() < kFew;
     const std::vector<ArrowLook> looks = scene_.source.arrowLooks();
     for (const auto& [arrow, line] : scene_.arrows) {
-        const ArrowLook look = arrow.from == TimeArrow::kOutside ? ArrowLook{colors_.text, 1.4} : looks[arrow.look];
+        const ArrowLook& look = looks[arrow.look];
         const QColor& color = arrow.lost ? colors_.down.fill : look.color;
         painter_.setPen(QPen(color, heads ? look.width : std::min(look.width, 1.0)));
         painter_.drawLine(line);

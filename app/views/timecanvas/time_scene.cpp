@@ -35,6 +35,7 @@ TimeScene::TimeScene(const TimeSource& shown, TimeLayout laidOut, double pixelRa
     placeArrows();
     placeTimeLabels(*this);
     findRepeats();
+    source.annotate(*this);
 }
 
 void TimeScene::placeBars() {
@@ -137,22 +138,6 @@ double TimeScene::halfHeightAt(std::uint32_t row, Time time) const {
     return bar ? layout.boxOf(*bar, looks[bar->look].shape).height() / 2 : 0;
 }
 
-// The y of the first partition border that the arrow crosses at the time of its end.
-std::optional<double> TimeScene::borderBetween(const TimeArrow& arrow) const {
-    const std::uint32_t low = std::min(arrow.from, arrow.to), high = std::max(arrow.from, arrow.to);
-    for (const TimeRegion& region : source.outline().regions) {
-        if (arrow.end < region.begin || arrow.end > region.end || high >= region.sides.size()) continue;
-        std::optional<double> border;
-        for (std::uint32_t row = low; row < high; ++row) {
-            if (region.sides[row] == region.sides[row + 1]) continue;
-            border = layout.bandOf(row).bottom();
-            if (arrow.from < arrow.to) break;
-        }
-        if (border) return border;
-    }
-    return std::nullopt;
-}
-
 void TimeScene::placeArrows() {
     // More arrows than pixels cannot be told apart, and would take longer than a frame to draw.
     const auto most = static_cast<std::size_t>(std::clamp(layout.plot.width(), 200.0, 1200.0));
@@ -160,7 +145,8 @@ void TimeScene::placeArrows() {
     std::vector<std::uint32_t> rows;
     for (const TimeBand& band : layout.visibleBands())
         if (!band.isGroup && !source.outline().rows[band.index].isHead) rows.push_back(band.index);
-    isCrowded = !source.arrows(layout.scale, rows, most, found);
+    std::vector<PlacedTimeArrow> placed;
+    isCrowded = !source.arrows(layout.scale, rows, most, found) || !source.placeArrows(layout, most, placed);
     if (isCrowded) return;
     const auto pointOf = [&](std::uint32_t row, Time time) {
         return QPointF(layout.scale.x(time), layout.laneBox({row}, layout.laneCount(row, TimeTrack::main)).center().y());
@@ -169,15 +155,14 @@ void TimeScene::placeArrows() {
         if (arrow.from == arrow.to || layout.bandOf(arrow.to).isGroup) continue;
         const QPointF tip = pointOf(arrow.to, arrow.end);
         const double atTip = arrow.lost ? 0 : halfHeightAt(arrow.to, arrow.end) + 1;
-        QLineF line(tip - QPointF(0, atTip + 16), tip - QPointF(0, atTip));
-        if (arrow.from != TimeArrow::kOutside) {
-            line = QLineF(pointOf(arrow.from, arrow.begin), tip);
-            if (arrow.lost) line.setP2({tip.x(), borderBetween(arrow).value_or(line.center().y())});
-            const double length = std::abs(line.dy()), atTail = halfHeightAt(arrow.from, arrow.begin);
-            if (length > atTail + atTip + 1) line = QLineF(line.pointAt(atTail / length), line.pointAt(1 - atTip / length));
-        }
-        if (const std::optional<QLineF> visible = cutTo(line, layout.plot)) arrows.push_back({arrow, *visible});
+        QLineF line(pointOf(arrow.from, arrow.begin), tip);
+        if (arrow.lost) line.setP2({tip.x(), line.center().y()});
+        const double length = std::abs(line.dy()), atTail = halfHeightAt(arrow.from, arrow.begin);
+        if (length > atTail + atTip + 1) line = QLineF(line.pointAt(atTail / length), line.pointAt(1 - atTip / length));
+        placed.push_back({arrow, line});
     }
+    for (const auto& [arrow, line] : placed)
+        if (const std::optional<QLineF> visible = cutTo(line, layout.plot)) arrows.push_back({arrow, *visible});
 }
 
 void TimeScene::findRepeats() {
@@ -198,7 +183,9 @@ std::optional<TimeBar> TimeScene::barAt(QPointF position) const {
 std::optional<TimeArrow> TimeScene::arrowAt(QPointF position) const {
     std::optional<TimeArrow> found;
     double nearest = 5;
-    for (const PlacedArrow& placed : arrows) {
+    const Selection labelled = notes.targetAt(fromQt(position)).thing;
+    for (const PlacedTimeArrow& placed : arrows) {
+        if (!found && !labelled.empty() && placed.arrow.thing == labelled) found = placed.arrow;
         const double distance = distanceTo(placed.line, position);
         if (distance >= nearest) continue;
         nearest = distance;

@@ -5,6 +5,7 @@
 
 #include <QLineF>
 
+#include "app/views/canvas/drawing_painter.h"
 #include "app/views/timecanvas/time_layout.h"
 
 namespace loom {
@@ -23,10 +24,7 @@ public:
         const QFont* font;  // points into the layout
         bool isInside;
     };
-    struct PlacedArrow {
-        TimeArrow arrow;
-        QLineF line;  // from edge to edge of its rows' bars, cut to the plot
-    };
+    using PlacedArrow = PlacedTimeArrow;
     struct DenseLane {
         TimeLane lane;
         QRectF box;
@@ -74,7 +72,7 @@ public:
     int cellWidth = 1;                  // the width of a dense lane's cell in device pixels
     std::vector<PlacedLoad> loads;
     std::vector<PlacedChart> charts;
-    std::vector<PlacedArrow> arrows;
+    std::vector<PlacedArrow> arrows;  // cut to the plot
     bool isCrowded = false;  // too many arrows to draw each
     std::vector<PlacedMark> marks;
     std::vector<PlacedCallout> callouts;
@@ -83,6 +81,8 @@ public:
     // Of the texts above the plot; each is empty where there is no room.
     QRectF thinEndLabel, mainEndLabel, differenceLabel;
     std::vector<QRectF> regionLabels;  // by region
+    DrawingPainter notePainter;
+    picture::Drawing notes{{}, {}};  // what the source draws over bars and arrows, such as their labels
 
 private:
     void placeBars();
@@ -93,7 +93,6 @@ private:
     void placeArrows();
     void findRepeats();
     [[nodiscard]] double halfHeightAt(std::uint32_t row, Time time) const;
-    [[nodiscard]] std::optional<double> borderBetween(const TimeArrow& arrow) const;
 };
 
 // Adds marks, callouts and names to a scene whose bars are placed, so that no two texts overlap.

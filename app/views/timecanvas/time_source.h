@@ -8,6 +8,7 @@
 #include <vector>
 
 #include <QColor>
+#include <QLineF>
 #include <QStringList>
 
 #include "app/state/view_state.h"
@@ -15,6 +16,9 @@
 #include "core/base/wall_time.h"
 
 namespace loom {
+
+class TimeLayout;
+class TimeScene;
 
 struct TimeRow {
     QString name{};
@@ -121,12 +125,16 @@ struct LaneCell {
 };
 
 struct TimeArrow {
-    static constexpr std::uint32_t kOutside = 0xFFFFFFFFu;
-    std::uint32_t from = 0, to = 0;  // rows; an arrow from kOutside is an external input and gets a label
+    std::uint32_t from = 0, to = 0;  // rows
     Time begin{}, end{};
     std::uint8_t look = 0;
     bool lost = false;  // the message never arrived
     Selection thing{};
+};
+
+struct PlacedTimeArrow {
+    TimeArrow arrow;
+    QLineF line;  // from edge to edge of its rows' bars
 };
 
 // How many arrows begin in a row during one stretch of time, and how many of those were lost.
@@ -253,8 +261,14 @@ public:
 
     // Adds the arrows under way in the range, at least those that begin or end in `rows`, which are in sight and ascending. False
     // asks for `traffic` instead: there are more than `most`.
-    virtual bool arrows(const TimeScale& range, std::span<const std::uint32_t> rows, std::size_t most,
-                        std::vector<TimeArrow>& out) const = 0;
+    virtual bool arrows(const TimeScale& /*range*/, std::span<const std::uint32_t> /*rows*/, std::size_t /*most*/,
+                        std::vector<TimeArrow>& /*out*/) const {
+        return true;
+    }
+    // The same for a sequence diagram, which places its arrows itself. The lines may leave the plot.
+    virtual bool placeArrows(const TimeLayout&, std::size_t /*most*/, std::vector<PlacedTimeArrow>& /*out*/) const { return true; }
+    // Fills TimeScene::notes, once all else is placed.
+    virtual void annotate(TimeScene&) const {}
     // The message counts of each row from `first` on between consecutive edges, in row-major order.
     [[nodiscard]] virtual std::vector<TimeTraffic> traffic(std::uint32_t /*first*/, std::uint32_t /*rows*/,
                                                            const std::vector<Time>& /*edges*/) const {
@@ -274,7 +288,6 @@ public:
     // The candidate labels of a bar, longest first.
     [[nodiscard]] virtual QStringList namesOf(const TimeBar& bar) const = 0;
     [[nodiscard]] virtual std::optional<BarRemark> remarkOn(const TimeBar& /*bar*/) const { return std::nullopt; }
-    [[nodiscard]] virtual QString nameOf(const TimeArrow& /*arrow*/) const { return {}; }
     // Several lines, for a tooltip.
     [[nodiscard]] virtual QString describe(const TimeBar& bar) const = 0;
     [[nodiscard]] virtual QString describe(const TimeArrow& arrow) const = 0;

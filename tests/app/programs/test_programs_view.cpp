@@ -4,7 +4,6 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QTabWidget>
-#include <QTableView>
 #include <QtTest>
 
 #include "app/features/programs/programs_view.h"
@@ -172,11 +171,27 @@ private slots:
         studio().playback().toEnd();
         QVERIFY2(window_->page().sentence().text.contains(QStringLiteral("is the leader in term")),
                  qPrintable(window_->page().sentence().text));
-        const QAbstractItemModel* log = child<QTableView>("serverLogs")->model();
-        QCOMPARE(log->rowCount(), 5);
+        const auto* log = child<Canvas>("listsPicture");
+        QVERIFY(log->isVisible() && child<Canvas>("processCluster")->isVisible());
+        QSet<QString> servers;
         QStringList entries;
-        for (int column = 0; column < log->columnCount(); ++column) entries << log->index(0, column).data().toString();
+        for (int row = 0; row < log->twinRowCount(); ++row) {
+            servers << log->twinCell(row, 0).text;
+            if (log->twinCell(row, 0).text == "n0") entries << log->twinCell(row, 3).text;
+        }
+        QCOMPARE(servers.size(), 5);
         QVERIFY2(entries.contains(QStringLiteral("x=7")), qPrintable(entries.join(' ')));
+    }
+
+    void aFailureDetectorShowsItsHeartbeatsAndWhoSuspects() {
+        run(R"({"clusterloom": 1, "until": 9, "platform": "star[nodes=2]", "failures": {"crashes": [{"node": "n1", "at": 4}]},
+                "programs": [{"name": "watch", "run": "heartbeat[to=0,interval=1s,timeout=3s]"}]})");
+        studio().playback().toEnd();
+        QCOMPARE(view()->headline().text, "Suspecting another node: n0. n1 is down.");
+        QVERIFY(canvas()->scene().arrows.size() >= 3);
+        child<QAbstractButton>("allMessages")->click();
+        QVERIFY(canvas()->scene().arrows.empty());
+        QCOMPARE(canvas()->figureOptions()["messages"], "folded");
     }
 
     void aMessageIsLostAsOneStepThatCanBeUndone() {

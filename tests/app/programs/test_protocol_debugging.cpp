@@ -219,6 +219,8 @@ private slots:
         QCOMPARE(found.rule, std::string("uniqueness"));
         QCOMPARE(studio().view().replay()->position(), found.record + 1);
         QCOMPARE(lookOf(canvas(), studio().view().selection().message().value), CausalOrder::receivedBefore);
+        QVERIFY(child<Canvas>("historyPicture")->isVisible());
+        QVERIFY(std::ranges::count(canvas()->scene().notes.shapes(), std::string("generate"), &picture::Shape::text) > 0);
         QVERIFY(studio().original() == own);
         Document saved;
         saved.reset(studio().document().effective(), {});
@@ -284,9 +286,11 @@ private slots:
         settle();
         QCOMPARE(studio().scenario()->file.programs[0].inputs.back().to, std::string("log.n3"));
         studio().playback().toEnd();
-        const QAbstractItemModel* log = child<QTableView>("serverLogs")->model();
-        QCOMPARE(log->index(3, log->columnCount() - 1).data().toString(), "y=5");
-        QVERIFY(log->index(3, log->columnCount() - 1).data(LogModel::committedRole).toBool());
+        const auto* log = child<Canvas>("listsPicture");
+        int last = log->twinRowCount() - 1;
+        while (last > 0 && log->twinCell(last, 0).text != "n3") --last;
+        QCOMPARE(log->twinCell(last, 3).text, "y=5");
+        QCOMPARE(log->twinCell(last, 5).text, "yes");
     }
 
     void gossipFollowsItsFormula() {

@@ -1,0 +1,283 @@
+#include "app/features/programs/course/history_picture.h"
+
+#include <algorithm>
+#include <list>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "app/features/programs/course/program_words.h"
+#include "core/base/ranges.h"
+#include "core/features/programs/protocols/canonical_json.h"
+#include "core/features/programs/protocols/checkers/checkers.h"
+#include "core/features/programs/protocols/clients/clients.h"
+#include "core/features/programs/protocols/clients/history_recorder.h"
+#include "core/model/process/happens_before.h"
+
+namespace loom::picture {
+
+namespace {
+
+// An operation as it is known at the cursor. Operations are named by the record of their call.
+struct OperationBar {
+    ClientOperation operation;
+    ProcessId client = {};
+    std::size_t end = SIZE_MAX;  // the record of its reply or the first after its timeout; SIZE_MAX while it is waiting
+    Message request = {}, outcome = {}, remark = {};
+    Ink ink = Ink::accent;
+    std::string text = {};
+    double width = 0, left = 0, right = 0;  // of its text, and its edges from the left of the plot
+    std::size_t lane = 0;
+};
+
+// As in Porcupine, only the order of calls and replies is kept, and every bar is wide enough for its words.
+struct HistoryLayout {
+    std::map<std::size_t, OperationBar> bars;
+    std::map<std::uint32_t, std::vector<std::size_t>> lanes;  // by client: the end of the last operation in each
+    double width = 0;
+
+    void arrange(double gap) {
+        std::multimap<std::size_t, OperationBar*> open;
+        const auto closeUntil = [&](std::size_t record) {
+            for (; !open.empty() && open.begin()->first <= record; open.erase(open.begin())) {
+                OperationBar& bar = *open.begin()->second;
+                bar.right = width = std::max(width + gap, bar.left + bar.width);
+            }
+        };
+        width = 0;
+        lanes.clear();
+        for (auto& [call, bar] : bars) {
+            closeUntil(call);
+            bar.left = width += gap;
+            std::vector<std::size_t>& ends = lanes[bar.client.value];
+            for (bar.lane = 0; bar.lane < ends.size() && ends[bar.lane] > call;) ++bar.lane;
+            ends.resize(std::max(ends.size(), bar.lane + 1));
+            ends[bar.lane] = bar.end;
+            open.emplace(bar.end, &bar);
+        }
+        closeUntil(SIZE_MAX);
+    }
+    [[nodiscard]] double rows() const {
+        std::size_t count = 0;
+        for (const auto& [client, ends] : lanes) count += ends.size();
+        return static_cast<double>(count);
+    }
+};
+
+class HistoryPicture final : public RunPicture {
+public:
+    explicit HistoryPicture(RunPtr run) : run_(std::move(run)), population_(*run_->scenario->population) {
+        for (const ProgramInstance& instance : population_.programs)
+            if (isClients(instance)) recorders_.emplace_back(population_, instance, *run_->messages);
+    }
+
+    void draw(Drawing& out, Time cursor) override {
+        update();
+        const double line = out.lineHeight();
+        Rect plot = out.bounds();
+        const Rect heading = plot.takeTop(1.4 * line), caption = plot.takeBottom(1.2 * line), axis = plot.takeBottom(1.2 * line);
+        const std::vector<ProcessId> clients = firstClients();
+        double gutter = 0;
+        for (const ProcessId client : clients) gutter = std::max(gutter, out.widthOf(out.nameOf(addressOf(client)), true));
+        const Rect names = plot.takeLeft(std::min(plot.w / 3, gutter + line));
+        HistoryLayout layout = chooseBars(out, plot, cursor);
+        for (const ProcessId client : clients)
+            if ((layout.rows() + 1) * 2.6 * line <= plot.h) layout.lanes.try_emplace(client.value, 1);
+        drawHeading(out, heading, layout.bars.size(), cursor);
+        out.text(caption, Text("A bar lasts from call to reply; time is not to scale."), {Ink::muted});
+        const double pitch = std::min(5 * line, plot.h / std::max(1.0, layout.rows()));
+        const double stretch = std::min(2.0, plot.w / std::max(1.0, layout.width));
+        double y = plot.centre().y - (layout.rows() - 1) * pitch / 2;
+        std::map<std::uint32_t, double> middles;
+        for (const auto& [client, ends] : layout.lanes) {
+            out.text({names.x, y - line / 2, names.w, line}, out.nameOf(addressOf(ProcessId(client))), {Ink::text, 0, true});
+            out.box({plot.x, y, plot.w, 1}, {Ink::border}, {}, 0, {ProcessId(client)});
+            middles[client] = std::exchange(y, y + pitch * static_cast<double>(ends.size()));
+        }
+        const auto middleOf = [&](const OperationBar& bar) { return middles[bar.client.value] + pitch * static_cast<double>(bar.lane); };
+        for (const auto& [call, bar] : layout.bars) {
+            const double x = plot.x + stretch * bar.left;
+            const std::string time = roundedQuantity(bar.operation.called.seconds(), Dimension::time);
+            if (out.isFree({x - line / 2, axis.y, line, line}) && out.text({x + 3, axis.y, plot.w, axis.h}, time, {Ink::muted}))
+                out.box({x, middleOf(bar), 1, axis.bottom() - middleOf(bar)}, {Ink::border});
+        }
+        for (const auto& [call, bar] : layout.bars) {
+            const double height = std::min(2.6 * line, pitch - 3), right = bar.end == SIZE_MAX ? layout.width : bar.right;
+            drawBar(out, bar, {plot.x + stretch * bar.left, middleOf(bar) - height / 2, stretch * (right - bar.left), height});
+        }
+    }
+
+    ReportTable table(Time cursor) override {
+        update();
+        return {{{"client", Text("Client")}, {"operation", Text("Operation", "of a client")}, {"result", Text("Result")},
+                 {"called", Text("Sent at"), nullptr, "s"}, {"answered", Text("Answered at"), nullptr, "s"}, {"conflict", Text("Conflict")}},
+                begunAt(cursor), [this, cursor](std::size_t row) {
+                    const OperationBar bar = barOf(calls_[row], cursor, {});
+                    return ReportRow{addressOf(bar.client), bar.request, bar.outcome, bar.operation.called,
+                                     bar.end == bar.operation.end ? bar.operation.ended : Time::never(), bar.remark};
+                }};
+    }
+
+private:
+    struct Call {
+        std::size_t record;
+        const HistoryRecorder* recorder;
+        std::size_t index;
+        [[nodiscard]] const ClientOperation& operation() const { return recorder->history().operations[index]; }
+    };
+    struct Conflict {
+        std::size_t call;
+        std::optional<std::size_t> rival;
+        const char* rule;  // null for a stale read
+    };
+
+    [[nodiscard]] const std::string& addressOf(ProcessId client) const { return population_.processes[client.index()].address; }
+    [[nodiscard]] std::size_t momentAt(Time cursor) const { return std::min(read_, run_->trace->upperBound(cursor)); }
+    [[nodiscard]] std::size_t callsBefore(std::size_t record) const {
+        return static_cast<std::size_t>(ranges::lower_bound(calls_, record, {}, &Call::record) - calls_.begin());
+    }
+    [[nodiscard]] std::size_t begunAt(Time cursor) const { return callsBefore(momentAt(cursor)); }
+    [[nodiscard]] const Conflict* latestConflict(Time cursor) const {
+        const auto later = conflicts_.lower_bound(momentAt(cursor));
+        return later == conflicts_.begin() ? nullptr : &std::prev(later)->second;
+    }
+    [[nodiscard]] std::vector<ProcessId> firstClients() const {
+        constexpr std::uint32_t kEnough = 20;
+        std::vector<ProcessId> clients;
+        for (const HistoryRecorder& recorder : recorders_)
+            for (std::uint32_t i = 0; i < std::min(kEnough, recorder.plan().clients.count); ++i)
+                clients.push_back(recorder.plan().clients.process(i));
+        return clients;
+    }
+
+    void update() {
+        constexpr std::size_t kQuicklyJudged = 1000;  // operations; a longer history is judged once, when the run has ended
+        const Trace& trace = *run_->trace;
+        const std::size_t size = trace.size();
+        if (read_ == size) return;
+        for (; read_ < size; ++read_)
+            for (HistoryRecorder& recorder : recorders_) {
+                const std::size_t count = recorder.history().operations.size();
+                recorder.read(read_, trace[read_]);
+                if (recorder.history().operations.size() > count) calls_.push_back({read_, &recorder, count});
+            }
+        const bool hasEnded = trace[size - 1].kind == RecordKind::runEnd;
+        if (!hasEnded && calls_.size() > kQuicklyJudged) return;
+        for (const HistoryRecorder& recorder : recorders_) findConflicts(recorder, hasEnded);
+        for (const auto& [end, conflict] : conflicts_)
+            if (conflict.rival) rivalSince_.try_emplace(*conflict.rival, end);
+    }
+
+    void findConflicts(const HistoryRecorder& recorder, bool hasEnded) {
+        if (recorder.plan().workload.hasKeys)
+            for (const StaleRead& stale : findStaleRegisterReads(recorder.history()))
+                conflicts_.try_emplace(stale.read->end, Conflict{stale.read->call, stale.missed, nullptr});
+        const HistoryCheck check = hasEnded ? recorder.check(run_->trace->end()) : HistoryCheck();
+        if (check.validity != Validity::invalid) return;
+        for (const ClientOperation& each : recorder.history().operations)
+            if (each.end == check.position && each.end > each.call)
+                conflicts_.try_emplace(each.end, Conflict{each.call, check.rival, check.rule});
+    }
+
+    // A read of atomic-commit returns the transactions that have committed, and those that have aborted.
+    static Message decisionWords(const ClientOperation& read, const Aliases& aliases) {
+        Messages parts;
+        for (bool commits = true; const std::string_view list : jsonElements(read.result)) {
+            const ClientOperation decision{.function = "transact", .result = std::exchange(commits, false) ? "commit" : "abort", .type = read.type};
+            if (!jsonElements(list).empty())
+                parts.push_back(outcomeWords(decision, aliases) += Message::verbatim(' ' + valueWords(list.substr(1, list.size() - 2), aliases)));
+        }
+        return parts.empty() ? Text("no value") : joinAsList(parts);
+    }
+
+    [[nodiscard]] OperationBar barOf(const Call& call, Time cursor, const Aliases& aliases) const {
+        const ClientOperation& operation = call.operation();
+        OperationBar bar{.operation = operation, .client = processOfRecord((*run_->trace)[call.record]), .request = requestWords(operation, aliases)};
+        const bool isAnswered = operation.end > operation.call;
+        const Time ended = isAnswered ? operation.ended : operation.called + call.recorder->patience();
+        if (ended <= std::min(cursor, run_->trace->end())) {
+            bar.end = isAnswered ? operation.end : momentAt(ended - Time::fromNanoseconds(1));
+            const bool readsDecisions = call.recorder->plan().workload.name == "atomic-commit" && operation.function == "read" &&
+                                        operation.ok() && operation.malformed.empty();
+            bar.outcome = readsDecisions ? decisionWords(operation, aliases) : outcomeWords(operation, aliases);
+        }
+        if (bar.end == SIZE_MAX || !operation.succeeded()) bar.ink = Ink::edge;
+        if (const auto found = conflicts_.find(bar.end); isAnswered && found != conflicts_.end()) {
+            const char* rule = found->second.rule;
+            bar.remark = rule == nullptr ? Text("stale read") : Message("breaks %1", {Message::ofRegistry(rule)});
+            bar.ink = Ink::failed;
+        } else if (const auto since = rivalSince_.find(call.record); since != rivalSince_.end() && since->second < momentAt(cursor)) {
+            bar.remark = Text("contradicted");
+            bar.ink = Ink::warning;
+        }
+        return bar;
+    }
+
+    // As many as fit: the latest conflict, the operations on its key that led there, and then the newest ones.
+    [[nodiscard]] HistoryLayout chooseBars(const Drawing& out, const Rect& plot, Time cursor) const {
+        constexpr std::size_t kLookBack = 200;
+        const double line = out.lineHeight();
+        HistoryLayout layout;
+        const auto add = [&](const Call& call) {
+            if (layout.bars.contains(call.record)) return true;
+            OperationBar& bar = layout.bars.emplace(call.record, barOf(call, cursor, out.aliases())).first->second;
+            bar.text = out.say(bar.request) + (bar.outcome.empty() ? "" : " → ") + out.say(bar.outcome);
+            bar.width = std::max(out.widthOf(bar.text), out.widthOf(out.say(bar.remark), true)) + 0.5 * line;
+            layout.arrange(0.3 * line);
+            if (layout.bars.size() == 1 || (layout.width <= plot.w && layout.rows() * 1.3 * line <= plot.h)) return true;
+            layout.bars.erase(call.record);
+            layout.arrange(0.3 * line);
+            return false;
+        };
+        if (const Conflict* conflict = latestConflict(cursor)) {
+            const Call& wrong = calls_[callsBefore(conflict->call)];
+            add(wrong);
+            if (conflict->rival) add(calls_[callsBefore(*conflict->rival)]);
+            const std::size_t last = callsBefore(wrong.operation().end);
+            for (std::size_t i = last; i-- > last - std::min(last, kLookBack);)
+                if (calls_[i].operation().key == wrong.operation().key && !add(calls_[i])) return layout;
+        }
+        for (std::size_t i = begunAt(cursor); i-- > 0;)
+            if (!add(calls_[i])) break;
+        return layout;
+    }
+
+    void drawHeading(Drawing& out, const Rect& room, std::size_t shown, Time cursor) const {
+        const std::size_t begun = begunAt(cursor);
+        out.text(room, begun == 0 ? Message("No operation has begun yet")
+                       : shown == begun ? Message("History of %1 %plural{operation|operations}1", {begun})
+                                        : Message("History: %1 of %2 operations", {shown, begun}), {Ink::text, 0, true});
+        if (const Conflict* conflict = latestConflict(cursor))
+            out.text(room, Message("red: %1", {barOf(calls_[callsBefore(conflict->call)], cursor, {}).remark}), {Ink::failed, 1});
+    }
+
+    void drawBar(Drawing& out, const OperationBar& bar, const Rect& box) const {
+        const Record& call = (*run_->trace)[bar.operation.call];
+        const bool isUncertain = bar.end == SIZE_MAX || bar.operation.type == ClientOperation::Type::info;
+        out.box(box, {bar.ink, 0.15}, {bar.ink, bar.remark.empty() ? 1 : 2.5, isUncertain}, 4,
+                {call.kind == RecordKind::messageSent ? Selection(MessageKey(call.subject)) : bar.client});
+        Rect room = box.inset(0, 0.08 * box.h);
+        if (!bar.remark.empty() && room.h >= 1.9 * out.lineHeight()) out.text(room.takeBottom(room.h / 2), bar.remark, {bar.ink, 0.5, true});
+        if (!out.text(room, bar.text, {Ink::text, 0.5})) out.text(room, bar.request, {Ink::text, 0.5});
+    }
+
+    RunPtr run_;
+    const Population& population_;
+    std::list<HistoryRecorder> recorders_;
+    std::size_t read_ = 0;
+    std::vector<Call> calls_;
+    std::map<std::size_t, Conflict> conflicts_;      // by the record of the wrong reply
+    std::map<std::size_t, std::size_t> rivalSince_;  // by call: the first reply that contradicts it
+};
+
+}  // namespace
+
+PictureKind historyPictureKind() {
+    return {"history", Text("History of the clients"),
+            [](const Run& run) {
+                return run.messages && run.scenario->population && ranges::any_of(run.scenario->population->programs, isClients);
+            },
+            [](RunPtr run) -> std::unique_ptr<RunPicture> { return std::make_unique<HistoryPicture>(std::move(run)); }};
+}
+
+}  // namespace loom::picture
