@@ -42,7 +42,8 @@ struct UnusedOptions;
 struct WrittenJob;
 }  // namespace cli
 
-struct CliFeature {
+// What it adds to the commands of a feature that it depends on is a typed value: `feature.of<ItsHooks>() = ...`.
+struct CliFeature : TypedValues {
     // --- Commands and their options
     void (*addCommands)(Listing<cli::CommandRow>&) = nullptr;
     void (*addKeptFormats)(Listing<cli::KeptFormat>&) = nullptr;
@@ -57,6 +58,7 @@ struct CliFeature {
     // For an input that is no file. `namedScenarios` are suggested for a misspelt one.
     std::optional<Result<ScenarioFile>> (*scenarioOfName)(const std::string& word) = nullptr;
     const std::vector<RegistryEntry>& (*namedScenarios)() = nullptr;
+    std::optional<Status> (*checkRealOptions)(const cli::RealOptions&, const Scenario&) = nullptr;  // in place of that for tasks
     Message (*whyNotReplaceable)(const std::string& path) = nullptr;
     const char* (*whyNetworkIsUnused)(const Scenario&) = nullptr;
 
@@ -82,9 +84,6 @@ struct CliFeature {
     void (*addJobFacts)(const Scenario&, cli::JobFacts&) = nullptr;  // the scenario has a job
     std::optional<cli::NodeGroupFact> (*describeNodeGroup)(const Platform&) = nullptr;
     std::optional<cli::WrittenJob> (*writeJob)(const SystemJob&) = nullptr;
-
-    // What it adds to the commands of a feature that it depends on, by a type which that feature defines.
-    TypedValues extensions = {};
 };
 
 RowMakers<CliFeature> linkedCliFeatures();

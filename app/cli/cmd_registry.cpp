@@ -20,7 +20,7 @@ int listMeasures(const std::string& name, bool json) {
         {{"name", Text("metric")}, {"alias", Text("alias")}, {"unit", Text("unit")}, {"description", Text("meaning")}});
     for (const MeasureDef& measure : measureTable())
         if (name.empty() || measure.isCalled(name))
-            table.add({measure.name, measure.alias, unitSymbol(measure.unit), measure.description});
+            table.add({measure.name, std::string(measure.alias), unitSymbol(measure.unit), measure.description});
     if (table.size() == 0) return reportError(failure(unknownWord(Message("metric"), name, measureNames())));
     ReportSection list, notes;
     list.table(table);

@@ -10,7 +10,7 @@
 #include <type_traits>
 #include <vector>
 
-#include <QString>
+#include <QStringList>
 
 #include "app/frame/view_table.h"
 #include "app/session/engine/session_hooks.h"
@@ -33,6 +33,7 @@ class InspectorSection;
 class JobTraits;
 class MainWindow;
 class MiniatureDrawing;
+class Navigator;
 class ScheduleCanvas;
 class StartPage;
 class TimelineRows;
@@ -111,13 +112,13 @@ struct KeyHelp {
     const char *group, *english, *keys;
 };
 
-// Files other than scenarios that a feature's page opens.
+// Files other than scenarios that a feature opens. The first kind that takes them wins.
 struct FeatureFiles {
-    const char* page;
-    const char* figureOption;                    // the export option that holds the file's path; may be null
-    bool (*open)(Studio&, const QString& path);  // false if the file is of another kind
-    bool (*isBusy)(Studio&);
-    Status (*status)(Studio&);  // whether the last file could be read
+    const char* name;
+    bool (*open)(const Navigator&, const QStringList& paths);  // gets at least one; false if they are of another kind
+    const char* figureOption = nullptr;                        // the export option that holds the file's path
+    bool (*isBusy)(Studio&) = [](Studio&) { return false; };
+    Status (*status)(Studio&) = [](Studio&) { return Status(Done{}); };  // whether the last file could be read
 };
 
 // Options of app/common/desktop_options.h that a feature handles. The functions may be null, and are called in this order.
@@ -141,10 +142,10 @@ struct Feature : ViewExtensions, SessionHooks, TypedValues {
     std::vector<QuestionInfo> questions{};
     std::vector<ViewCommand> commands{};
     std::vector<KeyHelp> keyHelp{};
-    std::vector<FeatureFiles> files{};
     std::vector<OpenMenu> openMenus{};
     std::vector<FeatureOptions> options{};
 
+    void (*addFiles)(Listing<FeatureFiles>&) = nullptr;
     // Creates a WindowExtension, before the window has menus or pages.
     void (*extendWindow)(WindowParts&) = nullptr;
     void (*extendStart)(StartPage&) = nullptr;
@@ -169,24 +170,14 @@ struct Feature : ViewExtensions, SessionHooks, TypedValues {
 
 // The shared rows and those of the linked features. Defined in app/pages/general.
 std::span<const Feature> features();
-
-// What each of them has set through Feature::of().
-template <class Hooks>
-std::span<const Hooks> featureHooks() {
-    static const std::vector<Hooks> all = [] {
-        std::vector<Hooks> hooks;
-        for (const Feature& feature : features()) hooks.push_back(feature.of<Hooks>());
-        return hooks;
-    }();
-    return all;
-}
+std::span<const FeatureFiles> featureFiles();
 
 template <class Hook, class Hooks, class... Arguments>
 auto askFeatures(Hook Hooks::*hook, Arguments&&... arguments) {
     if constexpr (std::is_base_of_v<Hooks, Feature>)
         return firstAnswer(features(), hook, arguments...);
     else
-        return firstAnswer(featureHooks<Hooks>(), hook, arguments...);
+        return firstAnswer(typedHooks<Hooks, features>(), hook, arguments...);
 }
 
 // Rows for the parts that a page makes itself.

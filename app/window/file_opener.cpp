@@ -18,7 +18,6 @@
 #include "app/text/file_filters.h"
 #include "app/text/text.h"
 #include "app/window/open_failure.h"
-#include "app/window/window_extension.h"
 #include "core/files/runfile/revised_models.h"
 
 namespace loom {
@@ -62,24 +61,9 @@ void FileOpener::askWhatItIs(const QString& path) {
     box->open();
 }
 
-bool FileOpener::openInFeature(const QString& path) {
-    for (const Feature& feature : features()) {
-        for (const FeatureFiles& files : feature.files) {
-            if (!files.open(studio_, path)) continue;
-            navigator_.showView(files.page);
-            return true;
-        }
-    }
-    return false;
-}
-
 void FileOpener::openPaths(const QStringList& paths) {
-    const auto openInExtension = [&](bool first) {
-        for (WindowExtension* extension : navigator_.extensions())
-            if (!paths.isEmpty() && extension->opensFirst() == first && extension->openFiles(paths)) return true;
-        return false;
-    };
-    if (openInExtension(true) || (paths.size() == 1 && openInFeature(paths.first())) || openInExtension(false)) return;
+    for (const FeatureFiles& files : featureFiles())
+        if (!paths.isEmpty() && files.open(navigator_, paths)) return;
     oneFileFromStart_ = paths.size() == 1 && navigator_.tab() == MainTab::start;
     studio_.open(paths);
 }

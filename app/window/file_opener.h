@@ -27,7 +27,6 @@ public:
     void fillExamples(QMenu* menu);
 
 private:
-    [[nodiscard]] bool openInFeature(const QString& path);
     void askWhatItIs(const QString& path);
     void showOpenFailure(const QString& path, const Error& error);
 

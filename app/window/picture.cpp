@@ -75,15 +75,13 @@ Status awaitOpening(MainWindow& window, const PictureOrder& order) {
     window.setMinimumSize(window.minimumSize().boundedTo(order.size));
     window.resize(order.size);
     window.show();
-    std::vector<FeatureFiles> files;
-    for (const Feature& feature : features()) files.insert(files.end(), feature.files.begin(), feature.files.end());
     const auto withoutDocument = [&] {
         return studio.document().empty() && window.pages().current().tab != MainTab::watch && !studio.engine().busy() &&
-               ranges::none_of(files, [&](const FeatureFiles& each) { return each.isBusy(studio); });
+               ranges::none_of(featureFiles(), [&](const FeatureFiles& each) { return each.isBusy(studio); });
     };
     if (!waitFor(order.patience * 1000, [&] { return !opened || window.ready() || withoutDocument(); }))
         return failure("the run did not end within %1 s", {order.patience});
-    for (const FeatureFiles& each : files)
+    for (const FeatureFiles& each : featureFiles())
         if (Status read = each.status(studio); !read) return read;
     if (const QString kept = studio.whyKept(order.file); opened && !kept.isEmpty())
         return failure(Message::verbatim(kept.toStdString()));

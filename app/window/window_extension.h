@@ -35,10 +35,6 @@ public:
     virtual void addSearchCommands(std::vector<SearchCommand>& /*commands*/) {}
     virtual void followPage() {}
     virtual void followLanguage(const QString& /*code*/) {}
-    // Returns false if the files, of which there is at least one, are of another kind.
-    virtual bool openFiles(const QStringList& /*paths*/) { return false; }
-    // Whether it is asked before the pages that recognise files by their content.
-    [[nodiscard]] virtual bool opensFirst() const { return false; }
     // These two may ask about unsaved work.
     virtual bool mayReplaceDocument() { return true; }
     virtual bool mayClose() { return true; }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/extension/rows.h"
 
 namespace loom {
@@ -15,7 +16,6 @@ struct AnswerModel;
 struct Features;
 class LawTable;
 struct MeasureDef;
-struct PartMetric;
 enum class RecordDetail : std::uint8_t;
 struct RelativeGoal;
 class RunMeasures;
@@ -24,11 +24,14 @@ struct Scenario;
 struct ScenarioFile;
 struct ShortcomingRule;
 
+// Is shown the metric PART.NAME of a run, which may lack a value for it.
+using MetricVisitor = Function<void(const std::string& part, const MeasureDef&, std::optional<double>)>;
+
 struct ResultHooks {
     // Rows of measureTable(), listed by name. A new metric needs no other hook.
     void (*addMetrics)(Listing<MeasureDef>&) = nullptr;
     // Metrics whose names begin with a word of the user, such as "api.burnRate".
-    void (*addPartMetrics)(const RunMeasures&, std::vector<PartMetric>&) = nullptr;
+    void (*addPartMetrics)(const RunMeasures&, const MetricVisitor&) = nullptr;
     // The keys that may follow this word and a dot, in any variation of the scenario. Without an answer, every key passes.
     std::optional<std::vector<std::string>> (*metricKeysOfPart)(const Scenario&, const std::string& part) = nullptr;
     // The least detail of records for the metric. An answer takes the place of MeasureDef::detail.

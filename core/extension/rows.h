@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/result.h"
+
 namespace loom {
 
 // The functions that make the rows of the features which a program links. resources/cmake/features.cmake generates these lists.
@@ -43,6 +45,34 @@ template <class Row, class Hooks, class... Parameters, class... Arguments>
 void callEach(std::span<const Row> rows, void (*Hooks::*hook)(Parameters...), Arguments&&... arguments) {
     for (const Row& row : rows)
         if (row.*hook != nullptr) (row.*hook)(arguments...);
+}
+
+// The first error that a feature's check gives.
+template <class Row, class Hooks, class Subject>
+Status checkEach(std::span<const Row> rows, Status (*Hooks::*check)(const Subject&), const Subject& subject) {
+    for (const Row& row : rows)
+        if (row.*check != nullptr)
+            if (Status status = (row.*check)(subject); !status) return status;
+    return Done{};
+}
+
+// A hook that only one feature sets; null if that feature is not linked.
+template <class Row, class Hooks, class Hook>
+Hook findHook(std::span<const Row> rows, Hook Hooks::*hook) {
+    for (const Row& row : rows)
+        if (row.*hook != nullptr) return row.*hook;
+    return nullptr;
+}
+
+// What each row has set through TypedValues::of(): hooks that a feature defines for those which depend on it.
+template <class Hooks, auto rows>
+std::span<const Hooks> typedHooks() {
+    static const std::vector<Hooks> all = [] {
+        std::vector<Hooks> hooks;
+        for (const auto& row : rows()) hooks.push_back(row.template of<Hooks>());
+        return hooks;
+    }();
+    return all;
 }
 
 inline constexpr std::string_view kAtFront = "^", kAtEnd;

@@ -21,6 +21,13 @@ struct Scenario;
 struct ScenarioFile;
 struct Setting;
 
+// A key that only the coordinator honours.
+struct CoordinatorKey {
+    bool used = false;
+    const char* key = "";
+    Text instead = {};
+};
+
 struct ScenarioHooks {
     // Keys of the top level, of "failures" and of a listed node. See core/scenario/key_group.h.
     void (*addScenarioKeys)(Listing<KeyGroup<ScenarioFile>>&) = nullptr;
@@ -28,8 +35,8 @@ struct ScenarioHooks {
     void (*describeNodeKeys)(Fields&, InlineNode&) = nullptr;
     // Checks those keys of a node, which an editor may have set without a file. The place of an error is the key.
     Status (*checkNodeKeys)(const InlineNode&) = nullptr;
-    // Refuses the feature's keys if the file's system cannot honour them.
-    Status (*checkKeysUnderSystem)(const ScenarioFile&) = nullptr;
+    // The file has a system, and is refused for the first of these keys that it uses.
+    void (*addCoordinatorKeys)(const ScenarioFile&, Listing<CoordinatorKey>&) = nullptr;
     // Whether the feature gives a run something to do, so that the file needs no workload.
     bool (*runsWithoutTasks)(const ScenarioFile&) = nullptr;
     // Adds selections (see selectNodes()) of the nodes that the feature turns into clients, which may leave and drop their tasks.
@@ -47,14 +54,5 @@ struct ScenarioHooks {
     // Sets, by node, those that must stay in the cluster throughout. Only the file, the graph and the platform are resolved.
     void (*markPinnedNodes)(const Scenario&, std::vector<bool>&) = nullptr;
 };
-
-// The first error that a feature's check gives.
-template <class Row, class Subject>
-Status checkEach(std::span<const Row> rows, Status (*ScenarioHooks::*check)(const Subject&), const Subject& subject) {
-    for (const Row& row : rows)
-        if (row.*check != nullptr)
-            if (Status status = (row.*check)(subject); !status) return status;
-    return Done{};
-}
 
 }  // namespace loom

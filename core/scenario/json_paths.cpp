@@ -35,6 +35,14 @@ bool isKeyBesideUse(const std::string& key, const std::string& part) {
     return form.shortMember == "use" && scenarioOutline().hasKey(form.definition, part);
 }
 
+// If `value` is an element of a list, its member of whose registry text `parts[depth]` is a parameter; else null.
+const char* memberWithParameter(const Json& value, const std::vector<std::string>& parts, std::size_t depth) {
+    if (depth < 2) return nullptr;
+    const KeyForm& list = scenarioOutline().formOf(parts[depth - 2]);
+    if (list.parameterMember.empty() || !value.contains(list.parameterMember)) return nullptr;
+    return scenarioOutline().hasKey(list.definition, parts[depth]) ? nullptr : list.parameterMember.c_str();
+}
+
 // What holds `part` below `value`, which stands under `key`: the value itself, made long where it is short, or its "use". The
 // short form of a scheduler depends on its parameters, and is left to schedulerPart().
 Json& holderOf(Json& value, const std::string& key, const std::string& part) {
@@ -109,13 +117,9 @@ Result<List*> element(List& array, const std::string& owner, const std::string& 
     const std::optional<std::size_t> index = parseExactly<std::size_t>(part);
     if (!index) {
         std::vector<std::string> names;
+        const std::string& stem = scenarioOutline().formOf(owner.substr(owner.rfind('.') + 1)).unnamedStem;
         for (List& each : array) {
-            if (owner.ends_with("additions") && !each.contains("name") && part == "add" + std::to_string(&each - &array[0] + 1))
-                return &each;
-            if (owner.ends_with("rules") || owner.ends_with("goals"))
-                if (!each.contains("name") &&
-                    part == (owner.ends_with("rules") ? "rule" : "goal") + std::to_string(&each - &array[0] + 1))
-                    return &each;
+            if (!stem.empty() && !each.contains("name") && part == stem + std::to_string(&each - &array[0] + 1)) return &each;
             const auto name = each.find(each.contains("id") ? "id" : "name");
             if (name == each.end() || !name->is_string()) continue;
             if (*name == part) return &each;
@@ -133,8 +137,12 @@ Result<List*> element(List& array, const std::string& owner, const std::string& 
 
 // The key whose registry text has this parameter, such as "platform" for "nodes", or empty.
 std::string ownerOf(const std::string& name, const Json& root) {
-    for (const char* owner :
-         {"platform", "scheduler", "system", "workload", "network", "compute", "autoscaler", "storage", "detection"}) {
+    std::vector<std::string> owners;
+    for (const KeyOutline& key : scenarioOutline().keys.at(""))
+        if (scenarioOutline().formOf(key.name).shortMember == "use" && registryUnder(key.name) != nullptr)
+            owners.insert(owners.begin(), key.name);
+    owners.insert(owners.begin(), {"platform", "scheduler", "system", "workload", "network", "compute"});
+    for (const std::string& owner : owners) {
         const auto found = root.find(owner);
         if (found == root.end()) continue;
         const Json& text = found->contains("use") ? (*found)["use"] : *found;
@@ -214,8 +222,7 @@ Status setAt(Json& root, const std::vector<std::string>& parts, const std::strin
         const std::string& part = parts[i];
         const bool last = i + 1 == parts.size();
         if (at->is_null()) *at = absentValue(owner, part);
-        if (i == 2 && parts[0] == "programs" && at->contains("run") && !scenarioOutline().hasKey("program", part))
-            at = &(*at)["run"];
+        if (const char* member = memberWithParameter(*at, parts, i)) at = &(*at)[member];
         if (i > 0) at = &holderOf(*at, parts[i - 1], part);
         parent = at;
         if (at->is_array()) {
@@ -281,14 +288,14 @@ Result<std::string> textAt(const Json& root, const std::vector<std::string>& par
     for (std::size_t i = 0; i < parts.size(); ++i) {
         const std::string& part = parts[i];
         if (at->contains("use") && !isKeyBesideUse(owner, part)) at = &(*at)["use"];
-        if (at->contains("run") && !scenarioOutline().hasKey("program", part)) at = &(*at)[owner = "run"];
+        if (const char* member = memberWithParameter(*at, parts, i)) at = &(*at)[owner = member];
         if (at->is_string()) return parameterOf(at->get<std::string>(), owner, std::span(parts).subspan(i));
         if (!at->is_structured()) return failure("'%1' has no part '%2'", {owner, part});
         if (at->is_object() && !at->contains(part)) return std::string("null");
         const Result<const Json*> next = at->is_array() ? element(*at, owner, part) : Result<const Json*>(&(*at)[part]);
         if (!next) return next.error();
+        if (part != "use" && !(at->is_array() && registryUnder(owner) != nullptr)) owner = part;
         at = *next;
-        if (owner != "do" && part != "use") owner = part;
     }
     if (owner == "scheduler" && at->contains("use")) at = &(*at)["use"];
     if (at->is_string())

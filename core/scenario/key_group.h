@@ -14,6 +14,7 @@ template <class Object>
 struct KeyGroup {
     const char* name;  // by which other groups follow it; usually its last key
     void (*describe)(Fields&, Object&);
+    const char* slidersAfter = nullptr;  // the key whose sliders those of the key `name` follow; null: they are among the last
 };
 
 // Declares a feature's settings. Threads share the file that they write as text, so absent settings are added only if they

@@ -18,8 +18,6 @@ void visitSystemPath(std::optional<Spec>& system, const PathVisitor& visit);
 // The path that visitSystemPath() visits, or empty.
 std::string systemPathOf(std::optional<Spec> system);
 
-// The error for a key that the system cannot honour.
-Error excludedBySystem(const char* key, const Spec& system, const Text& instead);
 // Refuses the keys of the coordinator in a file that has a system, and says what to use instead.
 Status checkSystemKeys(const ScenarioFile& file);
 // Refuses task constraints that systems do not support.

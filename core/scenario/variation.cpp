@@ -117,9 +117,10 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
         ranges::erase_if(keyed, [](const Setting& setting) { return setting.path == kFailPath; });
         Result<ScenarioFile> file = with(keyed);
         if (!file) return file;
-        for (const CoreFeature& feature : coreFeatures())
-            if (feature.withTypedFailures != nullptr) return feature.withTypedFailures(std::move(*file), settings);
-        return failure(Message(kUnknownWord, {kKeyNoun, kFailPath, ""}));
+        if (const auto apply = findHook(coreFeatures(), &CoreFeature::withTypedFailures))
+            return apply(std::move(*file), settings);
+        return failureAt(std::string(kFailPath) + "=" + ranges::find(settings, kFailPath, &Setting::path)->value,
+                         "only the complete program reads failures in words; use that, or the key 'failures'");
     }
     if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());

@@ -56,6 +56,10 @@ Message SystemPlan::titleInTable(const std::string& name) const { return systemF
 
 std::string SystemPlan::textInTable(const Figure& figure) const { return systemFigureText(*this, figure); }
 
+bool SystemPlan::isInTable(const Figure& figure, std::span<const Figure>) const {
+    return ranges::count(tabulatedFigures, figure.name) == 0 && (figure.value != 0 || ranges::count(keyFigures, figure.name) > 0);
+}
+
 std::optional<double> SystemPlan::expected(std::string_view name) const {
     const std::vector<ExpectedFigure> all = applicableLaws(*this);
     const ExpectedFigure* law = findExpected(all, name);

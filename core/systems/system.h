@@ -53,7 +53,7 @@ public:
     [[nodiscard]] virtual std::vector<ExpectedFigure> laws() const = 0;
     // The value that laws() gives the metric called `name`, if any.
     [[nodiscard]] std::optional<double> expected(std::string_view name) const;
-    // Its invariants, checked without the driver's code. They are shown every record.
+    // Its invariants, checked without the driver's code. They are shown every record. The plan must outlive what it makes.
     [[nodiscard]] virtual std::unique_ptr<RuleFold> rules() const = 0;
     // What its metrics and tables need beyond the totals: it is shown every record, and is SystemTotals::own. May be null.
     [[nodiscard]] virtual std::shared_ptr<RecordSink> tally() const { return nullptr; }
@@ -62,8 +62,8 @@ public:
     // How the table of metrics shows one. The defaults are systemFigureTitle() and systemFigureText().
     [[nodiscard]] virtual Message titleInTable(const std::string& name) const;
     [[nodiscard]] virtual std::string textInTable(const Figure& figure) const;
-    // What privacy rules forbid beyond the placement of its tasks, which a run without them does not show. May be empty.
-    [[nodiscard]] virtual Message privacyRemark() const { return {}; }
+    // Whether that table shows one of `all`. By default, a 0 is left out unless it is a key metric.
+    [[nodiscard]] virtual bool isInTable(const Figure& figure, std::span<const Figure> all) const;
     // Adds what has no records, such as steps that repeat an earlier one, to the totals of a SystemTally. Called once.
     virtual void amend(SystemTotals&) const {}
     // What a run came to, in a sentence or two, where its makespan (s) alone does not say it.
@@ -80,6 +80,7 @@ public:
     std::shared_ptr<const TaskGraph> graph;
     std::vector<std::string> jobs;  // the names of the jobs in jobChanged records
     Messages warnings;
+    Message baselineNote;  // what a comparison with ResultHooks::baselineOf() does not show; may be empty
     // The metrics that runs are judged by, beside the makespan. Reports give them in the place of speed-up and critical path.
     std::vector<std::string> keyFigures;
     std::string defaultGoal;  // of a capacity plan, such as "system.p99Latency < 1 s"; empty: the end of the run
@@ -104,15 +105,13 @@ public:
     std::vector<std::vector<NodeId>> replicas;
     std::uint32_t requestsPerReplica = 0;  // what an autoscaler takes for a full replica
 
-    // Task r is rank r, and an attempt of it lasts for as long as the rank stays on its node. Its records follow rank_rules.h.
-    bool ofRanks = false;
     // By rank, the rank that is simulated in its place; empty: all are simulated. One that is not stays in the phase `repeating`,
     // and is credited with the times and bytes of the other.
     std::vector<std::uint32_t> shownAs;
     [[nodiscard]] std::uint32_t simulatedFor(std::uint32_t rank) const { return shownAs.empty() ? rank : shownAs[rank]; }
     [[nodiscard]] bool isShown(std::uint32_t rank) const { return simulatedFor(rank) == rank; }
     // Whether an attempt holds its cores for the whole job, so that only its phases tell work from waiting.
-    [[nodiscard]] bool holdsIdleCores() const { return ofRanks || !replicas.empty(); }
+    bool holdsIdleCores = false;
 };
 
 // What the formulas know of the failure plan.

@@ -1,5 +1,6 @@
 #include "core/systems/system_figures.h"
 
+#include <cassert>
 #include <limits>
 #include <string>
 
@@ -12,16 +13,20 @@ namespace {
 
 constexpr double kEmptyCell = std::numeric_limits<double>::quiet_NaN();
 
-const char* figureUnit(Dimension dimension) {
-    if (dimension == Dimension::time) return "s";
-    if (dimension == Dimension::bytes || dimension == Dimension::memory) return "B";
-    return dimension == Dimension::bandwidth ? "B/s" : "";
+const MeasureDef* ownSystemMetric(const SystemTexts& words, const std::string& name) {
+    for (const MeasureDef& metric : words.figures)
+        if (name == metric.name) return &metric;
+    for (const RuleText& rule : words.rules)
+        if (name == rule.counted.name) return &rule.counted;
+    for (const GaugeText& gauge : words.gauges)
+        if (name == gauge.peak.name) return &gauge.peak;
+    return nullptr;
 }
 
 void addToFigure(std::vector<Figure>& figures, const char* name, double value) {
     const auto found = ranges::find(figures, name, &Figure::name);
     if (found == figures.end())
-        figures.push_back({name, value, ""});
+        figures.push_back({name, value});
     else
         found->value += value;
 }
@@ -94,23 +99,31 @@ std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& to
             addToFigure(figures, name, static_cast<double>(totals.applied[rule]));
     for (std::size_t gauge = 0; gauge < words.gauges.size(); ++gauge)
         if (const GaugeText& each = words.gauges[gauge]; *each.peak.name != 0)
-            figures.push_back({each.peak.name, totals.peaks[gauge], figureUnit(each.dimension)});
+            figures.push_back({each.peak.name, totals.peaks[gauge]});
     if (!plan.system->hasPhases) return figures;
     for (std::size_t phase = 0; phase < kSystemPhases; ++phase)
-        figures.push_back({secondsName(phase), totals.all.phaseSeconds[phase], "s"});
+        figures.push_back({secondsName(phase), totals.all.phaseSeconds[phase]});
     for (std::size_t purpose = 0; purpose < kFlowPurposes; ++purpose)
-        figures.push_back({bytesName(purpose), totals.all.bytes[purpose], "B"});
+        figures.push_back({bytesName(purpose), totals.all.bytes[purpose]});
     return figures;
+}
+
+MeasureDef systemMetric(const SystemPlan& plan, const Figure& figure) {
+    using enum MeasureUnit;
+    const char* name = figure.name.c_str();
+    if (const MeasureDef* metric = ownSystemMetric(plan.system->words, figure.name))
+        return metric->unit == money && plan.currency.empty() ? MeasureDef{name} : *metric;
+    for (std::size_t phase = 0; phase < kSystemPhases; ++phase)
+        if (figure.name == secondsName(phase)) return {name, {}, seconds};
+    for (std::size_t purpose = 0; purpose < kFlowPurposes; ++purpose)
+        if (figure.name == bytesName(purpose)) return {name, {}, bytes};
+    assert(figure.name == "makespan" && "a metric is computed but not declared");
+    return {name, {}, seconds};
 }
 
 Message systemFigureTitle(const System& system, const std::string& name) {
     if (name == "makespan") return Text("makespan");
-    for (const MetricText& words : system.words.figures)
-        if (name == words.name) return words.title;
-    for (const RuleText& rule : system.words.rules)
-        if (name == rule.counted.name) return rule.counted.title;
-    for (const GaugeText& gauge : system.words.gauges)
-        if (name == gauge.peak.name) return gauge.peak.title;
+    if (const MeasureDef* metric = ownSystemMetric(system.words, name)) return metric->title;
     for (std::size_t phase = 0; phase < kSystemPhases; ++phase)
         if (name == secondsName(phase))
             return Message("task time: %1", {attemptPhaseText(static_cast<AttemptPhase>(phase)).title});

@@ -105,6 +105,8 @@ SystemTotals systemTotals(const SystemPlan& plan, const Trace& trace);
 
 // The plan's own metrics; the counts of rules and the peaks of gauges that have a name; PHASESeconds and PURPOSEBytes.
 std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& totals);
+// The declaration of a value of systemFigures() or of the plan's laws. Its name may refer to that of `figure`.
+MeasureDef systemMetric(const SystemPlan& plan, const Figure& figure);
 // The title of a metric of the system or its formulas; `name` itself if it has none.
 Message systemFigureTitle(const System& system, const std::string& name);
 // The stages, the jobs if there are several, then the plan's own.

@@ -4,9 +4,9 @@ namespace loom {
 
 namespace {
 
-constexpr MetricText kNoMetricText;
+constexpr TitledKey kNoTitledKey;
 
-constexpr std::array<MetricText, kAttemptPhases> kAttemptPhaseTexts{{
+constexpr std::array<TitledKey, kAttemptPhases> kAttemptPhaseTexts{{
     {"starting", Text("starting")},
     {"reading", Text("reading input")},
     {"fetching", Text("fetching")},
@@ -38,7 +38,7 @@ constexpr std::array<MetricText, kAttemptPhases> kAttemptPhaseTexts{{
     {"copyingOut", Text("copying to host")},
 }};
 
-constexpr std::array<MetricText, kFlowPurposes> kFlowPurposeTexts{{
+constexpr std::array<TitledKey, kFlowPurposes> kFlowPurposeTexts{{
     {"input", Text("input")},
     {"mapOutput", Text("map output")},
     {"shuffle", Text("shuffle")},
@@ -62,14 +62,14 @@ constexpr std::array<MetricText, kFlowPurposes> kFlowPurposeTexts{{
 
 }  // namespace
 
-const MetricText& attemptPhaseText(AttemptPhase phase) {
+const TitledKey& attemptPhaseText(AttemptPhase phase) {
     const auto index = static_cast<std::size_t>(phase);
-    return index < kAttemptPhases ? kAttemptPhaseTexts[index] : kNoMetricText;
+    return index < kAttemptPhases ? kAttemptPhaseTexts[index] : kNoTitledKey;
 }
 
-const MetricText& flowPurposeText(FlowPurpose purpose) {
+const TitledKey& flowPurposeText(FlowPurpose purpose) {
     const auto index = static_cast<std::size_t>(purpose);
-    return index < kFlowPurposes ? kFlowPurposeTexts[index] : kNoMetricText;
+    return index < kFlowPurposes ? kFlowPurposeTexts[index] : kNoTitledKey;
 }
 
 }  // namespace loom

@@ -7,13 +7,14 @@
 
 #include "core/base/message.h"
 #include "core/base/units.h"
+#include "core/model/record/figure.h"
 #include "core/model/record/record_kinds.h"
 #include "core/systems/system_records.h"
 
 namespace loom {
 
-// A metric's key in JSON, and what people call it.
-struct MetricText {
+// The key in JSON of a table, a column or a row, and what people call it.
+struct TitledKey {
     const char* name = "";
     Text title = {};
     const char* released = "";  // as ReleasedColumn::heading
@@ -41,7 +42,7 @@ struct RuleText {
     Text sentence;
     RuleAmounts amounts = {};
     Noun other = Noun::number;  // number, task, data or node
-    MetricText counted = {};    // the metric that counts the rule, if named; rules may share one
+    MeasureDef counted = {};    // the metric that counts the rule, if named; rules may share one
     Text label = {};            // a few letters for the bar that begins with it, with amounts as in the sentence
     // By amount, what a number stands for, such as the algorithm of a collective. Null: the amount is shown as a number.
     std::array<Text (*)(std::size_t number), 5> meanings = {};
@@ -52,10 +53,10 @@ enum class ScalingSignal : std::uint8_t { none, waiting, running, utilisation };
 
 // A quantity that changes while the run goes on.
 struct GaugeText {
-    MetricText words;
+    TitledKey words;
     Dimension dimension = Dimension::number;
     bool byNode = false;     // false if it describes the whole system
-    MetricText peak = {};    // the metric for its maximum on any node, if named
+    MeasureDef peak = {};    // the metric for its maximum on any node, if named
     bool keepsNode = false;  // B by node that are still needed: an autoscaler does not take such a node for idle
     ScalingSignal signal = ScalingSignal::none;
 };
@@ -65,11 +66,11 @@ struct SystemTexts {
     Text stage;  // what it calls a kind of task: "stage", "superstep"
     std::vector<RuleText> rules = {};
     std::vector<GaugeText> gauges = {};
-    std::vector<MetricText> figures = {};  // texts of SystemPlan::figures() and ::laws()
+    std::vector<MeasureDef> figures = {};  // the metrics of SystemPlan::figures() and ::laws()
 };
 
 // The text is empty for a value outside the enumeration.
-[[nodiscard]] const MetricText& attemptPhaseText(AttemptPhase phase);
-[[nodiscard]] const MetricText& flowPurposeText(FlowPurpose purpose);
+[[nodiscard]] const TitledKey& attemptPhaseText(AttemptPhase phase);
+[[nodiscard]] const TitledKey& flowPurposeText(FlowPurpose purpose);
 
 }  // namespace loom

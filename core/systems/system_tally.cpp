@@ -42,7 +42,7 @@ SystemTally::SystemTally(const SystemPlan& plan) : plan_(plan), committed_(plan.
     totals_.peaks.resize(plan.system->words.gauges.size());
     totals_.last = totals_.peaks;
     totals_.nodes.resize(plan.platform->nodeCount(), {totals_.peaks, totals_.last});
-    if (plan.holdsIdleCores()) totals_.rankSeconds.resize(plan.graph->taskCount());
+    if (plan.holdsIdleCores) totals_.rankSeconds.resize(plan.graph->taskCount());
     totals_.own = plan.tally();
 }
 
@@ -106,7 +106,7 @@ void SystemTally::readAttempt(const Record& record) {
     if (attempt.phase < kAttemptPhases) {
         const double seconds = (record.time - attempt.since).seconds();
         change(record.subject, [&](StageTotals& row) { row.phaseSeconds[attempt.phase] += seconds; });
-        if (plan_.holdsIdleCores()) totals_.rankSeconds[record.subject][attempt.phase] += seconds;
+        if (plan_.holdsIdleCores) totals_.rankSeconds[record.subject][attempt.phase] += seconds;
     }
     attempt.since = record.time;
     attempt.phase = record.b;

@@ -25,12 +25,6 @@ std::string formulaDeviation(double formula, double simulated) {
     return (perCent > 0 ? "+" : "") + formatNumber(perCent == 0 ? 0 : perCent) + " %";
 }
 
-std::string perCentText(double share) { return std::isfinite(share) ? formatNumber(100 * share, 4) + " %" : "-"; }
-
-std::string shareOrMoneyText(double value, const std::string& unit) {
-    return unit == kShareUnit || !std::isfinite(value) ? perCentText(value) : formatMoney(value, unit);
-}
-
 template <Dimension dimension>
 std::string systemCellFormat(double cell) {
     return systemQuantityText(cell, dimension);
@@ -57,16 +51,15 @@ bool readAlikeAfterTitle(const ReportTable& table, const ReportRow& a, const Rep
 
 }  // namespace
 
-std::string plainFigureText(const Figure& figure) {
-    if (figure.unit == "s") return systemQuantityText(figure.value, Dimension::time);
-    if (figure.unit == "B") return systemQuantityText(figure.value, Dimension::bytes);
-    if (figure.unit == "B/s") return systemQuantityText(figure.value, Dimension::bandwidth);
-    return systemQuantityText(figure.value, Dimension::number) + (figure.unit.empty() ? "" : " " + figure.unit);
-}
+std::string systemShareText(double share) { return std::isfinite(share) ? formatNumber(100 * share, 4) + " %" : "-"; }
 
 std::string systemFigureText(const SystemPlan& plan, const Figure& figure) {
-    const bool isMoney = !plan.currency.empty() && figure.unit == plan.currency;
-    return isMoney || figure.unit == kShareUnit ? shareOrMoneyText(figure.value, figure.unit) : plainFigureText(figure);
+    const MeasureDef metric = systemMetric(plan, figure);
+    if (metric.unit == MeasureUnit::share) return systemShareText(figure.value);
+    if (metric.unit == MeasureUnit::money) return std::isfinite(figure.value) ? formatMoney(figure.value, plan.currency) : "-";
+    for (const DimensionInTables& dimension : kDimensionsInTables)
+        if (metric.symbol() == dimension.unit) return dimension.format(figure.value);
+    return systemQuantityText(figure.value, Dimension::number) + " " + metric.symbol();
 }
 
 std::vector<ExpectedFigure> applicableLaws(const SystemPlan& plan) {
@@ -77,19 +70,12 @@ std::vector<ExpectedFigure> applicableLaws(const SystemPlan& plan) {
 
 SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std::span<const Figure> figures, bool isReal) {
     const std::vector<ExpectedFigure> laws = applicableLaws(plan);
-    std::vector<Figure> all{{"makespan", makespan, "s"}};
+    std::vector<Figure> all{{"makespan", makespan}};
     all.insert(all.end(), figures.begin(), figures.end());
     const auto title = [&](const Figure& figure) { return plan.titleInTable(figure.name); };
     const auto text = [&](const Figure& figure) -> std::string {
         if (figure.name == "makespan" && figure.value == 0) return "-";  // no task has finished
         return plan.textInTable(figure);
-    };
-    const auto valueOf = [&](const char* name) { return figureValue(all, name).value_or(0); };
-    const auto saysSomething = [&](const Figure& figure) {
-        if (figure.name == "worstCulprit") return valueOf("culpritSeconds") > 0;  // the number of a rank, which may be 0
-        if (ranges::count(plan.tabulatedFigures, figure.name) > 0) return false;
-        if (ranges::count(plan.keyFigures, figure.name) > 0) return true;
-        return figure.value != 0 && !((figure.name == "goodput" || figure.name == "usefulTime") && valueOf("goodput") == 1);
     };
     SystemFigureTable made{ReportTable({{"", Message::verbatim(plan.system->entry.name)},
                                         {"", isReal ? Text("measured") : Text("simulated")},
@@ -100,7 +86,7 @@ SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std
         if (const ExpectedFigure* law = findExpected(laws, figure.name))
             made.table.add({title(figure), text(figure), text(law->figure), formulaDeviation(law->figure.value, figure.value),
                             law->formula});
-        else if (saysSomething(figure))
+        else if (plan.isInTable(figure, all))
             made.table.add({title(figure), text(figure)});
     }
     for (const ExpectedFigure& law : laws) {
@@ -110,28 +96,28 @@ SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std
     return made;
 }
 
-ReportTable namedTable(const MetricText& words, const MetricText& key) {
+ReportTable namedTable(const TitledKey& words, const TitledKey& key) {
     ReportTable table({{key.name, key.title}});
     table.name = words.name;
     table.title = words.title;
     return table;
 }
 
-ReportColumn quantityColumn(const MetricText& words, Dimension dimension) {
+ReportColumn quantityColumn(const TitledKey& words, Dimension dimension) {
     const DimensionInTables& shown = kDimensionsInTables[static_cast<std::size_t>(dimension)];
     return {words.name, words.title, shown.format, shown.unit, {words.released}};
 }
 
-ReportColumn shareColumn(const MetricText& words) { return {words.name, words.title, perCentText, {}, {words.released}}; }
+ReportColumn shareColumn(const TitledKey& words) { return {words.name, words.title, systemShareText, {}, {words.released}}; }
 
-ReportColumn moneyColumn(const MetricText& words, const std::string& currency) {
+ReportColumn moneyColumn(const TitledKey& words, const std::string& currency) {
     ReportColumn column = quantityColumn(words);
     column.unit = currency;
     column.isMoney = !currency.empty();
     return column;
 }
 
-ReportColumn choiceColumn(const MetricText& words, Messages choices) {
+ReportColumn choiceColumn(const TitledKey& words, Messages choices) {
     ReportColumn column = quantityColumn(words);
     column.choices = std::move(choices);
     return column;

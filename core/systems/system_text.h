@@ -12,24 +12,23 @@ namespace loom {
 
 // "12.35 s", "1.5 GB/s", "4000", "83.69 %", "36.00 USD".
 std::string systemFigureText(const SystemPlan& plan, const Figure& figure);
-// The same without shares and money.
-std::string plainFigureText(const Figure& figure);
+std::string systemShareText(double share);
 
 struct SystemFigureTable {
     ReportTable table;    // for people: title, value, the formula's value, how far that is off, the formula
     Messages notes = {};  // where the scenario is not what a formula assumes
 };
 
-// The makespan (s) and the metrics beside their formulas. One that is 0 is left out, unless it has a formula or is a key metric.
+// The makespan (s) and the metrics beside their formulas. One without a formula appears if SystemPlan::isInTable().
 SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std::span<const Figure> figures,
                                     bool isReal = false);
 
 // An empty table for named rows, whose first column is `key`, and its other columns.
-ReportTable namedTable(const MetricText& words, const MetricText& key);
-ReportColumn quantityColumn(const MetricText& words, Dimension dimension = Dimension::number);
-ReportColumn shareColumn(const MetricText& words);
-ReportColumn moneyColumn(const MetricText& words, const std::string& currency);
-ReportColumn choiceColumn(const MetricText& words, Messages choices);
+ReportTable namedTable(const TitledKey& words, const TitledKey& key);
+ReportColumn quantityColumn(const TitledKey& words, Dimension dimension = Dimension::number);
+ReportColumn shareColumn(const TitledKey& words);
+ReportColumn moneyColumn(const TitledKey& words, const std::string& currency);
+ReportColumn choiceColumn(const TitledKey& words, Messages choices);
 // Shows people at most `maxRows` rows of the table, and says where the others are.
 void showSystemTable(ReportSection& section, const ReportTable& all, std::size_t maxRows, bool isReal);
 

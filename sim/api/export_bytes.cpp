@@ -16,7 +16,7 @@
 
 namespace loom {
 
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Figure, name, value, unit)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Figure, name, value)
 // lastCommit is packed separately.
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(RunTotals, attempts, commits, failedAttempts, busySeconds, transfers, bytesMoved, events)
 

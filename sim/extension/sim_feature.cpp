@@ -7,11 +7,4 @@ std::span<const SimFeature> simFeatures() {
     return rows;
 }
 
-Status checkFeaturesCanRun(const Scenario& scenario) {
-    for (const SimFeature& feature : simFeatures())
-        if (feature.checkRun != nullptr)
-            if (Status possible = feature.checkRun(scenario); !possible) return possible;
-    return Done{};
-}
-
 }  // namespace loom

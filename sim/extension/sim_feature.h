@@ -51,7 +51,4 @@ struct SimFeature : PlanHooks {
 RowMakers<SimFeature> linkedSimFeatures();
 std::span<const SimFeature> simFeatures();
 
-// The first error of a feature's checkRun.
-Status checkFeaturesCanRun(const Scenario& scenario);
-
 }  // namespace loom

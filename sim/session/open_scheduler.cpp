@@ -8,8 +8,7 @@ namespace loom {
 Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder, const OwnSchedulers* own) {
     if (namesOwnScheduler(spec)) return makeOwnScheduler(spec, own);
     if (namesScript(spec))
-        for (const SimFeature& feature : simFeatures())
-            if (feature.openScript != nullptr) return feature.openScript(spec, baseFolder);
+        if (const auto open = findHook(simFeatures(), &SimFeature::openScript)) return open(spec, baseFolder);
     return makeScheduler(spec);
 }
 

@@ -23,6 +23,13 @@ class Minimal(unittest.TestCase):
         self.assertRegex(run("clusterloom-minimal", "answers", FIRST).stdout,
                          r"formula +51.16 s.*\nsimulation +15.28 s.*\nreal run[\s\S]*240 images, 99.17 % right")
 
+    def test_it_says_what_it_lacks(self):
+        refused = run("clusterloom-minimal", "run", FIRST, "--fail", "n1 crashes at 1 s")
+        self.assertIn("--fail: 'n1 crashes at 1 s': only the complete program", refused.stderr)
+        crash = ["run", "chain", "--set", 'failures={"crashes": [{"node": "n0", "at": 0.1}]}', "--platform", "star[nodes=1]"]
+        self.assertIn("may try more remedies", run("clusterloom-minimal", *crash).stdout)
+        self.assertNotIn("may try more remedies", run("clusterloom", *crash).stdout)
+
     def test_window(self):
         with tempfile.TemporaryDirectory() as folder:
             done = run("clusterloom-gui-minimal", FIRST, "--screenshot", f"{folder}/first.png")

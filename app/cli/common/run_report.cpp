@@ -1,5 +1,7 @@
 #include "app/cli/common/run_report.h"
 
+#include <algorithm>
+
 #include "app/cli/cli_feature.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
@@ -45,13 +47,8 @@ constexpr const char* kRunKeyOrder[]{"scenario",
                                      "savePoints",
                                      "detection",
                                      "failovers",
-                                     "storage",
-                                     "spot",
-                                     "autoscaler",
-                                     "monitoring",
                                      "bill",
-                                     "laws",
-                                     "programs"};
+                                     "laws"};
 
 ReportSection runHeading(const RunSectionInput& input) {
     const Scenario& scenario = input.scenario();
@@ -118,8 +115,14 @@ Report runReport(const RunSectionInput& input, const Report& advice) {
     report.push_back(runFooter(input));
     // A key keeps the place where it first appears, so the first section reserves the places.
     const ReportValue all = dataOf(report);
-    for (const char* key : kRunKeyOrder)
-        if (all.contains(key)) report.front().data[key] = nullptr;
+    const auto reserve = [&](const char* key) {
+        if (key != nullptr && all.contains(key)) report.front().data[key] = nullptr;
+    };
+    for (const char* key : kRunKeyOrder) {
+        reserve(key);
+        for (const RunSection& row : runSections())
+            if (row.dataAfter == key) std::ranges::for_each(row.dataKeys, reserve);
+    }
     return report;
 }
 

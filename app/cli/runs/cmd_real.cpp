@@ -31,10 +31,9 @@ Result<ScenarioPtr> realScenario(const RealOptions& options) {
         if (!spec) return spec.error();
         file.real.kernel = *spec;
     }
-    const bool ofRanks = (*scenario)->system != nullptr && (*scenario)->system->ofRanks;
-    if (ofRanks && (!options.kernel.empty() || !options.images.empty() || options.answers))
-        return failure("--kernel, --images and --answers are for tasks; ranks do what their program or model says");
-    if (!ofRanks && options.repeat > 0) return failure("--repeat is for a program of ranks or for training; tasks run once");
+    const std::optional<Status> checked = firstAnswer(cliFeatures(), &CliFeature::checkRealOptions, options, **scenario);
+    if (checked && !*checked) return checked->error();
+    if (!checked && options.repeat > 0) return failure("--repeat is for a program of ranks or for training; tasks run once");
     return resolveScenario(std::move(file));
 }
 

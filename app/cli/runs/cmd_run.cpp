@@ -11,6 +11,7 @@
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/scenario_options.h"
+#include "core/extension/core_feature.h"
 #include "core/io/report/report.h"
 #include "core/io/report/write_data.h"
 #include "core/io/text/shell_text.h"
@@ -100,6 +101,7 @@ ReportSection remediesSection(const RemedySearch& search, const Scenario& scenar
     for (const Remedy& remedy : search.remedies) add(remedy.what, remedy.run, remedy.saves);
     add(Text("(without failures)"), search.undisturbed, ReportCell::absent());
     section.table(std::move(table));
+    if (!linksAllFeatures()) section.line(Text("This program lacks some features, so the complete one may try more remedies."));
     if (const Remedy* cheapest = search.cheapest()) {
         std::vector<std::string> words;
         for (const Setting& setting : cheapest->settings)

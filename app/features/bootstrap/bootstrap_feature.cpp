@@ -64,7 +64,7 @@ public:
         timer_.start(1000);
     }
 
-    bool openFiles(const QStringList& paths) override {
+    bool deferFiles(const QStringList& paths) {
         waiting_ = paths.size() == 1 && runsWithoutFeatures(paths.first()) ? QStringList() : paths;
         refresh();
         return !waiting_.isEmpty();
@@ -108,11 +108,18 @@ private:
     QStringList waiting_;  // of the latest request that this program could not open
 };
 
+bool deferUntilBuilt(const Navigator& navigator, const QStringList& paths) {
+    for (WindowExtension* extension : navigator.extensions())
+        if (auto* progress = dynamic_cast<BuildProgress*>(extension)) return progress->deferFiles(paths);
+    return false;
+}
+
 }  // namespace
 
 Feature bootstrapFeature() {
     Feature feature;
     feature.extendWindow = [](WindowParts& parts) { new BuildProgress(parts); };
+    feature.addFiles = [](Listing<FeatureFiles>& files) { files.add(kAtEnd, {{"deferred", deferUntilBuilt}}); };
     feature.explainFailedCard = [] { return BuildProgress::tr("Needs the complete window"); };
     return feature;
 }

@@ -8,6 +8,7 @@
 #include "core/features/crowd/model/person.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/system.h"
+#include "sim/features/studies/study/system_comparison.h"
 
 namespace loom {
 
@@ -63,11 +64,11 @@ EditResult setPersonOfNodes(ScenarioFile& edited, const NamedParts& parts, const
 
 const JobTraits* crowdJobTraits(const System& system) {
     static const CrowdTraits traits;
-    return system.family == "people" ? &traits : nullptr;
+    return employsPeople(system.family) ? &traits : nullptr;
 }
 
 void addPersonProperty(const ClusterDraft& draft, std::vector<DraftProperty>& properties) {
-    if (ownFamilyOf(draft.file.workload) != "people" &&
+    if (!employsPeople(ownFamilyOf(draft.file.workload)) &&
         ranges::none_of(draft.cluster().nodes, [](const InlineNode& node) { return node.person.has_value(); }))
         return;
     DraftProperty person{.key = "person",

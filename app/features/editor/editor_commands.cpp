@@ -61,11 +61,11 @@ void EditorCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* 
 }
 
 // A scheduler's script is no scenario: it is opened where it is written.
-bool EditorCommands::openFiles(const QStringList& paths) {
+bool EditorCommands::openFiles(const Navigator& navigator, const QStringList& paths) {
     if (paths.size() != 1 || !isSchedulerScript(paths.first())) return false;
-    navigator_.showView("script");
-    scriptPanelOf(navigator_).openFile(paths.first());
-    studio_.recent().add(paths.first());
+    navigator.showView("script");
+    scriptPanelOf(navigator).openFile(paths.first());
+    navigator.studio().recent().add(paths.first());
     return true;
 }
 

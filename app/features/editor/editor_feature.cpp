@@ -97,6 +97,7 @@ void addBuildPages(Feature& feature) {
 Feature editorFeature() {
     Feature feature;
     addBuildPages(feature);
+    feature.addFiles = [](Listing<FeatureFiles>& files) { files.add("program", {{"script", EditorCommands::openFiles}}); };
     feature.extendWindow = [](WindowParts& parts) { new EditorCommands(parts.navigator, parts.saver, parts.opener); };
     return feature;
 }

@@ -87,12 +87,10 @@ std::vector<FigureInput> describeScene(Studio& studio, FigureOrder& order) {
         order.font = QFontInfo(font).family() + ',' + QString::number(font.pointSizeF() * screenScale());
     order.input = askFeatures(&ExportHooks::takeInput, order, beside);
     if (!order.input.isEmpty()) return beside.files;
-    for (const Feature& feature : features()) {
-        for (const FeatureFiles& files : feature.files) {
-            if (!order.options.contains(files.figureOption)) continue;
-            order.input = order.options.take(files.figureOption);
-            return beside.files;
-        }
+    for (const FeatureFiles& files : featureFiles()) {
+        if (!order.options.contains(files.figureOption)) continue;
+        order.input = order.options.take(files.figureOption);
+        return beside.files;
     }
     order.input = inputOf(studio, beside);
     if (!studio.view().run()) return beside.files;

@@ -107,11 +107,13 @@ void ProgramEditor::fillProtocols(QMenu& menu, Studio& studio) {
     }
 }
 
-bool ProgramEditor::openIfProgram(Studio& studio, const QString& path) {
+bool ProgramEditor::openIfProgram(const Navigator& navigator, const QStringList& paths) {
+    const QString& path = paths.first();
     QFile file(path);
-    if (!path.endsWith(QLatin1String(".lua")) || !file.open(QIODevice::ReadOnly)) return false;
+    if (paths.size() != 1 || !path.endsWith(QLatin1String(".lua")) || !file.open(QIODevice::ReadOnly)) return false;
     if (!looksLikeNodeProgram(file.read(ScriptFile::kMostBytes).toStdString())) return false;
-    studio.part<ProgramCode>().openFile(path);
+    navigator.studio().part<ProgramCode>().openFile(path);
+    navigator.showView("watch");
     return true;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/features/editor/script/script_panel.h"
+#include "app/window/navigator.h"
 
 namespace loom {
 
@@ -14,7 +15,7 @@ public:
     // Offers a new protocol, a file, and each built-in protocol with its planted bugs.
     static void fillProtocols(QMenu& menu, Studio& studio);
     // False if the file is no node program in Lua.
-    static bool openIfProgram(Studio& studio, const QString& path);
+    static bool openIfProgram(const Navigator& navigator, const QStringList& paths);
 
     void saveAndRun() override;
 

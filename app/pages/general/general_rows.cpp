@@ -36,4 +36,9 @@ const JobTraits& jobTraitsOf(const System* system) {
     return own != nullptr ? *own : ofTasks;
 }
 
+std::span<const FeatureFiles> featureFiles() {
+    static const auto all = collectItems(features(), &Feature::addFiles, {}, [](const FeatureFiles& each) { return each.name; });
+    return all;
+}
+
 }  // namespace loom

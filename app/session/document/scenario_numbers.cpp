@@ -7,8 +7,10 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/extension/core_feature.h"
 #include "core/io/fields/number_walk.h"
 #include "core/scenario/json_paths.h"
+#include "core/scenario/key_group.h"
 #include "core/scenario/scenario_fields.h"
 #include "sim/real/kernels/kernel.h"
 
@@ -40,13 +42,18 @@ ScenarioNumber shownNumber(const FoundNumber& number) {
 
 // Lists show first what people vary most, and else keep the order of the file.
 std::size_t placeAmongNumbers(const FoundNumber& number) {
-    static constexpr std::string_view kFirst[]{
-        "platform.links", "platform",         "workload",    "additions", "programs",   "queues",    "users",
-        "autoscaler",     "failures.random.", "failures",    "retry",     "copies",     "checksums", "shedding",
-        "giveUp",         "detection",        "savePoints",  "storage",   "monitoring", "system",    "scheduler",
-        "secondAttempts", "viewDelay",        "information", "network",   "compute",    "until"};
-    const auto* first = ranges::find_if(kFirst, [&](std::string_view key) { return number.path.starts_with(key); });
-    return static_cast<std::size_t>(first - std::begin(kFirst));
+    static const std::vector<std::string_view> keys = [] {
+        Listing<std::string_view> all({"platform.links",   "platform",   "workload", "additions", "queues",         "users",
+                                       "failures.random.", "failures",   "retry",    "copies",    "checksums",      "shedding",
+                                       "giveUp",           "savePoints", "system",   "scheduler", "secondAttempts", "viewDelay",
+                                       "information",      "network",    "compute",  "until"});
+        for (const auto& group :
+             collectItems(coreFeatures(), &CoreFeature::addScenarioKeys, {}, [](auto& each) { return each.name; }))
+            if (group.slidersAfter != nullptr) all.add(group.slidersAfter, {group.name});
+        return all.ordered([](std::string_view key) { return key; });
+    }();
+    const auto first = ranges::find_if(keys, [&](std::string_view key) { return number.path.starts_with(key); });
+    return static_cast<std::size_t>(first - keys.begin());
 }
 
 }  // namespace

@@ -35,7 +35,7 @@ void addFiredAlerts(const ReportView& view, Listing<Message>& harms) {
 }
 
 void addAlertsScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
-    keys.add("power", {{"monitoring", describeSettings<MonitoringSettings, describeMonitoring>}});
+    keys.add("power", {{"monitoring", describeSettings<MonitoringSettings, describeMonitoring>, "storage"}});
 }
 
 void addAlertsResolveSteps(Listing<ResolveStep>& steps) {
@@ -62,9 +62,11 @@ ReportSection alertsOfRun(const RunSectionInput& in) {
 }
 
 void addMonitoringSection(Listing<RunSection>& sections) {
-    sections.add(
-        "timeSplit",
-        {{"monitoring", [](const RunSectionInput& in) { return in.scenario().part<AlertPlan>() != nullptr; }, alertsOfRun}});
+    sections.add("timeSplit", {{"monitoring",
+                                [](const RunSectionInput& in) { return in.scenario().part<AlertPlan>() != nullptr; },
+                                alertsOfRun,
+                                "failovers",
+                                {"monitoring"}}});
 }
 
 }  // namespace

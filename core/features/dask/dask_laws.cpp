@@ -108,12 +108,12 @@ void addDaskMemoryLaws(const DaskPlan& plan, const DaskExtent& extent, std::vect
     const double slots = plan.queues()
                              ? plan.slots()
                              : extent.workers * laws::daskSlots(1.1, static_cast<int>(extent.threads / extent.workers), 0);
-    const ExpectedFigure queued{{"peakStoredQueued", std::min(footprint.all, footprint.alone + slots * footprint.root), "B"},
+    const ExpectedFigure queued{{"peakStoredQueued", std::min(footprint.all, footprint.alone + slots * footprint.root)},
                                 Message("S1 + slots × result of a root; S1 is the peak of one thread alone"),
                                 "after Blelloch, Gibbons, Matias, JACM 1999: one depth-first order for all",
                                 Message("an estimate without replicas")};
     const ExpectedFigure unqueued{
-        {"peakStoredUnqueued", std::min(footprint.all, extent.workers * footprint.alone + extent.threads * footprint.root), "B"},
+        {"peakStoredUnqueued", std::min(footprint.all, extent.workers * footprint.alone + extent.threads * footprint.root)},
         Message("workers × S1 + threads × result of a root; S1 is the peak of one thread alone"),
         "after Blumofe, Leiserson, JACM 1999: a depth-first order for each worker",
         Message("an estimate without replicas; more where results wait for roots of other workers")};
@@ -124,23 +124,23 @@ void addDaskMemoryLaws(const DaskPlan& plan, const DaskExtent& extent, std::vect
 
 }  // namespace
 
-std::vector<ExpectedFigure> daskLaws(const DaskPlan& plan) {
-    const DaskExtent extent = daskExtent(*plan.platform);
+std::vector<ExpectedFigure> DaskPlan::laws() const {
+    const DaskExtent extent = daskExtent(*platform);
     std::vector<ExpectedFigure> out{
-        {{"makespan", daskMakespanBound(plan, extent), "s"},
+        {{"makespan", daskMakespanBound(*this, extent)},
          Message("max(work / threads, longest path with a round trip to the scheduler for each task, tasks × perTask)"),
          "the bounds of Graham 1969, and the scheduler as one server",
          Message("a lower bound: transfers, spilling and failures add to it")},
-        {{"schedulerSeconds", static_cast<double>(plan.graph->taskCount()) * plan.settings.perTask.seconds(), "s"},
+        {{"schedulerSeconds", static_cast<double>(graph->taskCount()) * settings.perTask.seconds()},
          Message("tasks × perTask"),
          "distributed/scheduler.py: one event loop",
          Message()}};
-    if (plan.queues())
-        out.push_back({{"slots", plan.slots(), ""},
+    if (queues())
+        out.push_back({{"slots", slots()},
                        Message("sum over the workers of max(ceil(saturation × threads), 1)"),
                        "distributed/scheduler.py, _task_slots_available",
                        Message()});
-    addDaskMemoryLaws(plan, extent, out);
+    addDaskMemoryLaws(*this, extent, out);
     return out;
 }
 

@@ -109,22 +109,31 @@ constexpr RuleText kDaskRuleTexts[] = {
 
 std::vector<GaugeText> daskGaugeTexts() {
     return {
-        {{"processMemory", Text("memory of the process")}, kAsBytes, true, {"peakMemory", Text("peak memory of a worker")}},
+        {{"processMemory", Text("memory of the process")},
+         kAsBytes,
+         true,
+         {"peakMemory", Text("peak memory of a worker"), MeasureUnit::bytes}},
         {{"managedMemory", Text("results in memory")},
          kAsBytes,
          true,
-         {"peakManaged", Text("peak of a worker's results in memory")}},
-        {{"spilled", Text("results on disk")}, kAsBytes, true, {"peakSpilled", Text("peak of a worker's results on disk")}},
+         {"peakManaged", Text("peak of a worker's results in memory"), MeasureUnit::bytes}},
+        {{"spilled", Text("results on disk")},
+         kAsBytes,
+         true,
+         {"peakSpilled", Text("peak of a worker's results on disk"), MeasureUnit::bytes}},
         {{"stored", Text("bytes stored in the cluster")},
          kAsBytes,
          false,
-         {"peakStored", Text("peak of bytes stored in the cluster")}},
+         {"peakStored", Text("peak of bytes stored in the cluster"), MeasureUnit::bytes}},
         {{"queued", Text("tasks queued")}, kAsNumber, false, {"peakQueued", Text("most tasks queued")}},
         {{"processing", Text("tasks processing")},
          kAsNumber,
          true,
          {"peakProcessing", Text("most tasks processing on a worker")}},
-        {{"occupancy", Text("occupancy", "dask")}, kAsTime, true, {"peakOccupancy", Text("peak occupancy of a worker")}},
+        {{"occupancy", Text("occupancy", "dask")},
+         kAsTime,
+         true,
+         {"peakOccupancy", Text("peak occupancy of a worker"), MeasureUnit::seconds}},
         {{.name = "bandwidth",
           .title = Text("bandwidth as the scheduler estimates it"),
           .released = "bandwidth that the scheduler believes"},
@@ -147,14 +156,14 @@ SystemTexts daskTexts() {
     texts.rules.insert(texts.rules.end(), std::begin(kDaskRuleTexts), std::end(kDaskRuleTexts));
     texts.gauges = daskGaugeTexts();
     texts.figures = {
-        {"transferBytes", Text("bytes between workers")},
-        {"transferSeconds", Text("transfer time")},
+        {"transferBytes", Text("bytes between workers"), MeasureUnit::bytes},
+        {"transferSeconds", Text("transfer time"), MeasureUnit::seconds},
         {"transferShare", Text("share of transfers in transfer and compute time")},
-        {"pausedSeconds", Text("time that workers were paused")},
-        {"schedulerSeconds", Text("scheduler overhead")},
+        {"pausedSeconds", Text("time that workers were paused"), MeasureUnit::seconds},
+        {"schedulerSeconds", Text("scheduler overhead"), MeasureUnit::seconds},
         {"slots", Text("slots for roots")},
-        {"peakStoredQueued", Text("peak of bytes stored, with queuing")},
-        {"peakStoredUnqueued", Text("peak of bytes stored, without queuing")},
+        {"peakStoredQueued", Text("peak of bytes stored, with queuing"), MeasureUnit::bytes},
+        {"peakStoredUnqueued", Text("peak of bytes stored, without queuing"), MeasureUnit::bytes},
     };
     return texts;
 }

@@ -61,6 +61,10 @@ CoreFeature edgeCoreFeature() {
     feature.addClients = [](const ScenarioFile& file, std::vector<std::string>& selections) {
         for (const EdgeDeviceSpec& spec : file.of<EdgeDeviceSpecs>()) selections.push_back(spec.on);
     };
+    feature.addCoordinatorKeys = [](const ScenarioFile& file, Listing<CoordinatorKey>& keys) {
+        const Text instead("batteries and handovers need a scheduler, such as offload-fastest");
+        keys.add("compute", {{!file.of<EdgeDeviceSpecs>().empty(), "edgeDevices", instead}});
+    };
     feature.clustersDiffer = [](const ScenarioFile& a, const ScenarioFile& b) {
         return a.of<EdgeDeviceSpecs>() != b.of<EdgeDeviceSpecs>();
     };

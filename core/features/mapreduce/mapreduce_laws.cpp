@@ -39,9 +39,9 @@ public:
         std::vector<ExpectedFigure> out;
         const Message shared =
             plan_.sharesCores && settings_.slowStart < 1 ? Message("early reduces take cores from the maps") : Message();
-        out.push_back({{"mapWaves", allWaves(kMapSide), ""}, Message("ceil(maps / map slots)"), kMapReducePaper, Message()});
+        out.push_back({{"mapWaves", allWaves(kMapSide)}, Message("ceil(maps / map slots)"), kMapReducePaper, Message()});
         out.push_back(
-            {{"reduceWaves", allWaves(kReduceSide), ""}, Message("ceil(reduces / reduce slots)"), kMapReducePaper, Message()});
+            {{"reduceWaves", allWaves(kReduceSide)}, Message("ceil(reduces / reduce slots)"), kMapReducePaper, Message()});
         if (!chain_.tasks.front().reads.empty()) out.push_back(locality());
         const double routes = std::min(nodes_, 256) * std::min(nodes_, 256);
         if (static_cast<double>(chain_.jobs.size()) * routes > kMaxMapReduceRoutes) return out;
@@ -56,21 +56,21 @@ public:
         }
         const Message busiest =
             times.size() == 1 && !times[0].bound.busiest.empty() ? Message(" (%1)", {times[0].bound.busiest}) : Message();
-        out.push_back({{"mapTime", sum.maps, "s"},
+        out.push_back({{"mapTime", sum.maps},
                        settings_.workerRamp > 0 ? Message("waves x mean map + ramp / 2") : Message("waves x mean map"),
                        kMapReducePaper,
                        shared});
         const bool waits = settings_.slowStart < 1 || allWaves(kReduceSide) > static_cast<double>(chain_.jobs.size());
         out.push_back(
-            {{"shuffleTime", sum.fetching, "s"},
+            {{"shuffleTime", sum.fetching},
              Message("bytes / bandwidth of the busiest link or disk%1%select{| + waits for maps and slots}2", {busiest, waits}),
              "tasks dealt out evenly",
              shuffleNote()});
-        out.push_back({{"networkShuffleBytes", sum.bound.networkBytes, "B"},
+        out.push_back({{"networkShuffleBytes", sum.bound.networkBytes},
                        Message("map output x (1 - 1 / nodes)"),
                        "tasks dealt out evenly",
                        Message()});
-        out.push_back({{"makespan", makespan(times), "s"},
+        out.push_back({{"makespan", makespan(times)},
                        Message("start-up + map waves x map + shuffle after the maps + reduce waves x reduce"),
                        kMapReducePaper,
                        shared});
@@ -108,7 +108,7 @@ private:
                 local += oneWave
                              ? laws::localityProbability(nodes_, replicas, std::max(1, nodes_ - static_cast<int>(m / perNode)))
                              : 1 - std::pow(elsewhere, m + 1);
-        return {{"dataLocalShare", local / maps, ""},
+        return {{"dataLocalShare", local / maps},
                 oneWave ? Message("mean of 1 - C(N-r, k)/C(N, k) over the k nodes still free")
                         : Message("mean of 1 - (1 - r/N)^k over the k splits that still wait"),
                 "r replicas placed uniformly on N nodes",
@@ -185,6 +185,6 @@ private:
 
 }  // namespace
 
-std::vector<ExpectedFigure> mapReduceLaws(const MapReducePlan& plan) { return MapReduceLawMaker(plan).make(); }
+std::vector<ExpectedFigure> MapReducePlan::laws() const { return MapReduceLawMaker(*this).make(); }
 
 }  // namespace loom

@@ -4,10 +4,10 @@ namespace loom {
 
 namespace {
 
-constexpr MetricText kMapReduceKilled{"killedAttempts", Text("killed attempts")};
-constexpr MetricText kMapReduceFailed{"failedAttempts", Text("failed attempts")};
-constexpr MetricText kMapReduceBackups{"backups", Text("speculative attempts")};
-constexpr MetricText kMapReduceRerun{"mapsRunAgain", Text("maps run again for a lost output")};
+constexpr MeasureDef kMapReduceKilled{"killedAttempts", Text("killed attempts")};
+constexpr MeasureDef kMapReduceFailed{"failedAttempts", Text("failed attempts")};
+constexpr MeasureDef kMapReduceBackups{"backups", Text("speculative attempts")};
+constexpr MeasureDef kMapReduceRerun{"mapsRunAgain", Text("maps run again for a lost output")};
 
 // In the order of MapReduceRule.
 // clang-format off
@@ -109,7 +109,7 @@ SystemTexts mapReduceTexts() {
         {{"spilled", Text("spilled so far")},
          kAsBytes,
          false,
-         {"spilledBytes", Text("spilled: all that tasks wrote to their disks")}},
+         {"spilledBytes", Text("spilled: all that tasks wrote to their disks"), MeasureUnit::bytes}},
     };
     texts.figures = {
         {"jobs", Text("jobs")},
@@ -120,15 +120,15 @@ SystemTexts mapReduceTexts() {
         {"dataLocalShare", Text("share of data-local maps")},
         {"mapWaves", Text("waves of maps")},
         {"reduceWaves", Text("waves of reduces")},
-        {"mapTime", Text("map phase, first begin to last commit")},
-        {"shuffleTime", Text("shuffle, first fetch to last byte")},
-        {"reduceTime", Text("after the last byte of the shuffle")},
-        {"meanMapTime", Text("mean map time")},
-        {"meanReduceTime", Text("mean reduce time")},
+        {"mapTime", Text("map phase, first begin to last commit"), MeasureUnit::seconds},
+        {"shuffleTime", Text("shuffle, first fetch to last byte"), MeasureUnit::seconds},
+        {"reduceTime", Text("after the last byte of the shuffle"), MeasureUnit::seconds},
+        {"meanMapTime", Text("mean map time"), MeasureUnit::seconds},
+        {"meanReduceTime", Text("mean reduce time"), MeasureUnit::seconds},
         {"skew", Text("skew: largest partition over the mean")},
-        {"networkShuffleBytes", Text("shuffled between nodes")},
+        {"networkShuffleBytes", Text("shuffled between nodes"), MeasureUnit::bytes},
         {"wastedShare", Text("share of task time in killed and failed attempts")},
-        {"makespan", Text("makespan")},
+        {"makespan", Text("makespan"), MeasureUnit::seconds},
     };
     return texts;
 }

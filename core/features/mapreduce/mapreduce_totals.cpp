@@ -78,22 +78,22 @@ std::vector<Figure> mapReduceFigures(const MapReducePlan& plan, const SystemTota
     const double withSplit =
         applied(MapReduceRule::dataLocal) + applied(MapReduceRule::rackLocal) + applied(MapReduceRule::offRack);
     const auto [maps, reduces] = mapReduceSides(plan.chain, totals);
-    return {{"jobs", static_cast<double>(plan.chain.jobs.size()), ""},
-            {"maps", maps.tasks, ""},
-            {"reduces", reduces.tasks, ""},
-            {"launchedMaps", maps.attempts, ""},
-            {"launchedReduces", reduces.attempts, ""},
-            {"mapWaves", maps.waves, ""},
-            {"reduceWaves", reduces.waves, ""},
-            {"mapTime", mapTime, "s"},
-            {"shuffleTime", shuffleTime, "s"},
-            {"reduceTime", reduceTime, "s"},
-            {"meanMapTime", mapReduceRatio(maps.seconds, maps.commits), "s"},
-            {"meanReduceTime", mapReduceRatio(reduces.seconds, reduces.commits), "s"},
-            {"skew", skew, ""},
-            {"networkShuffleBytes", totals.all.remoteBytes[kMapReduceShuffled], "B"},
-            {"wastedShare", mapReduceRatio(totals.all.wastedSeconds, totals.all.wastedSeconds + totals.all.busySeconds), ""},
-            {"dataLocalShare", mapReduceRatio(applied(MapReduceRule::dataLocal), withSplit), ""}};
+    return {{"jobs", static_cast<double>(plan.chain.jobs.size())},
+            {"maps", maps.tasks},
+            {"reduces", reduces.tasks},
+            {"launchedMaps", maps.attempts},
+            {"launchedReduces", reduces.attempts},
+            {"mapWaves", maps.waves},
+            {"reduceWaves", reduces.waves},
+            {"mapTime", mapTime},
+            {"shuffleTime", shuffleTime},
+            {"reduceTime", reduceTime},
+            {"meanMapTime", mapReduceRatio(maps.seconds, maps.commits)},
+            {"meanReduceTime", mapReduceRatio(reduces.seconds, reduces.commits)},
+            {"skew", skew},
+            {"networkShuffleBytes", totals.all.remoteBytes[kMapReduceShuffled]},
+            {"wastedShare", mapReduceRatio(totals.all.wastedSeconds, totals.all.wastedSeconds + totals.all.busySeconds)},
+            {"dataLocalShare", mapReduceRatio(applied(MapReduceRule::dataLocal), withSplit)}};
 }
 
 }  // namespace loom

@@ -69,7 +69,7 @@ Message privacyViolationsIn(const RunMeasures& of) {
 CoreFeature privacyCoreFeature() {
     CoreFeature feature;
     feature.addScenarioKeys = addPrivacyScenarioKeys;
-    feature.checkKeysUnderSystem = checkPrivacyUnderSystem;
+    feature.addCoordinatorKeys = addPrivacyUnderSystem;
     feature.addResolveSteps = addPrivacyResolveSteps;
     feature.withStatedGraph = scenarioBeforePrivacyRules;
     feature.addCheckerRules = addResidencyRules;

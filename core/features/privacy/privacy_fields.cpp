@@ -3,7 +3,6 @@
 #include "core/features/privacy/privacy_file.h"
 #include "core/features/privacy/residency.h"
 #include "core/io/fields/field_renamer.h"
-#include "core/scenario/system_file.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -81,12 +80,11 @@ void describePrivacy(Fields& f, Privacy& privacy) {
         .object("privacy", privacy, describePrivacyMembers);
 }
 
-Status checkPrivacyUnderSystem(const ScenarioFile& file) {
+void addPrivacyUnderSystem(const ScenarioFile& file, Listing<CoordinatorKey>& keys) {
     const auto pinsTasks = [&](const System& row) { return row.pinsTasks && sameWord(row.entry.name, file.system->name); };
-    if (file.of<Privacy>().rules.empty() || ranges::any_of(systemRegistry(), pinsTasks)) return Done{};
-    return excludedBySystem(
-        "privacy", *file.system,
-        Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead"));
+    keys.add(kAtFront,
+             {{!file.of<Privacy>().rules.empty() && ranges::none_of(systemRegistry(), pinsTasks), "privacy",
+               Text("it places tasks and copies data by its own rules, which know no regions; use a scheduler instead")}});
 }
 
 }  // namespace loom

@@ -42,22 +42,22 @@ constexpr Text kNeedsBaseline =
 constexpr Text kNeedsPricedBaseline = Text("prices, and all that privacyDelay needs");
 
 constexpr MeasureDef kPrivacyMeasures[] = {
-    {"residencyViolations", "", MeasureUnit::count, "attempts, transfers, replicas and checkpoints that broke a privacy rule",
+    {"residencyViolations", Text(), MeasureUnit::count, "attempts, transfers, replicas and checkpoints that broke a privacy rule",
      ofPrivacyAudit<&PrivacyAudit::violations>, MeasureListing::always, kNeedsPrivacyRecords, withAllRecords},
-    {"restrictedBytes", "", MeasureUnit::bytes, "data under a privacy rule that moved between nodes",
+    {"restrictedBytes", Text(), MeasureUnit::bytes, "data under a privacy rule that moved between nodes",
      ofPrivacyAudit<&PrivacyAudit::restrictedBytes>, MeasureListing::always, kNeedsPrivacyRecords, withAllRecords},
-    {"residencyBound", "", MeasureUnit::seconds, "lower bound: restricted work spread over the cores that may do it",
+    {"residencyBound", Text(), MeasureUnit::seconds, "lower bound: restricted work spread over the cores that may do it",
      readResidencyBound, MeasureListing::always, Text("privacy rules that are enforced")},
 };
 
 constexpr MeasureDef kBaselineMeasures[] = {
-    {"baselineMakespan", "", MeasureUnit::seconds, "makespan of the same scenario without its privacy rules",
+    {"baselineMakespan", Text(), MeasureUnit::seconds, "makespan of the same scenario without its privacy rules",
      [](const RunMeasures& of) { return of.run().baselineMakespan; }, MeasureListing::always, kNeedsBaseline},
-    {"privacyDelay", "", MeasureUnit::seconds, "makespan - baselineMakespan", readPrivacyDelay, MeasureListing::always,
+    {"privacyDelay", Text(), MeasureUnit::seconds, "makespan - baselineMakespan", readPrivacyDelay, MeasureListing::always,
      kNeedsBaseline},
-    {"baselineCost", "", MeasureUnit::money, "the bill of the same scenario without its privacy rules",
+    {"baselineCost", Text(), MeasureUnit::money, "the bill of the same scenario without its privacy rules",
      [](const RunMeasures& of) { return of.run().baselineCost; }, MeasureListing::forBills, kNeedsPricedBaseline, detailForBill},
-    {"privacyCost", "", MeasureUnit::money, "cost - baselineCost", readPrivacyCost, MeasureListing::forBills,
+    {"privacyCost", Text(), MeasureUnit::money, "cost - baselineCost", readPrivacyCost, MeasureListing::forBills,
      kNeedsPricedBaseline, detailForBill},
 };
 

@@ -63,7 +63,7 @@ ReportSection privacySection(const RunSectionInput& input) {
     section.data["privacy"] =
         ReportValue::object({{"enforced", isEnforced}, {"rules", rules.data()}, {"verdict", privacyVerdict(run, audit)}});
     if (!isEnforced || !run.complete() || input.scenario().graph->taskCount() == 0) return section;
-    if (const Message remark = input.scenario().system ? input.scenario().system->privacyRemark() : Message(); !remark.empty()) {
+    if (const Message remark = input.scenario().system ? input.scenario().system->baselineNote : Message(); !remark.empty()) {
         section.line(remark);
         const Result<MeasureValue> delay = input.measures.value("privacyDelay");
         if (delay && delay->value == 0) return section;

@@ -71,18 +71,18 @@ std::vector<Figure> QuantumTally::figures(const SystemTotals& totals) const {
     Times times = times_;
     for (const NodeState& node : nodes_) addTime(node, times);  // a run may be cut short
     const double starts = std::max(starts_, 1.0);
-    return {{"iterations", totals.last[static_cast<std::size_t>(QuantumGauge::iterations)], ""},
-            {"queueWait", times.queued, "s"},
-            {"meanQueueWait", times.queued / starts, "s"},
-            {"qpuTime", times.used, "s"},
-            {"billedTime", times.billed, "s"},
-            {"cost", plan_.costOf(times.billed, shots_, starts_), plan_.currency},
-            {"heldNodeHours", times.held / 3600, ""},
-            {"shots", shots_, ""},
-            {"shotsPerSecond", end_ > Time::zero() ? shots_ / end_.seconds() : 0, "1/s"},
-            {"samplingOverhead", plan_.loop.samplingOverhead, ""},
-            {"shotNoise", std::sqrt(plan_.loop.samplingOverhead / plan_.loop.shots), ""},
-            {"fidelity", fidelitySum_ / starts, kShareUnit}};
+    return {{"iterations", totals.last[static_cast<std::size_t>(QuantumGauge::iterations)]},
+            {"queueWait", times.queued},
+            {"meanQueueWait", times.queued / starts},
+            {"qpuTime", times.used},
+            {"billedTime", times.billed},
+            {"cost", plan_.costOf(times.billed, shots_, starts_)},
+            {"heldNodeHours", times.held / 3600},
+            {"shots", shots_},
+            {"shotsPerSecond", end_ > Time::zero() ? shots_ / end_.seconds() : 0},
+            {"samplingOverhead", plan_.loop.samplingOverhead},
+            {"shotNoise", std::sqrt(plan_.loop.samplingOverhead / plan_.loop.shots)},
+            {"fidelity", fidelitySum_ / starts}};
 }
 
 }  // namespace loom

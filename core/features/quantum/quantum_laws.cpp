@@ -64,21 +64,18 @@ std::vector<ExpectedFigure> quantumFormulas(const QuantumPlan& plan, const Platf
     const double idleHosts = settings.holdsHosts ? static_cast<double>(plan.hosts.size()) : 0;
 
     std::vector<ExpectedFigure> all;
-    const auto add = [&](const char* name, double value, std::string_view unit, Text formula) {
-        all.push_back({{name, value, std::string(unit)}, formula, "", {}});
-    };
-    add("makespan", makespan, "s", Text("waits + iterations × (execution + network + classical step)"));
+    const auto add = [&](const char* name, double value, Text formula) { all.push_back({{name, value}, formula, "", {}}); };
+    add("makespan", makespan, Text("waits + iterations × (execution + network + classical step)"));
     all.back().note = quantumFormulaNote(plan, platform, makespan);
-    add("queueWait", qpus * wait, "s",
+    add("queueWait", qpus * wait,
         settings.tenantLoad > 0 ? Text("M/M/1 at first, then ρ / (1 − ρ) × the time for which the loop had the QPU")
                                 : Text("times queued × fixed wait"));
-    add("qpuTime", used, "s", Text("circuits × (load + shots × (circuit time + repetition delay))"));
-    add("billedTime", billed, "s", isSession ? Text("QPU time used + idle time between iterations") : Text("QPU time used"));
-    add("cost", plan.costOf(billed, shots, iterations * jobs), plan.currency,
-        Text("billed time, shots and jobs at their prices"));
-    add("heldNodeHours", idleHosts * (makespan - iterations * classical) / 3600, "",
+    add("qpuTime", used, Text("circuits × (load + shots × (circuit time + repetition delay))"));
+    add("billedTime", billed, isSession ? Text("QPU time used + idle time between iterations") : Text("QPU time used"));
+    add("cost", plan.costOf(billed, shots, iterations * jobs), Text("billed time, shots and jobs at their prices"));
+    add("heldNodeHours", idleHosts * (makespan - iterations * classical) / 3600,
         Text("hosts held × (makespan − classical steps)"));
-    add("shotsPerSecond", shots / makespan, "1/s", Text("shots / makespan"));
+    add("shotsPerSecond", shots / makespan, Text("shots / makespan"));
     return all;
 }
 

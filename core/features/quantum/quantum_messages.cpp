@@ -19,17 +19,17 @@ SystemTexts quantumTexts() {
                       {Text("%task has lost the connection to %node, which is tried again in %1."), {kAsTime}}},
             .gauges = {{{"iterations", Text("iterations done")}}},
             .figures = {{"iterations", Text("iterations done")},
-                        {"queueWait", Text("total queue wait")},
-                        {"meanQueueWait", Text("queue wait per job")},
-                        {"qpuTime", Text("QPU time used")},
-                        {"billedTime", Text("QPU time billed")},
-                        {"cost", Text("cost of the QPUs")},
+                        {"queueWait", Text("total queue wait"), MeasureUnit::seconds},
+                        {"meanQueueWait", Text("queue wait per job"), MeasureUnit::seconds},
+                        {"qpuTime", Text("QPU time used"), MeasureUnit::seconds},
+                        {"billedTime", Text("QPU time billed"), MeasureUnit::seconds},
+                        {"cost", Text("cost of the QPUs"), MeasureUnit::money},
                         {"heldNodeHours", Text("node-hours held while waiting")},
                         {"shots", Text("shots")},
-                        {"shotsPerSecond", Text("shots per second")},
+                        {"shotsPerSecond", Text("shots per second"), MeasureUnit::perSecond},
                         {"samplingOverhead", Text("sampling overhead of cutting")},
                         {"shotNoise", Text("standard error from shot noise")},
-                        {"fidelity", Text("mean circuit fidelity")}}};
+                        {"fidelity", Text("mean circuit fidelity"), MeasureUnit::share}}};
 }
 
 }  // namespace loom

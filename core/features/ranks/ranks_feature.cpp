@@ -15,12 +15,12 @@ namespace loom {
 namespace {
 
 std::optional<std::vector<ChainStep>> criticalChainOfRanks(const Run& run) {
-    if (run.scenario->system == nullptr || !run.scenario->system->ofRanks) return std::nullopt;
+    if (!isOfRanks(*run.scenario)) return std::nullopt;
     return rankChain(run);
 }
 
 void correctWorkOfRanks(const Run& run, Metrics& metrics) {
-    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores()) countWorkOfRanks(run, metrics);
+    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores) countWorkOfRanks(run, metrics);
 }
 
 }  // namespace

@@ -14,7 +14,9 @@ namespace loom {
 
 namespace {
 
-void addScalingScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) { keys.add("privacy", {{"autoscaler", describeAutoscaling}}); }
+void addScalingScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
+    keys.add("privacy", {{"autoscaler", describeAutoscaling, "users"}});
+}
 
 void addScalingFailureKeys(Listing<KeyGroup<FailurePlan>>& keys) { keys.add("restarts", {{"spot", describeSpotNodes}}); }
 
@@ -35,9 +37,9 @@ std::optional<double> readSpotReclaims(const RunMeasures& of) {
 }
 
 void addScalingMetrics(Listing<MeasureDef>& metrics) {
-    metrics.add("preemptions", {{"scaleSteps", "", MeasureUnit::count, "steps of the autoscaler", readScaleSteps,
+    metrics.add("preemptions", {{"scaleSteps", Text(), MeasureUnit::count, "steps of the autoscaler", readScaleSteps,
                                  MeasureListing::ifAny, Text("the records of nodes")},
-                                {"spotReclaims", "", MeasureUnit::count, "times a spot node was taken back", readSpotReclaims,
+                                {"spotReclaims", Text(), MeasureUnit::count, "times a spot node was taken back", readSpotReclaims,
                                  MeasureListing::ifAny, Text("the records of nodes")}});
 }
 
@@ -47,7 +49,9 @@ void addScalingSection(Listing<RunSection>& sections) {
                                     return in.hasRecords() &&
                                            (in.scenario().file.autoscaling.rule || !in.scenario().file.failures.spot.empty());
                                 },
-                                scalingSection}});
+                                scalingSection,
+                                "failovers",
+                                {"spot", "autoscaler"}}});
 }
 
 }  // namespace

@@ -17,18 +17,18 @@ std::optional<double> billedPerMillionTokens(const RunMeasures& of) {
 }  // namespace
 
 void addTokenMetrics(Listing<MeasureDef>& metrics) {
-    metrics.add("costPerTask", {{"costPerMillionTokens", "", MeasureUnit::money, "cost / millions of prompt and output tokens",
-                                 billedPerMillionTokens<&Bill::cost, true>, MeasureListing::forBills,
-                                 Text("prices and a served language model"), detailForBill},
-                                {"costPerMillionOutputTokens", "", MeasureUnit::money, "cost / millions of output tokens",
+    metrics.add("costPerTask", {{"costPerMillionTokens", Text(), MeasureUnit::money,
+                                 "cost / millions of prompt and output tokens", billedPerMillionTokens<&Bill::cost, true>,
+                                 MeasureListing::forBills, Text("prices and a served language model"), detailForBill},
+                                {"costPerMillionOutputTokens", Text(), MeasureUnit::money, "cost / millions of output tokens",
                                  billedPerMillionTokens<&Bill::cost, false>, MeasureListing::forBills,
                                  Text("prices and a served language model"), detailForBill}});
-    metrics.add("energyPerTask", {{"energyPerMillionTokens", "", MeasureUnit::joules,
+    metrics.add("energyPerTask", {{"energyPerMillionTokens", Text(), MeasureUnit::joules,
                                    "energy / millions of prompt and output tokens", billedPerMillionTokens<&Bill::energy, true>,
                                    MeasureListing::forBills, Text("power data and a served language model"), detailForBill},
-                                  {"energyPerMillionOutputTokens", "", MeasureUnit::joules, "energy / millions of output tokens",
-                                   billedPerMillionTokens<&Bill::energy, false>, MeasureListing::forBills,
-                                   Text("power data and a served language model"), detailForBill}});
+                                  {"energyPerMillionOutputTokens", Text(), MeasureUnit::joules,
+                                   "energy / millions of output tokens", billedPerMillionTokens<&Bill::energy, false>,
+                                   MeasureListing::forBills, Text("power data and a served language model"), detailForBill}});
 }
 
 }  // namespace loom

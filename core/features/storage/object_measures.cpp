@@ -19,7 +19,7 @@ std::optional<double> ofObjectStore(const RunMeasures& of) {
 template <auto figure>
 constexpr MeasureDef objectMeasure(const char* name, MeasureUnit unit, const char* description) {
     return {name,
-            "",
+            Text(),
             unit,
             description,
             ofObjectStore<figure>,

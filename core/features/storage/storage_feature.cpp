@@ -23,7 +23,7 @@ void addStoreModel(const Scenario& scenario, Messages& out) {
 }
 
 void addStorageScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
-    keys.add("lineage", {{"storage", describeSettings<Storage, describeStorage>}});
+    keys.add("lineage", {{"storage", describeSettings<Storage, describeStorage>, "savePoints"}});
 }
 
 void addStorageResolveSteps(Listing<ResolveStep>& steps) {
@@ -38,11 +38,14 @@ std::optional<StoredBlocks> storedBlocksOfLayout(const Scenario& scenario) {
 }
 
 void addStorageSection(Listing<RunSection>& sections) {
-    sections.add("failures", {{"storage", [](const RunSectionInput& in) { return measuredStorage(in.measures) != nullptr; },
+    sections.add("failures", {{"storage",
+                               [](const RunSectionInput& in) { return measuredStorage(in.measures) != nullptr; },
                                [](const RunSectionInput& in) {
                                    return storageSection(in.scenario().file.of<Storage>().use,
                                                          *in.scenario().part<StorageLayout>(), *measuredStorage(in.measures));
-                               }}});
+                               },
+                               "failovers",
+                               {"storage"}}});
 }
 
 }  // namespace

@@ -69,10 +69,10 @@ ReportTable streamSampleTable(const StreamHistory& history) {
 
 std::vector<Figure> streamingFigures(const StreamJob& job, const StreamHistory& history) {
     const StreamSample& last = history.latest;
-    std::vector<Figure> all{{"throughput", last.time > 0 ? last[StreamingGauge::read] / last.time : 0, "1/s"}};
+    std::vector<Figure> all{{"throughput", last.time > 0 ? last[StreamingGauge::read] / last.time : 0}};
     const std::vector<GaugeText> gauges = streamingTexts().gauges;
     for (auto g = static_cast<std::size_t>(StreamingGauge::arrived); g < kStreamingGauges; ++g)
-        all.push_back({gauges[g].words.name, last.gauges[g], gauges[g].dimension == kAsTime ? "s" : ""});
+        all.push_back({gauges[g].words.name, last.gauges[g]});
     double backpressure = 0, subtasks = 0, replayed = 0, downtime = 0, catchUp = 0, resumed = 0;
     for (std::size_t o = 0; o < last.operators.size(); ++o) {
         const OperatorSample mean = history.meanOf(o);
@@ -86,12 +86,12 @@ std::vector<Figure> streamingFigures(const StreamJob& job, const StreamHistory& 
         replayed += each.replayed;
         if (const double time = streamCatchUpTime(job, each); std::isnan(time) || time > catchUp) catchUp = time;
     }
-    all.insert(all.end(), {{"backpressure", backpressure, kShareUnit},
-                           {"meanSubtasks", subtasks, ""},
-                           {"checkpointTime", history.longestCheckpoint, "s"},
-                           {"replayedEvents", replayed, ""},
-                           {"downtime", downtime, "s"},
-                           {"catchUpTime", catchUp, "s"}});
+    all.insert(all.end(), {{"backpressure", backpressure},
+                           {"meanSubtasks", subtasks},
+                           {"checkpointTime", history.longestCheckpoint},
+                           {"replayedEvents", replayed},
+                           {"downtime", downtime},
+                           {"catchUpTime", catchUp}});
     return all;
 }
 

@@ -37,12 +37,12 @@ void addSteadyStreamLaws(const StreamJob& job, const std::vector<OperatorCapacit
         resultSeconds += op.meanRate * op.yield * response;
         if (op.downstream.empty()) results += op.meanRate;
     }
-    all.push_back({{"meanLatency", keepsUp ? resultSeconds / results : NAN, "s"},
+    all.push_back({{"meanLatency", keepsUp ? resultSeconds / results : NAN},
                    job.isExponential ? Text("sum of M/M/1 response times and network times")
                                      : Text("sum of service times and network times"),
                    "Jackson 1957",
                    Text("the formula assumes a steady input without bursts, pauses or failures")});
-    all.push_back({{"meanInSystem", keepsUp ? inSystem : NAN, ""},
+    all.push_back({{"meanInSystem", keepsUp ? inSystem : NAN},
                    Text("Little's law: sum of rate x time at each operator"),
                    "Little 1961",
                    {}});
@@ -88,17 +88,17 @@ std::vector<ExpectedFigure> streamingLaws(const StreamJob& job, const StreamingS
     const StreamBottleneck bottleneck = streamBottleneck(job, capacities);
     const double capacity = bottleneck.rate * shareBetweenCheckpoints(settings), input = job.meanRate;
     std::vector<ExpectedFigure> all{
-        {{"capacity", capacity, "1/s"},
+        {{"capacity", capacity},
          Text("least service rate / share of the input"),
          kBottleneckSource,
          Message("with the initial parallelism, the bottleneck is %select{the operator|the network before}1 '%2'",
                  {bottleneck.isNetwork, job.operators[bottleneck.op].name})}};
     if (settings.autoscales) return all;
     const double throughput = std::min(input, capacity);
-    all.push_back({{"throughput", throughput, "1/s"}, Text("min(input rate, bottleneck rate)"), kBottleneckSource, {}});
-    all.push_back({{"makespan", job.duration * input / throughput, "s"}, Text("events / throughput"), kBottleneckSource, {}});
+    all.push_back({{"throughput", throughput}, Text("min(input rate, bottleneck rate)"), kBottleneckSource, {}});
+    all.push_back({{"makespan", job.duration * input / throughput}, Text("events / throughput"), kBottleneckSource, {}});
     const bool keepsUp = input < capacity * (1 - 1e-9);
-    all.push_back({{"finalLag", keepsUp ? NAN : (input - throughput) * job.duration, ""},
+    all.push_back({{"finalLag", keepsUp ? NAN : (input - throughput) * job.duration},
                    Text("(input rate - bottleneck rate) x duration"),
                    kFluidQueueSource,
                    {}});
@@ -106,7 +106,7 @@ std::vector<ExpectedFigure> streamingLaws(const StreamJob& job, const StreamingS
     // A checkpoint counts only once its state is written, and the restart reads that state again.
     const double interval = settings.checkpointInterval > 0 ? settings.checkpointInterval : job.duration;
     const double behind = interval / 2 + settings.timeout + settings.restart + 2 * state / settings.stateBandwidth;
-    all.push_back({{"crashCatchUpTime", keepsUp ? input * behind / (capacity - input) : NAN, "s"},
+    all.push_back({{"crashCatchUpTime", keepsUp ? input * behind / (capacity - input) : NAN},
                    Text("lag / (bottleneck rate - input rate)"),
                    kFluidQueueSource,
                    {}});

@@ -63,16 +63,16 @@ constexpr GaugeText kStreamingGaugeTexts[kStreamingGauges] = {
     {{"maxLatency", Text("longest latency")}, kAsTime},
 };
 
-constexpr MetricText kStreamingFigureTexts[] = {
-    {"throughput", Text("throughput")},
-    {"capacity", Text("bottleneck rate")},
-    {"backpressure", Text("time under backpressure")},
+constexpr MeasureDef kStreamingFigureTexts[] = {
+    {"throughput", Text("throughput"), MeasureUnit::perSecond},
+    {"capacity", Text("bottleneck rate"), MeasureUnit::perSecond},
+    {"backpressure", Text("time under backpressure"), MeasureUnit::share},
     {"meanSubtasks", Text("mean subtasks")},
-    {"checkpointTime", Text("longest checkpoint")},
+    {"checkpointTime", Text("longest checkpoint"), MeasureUnit::seconds},
     {"replayedEvents", Text("events replayed")},
-    {"downtime", Text("time spent restarting")},
-    {"catchUpTime", Text("longest time to catch up")},
-    {"crashCatchUpTime", Text("time to catch up after a typical crash")},
+    {"downtime", Text("time spent restarting"), MeasureUnit::seconds},
+    {"catchUpTime", Text("longest time to catch up"), MeasureUnit::seconds},
+    {"crashCatchUpTime", Text("time to catch up after a typical crash"), MeasureUnit::seconds},
 };
 
 }  // namespace
@@ -82,7 +82,9 @@ SystemTexts streamingTexts() {
                       {std::begin(kStreamingRuleTexts), std::end(kStreamingRuleTexts)},
                       {std::begin(kStreamingGaugeTexts), std::end(kStreamingGaugeTexts)},
                       {std::begin(kStreamingFigureTexts), std::end(kStreamingFigureTexts)}};
-    for (const GaugeText& gauge : kStreamingGaugeTexts) texts.figures.push_back(gauge.words);
+    for (const GaugeText& gauge : kStreamingGaugeTexts)
+        texts.figures.push_back(
+            {gauge.words.name, gauge.words.title, gauge.dimension == kAsTime ? MeasureUnit::seconds : MeasureUnit::number});
     return texts;
 }
 

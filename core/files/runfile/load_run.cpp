@@ -138,7 +138,7 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
     if (!count) return count.error();
     if (*count == 0) return failureAt("meta records", "a saved run has records");
     const Result<ScenarioPtr> present = resolveScenario(*file);
-    if (!present && coreFeatures().empty()) return present.error();  // the complete program may read its input files
+    if (!present && !linksAllFeatures()) return present.error();  // the complete program may read its input files
     RestoredRun run{unchanged(present ? *present : nullptr, parts), nullptr};
     Messages restored;
     if (run.scenario != nullptr) {

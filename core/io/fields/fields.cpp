@@ -18,6 +18,8 @@ FieldDef::FieldDef(Fields& owner, std::string_view key, FieldOptions::Place plac
 // clang-format off
 FieldDef& FieldDef::alias(std::string_view standardName) { return owner_->openAlias(options_, standardName), *this; }
 FieldDef& FieldDef::implies(const char* text) { return options_.impliedText = text, *this; }
+FieldDef& FieldDef::unnamedAs(const char* stem) { return options_.unnamedStem = stem, *this; }
+FieldDef& FieldDef::parametersIn(const char* member) { return options_.parameterMember = member, *this; }
 FieldDef& FieldDef::writtenIf(bool isWritten) { return options_.isWritten = isWritten, *this; }
 FieldDef& FieldDef::byDefault(double value) { return options_.defaultNumber = value, *this; }
 FieldDef& FieldDef::byDefault(Time value) { return byDefault(secondsOf(value)); }

@@ -70,6 +70,7 @@ struct FieldOptions {
     std::array<const char*, 2> words = {};
     std::string_view writtenText = {};
     const char *shortMember = nullptr, *impliedText = "", *replacedKey = nullptr;
+    const char *unnamedStem = nullptr, *parameterMember = nullptr;
     const char *schema = nullptr, *schemaName = nullptr, *schemaPatch = nullptr;
     Text whyNotEmpty = {}, whyAtMost = {}, expected = {}, title = {};
     std::optional<NumberRange> sliderRange = {};
@@ -155,6 +156,8 @@ public:
     FieldDef& replacedWhole();
     // When the key is absent, a path below it sets a parameter of this registry text.
     FieldDef& implies(const char* text);
+    FieldDef& unnamedAs(const char* stem);       // in a path, the list's first element is STEM1 if it has no name
+    FieldDef& parametersIn(const char* member);  // a path reaches the parameters of each element's `member` without naming it
     // Setting one of the two keys by path removes the other.
     FieldDef& insteadOf(const char* otherKey);
     // Replaces the reader of the type. The places of its errors are relative: "", ".name" or "[2]".

@@ -81,6 +81,11 @@ private:
         declare(item);
         --nesting_;
         add(field);
+        KeyForm& form = outline_.forms[keys_.back().name];
+        if (field.unnamedStem != nullptr) form.unnamedStem = field.unnamedStem;
+        if (field.parameterMember == nullptr) return;
+        form.parameterMember = field.parameterMember;
+        form.definition = keys_.back().definitions.at(0);
     }
     void visitList(const FieldOptions& field, const FieldList& list) override { addContainer(field, element(0), list.declare); }
     void visitMap(const FieldOptions& field, const FieldMap& map) override { addContainer(field, entry("name"), map.declareNew); }

@@ -15,8 +15,9 @@ namespace loom {
 struct KeyForm {
     RegistryFunction registry = nullptr;  // the registry of the key's text, short member or elements
     std::string shortMember = {};         // the member that a text or number in place of the object stands for
-    std::string definition = {};          // the definition of the object that has the short member
+    std::string definition = {};          // the definition of the object that has the short member or the parameters
     std::string replacedKey = {};         // the key that this one replaces when it is set
+    std::string unnamedStem = {}, parameterMember = {};  // of a list; see FieldDef::unnamedAs() and ::parametersIn()
     bool takesFlag = false;               // true or false may stand in place of the object
     bool isReplacedWhole = false;
     bool isKey = false;  // false for a parameter of a registry text

@@ -44,7 +44,7 @@ RecordDetail detailForAttempts(const Scenario& scenario) {
 constexpr MeasureDef attemptMeasure(const char* name, MeasureUnit unit, const char* description,
                                     std::optional<double> (*read)(const RunMeasures&)) {
     return {name,
-            "",
+            Text(),
             unit,
             description,
             read,

@@ -19,7 +19,7 @@ std::optional<double> readDeviceWait(const RunMeasures& of) {
 }
 
 constexpr MeasureDef deviceMeasure(const char* name, MeasureUnit unit, const char* description, decltype(MeasureDef::read) read) {
-    return {name, "", unit, description, read, MeasureListing::always, Text("the recorded phases of tasks on devices")};
+    return {name, Text(), unit, description, read, MeasureListing::always, Text("the recorded phases of tasks on devices")};
 }
 
 constexpr MeasureDef kDeviceMeasures[] = {

@@ -13,56 +13,44 @@
 #include "core/results/trace/metrics/workload_figures.h"
 #include "core/scenario/cluster/check_devices.h"
 #include "core/scenario/managed_nodes.h"
-#include "core/systems/system.h"
+#include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 
 namespace loom {
 namespace {
 
-MeasureUnit unitCalled(const std::string& symbol) {
-    for (const MeasureUnit unit : {MeasureUnit::seconds, MeasureUnit::bytes, MeasureUnit::perSecond})
-        if (symbol == unitSymbol(unit)) return unit;
-    return symbol == kShareUnit ? MeasureUnit::share : MeasureUnit::number;
-}
-
-PartMetric ofSystemCalled(const char* prefix, const Figure& figure, const Scenario& scenario) {
-    const bool isMoney = !figure.unit.empty() && figure.unit == currencyOfMeasure(scenario, prefix);
-    return {prefix + figure.name, figure.value, isMoney ? MeasureUnit::money : unitCalled(figure.unit)};
-}
-
-// Formulas are slow to evaluate, so they are included only with `withLaws`.
-std::vector<PartMetric> partFigures(const Run& run, bool withLaws) {
-    std::vector<PartMetric> all;
-    for (const Figure& each : run.systemFigures) all.push_back(ofSystemCalled("system.", each, *run.scenario));
-    if (withLaws && run.scenario->system != nullptr)
-        for (const ExpectedFigure& law : applicableLaws(*run.scenario->system))
-            all.push_back(ofSystemCalled("formula.", law.figure, *run.scenario));
-    if (run.scenario->population == nullptr) return all;
+// The metrics of the system, the programs and the workloads. Those that cannot be `wanted` may be left out, unless it is empty.
+void visitPartMetrics(const Run& run, std::string_view wanted, const MetricVisitor& visit) {
+    const auto ofSystem = [&](const char* part, const Figure& figure) {
+        if (wanted.empty() || wanted.ends_with(figure.name))
+            visit(part, systemMetric(*run.scenario->system, figure), figure.value);
+    };
+    for (const Figure& each : run.systemFigures) ofSystem("system", each);
+    if (run.scenario->system != nullptr && (wanted.empty() || wanted.starts_with("formula.")))  // formulas are slow to evaluate
+        for (const ExpectedFigure& law : applicableLaws(*run.scenario->system)) ofSystem("formula", law.figure);
+    if (run.scenario->population == nullptr) return;
     const std::vector<ProgramInstance>& programs = run.scenario->population->programs;
     for (std::size_t p = 0; p < std::min(programs.size(), run.figures.size()); ++p)
-        for (const Figure& each : run.figures[p])
-            all.push_back(
-                {run.scenario->population->programs[p].name + "." + figureKey(each.name), each.value, unitCalled(each.unit)});
+        for (const Figure& each : run.figures[p]) {
+            const MeasureUnit unit = declarationOf(programs[p].program->words.figures, each.name).unit;
+            visit(programs[p].name, {figureKey(each.name).c_str(), {}, unit}, each.value);
+        }
     for (const WorkloadFigures& each : workloadFigures(run)) {
-        all.push_back({each.name + ".firstStart", each.firstStart, MeasureUnit::seconds});
-        all.push_back({each.name + ".end", each.end, MeasureUnit::seconds});
-        all.push_back({each.name + ".response", each.response, MeasureUnit::seconds});
-        all.push_back({each.name + ".coreSeconds", each.coreSeconds, MeasureUnit::coreSeconds});
-        all.push_back({each.name + ".share", each.share, MeasureUnit::share});
+        const auto add = [&](const char* name, MeasureUnit unit, std::optional<double> value) {
+            visit(each.name, {.name = name, .unit = unit, .needs = Text("a workload that got so far")}, value);
+        };
+        add("firstStart", MeasureUnit::seconds, each.firstStart);
+        add("end", MeasureUnit::seconds, each.end);
+        add("response", MeasureUnit::seconds, each.response);
+        add("coreSeconds", MeasureUnit::coreSeconds, each.coreSeconds);
+        add("share", MeasureUnit::share, each.share);
     }
-    return all;
-}
-
-std::vector<PartMetric> partMetricsOfFeatures(const RunMeasures& measures) {
-    std::vector<PartMetric> all;
-    callEach(coreFeatures(), &CoreFeature::addPartMetrics, measures, all);
-    return all;
 }
 
 // Explains why a metric that the run's system defines has no value; empty for any other name.
 Message absentFigure(const Run& run, std::string_view name) {
     if (run.scenario->system == nullptr) return {};
-    for (const MetricText& words : run.scenario->system->system->words.figures) {
+    for (const MeasureDef& words : run.scenario->system->system->words.figures) {
         const std::string own = words.name;
         const Message lacks("this run has no '%1'", {name});
         if (name == own) return Message("%1; the system's metric is called 'system.%2'", {lacks, own});
@@ -100,18 +88,24 @@ Result<MeasureValue> RunMeasures::value(std::string_view name) const {
             ofResponse || statistic->quantity == TaskQuantity::wait ? MeasureUnit::seconds : MeasureUnit::number;
         return answer(statisticOf(jobs(), *statistic), unit, Text("the records of a finished task"));
     }
-    for (const PartMetric& each : partFigures(*run_, name.starts_with("formula.")))
-        if (each.name == name) return answer(each.value, each.unit, each.needs);
-    for (const PartMetric& each : partMetricsOfFeatures(*this))
-        if (each.name == name) return answer(each.value, each.unit, each.needs);
+    std::optional<Result<MeasureValue>> ofPart;
+    const MetricVisitor keep = [&](const std::string& part, const MeasureDef& metric, std::optional<double> found) {
+        if (!ofPart && name == part + "." + metric.name) ofPart = answer(found, metric.unit, metric.needs);
+    };
+    visitPartMetrics(*run_, name, keep);
+    if (!ofPart) callEach(coreFeatures(), &CoreFeature::addPartMetrics, *this, keep);
+    if (ofPart) return *ofPart;
     if (const Message absent = absentFigure(*run_, name); !absent.empty()) return failure(absent);
     return failure(unknownWord(Message("metric"), name, names()));
 }
 
 std::vector<std::string> RunMeasures::names() const {
     std::vector<std::string> all = measureNames();
-    for (const PartMetric& each : partFigures(*run_, true)) all.push_back(each.name);
-    for (const PartMetric& each : partMetricsOfFeatures(*this)) all.push_back(each.name);
+    const MetricVisitor add = [&](const std::string& part, const MeasureDef& metric, auto) {
+        all.push_back(part + "." + metric.name);
+    };
+    visitPartMetrics(*run_, {}, add);
+    callEach(coreFeatures(), &CoreFeature::addPartMetrics, *this, add);
     return all;
 }
 
@@ -202,7 +196,7 @@ RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.system != nullptr && (name.starts_with("system.") || name.starts_with("formula."))) return RecordDetail::none;
     if (const auto detail = firstAnswer(coreFeatures(), &CoreFeature::detailToMeasure, scenario, name)) return *detail;
     const MeasureDef* measure = findMeasure(name);
-    return measure != nullptr ? measure->detail(scenario) : RecordDetail::tasks;
+    return measure != nullptr && measure->detail != nullptr ? measure->detail(scenario) : RecordDetail::tasks;
 }
 
 const MeasureDef* findMeasure(std::string_view nameOrAlias) {
@@ -215,7 +209,7 @@ std::vector<std::string> measureNames() {
     std::vector<std::string> all;
     for (const MeasureDef& measure : measureTable()) {
         all.emplace_back(measure.name);
-        if (*measure.alias != '\0') all.emplace_back(measure.alias);
+        if (!measure.alias.empty()) all.emplace_back(measure.alias);
     }
     return all;
 }

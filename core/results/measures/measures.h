@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <memory>
 #include <optional>
 #include <span>
@@ -13,6 +12,7 @@
 
 #include "core/base/result.h"
 #include "core/extension/typed_values.h"
+#include "core/model/record/figure.h"
 #include "core/results/bill/bill.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/results/trace/metrics/metrics.h"
@@ -24,65 +24,19 @@
 
 namespace loom {
 
-class RunMeasures;
 struct DeviceUsage;
 
-// A share runs from 0 to 1; a count is a whole number; money is in currencyOfMeasure(); grams are of CO2e.
-enum class MeasureUnit : std::uint8_t {
-    count,
-    number,
-    share,
-    seconds,
-    coreSeconds,
-    nodeSeconds,
-    bytes,
-    perSecond,
-    money,
-    joules,
-    watts,
-    grams,
-};
-// "s", "core s", "B"; empty for pure numbers.
-const char* unitSymbol(MeasureUnit unit);
-// The same, with the scenario's currency for money.
+// The unit's symbol, with the scenario's currency for money.
 std::string unitSymbol(MeasureUnit unit, const Scenario& scenario);
 // The same for a metric that may be a system's.
 std::string unitSymbol(MeasureUnit unit, const Scenario& scenario, std::string_view name);
 // A system pays in its own currency, which need not be that of the prices.
 std::string currencyOfMeasure(const Scenario& scenario, std::string_view name);
 
-// Whether a metric is among the `metrics` of JSON output and of saved runs.
-enum class MeasureListing : std::uint8_t {
-    always,
-    heading,     // JSON has it beside `metrics`
-    unlessZero,  // saved runs leave out a 0
-    forJobs,     // where tasks state release times
-    ifAny,       // where it is not 0
-    forBills,    // where isBilled()
-    forTries,    // where triesMatter()
-    onRequest,
-};
-
 // The values of MeasureDef::detail that are the same for every scenario.
 inline RecordDetail withNoRecords(const Scenario&) { return RecordDetail::none; }
-inline RecordDetail withTaskRecords(const Scenario&) { return RecordDetail::tasks; }
 inline RecordDetail withAllRecords(const Scenario&) { return RecordDetail::full; }
 
-struct MeasureDef {
-    const char* name = "";
-    const char* alias = "";  // a short word for expressions; may be empty
-    MeasureUnit unit{};
-    const char* description = "";
-    std::optional<double> (*read)(const RunMeasures&) = nullptr;  // returns nothing if the run has no such value
-    MeasureListing listing = MeasureListing::always;
-    Text needs = {};  // what a run without a value lacks
-    // The least detail at which simulateMeasured() gives the true value.
-    RecordDetail (*detail)(const Scenario&) = withTaskRecords;
-    bool needsBaseline = false;     // it reads Run::baselineMakespan or Run::baselineCost
-    bool countsFailedRuns = false;  // its mean over seeds includes the runs that failed
-
-    [[nodiscard]] bool isCalled(std::string_view word) const { return word == name || (!word.empty() && word == alias); }
-};
 std::span<const MeasureDef> measureTable();
 const MeasureDef* findMeasure(std::string_view nameOrAlias);  // null if the table has none
 // The names and aliases of measureTable().
@@ -90,14 +44,7 @@ std::vector<std::string> measureNames();
 // Refuses a name that no run of the scenario or of a variation of it can have. Figures of systems, workloads and alerts pass.
 Status checkMeasureName(const Scenario& scenario, const std::string& name);
 
-// A metric of something that the scenario names, such as its system, a program or a workload: "night.response".
-struct PartMetric {
-    std::string name;
-    std::optional<double> value;
-    MeasureUnit unit{};
-    Text needs = Text("a workload that got so far");  // what a run without a value lacks
-};
-
+// What RunMeasures answers: a value with the unit of its declaration.
 struct MeasureValue {
     double value = 0;  // SI base unit
     MeasureUnit unit{};

@@ -11,8 +11,8 @@ namespace loom {
 Message metricTitle(const Scenario& scenario, const std::string& name) {
     if (scenario.system && name.starts_with("system."))
         return systemFigureTitle(*scenario.system->system, name.substr(name.find('.') + 1));
-    if (name == "savePoints") return titleOfKey("checkpoints", "metric");  // the standard term
-    if (const MeasureDef* measure = findMeasure(name)) return titleOfKey(measure->name, "metric");
+    if (const MeasureDef* measure = findMeasure(name))
+        return *measure->title.english != 0 ? Message(measure->title) : titleOfKey(measure->name, "metric");
     const std::optional<TaskStatistic> statistic = parseTaskStatistic(name);
     if (!statistic) return Message::verbatim(name);
     return Message("%select{mean|p%2}1 %select{wait|response time|slowdown|bounded slowdown}3",

@@ -1,6 +1,7 @@
 // The one list of the sections of a run's report.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <optional>
 #include <span>
@@ -31,6 +32,9 @@ struct RunSection {
     bool (*applies)(const RunSectionInput& input) = nullptr;
     // Called only where it applies. The section may still have nothing to say.
     ReportSection (*make)(const RunSectionInput& input) = nullptr;
+    // Only for a section whose keys have a released place in `run --json`: the shared key that they follow, and their order.
+    std::string_view dataAfter = {};
+    std::array<const char*, 2> dataKeys = {};
 };
 
 // All sections, in the order in which people read them.

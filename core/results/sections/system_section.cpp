@@ -16,11 +16,12 @@ namespace {
 
 constexpr std::size_t kMaxSystemRowsOnTerminal = 16, kMaxSystemRowsOnPage = 60, kMaxSystemRowsInJson = 100'000;
 
-ReportValue systemLawsData(const std::vector<ExpectedFigure>& laws) {
+ReportValue systemLawsData(const SystemPlan& plan) {
     ReportValue all = ReportValue::object();
-    for (const ExpectedFigure& law : laws) {
+    for (const ExpectedFigure& law : plan.laws()) {
+        const MeasureDef metric = systemMetric(plan, law.figure);
         all[law.figure.name] = ReportValue::object({{"value", ReportValue::wholeIfExact(law.figure.value)},
-                                                    {"unit", law.figure.unit},
+                                                    {"unit", metric.unit == MeasureUnit::money ? plan.currency : metric.symbol()},
                                                     {"formula", law.formula},
                                                     {"source", law.source}});
         if (!law.note.empty()) all[law.figure.name]["note"] = law.note;
@@ -33,7 +34,7 @@ ReportValue systemRunData(const RunSectionInput& input) {
     const SystemPlan& plan = *run.scenario->system;
     ReportValue data = ReportValue::object({{"use", run.scenario->file.system.value_or(Spec()).text()}});
     for (const Figure& each : run.systemFigures) data["figures"][each.name] = ReportValue::wholeIfExact(each.value);
-    data["laws"] = systemLawsData(plan.laws());
+    data["laws"] = systemLawsData(plan);
     if (hasKeyMeasures(*run.scenario)) data["summary"] = plan.summary(run.systemFigures, input.measures.metrics().makespan);
     for (const ReportTable& table : systemTablesOf(run)) {
         const std::string& name = table.name;
@@ -111,7 +112,7 @@ ReportSection systemLawsSection(const Scenario& scenario) {
     if (laws.empty()) section.line(Text("No formula is known for this job under its system."));
     section.table(std::move(table));
     section.lines(notes);
-    section.data["system"] = systemLawsData(plan.laws());
+    section.data["system"] = systemLawsData(plan);
     return section;
 }
 

@@ -214,6 +214,7 @@ void declareAdditions(Fields& f, std::vector<AdditionSpec>& additions, bool hasS
     f.key("additions", "tasks that join the running workload in this order; the scheduler does not know them in advance")
         .since(kWithShapes)
         .slidersIf(hasSliders)
+        .unnamedAs("add")
         .list(additions, [](FieldDef& each, AdditionSpec& addition) {
             each.object("addition", [&](Fields& inner) { describeAddition(inner, addition, each.index()); });
         });

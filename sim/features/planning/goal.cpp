@@ -153,7 +153,7 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
         return PlanMeasure{figure->first, figure->second};
     if (subject.ofPeople && sameWord(word, "accuracy")) return PlanMeasure{kPlanAccuracy, MeasureUnit::share};
     for (const MeasureDef& measure : measureTable())
-        if (sameWord(word, measure.name) || (*measure.alias != '\0' && sameWord(word, measure.alias)))
+        if (sameWord(word, measure.name) || (!measure.alias.empty() && sameWord(word, measure.alias)))
             return PlanMeasure{measure.name, measure.unit};
     if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(word)) {
         const bool time = statistic->quantity == TaskQuantity::wait || statistic->quantity == TaskQuantity::response;

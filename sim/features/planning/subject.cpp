@@ -16,6 +16,7 @@
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
 #include "sim/features/planning/calibrate/past_replay.h"
+#include "sim/features/studies/study/system_comparison.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -99,7 +100,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
 
 bool asksPeople(const ScenarioFile& file) {
     const System* system = file.system ? findSystem(file.system->name) : nullptr;
-    return system != nullptr && system->family == "people";
+    return system != nullptr && employsPeople(system->family);
 }
 
 Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& file, const Progress& progress,

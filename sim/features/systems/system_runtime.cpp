@@ -31,7 +31,7 @@ SystemRuntime::SystemRuntime(const Scenario& scenario, Bookings& bookings, Store
       nodes_(scenario.platform->nodeCount()),
       status_(nodes_.size(), bookings),
       links_(*scenario.platform, scenario.file.failures.partitions),
-      waits_(scenario.system->ofRanks),
+      waits_(!scenario.system->graphShowsJob),
       driver_(maker(*this)) {
     if (!scenario.file.failures.stragglers.empty())
         faults_.emplace(settledFailures(scenario), graph(), platform(), scenario.file.seed);
@@ -282,7 +282,7 @@ void SystemRuntime::work(AttemptId attempt, Time nominal, bool mayFail, Then the
     running.nominal = nominal.seconds();
     running.worked = 0;
     running.since = now_;
-    idleSettles_ = plan().holdsIdleCores() ? 0 : idleSettles_;  // such an attempt lasts for the whole job
+    idleSettles_ = plan().holdsIdleCores ? 0 : idleSettles_;  // such an attempt lasts for the whole job
     Compute stretch{ActivityId(row.slot),         row.task, row.node, running.taskSlots.front().lane, row.number,
                     laneCount(running.taskSlots), nominal};
     stretch.goesOn = true;

@@ -166,6 +166,9 @@ TEST(FailurePaths, ReachIntoShortFormsAndRegistryTexts) {
         {R"("monitoring": {"rules": ["Hot: when up == 0 then drain"]})",
          {"monitoring.rules.Hot.do.0.for", "9s"},
          R"("monitoring": {"rules": ["Hot: when up == 0 then drain[for=9s]"]})"},
+        {R"("programs": [{"name": "p", "run": "gossip"}])",
+         {"programs.p.k", "3"},
+         R"("programs": [{"name": "p", "run": "gossip[k=3]"}])"},
         {R"("monitoring": {"rules": ["up == 0"]})",
          {"monitoring.rules.rule1.for", "9"},
          R"("monitoring": {"rules": ["up == 0 for 9 s"]})"}};

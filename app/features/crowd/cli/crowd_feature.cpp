@@ -8,6 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/features/crowd/model/crowd_platform.h"
 #include "core/features/crowd/model/label_job.h"
+#include "core/features/crowd/system/crowd_plan.h"
 #include "core/systems/system.h"
 #include "core/workloads/system_job.h"
 
@@ -18,15 +19,14 @@ namespace cli {
 namespace {
 
 const char* whyCrowdSendsNothing(const Scenario& scenario) {
-    const bool hasPeople = scenario.system != nullptr && scenario.system->system->family == "people";
-    return hasPeople ? "items and answers take no time on a network" : nullptr;
+    return crowdPlanOf(scenario.system.get()) != nullptr ? "items and answers take no time on a network" : nullptr;
 }
 
 void addLabelFacts(const Scenario& scenario, JobFacts& facts) {
     if (!scenario.job->has<LabelJob>()) return;
     const std::shared_ptr<const LabelJob> job = *scenario.job->get<LabelJob>();  // the plan was made of it
     facts.format = "label set";
-    facts.items = job->items.size();  // fewer than its tasks, which include the known items
+    facts.items = job->items.size();  // fewer than its tasks, which include the gold items
     const auto add = [&](const char* name, auto count) { facts.figures.emplace_back(name, static_cast<double>(count)); };
     add("items", job->items.size());
     add("classes", job->classes.size());
@@ -75,7 +75,7 @@ CliFeature crowdCliFeature() {
     feature.describeNodeGroup = cli::describePeople;
     feature.takeOverAnswers = cli::answersOfCrowd;
     feature.takeOverRealScenario = cli::realCrowd;
-    feature.extensions.of<cli::CommandPlanner>() = cli::labellingCommandPlanner();
+    feature.of<cli::CommandPlanner>() = cli::labellingCommandPlanner();
     return feature;
 }
 

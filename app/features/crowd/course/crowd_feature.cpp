@@ -1,14 +1,14 @@
 #include "app/common/course/course_feature.h"
 #include "app/common/course/view_needs.h"
 #include "app/features/crowd/course/crowd_laws.h"
-#include "core/systems/system.h"
+#include "core/features/crowd/system/crowd_plan.h"
 
 namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsPeople{[](const Scenario& s) { return s.system != nullptr && s.system->system->family == "people"; },
-                                Text("a crowd"), Text("This run has no crowd. A workload such as digits or labelling has one.")};
+constexpr ViewNeed kNeedsPeople{[](const Scenario& s) { return crowdPlanOf(s.system.get()) != nullptr; }, Text("a crowd"),
+                                Text("This run has no crowd. A workload such as digits or labelling has one.")};
 
 }  // namespace
 

@@ -6,16 +6,17 @@
 #include "app/features/crowd/labels/labels_page.h"
 #include "app/features/planning/planning_hooks.h"
 #include "app/frame/feature.h"
-#include "app/session/studio/studio.h"
+#include "app/window/navigator.h"
 #include "core/features/crowd/workload/label_file.h"
 
 namespace loom {
 
 namespace {
 
-bool openLabelFile(Studio& studio, const QString& path) {
-    if (!isLabelFile(path.toStdString())) return false;
-    studio.part<LabelSetStudy>().open(path);
+bool openLabelFile(const Navigator& navigator, const QStringList& paths) {
+    if (paths.size() != 1 || !isLabelFile(paths.first().toStdString())) return false;
+    navigator.studio().part<LabelSetStudy>().open(paths.first());
+    navigator.showView("labels");
     return true;
 }
 
@@ -50,11 +51,10 @@ void addLabelPages(Feature& feature) {
                     {figureRow("labelling-chart", QT_TRANSLATE_NOOP("Views", "Cost against accuracy")),
                      panelRow("labelling-ways", QT_TRANSLATE_NOOP("Views", "Table")),
                      panelRow("labelling-levers", QT_TRANSLATE_NOOP("Views", "Sensitivity"))});
-    feature.files = {{.page = "labels",
-                      .figureOption = LabelSetStudy::kFile,
-                      .open = openLabelFile,
-                      .isBusy = [](Studio& studio) { return studio.part<LabelSetStudy>().busy(); },
-                      .status = statusOfLabelFile}};
+    feature.addFiles = [](Listing<FeatureFiles>& files) {
+        const auto isBusy = [](Studio& studio) { return studio.part<LabelSetStudy>().busy(); };
+        files.add(kAtEnd, {{"labels", openLabelFile, LabelSetStudy::kFile, isBusy, statusOfLabelFile}});
+    };
 }
 
 }  // namespace loom

@@ -89,7 +89,7 @@ QWidget* FailuresPage::makeForms() {
     addSection(safeguards, tr("Checkpoints and lineage"), savingSentences);
     addSection(safeguards, tr("Failure detection and failover"), takeoverSentences);
     addSection(safeguards, tr("Load shedding"), sheddingSentences);
-    callEach(featureHooks<EditorHooks>(), &EditorHooks::addFailureForm, *this);
+    callEach(typedHooks<EditorHooks, features>(), &EditorHooks::addFailureForm, *this);
 
     switch_ = new Segments(formTitles_);
     switch_->setObjectName("failureForms");

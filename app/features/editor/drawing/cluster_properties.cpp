@@ -141,7 +141,7 @@ void addNodeProperties(const ClusterDraft& draft, std::vector<DraftProperty>& pr
         fails,
         nodeGpus({"gpus", ClusterDraft::tr("GPUs"), kCountRange, ClusterDraft::tr("none")}, draft.cluster())};
 
-    callEach(featureHooks<EditorHooks>(), &EditorHooks::addNodeProperties, draft, properties);
+    callEach(typedHooks<EditorHooks, features>(), &EditorHooks::addNodeProperties, draft, properties);
 }
 
 void addCableProperties(const ClusterDraft& draft, std::vector<DraftProperty>& properties) {

@@ -104,7 +104,7 @@ QWidget* WorkflowPage::makeTemplates() {
 }
 
 void WorkflowPage::addWorkloadPanels() {
-    for (const EditorHooks& hooks : featureHooks<EditorHooks>()) {
+    for (const EditorHooks& hooks : typedHooks<EditorHooks, features>()) {
         for (const WorkloadPanelInfo& info : hooks.workloadPanels) {
             addPanel(info.key, [this, make = info.make]() -> QWidget* {
                 WorkloadPanel* panel = panels_.emplace_back(make(studio()));
@@ -120,7 +120,7 @@ void WorkflowPage::addWorkloadPanels() {
 void WorkflowPage::showWorkloadPanels() {
     const ScenarioFile& shown = *draft()->source;
     const char* best = "templates";
-    for (const EditorHooks& hooks : featureHooks<EditorHooks>()) {
+    for (const EditorHooks& hooks : typedHooks<EditorHooks, features>()) {
         for (const WorkloadPanelInfo& info : hooks.workloadPanels) {
             const bool suits = info.suits(shown);
             if (suits) best = info.key;

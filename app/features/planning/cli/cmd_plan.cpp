@@ -23,14 +23,7 @@ namespace loom::cli {
 
 namespace {
 
-std::span<const CommandPlanner> commandPlanners() {
-    static const std::vector<CommandPlanner> planners = [] {
-        std::vector<CommandPlanner> all;
-        for (const CliFeature& feature : cliFeatures()) all.push_back(feature.extensions.of<CommandPlanner>());
-        return all;
-    }();
-    return planners;
-}
+constexpr auto commandPlanners = typedHooks<CommandPlanner, cliFeatures>;
 
 Status keepClusterPlan(const PlanCommandOptions& options, const PlanKeys& keys, const PlanResult& result) {
     ScenarioFile file = *result.question.subject->file;

@@ -1,8 +1,10 @@
 #include "app/cli/cli_feature.h"
+#include "app/cli/commands.h"
 #include "app/cli/feature_parts.h"
 #include "app/features/ranks/cli/real_ranks_report.h"
 #include "core/features/ranks/model/rank_job.h"
 #include "core/features/ranks/model/rank_summary.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/workloads/system_job.h"
 
 namespace loom {
@@ -29,6 +31,12 @@ void addRankFacts(const Scenario& scenario, JobFacts& facts) {
                      {"savePoints", sum.savePoints}};
 }
 
+std::optional<Status> checkOptionsOfRanks(const RealOptions& options, const Scenario& scenario) {
+    if (!isOfRanks(scenario)) return std::nullopt;
+    if (options.kernel.empty() && options.images.empty() && !options.answers) return Status(Done{});
+    return Status(failure("--kernel, --images and --answers are for tasks; ranks do what their program or model says"));
+}
+
 }  // namespace
 
 }  // namespace cli
@@ -36,6 +44,7 @@ void addRankFacts(const Scenario& scenario, JobFacts& facts) {
 CliFeature ranksCliFeature() {
     CliFeature feature;
     feature.addJobFacts = cli::addRankFacts;
+    feature.checkRealOptions = cli::checkOptionsOfRanks;
     feature.reportRealRun = cli::realRanksReport;
     return feature;
 }

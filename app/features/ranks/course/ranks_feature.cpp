@@ -1,13 +1,12 @@
 #include "app/common/course/course_feature.h"
 #include "app/common/course/view_needs.h"
-#include "core/systems/system.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 
 namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsRanks{[](const Scenario& s) { return s.system != nullptr && s.system->ofRanks; }, Text("ranks"),
-                               Text("This run has no ranks. MPI and training runs have these charts.")};
+constexpr ViewNeed kNeedsRanks{isOfRanks, Text("ranks"), Text("This run has no ranks. MPI and training runs have these charts.")};
 
 }  // namespace
 

@@ -10,22 +10,18 @@ std::optional<RealRunReport> realRequestsReport(const SameJob& job) {
     const Run& real = *job.real.run;
     const SystemPlan& plan = *real.scenario->system;
     if (plan.replicas.empty()) return {};
-    std::vector<Figure> formulas;
     const std::vector<ExpectedFigure> laws = plan.laws();
-    formulas.reserve(laws.size());
-    for (const ExpectedFigure& law : laws) formulas.push_back(law.figure);
     ReportTable table(
         {{"", Text("metric")}, {"formula", Text("formula")}, {"simulation", Text("simulation")}, {"real", Text("real run")}});
     ReportSection section;
     for (const char* name : {"meanLatency", "p50Latency", "p99Latency", "meanQueueTime", "meanBatch", "busyShare", "requests",
                              "throughput", "capacity"}) {
-        const auto cell = [&](const std::vector<Figure>& figures) {
-            for (const Figure& figure : figures)
-                if (figure.name == name) return ReportCell(figure.value, systemFigureText(plan, figure));
-            return ReportCell();
+        const auto cell = [&](std::optional<double> value) {
+            return value ? ReportCell(*value, systemFigureText(plan, {name, *value})) : ReportCell();
         };
-        table.add({systemFigureTitle(*plan.system, name), cell(formulas), cell(job.simulated->systemFigures),
-                   cell(real.systemFigures)});
+        const ExpectedFigure* law = findExpected(laws, name);
+        table.add({systemFigureTitle(*plan.system, name), law != nullptr ? cell(law->figure.value) : ReportCell(),
+                   cell(figureValue(job.simulated->systemFigures, name)), cell(figureValue(real.systemFigures, name))});
         section.data["threeAnswers"][name] = table.data(table.size() - 1);
     }
     section.paragraph(

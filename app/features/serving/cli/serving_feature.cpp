@@ -7,7 +7,7 @@ namespace loom {
 CliFeature servingCliFeature() {
     CliFeature feature;
     feature.reportRealRun = cli::realRequestsReport;
-    feature.extensions.of<cli::CommandPlanner>() = cli::servingCommandPlanner();
+    feature.of<cli::CommandPlanner>() = cli::servingCommandPlanner();
     return feature;
 }
 

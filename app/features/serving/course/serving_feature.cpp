@@ -1,13 +1,13 @@
 #include "app/common/course/course_feature.h"
 #include "app/common/course/view_needs.h"
-#include "core/systems/system.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
 namespace {
 
-constexpr ViewNeed kNeedsRequests{[](const Scenario& s) { return s.system != nullptr && s.system->system->family == "serving"; },
-                                  Text("a served model"), Text("This run serves no model. A workload such as llm has requests.")};
+constexpr ViewNeed kNeedsRequests{[](const Scenario& s) { return !replicasOf(s).empty(); }, Text("a served model"),
+                                  Text("This run serves no model. A workload such as llm has requests.")};
 
 }  // namespace
 

@@ -26,7 +26,7 @@ ReportTable curvesOfSystem(const Run& run) {
     const SystemSeries series = systemSeries(plan, *run.trace, kCurveSteps, run.scenario.get());
     ReportTable table = namedTable({"curves"}, {"time"});
     std::vector<const std::vector<double>*> curves;
-    const auto add = [&](const MetricText& words, const std::vector<double>& values) {
+    const auto add = [&](const TitledKey& words, const std::vector<double>& values) {
         if (values.empty()) return;
         table.columns.push_back(quantityColumn(words));
         curves.push_back(&values);

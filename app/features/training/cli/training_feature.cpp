@@ -35,7 +35,7 @@ void addModelFacts(const Scenario& scenario, JobFacts& facts) {
 CliFeature trainingCliFeature() {
     CliFeature feature;
     feature.addJobFacts = cli::addModelFacts;
-    feature.extensions.of<cli::CommandPlanner>() = cli::trainingCommandPlanner();
+    feature.of<cli::CommandPlanner>() = cli::trainingCommandPlanner();
     return feature;
 }
 

@@ -72,37 +72,40 @@ std::vector<MeasureDef> alertMeasures() {
     using enum MeasureUnit;
     constexpr MeasureListing kAsked = MeasureListing::onRequest;
     return {
-        {"alertsFired", "", count, "alerts that fired", sumOverRules<&RuleQuality::fired>, kAsked, kNeedsMonitoring},
-        {"firstAlert", "", seconds, "when the first alert fired", readFirstAlert, kAsked,
+        {"alertsFired", Text(), count, "alerts that fired", sumOverRules<&RuleQuality::fired>, kAsked, kNeedsMonitoring},
+        {"firstAlert", Text(), seconds, "when the first alert fired", readFirstAlert, kAsked,
          Text("monitoring, and an alert that fired")},
-        {"alertTimeToDetect", "", seconds, "mean time from the start of an incident until an alert fires for it",
+        {"alertTimeToDetect", Text(), seconds, "mean time from the start of an incident until an alert fires for it",
          meanOverRules<&RuleQuality::timeToDetect>, kAsked, kNeedsDetection},
-        {"alertTimeToResolve", "", seconds, "mean time from the end of an incident until its alert is resolved",
+        {"alertTimeToResolve", Text(), seconds, "mean time from the end of an incident until its alert is resolved",
          meanOverRules<&RuleQuality::timeToResolve>, kAsked,
          Text("monitoring, and an alert that was resolved after its incident")},
-        {"missedIncidents", "", count, "incidents for which the rule that should have caught them did not fire",
+        {"missedIncidents", Text(), count, "incidents for which the rule that should have caught them did not fire",
          sumOverRules<&RuleQuality::missed>, kAsked, kNeedsMonitoring},
-        {"falseAlerts", "", count, "alerts that fired without an incident", sumOverRules<&RuleQuality::falseAlarms>, kAsked,
+        {"falseAlerts", Text(), count, "alerts that fired without an incident", sumOverRules<&RuleQuality::falseAlarms>, kAsked,
          kNeedsMonitoring},
-        {"alertFlaps", "", count, "alerts that fired again for the same incident, or within five minutes",
+        {"alertFlaps", Text(), count, "alerts that fired again for the same incident, or within five minutes",
          sumOverRules<&RuleQuality::flaps>, kAsked, kNeedsMonitoring},
-        {"notifications", "", count, "notifications of firing alerts", sumOverRules<&RuleQuality::notifications>, kAsked,
+        {"notifications", Text(), count, "notifications of firing alerts", sumOverRules<&RuleQuality::notifications>, kAsked,
          kNeedsMonitoring},
-        {"pagesPerWeek", "", number, "notifications of the severity page or critical, if the run went on so for a week",
+        {"pagesPerWeek", Text(), number, "notifications of the severity page or critical, if the run went on so for a week",
          readPagesPerWeek, kAsked, kNeedsMonitoring},
-        {"burnRate", "", number, "bad events over those that a service goal allows; of several goals the greatest", readWorstBurn,
-         kAsked, kNeedsGoal},
+        {"burnRate", Text(), number, "bad events over those that a service goal allows; of several goals the greatest",
+         readWorstBurn, kAsked, kNeedsGoal},
     };
 }
 
-void addRuleAndGoalMetrics(const RunMeasures& measures, std::vector<PartMetric>& all) {
+void addRuleAndGoalMetrics(const RunMeasures& measures, const MetricVisitor& visit) {
     const AlertAnalysis* alerts = measuredAlerts(measures);
     if (alerts == nullptr) return;
     constexpr Text kNeeds("an alert that fired for an incident, or an event of the goal");
+    const auto add = [&](const std::string& part, const std::string& key, MeasureUnit unit, std::optional<double> value) {
+        visit(part, {.name = key.c_str(), .unit = unit, .needs = kNeeds}, value);
+    };
     using enum MeasureUnit;
     for (std::size_t r = 0; r < alerts->rules.size(); ++r) {
         const RuleQuality& rule = alerts->rules[r];
-        const std::string name = alerts->plan->rules[r].spec.name + ".";
+        const std::string& name = alerts->plan->rules[r].spec.name;
         for (const auto& [key, value] : {std::pair("fired", rule.fired),
                                          {"incidents", rule.incidents.size()},
                                          {"missed", rule.missed},
@@ -110,22 +113,22 @@ void addRuleAndGoalMetrics(const RunMeasures& measures, std::vector<PartMetric>&
                                          {"falseAlarms", rule.falseAlarms},
                                          {"flaps", rule.flaps},
                                          {"notifications", rule.notifications}})
-            all.push_back({name + key, static_cast<double>(value), count, kNeeds});
-        all.push_back({name + "firstFired", firstFiring(alerts, r), seconds, kNeeds});
-        all.push_back({name + "timeToDetect", rule.timeToDetect, seconds, kNeeds});
-        all.push_back({name + "timeToResolve", rule.timeToResolve, seconds, kNeeds});
-        all.push_back({name + "precision", rule.precision(), share, kNeeds});
-        all.push_back({name + "recall", rule.recall(), share, kNeeds});
+            add(name, key, count, static_cast<double>(value));
+        add(name, "firstFired", seconds, firstFiring(alerts, r));
+        add(name, "timeToDetect", seconds, rule.timeToDetect);
+        add(name, "timeToResolve", seconds, rule.timeToResolve);
+        add(name, "precision", share, rule.precision());
+        add(name, "recall", share, rule.recall());
     }
     for (std::size_t g = 0; g < alerts->goals.size(); ++g) {
         const ServiceOutcome& goal = alerts->goals[g];
-        const std::string name = alerts->plan->goals[g].spec.name + ".";
-        all.push_back({name + "reached", goal.reached, share, kNeeds});
-        all.push_back({name + "badEvents", goal.bad, count, kNeeds});
-        all.push_back({name + "burnRate", goal.burn, number, kNeeds});
-        all.push_back({name + "budgetSpent", goal.spent, share, kNeeds});
+        const std::string& name = alerts->plan->goals[g].spec.name;
+        add(name, "reached", share, goal.reached);
+        add(name, "badEvents", count, goal.bad);
+        add(name, "burnRate", number, goal.burn);
+        add(name, "budgetSpent", share, goal.spent);
         for (const auto& [window, burn] : goal.largestBurns)
-            all.push_back({name + "largestBurn" + promql::durationText(window), burn, number, kNeeds});
+            add(name, "largestBurn" + promql::durationText(window), number, burn);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/extension/result_hooks.h"
 #include "core/results/measures/measures.h"
 
 namespace loom {
@@ -17,7 +18,7 @@ const AlertAnalysis* measuredAlerts(const RunMeasures& measures);
 std::vector<MeasureDef> alertMeasures();
 
 // "NodeDown.timeToDetect", "api.burnRate"
-void addRuleAndGoalMetrics(const RunMeasures& measures, std::vector<PartMetric>& all);
+void addRuleAndGoalMetrics(const RunMeasures& measures, const MetricVisitor& visit);
 
 // None unless the name is that of an alert metric in this scenario.
 std::optional<RecordDetail> detailForAlertMetric(const Scenario& scenario, std::string_view name);

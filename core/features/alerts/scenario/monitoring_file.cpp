@@ -269,9 +269,10 @@ void describeMonitor(Fields& f, Monitoring& monitoring) {
     f.key("defaults", "whether the default rules apply in addition to 'rules'").boolean(monitoring.defaults);
     f.key("series", "recording rules").objects("derivedSeries", monitoring.series, describeDerivedSeries);
     f.key("rules", "sentences such as \"when utilisation > 0.9 for 30 s\", or objects")
+        .unnamedAs("rule")
         .list(monitoring.rules,
               [](FieldDef& each, AlertRuleSpec& rule) { each.textFor("when").object("alertRule", rule, describeAlertRule); });
-    f.key("goals", "service level objectives").objects("serviceGoal", monitoring.goals, describeServiceGoal);
+    f.key("goals", "service level objectives").unnamedAs("goal").objects("serviceGoal", monitoring.goals, describeServiceGoal);
     f.key("notify")
         .writtenIf(monitoring.notify != NotifySpec())
         .title(Text("notifications"))

@@ -52,13 +52,13 @@ public:
     }
 
 private:
-    void add(const char* name, double value, const std::string& unit = {}) {
-        if (std::isfinite(value)) figures_.push_back({name, value, unit});
+    void add(const char* name, double value) {
+        if (std::isfinite(value)) figures_.push_back({name, value});
     }
-    void addRatio(const char* name, double part, double whole, const std::string& unit = {}) {
-        if (whole > 0) add(name, part / whole, unit);
+    void addRatio(const char* name, double part, double whole) {
+        if (whole > 0) add(name, part / whole);
     }
-    void addShare(const char* name, const RightLabels& labels) { addRatio(name, labels.right, labels.judged, kShareUnit); }
+    void addShare(const char* name, const RightLabels& labels) { addRatio(name, labels.right, labels.judged); }
 
     template <class Number>
     [[nodiscard]] double sum(Number PersonTally::*member) const {
@@ -79,8 +79,8 @@ private:
         const RightLabels all = rightWith(labels_);
         const double cost = withFee(sum(&PersonTally::earned)), answers = sum(&PersonTally::answers);
         addShare("accuracy", all);
-        add("cost", cost, plan_.currency);
-        addRatio("costPerItem", cost, plan_.items(), plan_.currency);
+        add("cost", cost);
+        addRatio("costPerItem", cost, plan_.items());
         add("answers", answers);
         addRatio("answersPerItem", answers, plan_.items());
         if (all.judged > 0) add("wrongItems", all.judged - all.right);
@@ -106,15 +106,15 @@ private:
         if (!plan_.job->retrain) return;
         if (!totals_.wants("accuracyBeforeRetraining") && !totals_.wants("accuracyAfterRetraining")) return;
         const Retraining retrained = plan_.job->retrain(taught);
-        add("accuracyBeforeRetraining", retrained.before, kShareUnit);
-        add("accuracyAfterRetraining", retrained.after, kShareUnit);
+        add("accuracyBeforeRetraining", retrained.before);
+        add("accuracyAfterRetraining", retrained.after);
     }
 
     // Adds the accuracy that each method of aggregation would reach.
     void addJoins() {
         constexpr const char* kNames[] = {"majorityAccuracy", "weightedAccuracy", "dawidSkeneAccuracy"};
         const double judged = sum(&PersonTally::judged);
-        addRatio("answerAccuracy", sum(&PersonTally::right), judged, kShareUnit);
+        addRatio("answerAccuracy", sum(&PersonTally::right), judged);
         if (judged > 0 && ranges::any_of(kNames, [&](const char* name) { return totals_.wants(name); })) {
             const LabelSet votes = ledger_.labelSet(plan_.settings.modelVotes);
             for (const Aggregation method : kAggregations)
@@ -138,9 +138,9 @@ private:
             if (decision.by != DecidedBy::nobody) decided.push_back(decision.at);
         std::sort(decided.begin(), decided.end());
         for (const auto& [name, perCent] : {std::pair<const char*, std::size_t>{"p50Latency", 50}, {"p95Latency", 95}})
-            if (!decided.empty()) add(name, decided[(decided.size() * perCent + 99) / 100 - 1].seconds(), "s");  // nearest rank
-        addRatio("answerTime", sum(&PersonTally::answerSeconds), sum(&PersonTally::answers) + sum(&PersonTally::known), "s");
-        addRatio("earningsPerHour", 3600 * sum(&PersonTally::earned), sum(&PersonTally::workSeconds), plan_.currency);
+            if (!decided.empty()) add(name, decided[(decided.size() * perCent + 99) / 100 - 1].seconds());  // nearest rank
+        addRatio("answerTime", sum(&PersonTally::answerSeconds), sum(&PersonTally::answers) + sum(&PersonTally::known));
+        addRatio("earningsPerHour", 3600 * sum(&PersonTally::earned), sum(&PersonTally::workSeconds));
     }
 
     void addQualityControl() {
@@ -157,10 +157,10 @@ private:
             add("spammers", spammers);
             add("spammersCaught", caught);
             add("honestBanned", wronged);
-            add("spamCost", withFee(spamPay), plan_.currency);
+            add("spamCost", withFee(spamPay));
         }
         add("knownAnswers", sum(&PersonTally::known));
-        add("knownCost", withFee(sum(&PersonTally::earnedByKnown)), plan_.currency);
+        add("knownCost", withFee(sum(&PersonTally::earnedByKnown)));
     }
 
     void addLosses() {
@@ -201,7 +201,7 @@ std::vector<PersonTally> personTallies(const CrowdPlan& plan, const CrowdLedger&
     return people;
 }
 
-std::vector<Figure> crowdFigures(const CrowdPlan& plan, const SystemTotals& totals) { return CrowdFigures(plan, totals).all(); }
+std::vector<Figure> CrowdPlan::figures(const SystemTotals& totals) const { return CrowdFigures(*this, totals).all(); }
 
 Message crowdSummary(const CrowdPlan& plan, std::span<const Figure> figures, double makespan) {
     const auto valueOf = [&](const char* name) { return figureValue(figures, name).value_or(0); };
@@ -226,37 +226,37 @@ std::vector<std::string> crowdKeyFigures(const CrowdPlan& plan) {
     return names;
 }
 
-std::vector<MetricText> crowdMetricTexts() {
-    return {{"accuracy", Text("accuracy")},
-            {"cost", Text("cost")},
-            {"costPerItem", Text("cost per item")},
+std::vector<MeasureDef> crowdMetricTexts() {
+    return {{"accuracy", Text("accuracy"), MeasureUnit::share},
+            {"cost", Text("cost"), MeasureUnit::money},
+            {"costPerItem", Text("cost per item"), MeasureUnit::money},
             {"answers", Text("answers")},
             {"answersPerItem", Text("answers per item")},
             {"wrongItems", Text("wrong or unlabelled items")},
             {"undecided", Text("items without a label")},
             {"expertLabelled", Text("items that an expert decided")},
             {"modelLabelled", Text("model-labelled items")},
-            {"modelAccuracy", Text("accuracy of model-labelled items")},
-            {"peopleAccuracy", Text("accuracy of items left to people")},
-            {"modelAloneAccuracy", Text("accuracy if all were model-labelled")},
-            {"accuracyBeforeRetraining", Text("model accuracy before retraining")},
-            {"accuracyAfterRetraining", Text("model accuracy after retraining")},
-            {"answerAccuracy", Text("accuracy of a single answer")},
-            {"majorityAccuracy", Text("accuracy by majority")},
-            {"weightedAccuracy", Text("accuracy by weighted votes")},
-            {"dawidSkeneAccuracy", Text("accuracy by Dawid-Skene")},
+            {"modelAccuracy", Text("accuracy of model-labelled items"), MeasureUnit::share},
+            {"peopleAccuracy", Text("accuracy of items left to people"), MeasureUnit::share},
+            {"modelAloneAccuracy", Text("accuracy if all were model-labelled"), MeasureUnit::share},
+            {"accuracyBeforeRetraining", Text("model accuracy before retraining"), MeasureUnit::share},
+            {"accuracyAfterRetraining", Text("model accuracy after retraining"), MeasureUnit::share},
+            {"answerAccuracy", Text("accuracy of a single answer"), MeasureUnit::share},
+            {"majorityAccuracy", Text("accuracy by majority"), MeasureUnit::share},
+            {"weightedAccuracy", Text("accuracy by weighted votes"), MeasureUnit::share},
+            {"dawidSkeneAccuracy", Text("accuracy by Dawid-Skene"), MeasureUnit::share},
             {"kappa", Text("agreement (Fleiss' kappa)")},
-            {"p50Latency", Text("median time to a label")},
-            {"p95Latency", Text("p95 time to a label")},
-            {"answerTime", Text("time per answer")},
-            {"earningsPerHour", Text("earnings per hour of work")},
+            {"p50Latency", Text("median time to a label"), MeasureUnit::seconds},
+            {"p95Latency", Text("p95 time to a label"), MeasureUnit::seconds},
+            {"answerTime", Text("time per answer"), MeasureUnit::seconds},
+            {"earningsPerHour", Text("earnings per hour of work"), MeasureUnit::money},
             {"banned", Text("people banned")},
             {"spammers", Text("spammers who answered")},
             {"spammersCaught", Text("spammers caught")},
             {"honestBanned", Text("honest people banned")},
-            {"spamCost", Text("cost of spammers")},
+            {"spamCost", Text("cost of spammers"), MeasureUnit::money},
             {"knownAnswers", Text("answers to gold items")},
-            {"knownCost", Text("cost of gold items")},
+            {"knownCost", Text("cost of gold items"), MeasureUnit::money},
             {"struckOut", Text("answers discarded")},
             {"leasesRunOut", Text("expired leases")},
             {"timeLimitsHit", Text("items over the time limit")},

@@ -25,7 +25,7 @@ struct PersonTally {
 [[nodiscard]] std::vector<PersonTally> personTallies(const CrowdPlan& plan, const CrowdLedger& ledger);
 
 // The names and titles of CrowdPlan::figures() and ::laws().
-[[nodiscard]] std::vector<MetricText> crowdMetricTexts();
+[[nodiscard]] std::vector<MeasureDef> crowdMetricTexts();
 // The names for SystemPlan::keyFigures.
 [[nodiscard]] std::vector<std::string> crowdKeyFigures(const CrowdPlan& plan);
 

@@ -67,7 +67,7 @@ public:
 
     std::vector<ExpectedFigure> all() && {
         if (!plan_.job->models.empty())
-            add({"modelLabelled", accepted_, ""}, Message("guesses that reach the threshold"), "Chow 1970", {});
+            add({"modelLabelled", accepted_}, Message("guesses that reach the threshold"), "Chow 1970", {});
         std::optional<ExpectedVotes> votes = ExpectedVotes{.answers = static_cast<double>(left_.size()) * settings_.answers};
         // Who answers depends on how many answers there are, and the other way round.
         for (int round = 0; round < 2 && votes && !left_.empty(); ++round) {
@@ -312,12 +312,11 @@ private:
                                    {isOverBudget(votes), Text("the budget ends the run earlier")}});
         const Message ofPeople("%1: p = %2", {words().accuracy, formatNumber(single_, 3)});
         const Message withModel("(right guesses + items left to people × their accuracy) / items");
-        add({"accuracy", (acceptedRight_ + leftJudged_ * byPeople) / judged_, kShareUnit}, accepted_ > 0 ? withModel : ofPeople,
+        add({"accuracy", (acceptedRight_ + leftJudged_ * byPeople) / judged_}, accepted_ > 0 ? withModel : ofPeople,
             words().source, notes);
         if (leftJudged_ == 0) return;
-        if (accepted_ > 0) add({"peopleAccuracy", byPeople, kShareUnit}, ofPeople, words().source, {});
-        if (!isRecorded_)
-            add({"answerAccuracy", single_, kShareUnit}, Message("p, the mean over people and items"), "Rasch 1960", {});
+        if (accepted_ > 0) add({"peopleAccuracy", byPeople}, ofPeople, words().source, {});
+        if (!isRecorded_) add({"answerAccuracy", single_}, Message("p, the mean over people and items"), "Rasch 1960", {});
     }
 
     [[nodiscard]] bool differsInSkill(const Person& person) const {
@@ -344,13 +343,13 @@ private:
         const std::pair<bool, Text> overBudget{isOverBudget(votes), Text("the budget ends the run earlier")};
         const Text ofCost = settings_.gold > 0 || settings_.screening > 0 ? Text("(answers + gold answers) × pay × (1 + fee)")
                                                                           : Text("answers × pay × (1 + fee)");
-        add({"cost", cost, plan_.currency}, ofCost, "",
+        add({"cost", cost}, ofCost, "",
             {overBudget, {settings_.bonus > 0, Text("the formula pays a bonus for every right answer")}});
-        add({"costPerItem", cost / items, plan_.currency}, Message("cost / items"), "", {});
-        add({"answersPerItem", answers / items, ""}, words().answers, is(CrowdRedundancy::fixed) ? "" : words().source,
+        add({"costPerItem", cost / items}, Message("cost / items"), "", {});
+        add({"answersPerItem", answers / items}, words().answers, is(CrowdRedundancy::fixed) ? "" : words().source,
             askingNotes());
         if (left_.empty()) return;
-        add({"makespan", endOfLastLease(asked_, seconds, length_, settings_), "s"},
+        add({"makespan", endOfLastLease(asked_, seconds, length_, settings_)},
             Message("answers / Σ pace of each person + wait for the last lease"), "Wright 1936",
             {{!is(CrowdRedundancy::fixed) || settings_.ties != TieRule::first,
               Text("the formula leaves out that further answers wait for earlier ones")},

@@ -334,17 +334,11 @@ const KeptAnswer* CrowdPlan::keptAnswer(std::uint32_t item, std::uint32_t person
     return found != kept[item].end() && found->person == person ? &*found : nullptr;
 }
 
-std::vector<Figure> CrowdPlan::figures(const SystemTotals& totals) const { return crowdFigures(*this, totals); }
-
 Message CrowdPlan::summary(std::span<const Figure> figures, double makespan) const {
     return crowdSummary(*this, figures, makespan);
 }
 
-std::vector<ReportTable> CrowdPlan::tables(const SystemTotals& totals) const { return crowdRunTables(*this, totals); }
-
 std::vector<ExpectedFigure> CrowdPlan::laws() const { return crowdLaws(*this); }
-
-std::unique_ptr<RuleFold> CrowdPlan::rules() const { return makeCrowdRules(*this); }
 
 System crowdSystem() {
     return {

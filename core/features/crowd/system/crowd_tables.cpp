@@ -20,8 +20,8 @@ double ratioCell(double part, double whole) { return whole > 0 ? part / whole : 
 double momentCell(Time time) { return time.isNever() ? kNoCrowdCell : time.seconds(); }
 double yesCell(bool yes) { return yes ? 1 : 0; }
 
-ReportColumn yesColumn(MetricText words) { return choiceColumn(words, {Text("no"), Text("yes")}); }
-ReportColumn classColumn(const CrowdPlan& plan, MetricText words) { return choiceColumn(words, verbatim(plan.job->classes)); }
+ReportColumn yesColumn(TitledKey words) { return choiceColumn(words, {Text("no"), Text("yes")}); }
+ReportColumn classColumn(const CrowdPlan& plan, TitledKey words) { return choiceColumn(words, verbatim(plan.job->classes)); }
 
 ReportColumn personKindColumn() {
     Messages kinds;
@@ -121,13 +121,13 @@ ReportTable crowdAnswerTable(const CrowdPlan& plan, const CrowdLedger& ledger) {
 
 }  // namespace
 
-std::vector<ReportTable> crowdRunTables(const CrowdPlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> CrowdPlan::tables(const SystemTotals& totals) const {
     const auto& ledger = static_cast<const CrowdLedger&>(*totals.own);
     const Verdicts verdicts = ledger.verdicts();
     std::vector<ReportTable> all;
-    all.push_back(crowdPeopleTable(plan, ledger, verdicts));
-    all.push_back(crowdItemTable(plan, ledger, verdicts));
-    all.push_back(crowdAnswerTable(plan, ledger));
+    all.push_back(crowdPeopleTable(*this, ledger, verdicts));
+    all.push_back(crowdItemTable(*this, ledger, verdicts));
+    all.push_back(crowdAnswerTable(*this, ledger));
     return all;
 }
 

@@ -10,7 +10,7 @@ namespace loom {
 
 std::vector<RankMessage> rankMessages(const Run& run, const std::vector<Bar>& bars) {
     std::vector<RankMessage> messages;
-    if (run.scenario->system == nullptr || !run.scenario->system->ofRanks) return messages;
+    if (run.scenario->system == nullptr || run.scenario->system->graphShowsJob) return messages;
     std::map<std::pair<TaskId, Time>, std::uint32_t> attempts;  // by rank and begin
     for (std::uint32_t i = 0; i < bars.size(); ++i)
         if (isAttempt(bars[i])) attempts[{bars[i].task, bars[i].begin}] = i;

@@ -34,7 +34,7 @@ std::string chainSentences(const ReportView& view) {
     if (split.lost() > Time::zero())
         said += " " + view.say(Message("It spent %1 on recovery and %2 on work that was wasted.",
                                        {of(PathPart::recovering), of(PathPart::wasted)}));
-    if (view.run.scenario->system != nullptr && view.run.scenario->system->ofRanks) return said;
+    if (view.run.scenario->system != nullptr && !view.run.scenario->system->graphShowsJob) return said;
     return said + " " + view.say(Message("Its tasks waited %1 times for a busy core and %2 times for an input.", {cores, inputs}));
 }
 

@@ -100,15 +100,14 @@ std::vector<ExpectedFigure> pregelLaws(const PregelPlan& plan) {
         plan.settings.overlaps ? Message("messages travel while workers compute, which the formula does not allow") : Message();
     const bool byInterval = plan.settings.checkpointRule != PregelCheckpointRule::supersteps;
     const double loading = pregelLoadSeconds(plan, machine, placement);
-    std::vector<ExpectedFigure> all{
-        {{"makespan", loading + sum.seconds + saving, "s"},
-         Message("loading + sum of (max w + g max h + l) + saving"),
-         source,
-         byInterval ? Message("checkpoints by Young's or Daly's interval are left out") : overlap},
-        {{"superstepTime", sum.seconds, "s"}, Message("sum of (max w + g max h + l)"), source, overlap},
-        {{"barrierWait", sum.wait, "s"}, Message("sum of (max w - mean w)"), source, Message()}};
+    std::vector<ExpectedFigure> all{{{"makespan", loading + sum.seconds + saving},
+                                     Message("loading + sum of (max w + g max h + l) + saving"),
+                                     source,
+                                     byInterval ? Message("checkpoints by Young's or Daly's interval are left out") : overlap},
+                                    {{"superstepTime", sum.seconds}, Message("sum of (max w + g max h + l)"), source, overlap},
+                                    {{"barrierWait", sum.wait}, Message("sum of (max w - mean w)"), source, Message()}};
     if (plan.settings.scheme.rule == PartitionRule::hash)
-        all.push_back({{"cutEdges", plan.job->edges * (1 - 1.0 / plan.workers()), ""},
+        all.push_back({{"cutEdges", plan.job->edges * (1 - 1.0 / plan.workers())},
                        Message("edges x (1 - 1 / workers)"),
                        "ends placed at random",
                        Message()});

@@ -4,7 +4,7 @@ namespace loom {
 
 namespace {
 
-constexpr MetricText kPregelRecoveries{"recoveries", Text("recoveries")};
+constexpr MeasureDef kPregelRecoveries{"recoveries", Text("recoveries")};
 
 // In the order of PregelRule.
 constexpr RuleText kPregelRuleTexts[] = {
@@ -73,7 +73,7 @@ constexpr RuleText kPregelRuleTexts[] = {
 };
 
 GaugeText pregelSum(const char* name, Text soFar, Text title, const char* released = "") {
-    return {{name, soFar, released}, kAsTime, false, {name, title}};
+    return {{name, soFar, released}, kAsTime, false, {name, title, MeasureUnit::seconds}};
 }
 
 }  // namespace

@@ -105,13 +105,7 @@ Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
 
 }  // namespace
 
-std::vector<Figure> PregelPlan::figures(const SystemTotals& totals) const { return pregelFigures(*this, totals); }
-
-std::vector<ReportTable> PregelPlan::tables(const SystemTotals& totals) const { return pregelTables(*this, totals); }
-
 std::vector<ExpectedFigure> PregelPlan::laws() const { return pregelLaws(*this); }
-
-std::unique_ptr<RuleFold> PregelPlan::rules() const { return makePregelRules(*this); }
 
 System pregelSystem() {
     return {.entry = pregelEntry(),

@@ -55,16 +55,16 @@ SystemTexts gangTexts(SystemTexts own) {
                                {"mostServersAway", Text("most servers under repair at once")}}});
     putGangFirst(own.figures, {{"steps", Text("steps")},
                                {"simulatedSteps", Text("steps simulated in full")},
-                               {"stepSeconds", Text("time of a step")},
+                               {"stepSeconds", Text("time of a step"), MeasureUnit::seconds},
                                {"goodput", Text("goodput")},
                                {"stops", Text("interruptions")},
-                               {"timeBetweenStops", Text("running time between interruptions")},
-                               {"checkpointInterval", Text("work between checkpoints")},
-                               {"usefulTime", Text("useful time")},
-                               {"repeatedTime", Text("time of work done again")},
-                               {"savingTime", Text("checkpoint time")},
-                               {"restartingTime", Text("restart time")},
-                               {"waitingTime", Text("time waiting for a server")},
+                               {"timeBetweenStops", Text("running time between interruptions"), MeasureUnit::seconds},
+                               {"checkpointInterval", Text("work between checkpoints"), MeasureUnit::seconds},
+                               {"usefulTime", Text("useful time"), MeasureUnit::seconds},
+                               {"repeatedTime", Text("time of work done again"), MeasureUnit::seconds},
+                               {"savingTime", Text("checkpoint time"), MeasureUnit::seconds},
+                               {"restartingTime", Text("restart time"), MeasureUnit::seconds},
+                               {"waitingTime", Text("time waiting for a server"), MeasureUnit::seconds},
                                {"waitingShare", Text("share of the time waiting for a server")}});
     return own;
 }

@@ -9,6 +9,7 @@
 #include "core/features/ranks/gang/gang_tally.h"
 #include "core/features/ranks/gang/goodput.h"
 #include "core/model/graph/graph_builder.h"
+#include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 
 namespace loom {
@@ -90,7 +91,7 @@ Status GangPlan::addRanks(const std::string& systemName, const std::vector<GangR
     Result<TaskGraph> tasks = builder.build();
     if (!tasks) return tasks.error();
     graph = std::make_shared<const TaskGraph>(std::move(*tasks));
-    ofRanks = true;
+    holdsIdleCores = true;
     hasStages = graphShowsJob = false;
     doneTitle = Text("ranks done");
     dependsOnNetwork = dependsOnFailures = true;
@@ -111,20 +112,20 @@ std::vector<Figure> GangPlan::figures(const SystemTotals& totals) const {
     const double stepsRun = run.simulatedSteps + run.repeatedSteps;
     const auto stops = static_cast<double>(run.stops.size());
     std::vector<Figure> figures;
-    if (steps > 0) figures.push_back({"steps", run.progress, ""});
+    if (steps > 0) figures.push_back({"steps", run.progress});
     figures.insert(figures.end(),
-                   {{"simulatedSteps", run.simulatedSteps, ""},
-                    {"stepSeconds", stepsRun > 0 ? run.stepSeconds / stepsRun : 0, "s"},
-                    {"goodput", share(ledger.useful, 1), ""},
-                    {"stops", stops, ""},
-                    {"timeBetweenStops", stops > 0 ? (ledger.useful + ledger.repeated + ledger.saving) / stops : 0, "s"},
-                    {"checkpointInterval", run.saves > 0 ? ledger.useful / run.saves : 0, "s"},
-                    {"usefulTime", ledger.useful, "s"},
-                    {"repeatedTime", ledger.repeated, "s"},
-                    {"savingTime", ledger.saving, "s"},
-                    {"restartingTime", ledger.restarting, "s"},
-                    {"waitingTime", ledger.waiting, "s"},
-                    {"waitingShare", share(ledger.waiting, 0), ""}});
+                   {{"simulatedSteps", run.simulatedSteps},
+                    {"stepSeconds", stepsRun > 0 ? run.stepSeconds / stepsRun : 0},
+                    {"goodput", share(ledger.useful, 1)},
+                    {"stops", stops},
+                    {"timeBetweenStops", stops > 0 ? (ledger.useful + ledger.repeated + ledger.saving) / stops : 0},
+                    {"checkpointInterval", run.saves > 0 ? ledger.useful / run.saves : 0},
+                    {"usefulTime", ledger.useful},
+                    {"repeatedTime", ledger.repeated},
+                    {"savingTime", ledger.saving},
+                    {"restartingTime", ledger.restarting},
+                    {"waitingTime", ledger.waiting},
+                    {"waitingShare", share(ledger.waiting, 0)}});
     return figures;
 }
 
@@ -154,15 +155,14 @@ std::vector<ExpectedFigure> GangPlan::gangLaws(ExpectedFigure makespan, double o
     makespan.formula = Message("(%1) / goodput", {makespan.formula});
     const double stops = makespan.figure.value * goodput.interruptionsPerSecond;
     std::vector<ExpectedFigure> laws{
-        std::move(makespan), {{"goodput", goodput.useful, ""}, Message("τ / ((M + R + W)(e^((τ+δ)/M) − 1))"), daly, Message()}};
+        std::move(makespan), {{"goodput", goodput.useful}, Message("τ / ((M + R + W)(e^((τ+δ)/M) − 1))"), daly, Message()}};
     if (saves && ownSaves == 0 && gang.saveRule == GangSaveRule::daly)
-        laws.push_back({{"checkpointInterval", interval, "s"}, Message("√(2δM)(1 + √(δ/2M)/3 + δ/18M) − δ"), daly, Message()});
+        laws.push_back({{"checkpointInterval", interval}, Message("√(2δM)(1 + √(δ/2M)/3 + δ/18M) − δ"), daly, Message()});
     if (!isStopped) return laws;
-    laws.push_back({{"stops", stops, ""}, Message("running time / M"), daly, Message()});
-    laws.push_back({{"timeBetweenStops", mtbf, "s"}, Message("M = 1 / (servers · rate)"), daly, Message()});
+    laws.push_back({{"stops", stops}, Message("running time / M"), daly, Message()});
+    laws.push_back({{"timeBetweenStops", mtbf}, Message("M = 1 / (servers · rate)"), daly, Message()});
     if (model.spares)
-        laws.push_back(
-            {{"waitingShare", goodput.waiting, ""}, Message("B(spares + 1, repair / (M + R))"), "Erlang 1917", Message()});
+        laws.push_back({{"waitingShare", goodput.waiting}, Message("B(spares + 1, repair / (M + R))"), "Erlang 1917", Message()});
     return laws;
 }
 
@@ -183,18 +183,24 @@ std::string GangPlan::textInTable(const Figure& figure) const {
     const std::string& name = figure.name;
     const bool isShare = name == "goodput" || name == "mfu" || name == "hfu" || name == "bubble" || name.ends_with("Share") ||
                          name.ends_with("Efficiency") || name.ends_with("Balance") || name.ends_with("Error");
-    if (!figure.unit.empty()) return plainFigureText(figure);
-    if (isShare) return systemFigureText(*this, {name, figure.value, kShareUnit});
-    if (!(figure.value >= kLeastWithPrefix) || std::isinf(figure.value)) return plainFigureText(figure);
+    if (!systemMetric(*this, figure).symbol().empty()) return systemFigureText(*this, figure);
+    if (isShare) return systemShareText(figure.value);
+    if (!(figure.value >= kLeastWithPrefix) || std::isinf(figure.value)) return systemFigureText(*this, figure);
     double value = figure.value;
     for (const char* prefix : {" k", " M", " G"})
         if ((value /= 1000) < 1000) return formatNumber(value, 4) + prefix;
     return formatNumber(value / 1000, 4) + " T";
 }
 
+bool GangPlan::isInTable(const Figure& figure, std::span<const Figure> all) const {
+    if (figure.name == "worstCulprit") return figureValue(all, "culpritSeconds") > 0;  // the number of a rank, which may be 0
+    if ((figure.name == "goodput" || figure.name == "usefulTime") && figureValue(all, "goodput") == 1) return false;
+    return SystemPlan::isInTable(figure, all);
+}
+
 Message GangPlan::titleInTable(const std::string& name) const {
     for (std::size_t phase = 0; phase < kAttemptPhases; ++phase)
-        if (const MetricText& words = attemptPhaseText(static_cast<AttemptPhase>(phase));
+        if (const TitledKey& words = attemptPhaseText(static_cast<AttemptPhase>(phase));
             name == words.name + std::string("Seconds"))
             return Message("all ranks: %1", {words.title});
     return SystemPlan::titleInTable(name);

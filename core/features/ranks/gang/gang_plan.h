@@ -20,6 +20,7 @@ struct GangRank {
     double work = 0;  // flop in the whole job, at most
 };
 
+// Task r is rank r, and an attempt of it lasts for as long as the rank stays on its node. Its records follow rank_rules.h.
 class GangPlan : public SystemPlan {
 public:
     // An override adds its own to these: goodput, stops, the time taken in its five parts, steps, stepSeconds; the tables
@@ -30,12 +31,13 @@ public:
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
     [[nodiscard]] Message titleInTable(const std::string& name) const override;
     [[nodiscard]] std::string textInTable(const Figure& figure) const override;
+    [[nodiscard]] bool isInTable(const Figure& figure, std::span<const Figure> all) const override;
     void amend(SystemTotals& totals) const override;
     // "makespan", and with `stops` or checkpoints "goodput", "stops" and their kin, of a job that takes `seconds` undisturbed.
     // `makespan` holds that time, its formula and its source. `ownSaves` are those that the program asks for, evenly spread.
     [[nodiscard]] std::vector<ExpectedFigure> gangLaws(ExpectedFigure makespan, double ownSaves = 0) const;
 
-    // Sets graph, ofRanks, failsNodes, rankNodes, servers, spares and gang.crashes. Refuses ranks that leave fewer servers empty
+    // Sets graph, failsNodes, rankNodes, servers, spares and gang.crashes. Refuses ranks that leave fewer servers empty
     // than `gang.spares`.
     Status addRanks(const std::string& systemName, const std::vector<GangRank>& ranks, const SystemInput& input);
     [[nodiscard]] std::uint32_t ranks() const { return static_cast<std::uint32_t>(rankNodes.size()); }

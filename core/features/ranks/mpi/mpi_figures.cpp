@@ -58,11 +58,11 @@ void addMpiTimeFigures(const SystemTotals& totals, std::vector<Figure>& figures)
     }
     const GangLedger ledger = gangTotals(totals).ledger;
     const double running = ledger.useful + ledger.repeated;
-    figures.insert(figures.end(), {{"exposedSeconds", exposed, "s"},
-                                   {"lateSeconds", late, "s"},
-                                   {"loadBalance", longest > 0 ? computing / longest : 0, ""},
-                                   {"communicationEfficiency", running > 0 ? longest / running : 0, ""},
-                                   {"parallelEfficiency", running > 0 ? computing / running : 0, ""}});
+    figures.insert(figures.end(), {{"exposedSeconds", exposed},
+                                   {"lateSeconds", late},
+                                   {"loadBalance", longest > 0 ? computing / longest : 0},
+                                   {"communicationEfficiency", running > 0 ? longest / running : 0},
+                                   {"parallelEfficiency", running > 0 ? computing / running : 0}});
 }
 
 void addMpiMessageFigures(const MpiTotals& totals, std::vector<Figure>& figures) {
@@ -74,11 +74,11 @@ void addMpiMessageFigures(const MpiTotals& totals, std::vector<Figure>& figures)
     }
     const std::vector<double> blame = mpiBlameOf(totals);
     const auto worst = std::ranges::max_element(blame);
-    figures.insert(figures.end(), {{"hiddenSeconds", all.hidden / static_cast<double>(totals.ranks.size()), "s"},
-                                   {"worstCulprit", static_cast<double>(worst - blame.begin()), ""},
-                                   {"culpritSeconds", *worst, "s"},
-                                   {"messages", std::round(all.messages), ""},
-                                   {"rendezvousMessages", std::round(all.rendezvous), ""}});
+    figures.insert(figures.end(), {{"hiddenSeconds", all.hidden / static_cast<double>(totals.ranks.size())},
+                                   {"worstCulprit", static_cast<double>(worst - blame.begin())},
+                                   {"culpritSeconds", *worst},
+                                   {"messages", std::round(all.messages)},
+                                   {"rendezvousMessages", std::round(all.rendezvous)}});
 }
 
 // Time and bandwidths are those of a program with one collective, however often it is made; else 0.
@@ -91,10 +91,10 @@ void addMpiCollectiveFigures(const MpiTotals& totals, std::vector<Figure>& figur
         algorithm = algorithmBandwidth(std::get<2>(key), seconds);
         bus = mpiBusBandwidthOf(key, seconds);
     }
-    figures.insert(figures.end(), {{"collectives", std::round(count), ""},
-                                   {"collectiveTime", seconds, "s"},
-                                   {"algorithmBandwidth", algorithm, "B/s"},
-                                   {"busBandwidth", bus, "B/s"}});
+    figures.insert(figures.end(), {{"collectives", std::round(count)},
+                                   {"collectiveTime", seconds},
+                                   {"algorithmBandwidth", algorithm},
+                                   {"busBandwidth", bus}});
 }
 
 ReportTable mpiRankTable(const MpiPlan& plan, const SystemTotals& totals) {
@@ -156,28 +156,28 @@ ReportTable mpiCollectiveTable(const MpiTotals& totals) {
 
 }  // namespace
 
-std::vector<Figure> mpiFigures(const MpiPlan& plan, const SystemTotals& totals) {
-    std::vector<Figure> all{{"ranks", static_cast<double>(plan.ranks()), ""}};
-    if (plan.recordedSeconds) all.push_back({"recordedTime", *plan.recordedSeconds, "s"});
+std::vector<Figure> MpiPlan::figures(const SystemTotals& totals) const {
+    std::vector<Figure> all{{"ranks", static_cast<double>(ranks())}};
+    if (recordedSeconds) all.push_back({"recordedTime", *recordedSeconds});
     addMpiCollectiveFigures(mpiTotalsOf(totals), all);
     addMpiTimeFigures(totals, all);
     addMpiMessageFigures(mpiTotalsOf(totals), all);
-    all.push_back({"reuseError", mpiTotalsOf(totals).reuseError, ""});
+    all.push_back({"reuseError", mpiTotalsOf(totals).reuseError});
     // The gang knows only those simulated steps that were samples.
     const GangTotals run = gangTotals(totals);
-    double simulated = plan.steps > 0 ? run.progress - run.repeatedSteps : 0;
-    for (const GangStop& stop : run.stops) simulated += plan.steps > 0 ? stop.reached - stop.saved : 0;
-    for (Figure& figure : plan.GangPlan::figures(totals)) {
+    double simulated = steps > 0 ? run.progress - run.repeatedSteps : 0;
+    for (const GangStop& stop : run.stops) simulated += steps > 0 ? stop.reached - stop.saved : 0;
+    for (Figure& figure : GangPlan::figures(totals)) {
         if (figure.name == "simulatedSteps") figure.value = simulated;
         all.push_back(std::move(figure));
     }
     return all;
 }
 
-std::vector<ReportTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> MpiPlan::tables(const SystemTotals& totals) const {
     const MpiTotals& own = mpiTotalsOf(totals);
-    std::vector<ReportTable> all{mpiCollectiveTable(own), mpiRankTable(plan, totals), mpiLateTable(own)};
-    for (ReportTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
+    std::vector<ReportTable> all{mpiCollectiveTable(own), mpiRankTable(*this, totals), mpiLateTable(own)};
+    for (ReportTable& table : GangPlan::tables(totals)) all.push_back(std::move(table));
     return all;
 }
 

@@ -319,7 +319,7 @@ private:
 
 ExpectedFigure mpiMakespanLaw(const MpiPlan& plan, const LongestRankPath& path, double seconds) {
     const bool noisy = plan.settings.noise.mean > 0;
-    ExpectedFigure law{{"makespan", seconds, "s"},
+    ExpectedFigure law{{"makespan", seconds},
                        noisy ? Message("longest path: w (1 + E[max ε])") : Message("longest path: w"),
                        "Alexandrov et al. 1995; Thakur, Rabenseifner and Gropp 2005",
                        formulaNote(path.fit())};
@@ -350,13 +350,13 @@ std::vector<ExpectedFigure> mpiLaws(const MpiPlan& plan, LongestRankPath::Steps 
     if (only == nullptr) return all;
     const CollectiveFormula& formula = only->formula;
     const char* tests = "nccl-tests, doc/PERFORMANCE.md";
-    all.push_back({{"collectiveTime", formula.seconds, "s"}, Message::ofRegistry(formula.text), formula.source, Message()});
+    all.push_back({{"collectiveTime", formula.seconds}, Message::ofRegistry(formula.text), formula.source, Message()});
     if (only->collective.bytes == 0) return all;
-    all.push_back({{"algorithmBandwidth", algorithmBandwidth(only->collective.bytes, formula.seconds), "B/s"},
+    all.push_back({{"algorithmBandwidth", algorithmBandwidth(only->collective.bytes, formula.seconds)},
                    Message("n / t"),
                    tests,
                    Message()});
-    all.push_back({{"busBandwidth", busBandwidth(only->collective, only->ranks, formula.seconds), "B/s"},
+    all.push_back({{"busBandwidth", busBandwidth(only->collective, only->ranks, formula.seconds)},
                    Message("%1 n / t", {formatNumber(busBandwidthFactor(only->collective.kind, only->ranks))}),
                    tests,
                    Message()});

@@ -50,24 +50,24 @@ constexpr RuleText kMpiRuleTexts[] = {
      {kAsNumber, kAsNumber}},
 };
 
-std::vector<MetricText> mpiMetricTexts() {
+std::vector<MeasureDef> mpiMetricTexts() {
     return {{"ranks", Text("ranks")},
             {"messages", Text("point-to-point messages")},
             {"rendezvousMessages", Text("of them by rendezvous")},
             {"collectives", Text("collectives")},
-            {"collectiveTime", Text("time of one collective")},
-            {"algorithmBandwidth", Text("algorithm bandwidth")},
-            {"busBandwidth", Text("bus bandwidth")},
-            {"exposedSeconds", Text("exposed communication of a rank")},
-            {"hiddenSeconds", Text("hidden communication of a rank")},
-            {"lateSeconds", Text("waiting of a rank for late ones")},
+            {"collectiveTime", Text("time of one collective"), MeasureUnit::seconds},
+            {.name = "algorithmBandwidth", .title = Text("algorithm bandwidth"), .ownUnit = "B/s"},
+            {.name = "busBandwidth", .title = Text("bus bandwidth"), .ownUnit = "B/s"},
+            {"exposedSeconds", Text("exposed communication of a rank"), MeasureUnit::seconds},
+            {"hiddenSeconds", Text("hidden communication of a rank"), MeasureUnit::seconds},
+            {"lateSeconds", Text("waiting of a rank for late ones"), MeasureUnit::seconds},
             {"worstCulprit", Text("rank most waited for")},
-            {"culpritSeconds", Text("most that all waited for one rank")},
+            {"culpritSeconds", Text("most that all waited for one rank"), MeasureUnit::seconds},
             {"loadBalance", Text("load balance")},
             {"communicationEfficiency", Text("communication efficiency")},
             {"parallelEfficiency", Text("parallel efficiency")},
             {"reuseError", Text("uncertainty of the reused mean step")},
-            {"recordedTime", Text("time of the recorded run")}};
+            {"recordedTime", Text("time of the recorded run"), MeasureUnit::seconds}};
 }
 
 }  // namespace

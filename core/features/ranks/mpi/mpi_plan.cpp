@@ -151,16 +151,10 @@ Result<std::shared_ptr<SystemPlan>> planMpi(const SystemInput& input) {
 
 std::shared_ptr<RecordSink> MpiPlan::tally() const { return std::make_shared<MpiTally>(*this); }
 
-std::vector<Figure> MpiPlan::figures(const SystemTotals& totals) const { return mpiFigures(*this, totals); }
-
-std::vector<ReportTable> MpiPlan::tables(const SystemTotals& totals) const { return mpiTables(*this, totals); }
-
 std::vector<ExpectedFigure> MpiPlan::laws() const {
     std::call_once(lawsMade_, [this] { laws_ = mpiLaws(*this); });
     return laws_;
 }
-
-std::unique_ptr<RuleFold> MpiPlan::rules() const { return makeMpiRules(*this); }
 
 System mpiSystem() {
     return {.entry = mpiEntry(),

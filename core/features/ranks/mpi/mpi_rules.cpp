@@ -103,6 +103,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> makeMpiRules(const MpiPlan& plan) { return std::make_unique<MpiRules>(plan); }
+std::unique_ptr<RuleFold> MpiPlan::rules() const { return std::make_unique<MpiRules>(*this); }
 
 }  // namespace loom

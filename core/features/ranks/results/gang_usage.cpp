@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/ranks/gang/gang_plan.h"
 #include "core/features/ranks/gang/rank_rules.h"
 #include "core/systems/system_records.h"
 
@@ -68,7 +69,7 @@ void GangUsage::fold(const Record& record) {
 }  // namespace
 
 std::unique_ptr<SystemUsage> makeGangUsage(const SystemPlan& plan, const UsageMeters& meters) {
-    return plan.ofRanks ? std::make_unique<GangUsage>(plan, meters) : nullptr;
+    return dynamic_cast<const GangPlan*>(&plan) != nullptr ? std::make_unique<GangUsage>(plan, meters) : nullptr;
 }
 
 }  // namespace loom

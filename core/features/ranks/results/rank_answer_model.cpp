@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/features/ranks/gang/gang_plan.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -39,7 +40,7 @@ std::optional<ThreeAnswers> modelledAnswersOfRanks(const Run& simulated) {
 
 }  // namespace
 
-bool isOfRanks(const Scenario& scenario) { return scenario.system != nullptr && scenario.system->ofRanks; }
+bool isOfRanks(const Scenario& scenario) { return dynamic_cast<const GangPlan*>(scenario.system.get()) != nullptr; }
 
 const AnswerModel* rankAnswerModel(const Scenario& scenario) {
     static constexpr AnswerModel kModel{timeOfRanks, modelledAnswersOfRanks};

@@ -11,6 +11,7 @@
 #include "core/features/formats/export/rank_messages.h"
 #include "core/features/formats/export/report_parts.h"
 #include "core/features/ranks/gang/rank_rules.h"
+#include "core/features/ranks/results/rank_answer_model.h"
 #include "core/io/text/text_escape.h"
 #include "core/systems/system.h"
 
@@ -135,7 +136,7 @@ double untilStepsAreRepeated(const Run& run) {
 }  // namespace
 
 std::optional<std::string> ranksSvg(const ReportView& view, bool withNote) {
-    if (view.run.scenario->system == nullptr || !view.run.scenario->system->ofRanks) return std::nullopt;
+    if (!isOfRanks(*view.run.scenario)) return std::nullopt;
     if (!(view.end() > 0)) return std::string();
     const RankRows rows(view);
     std::string out = (withNote ? paragraph(view.say(kRankRowsNote)) : "") + rows.legend() + rows.draw(view.end());

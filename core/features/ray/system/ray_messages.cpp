@@ -4,29 +4,29 @@ namespace loom {
 
 namespace {
 
-constexpr MetricText kRaySpillBacks{"spillBacks", Text("spill-backs")};
-constexpr MetricText kRayRejections{"rejections", Text("rejected lease requests")};
-constexpr MetricText kRayLeases{"leases", Text("leases")};
-constexpr MetricText kRayLeaseReuses{"leaseReuses", Text("tasks on a reused lease")};
-constexpr MetricText kRayWorkerStarts{"workerStarts", Text("worker processes started")};
-constexpr MetricText kRayBlockedGets{"blockedGets", Text("waits that gave CPUs back")};
-constexpr MetricText kRayActorsStarted{"actorsStarted", Text("actors started")};
-constexpr MetricText kRayActorRestarts{"actorRestarts", Text("actor restarts")};
-constexpr MetricText kRayActorsDied{"actorsDied", Text("actors that died")};
-constexpr MetricText kRayRetries{"retries", Text("retries")};
-constexpr MetricText kRayFailedCalls{"failedCalls", Text("calls that failed permanently")};
-constexpr MetricText kRayDiedWithOwner{"diedWithOwner", Text("tasks that died with their owner")};
-constexpr MetricText kRayObjectsLostWithOwner{"objectsLostWithOwner", Text("objects lost with their owner")};
-constexpr MetricText kRayReconstructions{"reconstructions", Text("reconstructions")};
-constexpr MetricText kRayObjectsLost{"objectsLost", Text("objects permanently lost")};
-constexpr MetricText kRayEvictions{"evictions", Text("evicted copies")};
-constexpr MetricText kRayFallbacks{"fallbacks", Text("fallback allocations")};
-constexpr MetricText kRayPulls{"pulls", Text("pulled objects")};
-constexpr MetricText kRayRestores{"restores", Text("restored objects")};
-constexpr MetricText kRayPuts{"puts", Text("objects put")};
-constexpr MetricText kRayMemoryKills{"memoryKills", Text("workers killed for memory")};
-constexpr MetricText kRayGroupsPlaced{"groupsPlaced", Text("placement groups placed")};
-constexpr MetricText kRayDeadNodes{"deadNodes", Text("nodes marked dead")};
+constexpr MeasureDef kRaySpillBacks{"spillBacks", Text("spill-backs")};
+constexpr MeasureDef kRayRejections{"rejections", Text("rejected lease requests")};
+constexpr MeasureDef kRayLeases{"leases", Text("leases")};
+constexpr MeasureDef kRayLeaseReuses{"leaseReuses", Text("tasks on a reused lease")};
+constexpr MeasureDef kRayWorkerStarts{"workerStarts", Text("worker processes started")};
+constexpr MeasureDef kRayBlockedGets{"blockedGets", Text("waits that gave CPUs back")};
+constexpr MeasureDef kRayActorsStarted{"actorsStarted", Text("actors started")};
+constexpr MeasureDef kRayActorRestarts{"actorRestarts", Text("actor restarts")};
+constexpr MeasureDef kRayActorsDied{"actorsDied", Text("actors that died")};
+constexpr MeasureDef kRayRetries{"retries", Text("retries")};
+constexpr MeasureDef kRayFailedCalls{"failedCalls", Text("calls that failed permanently")};
+constexpr MeasureDef kRayDiedWithOwner{"diedWithOwner", Text("tasks that died with their owner")};
+constexpr MeasureDef kRayObjectsLostWithOwner{"objectsLostWithOwner", Text("objects lost with their owner")};
+constexpr MeasureDef kRayReconstructions{"reconstructions", Text("reconstructions")};
+constexpr MeasureDef kRayObjectsLost{"objectsLost", Text("objects permanently lost")};
+constexpr MeasureDef kRayEvictions{"evictions", Text("evicted copies")};
+constexpr MeasureDef kRayFallbacks{"fallbacks", Text("fallback allocations")};
+constexpr MeasureDef kRayPulls{"pulls", Text("pulled objects")};
+constexpr MeasureDef kRayRestores{"restores", Text("restored objects")};
+constexpr MeasureDef kRayPuts{"puts", Text("objects put")};
+constexpr MeasureDef kRayMemoryKills{"memoryKills", Text("workers killed for memory")};
+constexpr MeasureDef kRayGroupsPlaced{"groupsPlaced", Text("placement groups placed")};
+constexpr MeasureDef kRayDeadNodes{"deadNodes", Text("nodes marked dead")};
 
 // In the order of RayRule.
 // clang-format off
@@ -126,22 +126,28 @@ SystemTexts rayTexts() {
              {{"meanRoundTrip", Text("mean round trip so far")}, kAsTime},
              {{"cpus", Text("CPUs in use")}, kAsNumber, true},
              {{"workers", Text("worker processes")}, kAsNumber, true, {"peakWorkers", Text("most worker processes on a node")}},
-             {{"objectStore", Text("object store in use")}, kAsBytes, true, {"peakObjectStore", Text("fullest object store")}},
+             {{"objectStore", Text("object store in use")},
+              kAsBytes,
+              true,
+              {"peakObjectStore", Text("fullest object store"), MeasureUnit::bytes}},
              {{"spilledObjects", Text("objects only on disk")}, kAsBytes, true},
-             {{"memory", Text("memory in use")}, kAsBytes, true, {"peakMemory", Text("most memory in use on a node")}},
+             {{"memory", Text("memory in use")},
+              kAsBytes,
+              true,
+              {"peakMemory", Text("most memory in use on a node"), MeasureUnit::bytes}},
              {.words = {"held", Text("leases, bundles and primary copies")}, .byNode = true, .keepsNode = true}},
-            {{"driverTime", Text("time of the driver")},
-             {"tasksPerSecond", Text("calls per second")},
-             {"timePerTask", Text("time for each call")},
-             {"roundTrip", Text("round trip of a call")},
+            {{"driverTime", Text("time of the driver"), MeasureUnit::seconds},
+             {"tasksPerSecond", Text("calls per second"), MeasureUnit::perSecond},
+             {"timePerTask", Text("time for each call"), MeasureUnit::seconds},
+             {"roundTrip", Text("round trip of a call"), MeasureUnit::seconds},
              {"hopsPerLease", Text("raylets asked for each lease")},
-             {"actorsPerSecond", Text("actors started per second")},
-             {"groupsPerSecond", Text("placement groups per second")},
-             {"putsPerSecond", Text("puts per second")},
-             {"putBytesPerSecond", Text("bytes put per second")},
-             {"getsPerSecond", Text("gets per second")},
-             {"chainTime", Text("the shared object along a perfect chain")},
-             {"oneSenderTime", Text("the shared object from one sender")}}};
+             {"actorsPerSecond", Text("actors started per second"), MeasureUnit::perSecond},
+             {"groupsPerSecond", Text("placement groups per second"), MeasureUnit::perSecond},
+             {"putsPerSecond", Text("puts per second"), MeasureUnit::perSecond},
+             {.name = "putBytesPerSecond", .title = Text("bytes put per second"), .ownUnit = "B/s"},
+             {"getsPerSecond", Text("gets per second"), MeasureUnit::perSecond},
+             {"chainTime", Text("the shared object along a perfect chain"), MeasureUnit::seconds},
+             {"oneSenderTime", Text("the shared object from one sender"), MeasureUnit::seconds}}};
 }
 
 }  // namespace loom

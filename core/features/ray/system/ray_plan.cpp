@@ -193,8 +193,8 @@ void addRayBroadcast(const RayPlan& plan, std::vector<ExpectedFigure>& laws) {
     const double once = plan.graph->dataBytes(shared) / plan.platform->pathCost(plan.head, other).bandwidth;
     const auto readers =
         static_cast<double>(std::min<std::size_t>(plan.graph->consumers(shared).size(), static_cast<std::size_t>(others)));
-    laws.push_back({{"chainTime", once, "s"}, Message("bytes / bandwidth"), "", Message("no way of sharing it is faster")});
-    laws.push_back({{"oneSenderTime", readers * once, "s"},
+    laws.push_back({{"chainTime", once}, Message("bytes / bandwidth"), "", Message("no way of sharing it is faster")});
+    laws.push_back({{"oneSenderTime", readers * once},
                     Message("receiving nodes x bytes / bandwidth"),
                     "",
                     Message("receivers do not serve each other")});
@@ -243,16 +243,16 @@ std::vector<Figure> RayPlan::figures(const SystemTotals& totals) const {
     const double leases = count(RayRule::leaseNew) + count(RayRule::actorStarted);
     const double hops = totals.timesApplied(RayRule::spilledBack, RayRule::rejected);
     const RayScriptCounts script = rayScriptCounts(*job);
-    return {{"driverTime", seconds, "s"},
-            {"tasksPerSecond", rate(calls), "1/s"},
-            {"timePerTask", calls > 0 ? seconds / calls : 0, "s"},
-            {"roundTrip", totals.last[static_cast<std::size_t>(RayGauge::roundTrip)], "s"},
-            {"hopsPerLease", leases > 0 ? 1 + hops / leases : 0, ""},
-            {"actorsPerSecond", rate(count(RayRule::actorStarted)), "1/s"},
-            {"groupsPerSecond", rate(count(RayRule::groupPlaced)), "1/s"},
-            {"putsPerSecond", rate(count(RayRule::put)), "1/s"},
-            {"putBytesPerSecond", rate(script.putBytes), "B/s"},
-            {"getsPerSecond", job->calls.size() == 1 && job->groups.empty() ? rate(script.gets) : 0, "1/s"}};
+    return {{"driverTime", seconds},
+            {"tasksPerSecond", rate(calls)},
+            {"timePerTask", calls > 0 ? seconds / calls : 0},
+            {"roundTrip", totals.last[static_cast<std::size_t>(RayGauge::roundTrip)]},
+            {"hopsPerLease", leases > 0 ? 1 + hops / leases : 0},
+            {"actorsPerSecond", rate(count(RayRule::actorStarted))},
+            {"groupsPerSecond", rate(count(RayRule::groupPlaced))},
+            {"putsPerSecond", rate(count(RayRule::put))},
+            {"putBytesPerSecond", rate(script.putBytes)},
+            {"getsPerSecond", job->calls.size() == 1 && job->groups.empty() ? rate(script.gets) : 0}};
 }
 
 std::vector<ReportTable> RayPlan::tables(const SystemTotals& totals) const {
@@ -299,31 +299,29 @@ std::vector<ExpectedFigure> RayPlan::laws() const {
     const double least = std::max({script.maxSubmitted * submit, work / lanes, path, script.driverSeconds});
     std::vector<ExpectedFigure> laws;
     if (script.leaves > 0) {
-        laws.push_back({{"makespan", least, "s"},
+        laws.push_back({{"makespan", least},
                         Message("max(calls of one owner x submitCost, work / cores, longest path)"),
                         "Brent 1974",
                         Message("a lower bound: leases, transfers and waits come on top")});
     }
     if (script.leaves > 0 && script.gets + script.waits >= script.leaves) {
         const bool toActors = job->isMethod(CallId(job->calls.size() - 1));
-        laws.push_back({{"roundTrip", submit + (toActors ? 1 : 2) * request + leafWork / script.leaves, "s"},
+        laws.push_back({{"roundTrip", submit + (toActors ? 1 : 2) * request + leafWork / script.leaves},
                         toActors ? Message("submitCost + rpcTime + time") : Message("submitCost + 2 rpcTime + time"),
                         "Wang et al. 2021",
                         Message("for a call that is awaited, on the node of its owner")});
     }
     if (script.leaves > 0 && least > 0)
-        laws.push_back({{"tasksPerSecond", static_cast<double>(job->calls.size() - 1 - job->actors.size()) / least, "1/s"},
+        laws.push_back({{"tasksPerSecond", static_cast<double>(job->calls.size() - 1 - job->actors.size()) / least},
                         Message("calls / that bound"),
                         "",
                         Message("an upper bound")});
     if (!job->groups.empty() && script.leaves == 0)
         laws.push_back(
-            {{"groupsPerSecond", 1 / (3 * request), "1/s"}, Message("1 / (3 rpcTime): prepare, commit, remove"), "", Message()});
+            {{"groupsPerSecond", 1 / (3 * request)}, Message("1 / (3 rpcTime): prepare, commit, remove"), "", Message()});
     addRayBroadcast(*this, laws);
     return laws;
 }
-
-std::unique_ptr<RuleFold> RayPlan::rules() const { return makeRayRules(*this); }
 
 System raySystem() {
     return {

@@ -14,11 +14,11 @@ constexpr double kNoLatency = std::numeric_limits<double>::quiet_NaN();
 using LatencyStatistics = std::array<double, kLatencyStatistics>;
 
 // In the order of LatencyKind.
-constexpr MetricText kLatencyKindTexts[kLatencyKinds] = {{"ttft", Text("time to first token (TTFT)")},
-                                                         {"tpot", Text("time per output token (TPOT)")},
-                                                         {"itl", Text("inter-token latency (ITL)")},
-                                                         {"latency", Text("end-to-end latency")},
-                                                         {"queueTime", Text("queue time")}};
+constexpr TitledKey kLatencyKindTexts[kLatencyKinds] = {{"ttft", Text("time to first token (TTFT)")},
+                                                        {"tpot", Text("time per output token (TPOT)")},
+                                                        {"itl", Text("inter-token latency (ITL)")},
+                                                        {"latency", Text("end-to-end latency")},
+                                                        {"queueTime", Text("queue time")}};
 
 LatencyStatistics statisticsOfLatencies(std::vector<LatencySample> samples) {
     if (samples.empty()) return {kNoLatency, kNoLatency, kNoLatency, kNoLatency, kNoLatency};
@@ -94,7 +94,7 @@ ReportTable servingLatencyTable(const ServingPlan& plan, const ServingHistory& h
                       quantityColumn({"p99", Text("99th percentile")}, kAsTime),
                       quantityColumn({"max", Text("longest")}, kAsTime)});
     for (const auto& [kind, statistics] : latenciesOfRun(plan, history)) {
-        const MetricText& text = kLatencyKindTexts[static_cast<std::size_t>(kind)];
+        const TitledKey& text = kLatencyKindTexts[static_cast<std::size_t>(kind)];
         table.addNamed(text.name, {}, text.title);
         for (const double statistic : statistics) table.extendRow({statistic});
     }
@@ -201,28 +201,28 @@ std::vector<Figure> servingFigures(const ServingPlan& plan, const ServingHistory
     }
     good *= ratioOrZero(arrived, arrived - static_cast<double>(warmUp));  // the later requests stand for all
     const double seconds = servingDuration(history), replicas = static_cast<double>(plan.replicas.size());
-    std::vector<Figure> all{{"replicas", replicas, ""},
-                            {"gpus", replicas * plan.setup.gpus(), ""},
-                            {"requests", completed, ""},
-                            {"failedRequests", arrived - completed, ""},
-                            {"throughput", ratioOrZero(completed, seconds), "1/s"},
-                            {"goodput", ratioOrZero(good, seconds), "1/s"},
-                            {"sloAttainment", ratioOrZero(good, arrived), kShareUnit}};
+    std::vector<Figure> all{{"replicas", replicas},
+                            {"gpus", replicas * plan.setup.gpus()},
+                            {"requests", completed},
+                            {"failedRequests", arrived - completed},
+                            {"throughput", ratioOrZero(completed, seconds)},
+                            {"goodput", ratioOrZero(good, seconds)},
+                            {"sloAttainment", ratioOrZero(good, arrived)}};
     for (const auto& [kind, statistics] : latenciesOfRun(plan, history))
-        for (std::size_t s = 0; s < kLatencyStatistics; ++s) all.push_back({latencyMetricText(kind, s).name, statistics[s], "s"});
+        for (std::size_t s = 0; s < kLatencyStatistics; ++s) all.push_back({latencyMetricText(kind, s).name, statistics[s]});
     if (plan.hasTokens())
-        all.insert(all.end(), {{"promptTokens", prompts, ""},
-                               {"outputTokens", outputs, ""},
-                               {"outputThroughput", ratioOrZero(outputs, seconds), "1/s"},
-                               {"tokenThroughput", ratioOrZero(prompts + outputs, seconds), "1/s"},
-                               {"prefixHitRate", ratioOrZero(cached, prompts), kShareUnit}});
+        all.insert(all.end(), {{"promptTokens", prompts},
+                               {"outputTokens", outputs},
+                               {"outputThroughput", ratioOrZero(outputs, seconds)},
+                               {"tokenThroughput", ratioOrZero(prompts + outputs, seconds)},
+                               {"prefixHitRate", ratioOrZero(cached, prompts)}});
     if (plan.hasTokens() && plan.setup.settings.cache.blocks < kUnlimitedKvBlocks)
-        all.push_back({"maxCacheUse", ratioOrZero(history.peakCache, plan.cacheCapacity()), kShareUnit});
+        all.push_back({"maxCacheUse", ratioOrZero(history.peakCache, plan.cacheCapacity())});
     StepTotals totals;
     for (const std::vector<StepRun>& runs : history.steps) totals.add(runs);
-    all.insert(all.end(), {{"steps", totals.steps, ""},
-                           {"busyShare", ratioOrZero(totals.seconds, seconds * replicas), kShareUnit},
-                           {"meanBatch", ratioOrZero(totals.batches, totals.steps), ""}});
+    all.insert(all.end(), {{"steps", totals.steps},
+                           {"busyShare", ratioOrZero(totals.seconds, seconds * replicas)},
+                           {"meanBatch", ratioOrZero(totals.batches, totals.steps)}});
     return all;
 }
 

@@ -29,13 +29,13 @@ Message servingFormulaNote(const ServingPlan& plan, const ServingEstimate& estim
 
 std::vector<ExpectedFigure> servingLaws(const ServingPlan& plan) {
     std::vector<ExpectedFigure> all;
-    const auto add = [&](const char* name, double value, const char* unit, const Message& formula, const char* source = "") {
-        all.push_back({{name, value, unit}, formula, source, {}});
+    const auto add = [&](const char* name, double value, const Message& formula, const char* source = "") {
+        all.push_back({{name, value}, formula, source, {}});
     };
     ReplicaSetup setup = plan.setup;
     ReplicaSettings& limits = setup.settings;
     if (plan.hasTokens() && limits.cache.blocks < kUnlimitedKvBlocks)
-        add("cacheTokens", static_cast<double>(limits.cache.blocks) * limits.cache.blockSize, "",
+        add("cacheTokens", static_cast<double>(limits.cache.blocks) * limits.cache.blockSize,
             Message("%1 / %2 per token", {formatQuantity(plan.cacheCapacity(), Dimension::bytes),
                                           formatQuantity(setup.kvBytesPerToken, Dimension::bytes)}));
     if (plan.settings.prefillReplicas > 0 || (plan.hasTokens() && limits.staticBatching)) return all;
@@ -44,22 +44,21 @@ std::vector<ExpectedFigure> servingLaws(const ServingPlan& plan) {
     const ServingEstimate estimate = estimateServing(setup, *plan.job, plan.replicas.size());
     if (!std::isfinite(estimate.capacity + estimate.latency)) return all;  // steps that take no time
     const bool isSteady = estimate.regime == ServingEstimate::Regime::steady;
-    add("capacity", estimate.capacity, "1/s", Text("replicas × full batch / time in the batch"), "Little 1961");
-    add("meanBatch", estimate.batch, "",
+    add("capacity", estimate.capacity, Text("replicas × full batch / time in the batch"), "Little 1961");
+    add("meanBatch", estimate.batch,
         isSteady ? Text("arrival rate × time in the batch, while busy") : Text("the largest possible batch"), "Little 1961");
     if (plan.hasTokens()) {
-        add("meanTtft", estimate.firstToken, "s", Text("queue time + prefill"));
-        if (estimate.latency > estimate.firstToken)
-            add("meanTpot", estimate.timePerToken, "s", Text("the step of the mean batch"));
+        add("meanTtft", estimate.firstToken, Text("queue time + prefill"));
+        if (estimate.latency > estimate.firstToken) add("meanTpot", estimate.timePerToken, Text("the step of the mean batch"));
     }
     if (estimate.regime == ServingEstimate::Regime::closedLoop)
-        add("meanLatency", estimate.latency, "s", Text("users / throughput"), "Little 1961");
+        add("meanLatency", estimate.latency, Text("users / throughput"), "Little 1961");
     else if (!isSteady)
-        add("meanLatency", estimate.latency, "s", Text("time in the batch + half the last request's wait"));
+        add("meanLatency", estimate.latency, Text("time in the batch + half the last request's wait"));
     else if (plan.hasTokens())
-        add("meanLatency", estimate.latency, "s", Text("TTFT + (output tokens − 1) × TPOT"));
+        add("meanLatency", estimate.latency, Text("TTFT + (output tokens − 1) × TPOT"));
     else
-        add("meanLatency", estimate.latency, "s", Text("queue with batch service"), "Inoue 2021");
+        add("meanLatency", estimate.latency, Text("queue with batch service"), "Inoue 2021");
     all.back().note = servingFormulaNote(plan, estimate);
     return all;
 }

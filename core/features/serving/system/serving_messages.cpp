@@ -51,58 +51,58 @@ constexpr GaugeText kServingGaugeTexts[] = {
 };
 static_assert(std::size(kServingGaugeTexts) == static_cast<std::size_t>(ServingGauge::replicas) + 1);
 
-constexpr MetricText kLatencyMetricTexts[kLatencyKinds][kLatencyStatistics] = {
-    {{"meanTtft", Text("mean time to first token")},
-     {"p50Ttft", Text("median time to first token")},
-     {"p95Ttft", Text("time to first token, 95th percentile")},
-     {"p99Ttft", Text("time to first token, 99th percentile")},
-     {"maxTtft", Text("longest time to first token")}},
-    {{"meanTpot", Text("mean time per output token")},
-     {"p50Tpot", Text("median time per output token")},
-     {"p95Tpot", Text("time per output token, 95th percentile")},
-     {"p99Tpot", Text("time per output token, 99th percentile")},
-     {"maxTpot", Text("longest time per output token")}},
-    {{"meanItl", Text("mean inter-token latency")},
-     {"p50Itl", Text("median inter-token latency")},
-     {"p95Itl", Text("inter-token latency, 95th percentile")},
-     {"p99Itl", Text("inter-token latency, 99th percentile")},
-     {"maxItl", Text("longest inter-token latency")}},
-    {{"meanLatency", Text("mean latency")},
-     {"p50Latency", Text("median latency")},
-     {"p95Latency", Text("latency, 95th percentile")},
-     {"p99Latency", Text("latency, 99th percentile")},
-     {"maxLatency", Text("longest latency")}},
-    {{"meanQueueTime", Text("mean queue time")},
-     {"p50QueueTime", Text("median queue time")},
-     {"p95QueueTime", Text("queue time, 95th percentile")},
-     {"p99QueueTime", Text("queue time, 99th percentile")},
-     {"maxQueueTime", Text("longest queue time")}},
+constexpr MeasureDef kLatencyMetricTexts[kLatencyKinds][kLatencyStatistics] = {
+    {{"meanTtft", Text("mean time to first token"), MeasureUnit::seconds},
+     {"p50Ttft", Text("median time to first token"), MeasureUnit::seconds},
+     {"p95Ttft", Text("time to first token, 95th percentile"), MeasureUnit::seconds},
+     {"p99Ttft", Text("time to first token, 99th percentile"), MeasureUnit::seconds},
+     {"maxTtft", Text("longest time to first token"), MeasureUnit::seconds}},
+    {{"meanTpot", Text("mean time per output token"), MeasureUnit::seconds},
+     {"p50Tpot", Text("median time per output token"), MeasureUnit::seconds},
+     {"p95Tpot", Text("time per output token, 95th percentile"), MeasureUnit::seconds},
+     {"p99Tpot", Text("time per output token, 99th percentile"), MeasureUnit::seconds},
+     {"maxTpot", Text("longest time per output token"), MeasureUnit::seconds}},
+    {{"meanItl", Text("mean inter-token latency"), MeasureUnit::seconds},
+     {"p50Itl", Text("median inter-token latency"), MeasureUnit::seconds},
+     {"p95Itl", Text("inter-token latency, 95th percentile"), MeasureUnit::seconds},
+     {"p99Itl", Text("inter-token latency, 99th percentile"), MeasureUnit::seconds},
+     {"maxItl", Text("longest inter-token latency"), MeasureUnit::seconds}},
+    {{"meanLatency", Text("mean latency"), MeasureUnit::seconds},
+     {"p50Latency", Text("median latency"), MeasureUnit::seconds},
+     {"p95Latency", Text("latency, 95th percentile"), MeasureUnit::seconds},
+     {"p99Latency", Text("latency, 99th percentile"), MeasureUnit::seconds},
+     {"maxLatency", Text("longest latency"), MeasureUnit::seconds}},
+    {{"meanQueueTime", Text("mean queue time"), MeasureUnit::seconds},
+     {"p50QueueTime", Text("median queue time"), MeasureUnit::seconds},
+     {"p95QueueTime", Text("queue time, 95th percentile"), MeasureUnit::seconds},
+     {"p99QueueTime", Text("queue time, 99th percentile"), MeasureUnit::seconds},
+     {"maxQueueTime", Text("longest queue time"), MeasureUnit::seconds}},
 };
 
-constexpr MetricText kServingFigureTexts[] = {
+constexpr MeasureDef kServingFigureTexts[] = {
     {"replicas", Text("replicas")},
     {"gpus", Text("GPUs")},
     {"requests", Text("requests completed")},
     {"failedRequests", Text("requests failed or unanswered")},
-    {"throughput", Text("request throughput")},
-    {"goodput", Text("request goodput")},
-    {"sloAttainment", Text("requests within the goals")},
+    {"throughput", Text("request throughput"), MeasureUnit::perSecond},
+    {"goodput", Text("request goodput"), MeasureUnit::perSecond},
+    {"sloAttainment", Text("requests within the goals"), MeasureUnit::share},
     {"promptTokens", Text("prompt tokens")},
     {"outputTokens", Text("output tokens")},
-    {"outputThroughput", Text("output token throughput")},
-    {"tokenThroughput", Text("total token throughput")},
-    {"prefixHitRate", Text("prefix cache hit rate")},
-    {"maxCacheUse", Text("peak use of the KV cache")},
+    {"outputThroughput", Text("output token throughput"), MeasureUnit::perSecond},
+    {"tokenThroughput", Text("total token throughput"), MeasureUnit::perSecond},
+    {"prefixHitRate", Text("prefix cache hit rate"), MeasureUnit::share},
+    {"maxCacheUse", Text("peak use of the KV cache"), MeasureUnit::share},
     {"steps", Text("steps")},
-    {"busyShare", Text("busy time of the replicas")},
+    {"busyShare", Text("busy time of the replicas"), MeasureUnit::share},
     {"meanBatch", Text("mean batch")},
-    {"capacity", Text("highest request throughput")},
+    {"capacity", Text("highest request throughput"), MeasureUnit::perSecond},
     {"cacheTokens", Text("tokens in a replica's full KV cache")},
 };
 
 }  // namespace
 
-const MetricText& latencyMetricText(LatencyKind kind, std::size_t statistic) {
+const MeasureDef& latencyMetricText(LatencyKind kind, std::size_t statistic) {
     return kLatencyMetricTexts[static_cast<std::size_t>(kind)][statistic];
 }
 

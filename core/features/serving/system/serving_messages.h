@@ -30,7 +30,7 @@ enum class LatencyKind : std::uint8_t { ttft, tpot, itl, endToEnd, queue };
 inline constexpr std::size_t kLatencyKinds = 5;
 inline constexpr std::size_t kLatencyStatistics = 5;  // the mean, the 50th, 95th and 99th percentile, and the maximum
 
-const MetricText& latencyMetricText(LatencyKind kind, std::size_t statistic);
+const MeasureDef& latencyMetricText(LatencyKind kind, std::size_t statistic);
 SystemTexts servingTexts();
 
 }  // namespace loom

@@ -143,6 +143,7 @@ Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     // A replica that the router keeps below the target would never look full.
     plan->requestsPerReplica = std::min(input.params.count("targetRequests"), plan->settings.maxOngoingRequests);
     plan->jobs = {"requests"};
+    plan->holdsIdleCores = true;
     plan->keyFigures = {"throughput", "meanLatency", "p99Latency"};
     if (plan->hasTokens()) plan->keyFigures = {"p99Ttft", "p99Tpot", "goodput"};
     for (std::size_t i = 0; i < kLatencyKinds * kLatencyStatistics; ++i)

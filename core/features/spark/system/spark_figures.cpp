@@ -62,10 +62,10 @@ ReportTable sparkStageTable(const SparkPlan& plan, const SystemTotals& totals) {
 
 }  // namespace
 
-std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& totals) {
+std::vector<Figure> SparkPlan::figures(const SystemTotals& totals) const {
     const auto count = [&](SparkRule rule) { return totals.timesApplied(rule, rule); };
     const auto shuffle = static_cast<std::size_t>(FlowPurpose::shuffle);
-    const auto allSlots = static_cast<double>(plan.slots());
+    const auto allSlots = static_cast<double>(slots());
     double attempts = 0, waves = 0, shuffling = 0;
     for (const StageTotals& stage : totals.stages) {
         attempts += stage.submissions;
@@ -77,26 +77,26 @@ std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& tota
     }
     const double hits = count(SparkRule::memoryHit) + count(SparkRule::diskHit) + count(SparkRule::remoteHit);
     const double misses = count(SparkRule::cacheMiss) + count(SparkRule::cacheRecomputed);
-    std::vector<Figure> all = {{"stageAttempts", attempts, ""},
-                               {"waves", waves, ""},
-                               {"shuffleWriteBytes", totals.all.bytesOf(FlowPurpose::mapOutput), "B"},
-                               {"shuffleReadBytes", totals.all.bytes[shuffle], "B"},
-                               {"shuffleRemoteBytes", totals.all.remoteBytes[shuffle], "B"},
-                               {"shuffleReadBlocked", totals.all.seconds(AttemptPhase::fetching), "s"},
-                               {"shuffleTime", shuffling, "s"},
-                               {"spilledBytes", totals.all.bytesOf(FlowPurpose::spill), "B"},
-                               {"cacheMisses", misses, ""},
-                               {"cacheHitRate", hits / std::max(1.0, hits + misses), ""}};
-    const ReportTable replay = sparkReplayTable(plan, totals);
+    std::vector<Figure> all = {{"stageAttempts", attempts},
+                               {"waves", waves},
+                               {"shuffleWriteBytes", totals.all.bytesOf(FlowPurpose::mapOutput)},
+                               {"shuffleReadBytes", totals.all.bytes[shuffle]},
+                               {"shuffleRemoteBytes", totals.all.remoteBytes[shuffle]},
+                               {"shuffleReadBlocked", totals.all.seconds(AttemptPhase::fetching)},
+                               {"shuffleTime", shuffling},
+                               {"spilledBytes", totals.all.bytesOf(FlowPurpose::spill)},
+                               {"cacheMisses", misses},
+                               {"cacheHitRate", hits / std::max(1.0, hits + misses)}};
+    const ReportTable replay = sparkReplayTable(*this, totals);
     if (replay.size() == 0) return all;
     double largest = 0;
     for (std::size_t row = 0; row < replay.size(); ++row) largest = std::fmax(largest, std::abs(replay.number(row, "error")));
-    all.push_back({"largestJobError", largest, ""});
+    all.push_back({"largestJobError", largest});
     return all;
 }
 
-std::vector<ReportTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals) {
-    std::vector<ReportTable> all{sparkStageTable(plan, totals), sparkReplayTable(plan, totals)};
+std::vector<ReportTable> SparkPlan::tables(const SystemTotals& totals) const {
+    std::vector<ReportTable> all{sparkStageTable(*this, totals), sparkReplayTable(*this, totals)};
     if (all.back().size() == 0) all.pop_back();
     return all;
 }

@@ -145,48 +145,43 @@ void addSparkLossLaws(const SparkPlan& plan, const SparkCluster& cluster, const 
     }
     if (tasks == 0) return;
     const char* source = "DAGScheduler.scala: only missing partitions are submitted again";
-    laws.push_back({{"lossTasks", tasks, ""}, Message("sum over the map stages of tasks / executors"), source, Message()});
-    laws.push_back({{"lossWaves", waves, ""},
-                    Message("sum over the map stages of ceil(tasks / executors / slots left)"),
-                    source,
-                    Message()});
-    laws.push_back({{"lossTime", seconds, "s"}, Message("those waves x the mean task of their stage"), source, Message()});
+    laws.push_back({{"lossTasks", tasks}, Message("sum over the map stages of tasks / executors"), source, Message()});
+    laws.push_back(
+        {{"lossWaves", waves}, Message("sum over the map stages of ceil(tasks / executors / slots left)"), source, Message()});
+    laws.push_back({{"lossTime", seconds}, Message("those waves x the mean task of their stage"), source, Message()});
 }
 
 }  // namespace
 
-std::vector<ExpectedFigure> sparkLaws(const SparkPlan& plan) {
-    const SparkCluster cluster = sparkClusterOf(plan);
+std::vector<ExpectedFigure> SparkPlan::laws() const {
+    const SparkCluster cluster = sparkClusterOf(*this);
     std::vector<SparkStageCost> costs;
     double waves = 0, shuffle = 0, networkBytes = 0;
-    for (std::uint32_t s = 0; s < plan.stages.size(); ++s) {
-        costs.push_back(sparkStageCost(plan, cluster, s));
+    for (std::uint32_t s = 0; s < stages.size(); ++s) {
+        costs.push_back(sparkStageCost(*this, cluster, s));
         waves += costs.back().waves;
         shuffle += costs.back().shuffle;
         networkBytes += costs.back().networkBytes;
     }
     std::vector<ExpectedFigure> all = {
-        {{"makespan", sparkMakespan(plan, cluster, costs), "s"},
+        {{"makespan", sparkMakespan(*this, cluster, costs)},
          Message("along the stages: max(waves x mean task, longest task) + input + shuffle + output"),
          "a stage begins when its parents have ended",
          cluster.unequal ? Message("the nodes differ; the formula takes their mean") : Message()},
-        {{"waves", waves, ""},
-         Message("sum over the stages of ceil(tasks / slots)"),
-         "slots = cores / spark.task.cpus",
-         Message()}};
+        {{"waves", waves}, Message("sum over the stages of ceil(tasks / slots)"), "slots = cores / spark.task.cpus", Message()}};
     if (shuffle > 0)
-        all.push_back({{"shuffleTime", shuffle, "s"},
+        all.push_back({{"shuffleTime", shuffle},
                        Message("sum over the shuffles of bytes / bandwidth of the busiest link or disk"),
                        "a lower bound",
-                       waves > static_cast<double>(plan.stages.size())
+                       waves > static_cast<double>(stages.size())
                            ? Message("the formula has all reducers fetch at once, not in waves")
                            : Message()});
     if (networkBytes > 0 && std::isfinite(cluster.link))
-        all.push_back({{"networkTime", networkBytes / cluster.executors / cluster.link, "s"},
+        all.push_back({{"networkTime", networkBytes / cluster.executors / cluster.link},
                        Message("(shuffled bytes that leave their node + replicas) / (executors x bandwidth)"),
                        "a lower bound",
                        Message()});
-    addSparkLossLaws(plan, cluster, costs, all);
+    addSparkLossLaws(*this, cluster, costs, all);
     return all;
 }
 

@@ -4,15 +4,15 @@ namespace loom {
 
 namespace {
 
-constexpr MetricText kSparkSkippedStages{"skippedStages", Text("skipped stages")};
-constexpr MetricText kSparkRecomputedPartitions{"recomputedPartitions", Text("recomputed partitions")};
-constexpr MetricText kSparkRackLocal{"rackLocal", Text("RACK_LOCAL launches")};
-constexpr MetricText kSparkAnyLocality{"anyLocality", Text("ANY launches")};
-constexpr MetricText kSparkFailedTasks{"failedTasks", Text("failed tasks")};
-constexpr MetricText kSparkLostExecutors{"lostExecutors", Text("lost executors")};
-constexpr MetricText kSparkFetchFailures{"fetchFailures", Text("fetch failures")};
-constexpr MetricText kSparkCacheHits{"cacheHits", Text("cache hits")};
-constexpr MetricText kSparkEvictedPartitions{"evictedPartitions", Text("evicted partitions")};
+constexpr MeasureDef kSparkSkippedStages{"skippedStages", Text("skipped stages")};
+constexpr MeasureDef kSparkRecomputedPartitions{"recomputedPartitions", Text("recomputed partitions")};
+constexpr MeasureDef kSparkRackLocal{"rackLocal", Text("RACK_LOCAL launches")};
+constexpr MeasureDef kSparkAnyLocality{"anyLocality", Text("ANY launches")};
+constexpr MeasureDef kSparkFailedTasks{"failedTasks", Text("failed tasks")};
+constexpr MeasureDef kSparkLostExecutors{"lostExecutors", Text("lost executors")};
+constexpr MeasureDef kSparkFetchFailures{"fetchFailures", Text("fetch failures")};
+constexpr MeasureDef kSparkCacheHits{"cacheHits", Text("cache hits")};
+constexpr MeasureDef kSparkEvictedPartitions{"evictedPartitions", Text("evicted partitions")};
 
 // In the order of SparkRule.
 constexpr RuleText kSparkRuleTexts[] = {
@@ -196,30 +196,30 @@ SystemTexts sparkTexts() {
                     {{"storageMemory", Text("storage memory")},
                      kAsBytes,
                      true,
-                     {"peakStorageMemory", Text("most storage memory of an executor")}},
+                     {"peakStorageMemory", Text("most storage memory of an executor"), MeasureUnit::bytes}},
                     {{"executionMemory", Text("execution memory")},
                      kAsBytes,
                      true,
-                     {"peakExecutionMemory", Text("most execution memory of an executor")}},
+                     {"peakExecutionMemory", Text("most execution memory of an executor"), MeasureUnit::bytes}},
                     {.words = {"keptBytes", Text("cached data and shuffle files still needed")},
                      .dimension = kAsBytes,
                      .byNode = true,
                      .keepsNode = true}};
-    texts.figures = {{"shuffleReadBytes", Text("shuffle read")},
-                     {"shuffleRemoteBytes", Text("shuffle read from other nodes")},
-                     {"shuffleWriteBytes", Text("shuffle write")},
-                     {"shuffleReadBlocked", Text("shuffle read blocked time")},
-                     {"shuffleTime", Text("time of the shuffles")},
-                     {"spilledBytes", Text("spilled to disk")},
+    texts.figures = {{"shuffleReadBytes", Text("shuffle read"), MeasureUnit::bytes},
+                     {"shuffleRemoteBytes", Text("shuffle read from other nodes"), MeasureUnit::bytes},
+                     {"shuffleWriteBytes", Text("shuffle write"), MeasureUnit::bytes},
+                     {"shuffleReadBlocked", Text("shuffle read blocked time"), MeasureUnit::seconds},
+                     {"shuffleTime", Text("time of the shuffles"), MeasureUnit::seconds},
+                     {"spilledBytes", Text("spilled to disk"), MeasureUnit::bytes},
                      {"cacheHitRate", Text("share of cached reads that hit")},
                      {"cacheMisses", Text("cache misses")},
                      {"stageAttempts", Text("stage attempts")},
                      {"waves", Text("waves of tasks")},
                      {"largestJobError", Text("largest error of a job against the log")},
-                     {"networkTime", Text("time that the network alone needs")},
+                     {"networkTime", Text("time that the network alone needs"), MeasureUnit::seconds},
                      {"lossTasks", Text("map tasks to run again if an executor is lost in the last stage")},
                      {"lossWaves", Text("waves of those tasks")},
-                     {"lossTime", Text("time of those waves")}};
+                     {"lossTime", Text("time of those waves"), MeasureUnit::seconds}};
     return texts;
 }
 

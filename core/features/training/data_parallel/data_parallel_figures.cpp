@@ -101,12 +101,12 @@ void addTrainingRates(const DataParallelPlan& plan, const SystemTotals& totals, 
     double exposed = 0;
     for (std::uint32_t rank = 0; rank < plan.workers(); ++rank) exposed += exposedSecondsOf(totals.rankSeconds[rank]);
     all.insert(all.end(),
-               {{"samplesPerSecond", samples, "1/s"},
-                {"gradientsPerSecond", gradients, "1/s"},
-                {"updatesPerSecond", plan.settings.isSynchronous() ? perSecond(run.progress) : gradients, "1/s"},
-                {"scalingEfficiency", samples / static_cast<double>(plan.batch()) * plan.aloneSeconds() / plan.workers(), ""},
-                {"exposedSeconds", steps > 0 ? exposed / plan.workers() / steps : 0, "s"}});
-    if (plan.costs.peakSeconds > 0) all.push_back({"mfu", samples * plan.costs.peakSeconds / plan.workers(), ""});
+               {{"samplesPerSecond", samples},
+                {"gradientsPerSecond", gradients},
+                {"updatesPerSecond", plan.settings.isSynchronous() ? perSecond(run.progress) : gradients},
+                {"scalingEfficiency", samples / static_cast<double>(plan.batch()) * plan.aloneSeconds() / plan.workers()},
+                {"exposedSeconds", steps > 0 ? exposed / plan.workers() / steps : 0}});
+    if (plan.costs.peakSeconds > 0) all.push_back({"mfu", samples * plan.costs.peakSeconds / plan.workers()});
 }
 
 void addStalenessFigures(const DataParallelPlan& plan, const DataParallelTally& tally, std::vector<Figure>& all) {
@@ -117,25 +117,23 @@ void addStalenessFigures(const DataParallelPlan& plan, const DataParallelTally& 
     }
     const double mean = count > 0 ? sum / count : 0;
     if (plan.settings.servers)
-        all.insert(all.end(),
-                   {{"meanStaleness", mean, ""}, {"mostStaleness", count > 0 ? tally.staleness.rbegin()->first : 0, ""}});
+        all.insert(all.end(), {{"meanStaleness", mean}, {"mostStaleness", count > 0 ? tally.staleness.rbegin()->first : 0}});
     if (plan.job->learning && plan.job->learning->model == Learning::Model::quadratic)
-        all.push_back({"stableRate", laws::staleDescentLimit(mean), ""});
+        all.push_back({"stableRate", laws::staleDescentLimit(mean)});
 }
 
 void addLearningFigures(const Learning& learning, const DataParallelTally& tally, std::vector<Figure>& all) {
     const DataParallelTally::LossPoint &first = tally.losses.front(), &last = tally.losses.back();
-    all.insert(all.end(), {{"firstLoss", first.loss, ""}, {"finalLoss", last.loss, ""}});
-    if (last.accuracy >= 0) all.push_back({"finalAccuracy", last.accuracy, ""});
-    all.push_back({"diverged", tally.diverged ? 1.0 : 0.0, ""});
-    all.push_back({"learntNothing", last.updates > 0 && last.loss > kLossOfNoLearning * first.loss ? 1.0 : 0.0, ""});
+    all.insert(all.end(), {{"firstLoss", first.loss}, {"finalLoss", last.loss}});
+    if (last.accuracy >= 0) all.push_back({"finalAccuracy", last.accuracy});
+    all.push_back({"diverged", tally.diverged ? 1.0 : 0.0});
+    all.push_back({"learntNothing", last.updates > 0 && last.loss > kLossOfNoLearning * first.loss ? 1.0 : 0.0});
     // A loss that swings ever wider passes the target on its way.
     const bool reached = tally.target && !tally.diverged;
     // Tables leave out a metric that is 0, so either outcome has its own.
     if (learning.targetLoss)
-        all.insert(all.end(), {{"reachedTarget", reached ? 1.0 : 0.0, ""}, {"missedTarget", reached ? 0.0 : 1.0, ""}});
-    if (reached)
-        all.insert(all.end(), {{"timeToTarget", tally.target->time, "s"}, {"updatesToTarget", tally.target->updates, ""}});
+        all.insert(all.end(), {{"reachedTarget", reached ? 1.0 : 0.0}, {"missedTarget", reached ? 0.0 : 1.0}});
+    if (reached) all.insert(all.end(), {{"timeToTarget", tally.target->time}, {"updatesToTarget", tally.target->updates}});
 }
 
 ReportTable lossTable(const DataParallelTally& tally) {
@@ -212,34 +210,34 @@ std::shared_ptr<RecordSink> makeDataParallelTally(const DataParallelPlan& plan) 
     return std::make_shared<DataParallelTally>(plan);
 }
 
-std::vector<Figure> dataParallelFigures(const DataParallelPlan& plan, const SystemTotals& totals) {
+std::vector<Figure> DataParallelPlan::figures(const SystemTotals& totals) const {
     const DataParallelTally& seen = dataParallelTally(totals);
     const GangTotals run = seen.totals();
-    const double stepsRun = dataParallelStepsRun(plan, seen, run);
-    std::vector<Figure> all{{"workers", static_cast<double>(plan.workers()), ""}};
-    if (plan.settings.servers) all.push_back({"shards", static_cast<double>(plan.layout.shards()), ""});
-    if (plan.costs.zero > 0) all.push_back({"zero", static_cast<double>(plan.costs.zero), ""});
-    if (plan.job->learning && !seen.losses.empty()) addLearningFigures(*plan.job->learning, seen, all);
-    addTrainingRates(plan, totals, run, stepsRun, all);
-    addStalenessFigures(plan, seen, all);
-    for (Figure figure : plan.GangPlan::figures(totals)) {
+    const double stepsRun = dataParallelStepsRun(*this, seen, run);
+    std::vector<Figure> all{{"workers", static_cast<double>(workers())}};
+    if (settings.servers) all.push_back({"shards", static_cast<double>(layout.shards())});
+    if (costs.zero > 0) all.push_back({"zero", static_cast<double>(costs.zero)});
+    if (job->learning && !seen.losses.empty()) addLearningFigures(*job->learning, seen, all);
+    addTrainingRates(*this, totals, run, stepsRun, all);
+    addStalenessFigures(*this, seen, all);
+    for (Figure figure : GangPlan::figures(totals)) {
         // The gang sees no steps where each worker goes its own way.
-        if (!plan.settings.isSynchronous() && figure.name == "simulatedSteps") figure.value = stepsRun;
-        if (!plan.settings.isSynchronous() && figure.name == "stepSeconds" && stepsRun > 0)
+        if (!settings.isSynchronous() && figure.name == "simulatedSteps") figure.value = stepsRun;
+        if (!settings.isSynchronous() && figure.name == "stepSeconds" && stepsRun > 0)
             figure.value = (run.ledger.useful + run.ledger.repeated) / stepsRun;
         all.push_back(std::move(figure));
     }
     return all;
 }
 
-std::vector<ReportTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals) {
+std::vector<ReportTable> DataParallelPlan::tables(const SystemTotals& totals) const {
     const DataParallelTally& seen = dataParallelTally(totals);
     std::vector<ReportTable> all;
     if (!seen.losses.empty()) all.push_back(lossTable(seen));
     if (!seen.staleness.empty()) all.push_back(stalenessTable(seen));
-    if (!plan.settings.servers) all.push_back(bucketTable(plan, seen));
-    all.push_back(dataWorkerTable(plan, totals, seen));
-    for (ReportTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
+    if (!settings.servers) all.push_back(bucketTable(*this, seen));
+    all.push_back(dataWorkerTable(*this, totals, seen));
+    for (ReportTable& table : GangPlan::tables(totals)) all.push_back(std::move(table));
     return all;
 }
 

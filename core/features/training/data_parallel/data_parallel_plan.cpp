@@ -178,7 +178,7 @@ bool areWorkersAlike(const DataParallelPlan& plan, const SynchronousLaw& law) {
 
 // The mean time in which all workers but the backups deliver a gradient each.
 ExpectedFigure synchronousStepLaw(const DataParallelPlan& plan, const SynchronousLaw& law) {
-    const Figure step{"stepSeconds", law.expectedSeconds(), "s"};
+    const Figure step{"stepSeconds", law.expectedSeconds()};
     Message note =
         law.programLaw().isExact() ? Message() : Message("the formulas of its collectives are not exact on this cluster");
     if (!plan.settings.servers)
@@ -201,7 +201,7 @@ ExpectedFigure asynchronousStepLaw(const DataParallelPlan& plan, const Synchrono
     const bool free = plan.settings.servers->consistency == Consistency::async;
     const double servers =
         std::max(plan.costs.bytes * law.wave().beta, plan.costs.update / plan.layout.shards() * plan.workers());
-    return {{"stepSeconds", std::max(free ? plan.workers() / rate : slowest, servers), "s"},
+    return {{"stepSeconds", std::max(free ? plan.workers() / rate : slowest, servers)},
             free ? Message("max(n / Σ 1/T_w, n P / (shards B))") : Message("max(T of the slowest, n P / (shards B))"),
             "Ho et al., NIPS 2013",
             free ? Message("no two workers are assumed to meet on a link")
@@ -212,13 +212,13 @@ ExpectedFigure asynchronousStepLaw(const DataParallelPlan& plan, const Synchrono
 void addStepRates(const DataParallelPlan& plan, const ExpectedFigure& step, std::vector<ExpectedFigure>& all) {
     const double seconds = all.front().figure.value / static_cast<double>(plan.steps);
     if (!(seconds > 0)) return;
-    const auto add = [&](const char* name, double value, const char* unit, const Text& formula) {
-        all.push_back({{name, value, unit}, formula, step.source, Message()});
+    const auto add = [&](const char* name, double value, const Text& formula) {
+        all.push_back({{name, value}, formula, step.source, Message()});
     };
     const auto batch = static_cast<double>(plan.batch());
-    add("samplesPerSecond", batch / seconds, "1/s", Text("steps × batch / makespan"));
-    add("gradientsPerSecond", plan.gradientsOfStep() / seconds, "1/s", Text("steps × n / makespan"));
-    add("scalingEfficiency", plan.aloneSeconds() / plan.workers() / seconds, "", Text("time of one worker alone / (n makespan)"));
+    add("samplesPerSecond", batch / seconds, Text("steps × batch / makespan"));
+    add("gradientsPerSecond", plan.gradientsOfStep() / seconds, Text("steps × n / makespan"));
+    add("scalingEfficiency", plan.aloneSeconds() / plan.workers() / seconds, Text("time of one worker alone / (n makespan)"));
 }
 
 void addStalenessLaws(const DataParallelPlan& plan, std::vector<ExpectedFigure>& all) {
@@ -227,9 +227,9 @@ void addStalenessLaws(const DataParallelPlan& plan, std::vector<ExpectedFigure>&
     const double staleness = free ? plan.workers() - 1 : 0;
     if (free)
         all.push_back(
-            {{"meanStaleness", staleness, ""}, Message("n − 1"), "Mitliagkas et al., Allerton 2016", Message("in the long run")});
+            {{"meanStaleness", staleness}, Message("n − 1"), "Mitliagkas et al., Allerton 2016", Message("in the long run")});
     if (plan.job->learning && plan.job->learning->model == Learning::Model::quadratic)
-        all.push_back({{"stableRate", laws::staleDescentLimit(staleness), ""},
+        all.push_back({{"stableRate", laws::staleDescentLimit(staleness)},
                        Message("2 sin(π / (2 (2τ + 1))) / λ"),
                        "Levin and May, 1976",
                        free ? Message("all gradients are assumed to be equally stale") : Message()});
@@ -259,13 +259,13 @@ std::vector<ExpectedFigure> DataParallelPlan::laws() const {
     // Workers that are alike stay in step without a barrier, unless they queue for their updates.
     const bool inStep = settings.isSynchronous() || (areWorkersAlike(*this, law) && costs.update == 0);
     const ExpectedFigure step = inStep ? synchronousStepLaw(*this, law) : asynchronousStepLaw(*this, law);
-    std::vector<ExpectedFigure> all = gangLaws(
-        {{"makespan", static_cast<double>(steps) * step.figure.value, "s"}, Message("steps × step"), step.source, step.note});
+    std::vector<ExpectedFigure> all =
+        gangLaws({{"makespan", static_cast<double>(steps) * step.figure.value}, Message("steps × step"), step.source, step.note});
     all.push_back(step);
     addStepRates(*this, step, all);
     if (!settings.servers) {
         const StepLaw::Times times = law.programLaw().times(law.decisive(law.loads()));
-        all.push_back({{"exposedSeconds", times.end - times.computing, "s"},
+        all.push_back({{"exposedSeconds", times.end - times.computing},
                        Message("max(0, e_last − t_b)"),
                        step.source,
                        areWorkersAlike(*this, law)
@@ -276,13 +276,7 @@ std::vector<ExpectedFigure> DataParallelPlan::laws() const {
     return all;
 }
 
-std::unique_ptr<RuleFold> DataParallelPlan::rules() const { return makeDataParallelRules(*this); }
-
 std::shared_ptr<RecordSink> DataParallelPlan::tally() const { return makeDataParallelTally(*this); }
-
-std::vector<Figure> DataParallelPlan::figures(const SystemTotals& totals) const { return dataParallelFigures(*this, totals); }
-
-std::vector<ReportTable> DataParallelPlan::tables(const SystemTotals& totals) const { return dataParallelTables(*this, totals); }
 
 System ddpSystem() {
     return {.entry = ddpEntry(),

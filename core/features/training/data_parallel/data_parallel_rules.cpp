@@ -130,8 +130,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> makeDataParallelRules(const DataParallelPlan& plan) {
-    return std::make_unique<DataParallelRules>(plan);
-}
+std::unique_ptr<RuleFold> DataParallelPlan::rules() const { return std::make_unique<DataParallelRules>(*this); }
 
 }  // namespace loom

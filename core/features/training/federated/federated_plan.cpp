@@ -139,6 +139,11 @@ Result<std::shared_ptr<SystemPlan>> planFederated(const SystemInput& input) {
     if (input.params.isGiven("expansion") && !plan->job.isSecure)
         plan->warnings.push_back(
             Message("federated: `expansion` has no effect without `secure`").tagged(MessageTag::unusedSetting));
+    if (!plan->job.pools)
+        plan->baselineNote = Message(
+            "Federated training moves no records, with or without the rules. For the cost of keeping them at their sites, "
+            "compare "
+            "its time and accuracy with those of pooled data.");
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 
@@ -170,19 +175,18 @@ const FederatedPlan::Baselines& FederatedPlan::baselines() const {
 }
 
 std::vector<Figure> FederatedPlan::figures(const SystemTotals& totals) const {
-    std::vector<Figure> all{{"traffic", federatedTraffic(totals), "B"}};
+    std::vector<Figure> all{{"traffic", federatedTraffic(totals)}};
     const std::vector<FederatedTally::Point>& curve = static_cast<const FederatedTally&>(*totals.own).curve;
     if (!job.federation || curve.empty()) return all;
-    all.insert(all.end(), {{"finalAccuracy", curve.back().accuracy, kShareUnit},
-                           {"pooledAccuracy", baselines().pooled, kShareUnit},
-                           {"aloneAccuracy", baselines().meanAlone, kShareUnit},
-                           {"finalLoss", curve.back().loss, ""}});
+    all.insert(all.end(), {{"finalAccuracy", curve.back().accuracy},
+                           {"pooledAccuracy", baselines().pooled},
+                           {"aloneAccuracy", baselines().meanAlone},
+                           {"finalLoss", curve.back().loss}});
     if (!job.targetLoss) return all;
     const auto reached =
         ranges::find_if(curve, [&](const FederatedTally::Point& point) { return point.loss <= *job.targetLoss; });
-    all.push_back({"missedTarget", reached == curve.end() ? 1.0 : 0.0, ""});
-    if (reached != curve.end())
-        all.insert(all.end(), {{"timeToTarget", reached->time, "s"}, {"roundsToTarget", reached->round, ""}});
+    all.push_back({"missedTarget", reached == curve.end() ? 1.0 : 0.0});
+    if (reached != curve.end()) all.insert(all.end(), {{"timeToTarget", reached->time}, {"roundsToTarget", reached->round}});
     return all;
 }
 
@@ -225,12 +229,11 @@ std::vector<ReportTable> FederatedPlan::tables(const SystemTotals& totals) const
 
 std::vector<ExpectedFigure> FederatedPlan::laws() const {
     const Message note("it assumes no failures or enclaves, and that all sites send at once over shared links");
-    if (job.pools) return {{{"makespan", job.pooledSeconds, "s"}, Message("upload of the records + steps × step"), "", note}};
+    if (job.pools) return {{{"makespan", job.pooledSeconds}, Message("upload of the records + steps × step"), "", note}};
     const char* const source = "McMahan et al., AISTATS 2017";
     const double bytes = static_cast<double>(job.invitations.size()) * (job.modelBytes + job.updateBytes);
-    return {
-        {{"makespan", job.federatedSeconds, "s"}, Message("Σ (max(download + local steps + upload) + averaging)"), source, note},
-        {{"traffic", bytes, "B"}, Message("rounds × invited sites × (model + update)"), source, Message()}};
+    return {{{"makespan", job.federatedSeconds}, Message("Σ (max(download + local steps + upload) + averaging)"), source, note},
+            {{"traffic", bytes}, Message("rounds × invited sites × (model + update)"), source, Message()}};
 }
 
 std::unique_ptr<RuleFold> FederatedPlan::rules() const { return std::make_unique<FederatedTally>(*this); }
@@ -253,24 +256,17 @@ Message FederatedPlan::summary(std::span<const Figure> all, double makespan) con
          shown("pooledAccuracy", percentOf), shown("aloneAccuracy", percentOf)});
 }
 
-Message FederatedPlan::privacyRemark() const {
-    if (job.pools) return {};
-    return Message(
-        "Federated training moves no records, with or without the rules. For the cost of keeping them at their sites, compare "
-        "its time and accuracy with those of pooled data.");
-}
-
 System federatedSystem() {
     SystemTexts texts{Text("stage"), {std::begin(kFederatedRuleTexts), std::end(kFederatedRuleTexts)}};
     texts.gauges = {
         {{"accuracy", Text("accuracy", "data-parallel")}}, {{"loss", Text("loss")}}, {{"updates", Text("updates received")}}};
-    texts.figures = {{"traffic", Text("network traffic")},
-                     {"finalAccuracy", Text("final accuracy")},
-                     {"pooledAccuracy", Text("accuracy with pooled data")},
-                     {"aloneAccuracy", Text("mean accuracy of a site alone")},
+    texts.figures = {{"traffic", Text("network traffic"), MeasureUnit::bytes},
+                     {"finalAccuracy", Text("final accuracy"), MeasureUnit::share},
+                     {"pooledAccuracy", Text("accuracy with pooled data"), MeasureUnit::share},
+                     {"aloneAccuracy", Text("mean accuracy of a site alone"), MeasureUnit::share},
                      {"finalLoss", Text("final loss")},
                      {"missedTarget", Text("target loss missed (1: yes)")},
-                     {"timeToTarget", Text("time to the target loss")},
+                     {"timeToTarget", Text("time to the target loss"), MeasureUnit::seconds},
                      {"roundsToTarget", Text("rounds to the target loss")}};
     return {.entry = federatedEntry(),
             .words = std::move(texts),

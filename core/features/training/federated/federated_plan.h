@@ -23,7 +23,6 @@ public:
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
     [[nodiscard]] Message summary(std::span<const Figure> all, double makespan) const override;
-    [[nodiscard]] Message privacyRemark() const override;
 
     [[nodiscard]] std::uint32_t tasksOfRound() const { return job.pools ? 1 : job.invited + 1; }
     [[nodiscard]] TaskId serverTask(std::uint64_t round) const { return TaskId((round + 1) * tasksOfRound() - 1); }

@@ -50,13 +50,13 @@ SystemTexts megatronTexts() {
                      {"mfu", Text("model FLOPs utilisation")},
                      {"hfu", Text("hardware FLOPs utilisation")},
                      {"bubble", Text("bubble (idle over busy)")},
-                     {"exposedSeconds", Text("exposed communication of a step", "megatron")},
+                     {"exposedSeconds", Text("exposed communication of a step", "megatron"), MeasureUnit::seconds},
                      {"mostHeld", Text("most activations held (passes)")},
                      {"gpuHours", Text("GPU-hours")},
-                     {"memoryBytes", Text("memory of the fullest GPU")},
-                     {"stateBytes", Text("of that, weights, gradients and optimiser")},
-                     {"layerActivationBytes", Text("activations of a layer and micro-batch")},
-                     {"gpuMemoryBytes", Text("memory of a GPU")}};
+                     {"memoryBytes", Text("memory of the fullest GPU"), MeasureUnit::bytes},
+                     {"stateBytes", Text("of that, weights, gradients and optimiser"), MeasureUnit::bytes},
+                     {"layerActivationBytes", Text("activations of a layer and micro-batch"), MeasureUnit::bytes},
+                     {"gpuMemoryBytes", Text("memory of a GPU"), MeasureUnit::bytes}};
     return gangTexts(std::move(texts));
 }
 

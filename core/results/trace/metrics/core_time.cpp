@@ -75,7 +75,7 @@ CoreTime coreTimeOf(const Run& run) {
     }
     for (std::size_t node = 0; node < changes.size(); ++node)
         addNodeTime(total, changes[node], platform.node(NodeId(node)).cores);
-    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores()) {
+    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores) {
         const double held = std::max(0.0, total.work - metrics.busySeconds - metrics.wastedSeconds);
         total.inputs += held;
         total.work -= held;

@@ -303,14 +303,14 @@ ReportTable LabellingMessages::cases() const {
     return table;
 }
 
-const MetricText& wordsOf(LabellingLever lever) {
-    static constexpr MetricText kLabellingLevers[]{{"lessAccurate", Text("people are 5 points less accurate")},
-                                                   {"moreAccurate", Text("people are 5 points more accurate")},
-                                                   {"moreSpammers", Text("one in five turns spammer")},
-                                                   {"noSpammers", Text("there are no spammers")},
-                                                   {"slower", Text("answers take 50 % longer")},
-                                                   {"dearer", Text("pay is 20 % higher")},
-                                                   {"cheaper", Text("pay is 20 % lower")}};
+const TitledKey& wordsOf(LabellingLever lever) {
+    static constexpr TitledKey kLabellingLevers[]{{"lessAccurate", Text("people are 5 points less accurate")},
+                                                  {"moreAccurate", Text("people are 5 points more accurate")},
+                                                  {"moreSpammers", Text("one in five turns spammer")},
+                                                  {"noSpammers", Text("there are no spammers")},
+                                                  {"slower", Text("answers take 50 % longer")},
+                                                  {"dearer", Text("pay is 20 % higher")},
+                                                  {"cheaper", Text("pay is 20 % lower")}};
     return kLabellingLevers[static_cast<std::size_t>(lever)];
 }
 

@@ -50,7 +50,7 @@ private:
 };
 
 // Their keys in JSON: "lessAccurate", "tooFew".
-[[nodiscard]] const MetricText& wordsOf(LabellingLever lever);
+[[nodiscard]] const TitledKey& wordsOf(LabellingLever lever);
 [[nodiscard]] const char* keyOfLimit(LabellingLimit limit);
 
 }  // namespace loom

@@ -129,7 +129,7 @@ LoadCurve loadCurveOf(const PlanPoint& point, double capacity, PlanRunner& runne
 Result<LoadCurve> loadCurveOf(const ScenarioFile& file, Progress& progress) {
     const Result<ScenarioPtr> scenario = resolveScenario(file);
     if (!scenario) return scenario.error();
-    assert((*scenario)->system != nullptr && (*scenario)->system->system->family == "serving");
+    assert((*scenario)->system != nullptr && !(*scenario)->system->replicas.empty());
     const PlanQuestion question{.subject = servingSubjectOf(file, *scenario), .observed = loadCurveMeasures()};
     RunCache cache;
     cache.openFor(question);

@@ -99,7 +99,7 @@ public:
         showsPrograms_ = !options.deadline && hasNoTasks(base.file);
         // Ranks have no task graph to compare with, and the messages of repeated steps are no transfers. Key metrics take their
         // place.
-        showsTasks_ = showsMakespan_ && (base.system == nullptr || (!base.system->ofRanks && !hasKeyMeasures(base)));
+        showsTasks_ = showsMakespan_ && (base.system == nullptr || (base.system->graphShowsJob && !hasKeyMeasures(base)));
     }
 
     [[nodiscard]] std::vector<ReportColumn> columns(const SweepPlan& plan) const {
@@ -169,7 +169,7 @@ private:
             const std::string title = (base.file.programs.size() > 1 ? each.program + ": " : "") + each.figure.name;
             all.insert(all.end(),
                        {{each.program + "." + figureKey(each.figure.name)},
-                        {"", titleIf(showsPrograms_, Message::verbatim(title)), each.figure.unit == "s" ? seconds : nullptr}});
+                        {"", titleIf(showsPrograms_, Message::verbatim(title)), each.unit == "s" ? seconds : nullptr}});
         }
     }
     void addFigureCells(const SweepRow& row, ReportRow& cells) const {

@@ -80,7 +80,8 @@ std::vector<ComparedMeasure> comparedMeasures(const std::vector<SweepPlan>& swee
 
 bool comparesSystems(const ScenarioInput& first, const ComparisonRequest& request) {
     if (!request.systems.empty()) return true;
-    return request.grid.schedulers.empty() && first.file && (first.file->system || ownFamilyOf(first.file->workload) == "people");
+    return request.grid.schedulers.empty() && first.file &&
+           (first.file->system || employsPeople(ownFamilyOf(first.file->workload)));
 }
 
 Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,

@@ -9,6 +9,9 @@
 
 namespace loom {
 
+// Whether the systems of this System::family have people do the work, whom no scheduler can stand in for.
+inline bool employsPeople(std::string_view family) { return family == "people"; }
+
 // Whether systems are named, or no schedulers are and the scenario has a system.
 bool comparesSystems(const ScenarioInput& first, const ComparisonRequest& request);
 

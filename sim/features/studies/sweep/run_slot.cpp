@@ -34,7 +34,7 @@ void listFields(Fields& fields, Setting& setting) {
 
 template <class Fields>
 void listFields(Fields& fields, ProgramFigure& each) {
-    fields(each.program, each.figure.name, each.figure.value, each.figure.unit);
+    fields(each.program, each.figure.name, each.figure.value, each.unit);
 }
 
 template <class Fields>

@@ -44,6 +44,7 @@ struct SweptMeasure {
 struct ProgramFigure {
     std::string program;
     Figure figure;
+    std::string unit;  // as MeasureDef::symbol()
 };
 
 // What became of one point. Plain numbers: a sweep keeps no traces, and later seeds than the first record no more than

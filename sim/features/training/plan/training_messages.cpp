@@ -13,7 +13,7 @@ namespace loom {
 
 namespace {
 
-constexpr MetricText kTrainingTermTexts[]{
+constexpr TitledKey kTrainingTermTexts[]{
     {"products", Text("matrix products")},
     {"attention", Text("attention")},
     {"elementwise", Text("norms and activation functions")},
@@ -35,7 +35,7 @@ static_assert(std::size(kTrainingTermTexts) == static_cast<std::size_t>(Training
 constexpr Text kDoubledText("doubled");
 constexpr Text kHalvedText("halved");
 struct TrainingLeverTexts {
-    MetricText words;
+    TitledKey words;
     Text better = kDoubledText, worse = kHalvedText;
 };
 constexpr TrainingLeverTexts kTrainingLeverTexts[]{
@@ -82,8 +82,8 @@ Message trainingLimitClause(const TrainingPlan& plan) {
 
 }  // namespace
 
-MetricText wordsOf(TrainingTerm term) { return kTrainingTermTexts[static_cast<std::size_t>(term)]; }
-MetricText wordsOf(TrainingLever lever) { return kTrainingLeverTexts[static_cast<std::size_t>(lever)].words; }
+TitledKey wordsOf(TrainingTerm term) { return kTrainingTermTexts[static_cast<std::size_t>(term)]; }
+TitledKey wordsOf(TrainingLever lever) { return kTrainingLeverTexts[static_cast<std::size_t>(lever)].words; }
 Text betterWords(TrainingLever lever) { return kTrainingLeverTexts[static_cast<std::size_t>(lever)].better; }
 Text worseWords(TrainingLever lever) { return kTrainingLeverTexts[static_cast<std::size_t>(lever)].worse; }
 

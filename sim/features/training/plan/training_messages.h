@@ -6,8 +6,8 @@
 
 namespace loom {
 
-MetricText wordsOf(TrainingTerm term);
-MetricText wordsOf(TrainingLever lever);
+TitledKey wordsOf(TrainingTerm term);
+TitledKey wordsOf(TrainingLever lever);
 // What TrainingSensitivity::better and worse stand for: "doubled", "halved".
 Text betterWords(TrainingLever lever);
 Text worseWords(TrainingLever lever);

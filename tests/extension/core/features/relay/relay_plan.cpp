@@ -23,7 +23,7 @@ Result<std::shared_ptr<SystemPlan>> planRelay(const SystemInput& input) {
 }  // namespace
 
 std::vector<Figure> RelayPlan::figures(const SystemTotals& /*totals*/) const {
-    return {{"handovers", static_cast<double>(graph->taskCount()) - 1, ""}};
+    return {{"handovers", static_cast<double>(graph->taskCount()) - 1}};
 }
 
 std::vector<ReportTable> RelayPlan::tables(const SystemTotals& /*totals*/) const {

@@ -122,7 +122,7 @@ TEST(Mpi, TheFormulaFollowsAllStepsThatPassMessagesToEachOther) {
 TEST(Mpi, RankZeroIsNamedWhenItIsTheCulprit) {
     const RunPtr run = mpiRun("ranks 2; barrier");
     ASSERT_TRUE(run);
-    const std::vector<Figure> figures{{"worstCulprit", 0, ""}, {"culpritSeconds", 1, "s"}};
+    const std::vector<Figure> figures{{"worstCulprit", 0}, {"culpritSeconds", 1}};
     EXPECT_THAT(systemFigureTable(*run->scenario->system, 1, figures).table.texts(SIZE_MAX, {}),
                 ::testing::Contains(::testing::ElementsAre("rank most waited for", "0", "", "", "")));
 }

@@ -100,7 +100,7 @@ TEST(Federated, AbandonedRoundsAndUnusedAcceleratorsAreNamed) {
     const ScenarioPtr scenario = resolveScenario(parseScenario(text, "").value()).value();
     ASSERT_EQ(scenario->warnings.size(), 1U);
     EXPECT_THAT(scenario->warnings[0].english(), HasSubstr("ignores accelerators"));
-    const Figure figures[]{{"abandonedRounds", 2, ""}};
+    const Figure figures[]{{"abandonedRounds", 2}};
     EXPECT_THAT(scenario->system->summary(figures, 1).english(), HasSubstr("abandons 2 of its 3 rounds"));
 }
 
