@@ -19,8 +19,8 @@ public:
             kEftScore};
         priorities_ = meanUpwardRanks(view.estimate, averaging_);
         PartialSchedule schedule(view, fill_, reason, log);
-        placeInOrder(schedule, priorityOrder(schedule.graph(), priorities_), priorities_,
-                     [](TaskId, std::span<const Candidate> options) { return earliestFinish(options); });
+        for (const TaskId task : priorityOrder(schedule.graph(), priorities_))
+            if (!schedule.cancelled()) placeOnOrElse(schedule, task, NodeId::none(), priorities_[task.index()]);
         schedule.emit(placements);
     }
 

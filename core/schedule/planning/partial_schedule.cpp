@@ -147,6 +147,9 @@ void PartialSchedule::dataReady(TaskId task, std::vector<Time>& row) const {
     for (std::size_t i = 0; i < nodes.size(); ++i) row[i] = estimate_->earliestStart(task, nodes[i]);
     const TaskSpan parents = graph().predecessors(task);
     const EdgeSpan edges = graph().inEdges(task);
+    // Where all routes cost the same, the input that arrives last decides on every node but its own.
+    Time last;
+    NodeId lastFrom;
     for (std::size_t p = 0; p < parents.size(); ++p) {
         const std::size_t parent = parents[p].index();
         const Time finish = finish_[parent];
@@ -155,11 +158,14 @@ void PartialSchedule::dataReady(TaskId task, std::vector<Time>& row) const {
         const auto arrival = [&](NodeId to) { return finish + estimate_->transferTime(edges[p], from, to); };
         if (estimate_->waysAlike()) {
             const Time elsewhere = arrival(nodes.front() == from ? nodes.back() : nodes.front());
-            for (std::size_t i = 0; i < nodes.size(); ++i) row[i] = std::max(row[i], nodes[i] == from ? finish : elsewhere);
+            if (elsewhere > last) lastFrom = from;
+            last = std::max(last, elsewhere);
         } else {
             for (std::size_t i = 0; i < nodes.size(); ++i) row[i] = std::max(row[i], arrival(nodes[i]));
         }
     }
+    for (std::size_t i = 0; i < nodes.size() && lastFrom.valid(); ++i)
+        row[i] = nodes[i] == lastFrom ? dataReady(task, lastFrom) : std::max(row[i], last);
     for (std::size_t i = 0; i < nodes.size() && near_; ++i)
         if (!isNearItsData(task, nodes[i])) row[i] = Time::never();
 }
@@ -190,6 +196,22 @@ std::span<Candidate> PartialSchedule::candidates(TaskId task) {
     row_.clear();
     for (std::size_t i = 0; i < workers().size(); ++i) row_.push_back(candidate(task, workers()[i], readyRow_[i]));
     return row_;
+}
+
+NodeId PartialSchedule::soonestNode(TaskId task) {
+    dataReady(task, readyRow_);
+    NodeId soonest;
+    Time least = Time::never();
+    for (std::size_t i = 0; i < workers().size(); ++i) {
+        const NodeId node = workers()[i];
+        const Time ready = readyRow_[i], duration = estimate_->computeTime(task, node);
+        if (ready + duration >= least) continue;
+        const Time finish = isSpread(task) ? candidate(task, node, ready).finish
+                                           : timelines_[node.index()].earliest(ready, duration, needs(task, node)) + duration;
+        if (finish < least) soonest = node;
+        least = std::min(least, finish);
+    }
+    return soonest;
 }
 
 void PartialSchedule::record(TaskId task, const Candidate& chosen, double priority, std::span<const Candidate> options) {
@@ -266,9 +288,9 @@ bool placeOnOrElse(PartialSchedule& schedule, TaskId task, NodeId node, double p
     Candidate chosen;
     if (node.valid()) chosen = schedule.candidate(task, node, schedule.dataReady(task, node));
     if (chosen.finish.isNever()) {
-        const Candidate* best = earliestFinish(schedule.candidates(task));
-        if (best == nullptr) return false;
-        chosen = *best;
+        node = schedule.soonestNode(task);
+        if (!node.valid()) return false;
+        chosen = schedule.candidate(task, node, schedule.dataReady(task, node));
     }
     schedule.place(task, chosen, priority);
     return true;

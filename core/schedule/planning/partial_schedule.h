@@ -47,6 +47,8 @@ public:
     }
     // All workers, in their order; valid until the next call.
     std::span<Candidate> candidates(TaskId task);
+    // The node of earliestFinish(candidates(task)), or none(), found without making the candidates.
+    NodeId soonestNode(TaskId task);
 
     // Places the task, further parts too; records the decision with `options` if the log wants it.
     void place(TaskId task, const Candidate& chosen, double priority, std::span<const Candidate> options);
