@@ -11,6 +11,7 @@ namespace loom {
 
 namespace {
 constexpr int kSliderPause = 100;  // ms for which a run of a drag may go on before a newer edit replaces it
+constexpr int kReadAheadPause = 3;  // ms from one slice of that run to the next
 }  // namespace
 
 DocumentRunner::DocumentRunner(Document& document, RunList& runs, ViewState& view, Playback& playback, Engine& engine,
@@ -21,6 +22,7 @@ DocumentRunner::DocumentRunner(Document& document, RunList& runs, ViewState& vie
     connect(&throttle_, &QTimer::timeout, this, [this] {
         if (throttled_) requestRun();
     });
+    connect(&readingAhead_, &QTimer::timeout, this, &DocumentRunner::readAhead);
     connect(&engine_, &Engine::runStarted, this, &DocumentRunner::runStarted);
     connect(&engine_, &Engine::runFinished, this, &DocumentRunner::runFinished);
     connect(&engine_, &Engine::repeated, this, [this](quint64 request, int index, const RunPtr& run, const DigestPtr& digest) {
@@ -74,6 +76,7 @@ void DocumentRunner::requestRun() {
     throttled_ = draft_.mergeKey >= 0 && throttle_.isActive();
     if (throttled_) return;
     if (draft_.mergeKey >= 0) throttle_.start();
+    next_ = nullptr;
     sent_ = std::exchange(draft_, {});
     request_ = engine_.simulate(document_.effective(), sent_.mergeKey);
     emit answersChanged();
@@ -81,11 +84,22 @@ void DocumentRunner::requestRun() {
 
 // A first run is watched as it grows. A later one appears when it is whole, so that the displayed one stays useful.
 void DocumentRunner::runStarted(quint64 request, const RunPtr& run) {
-    if (request != request_ || !fresh_) return;
+    if (request != request_) return;
+    if (!fresh_) {
+        next_ = sent_.mergeKey >= 0 ? run : nullptr;
+        return readingAhead_.start(kReadAheadPause);
+    }
     view_.setRun(run);
     view_.setCursor(Time::zero());
     playback_.autoPlay();
     playback_.watch();
+}
+
+// The views index the run of a drag while it is simulated, because this thread would otherwise only wait.
+void DocumentRunner::readAhead() {
+    if (request_ == 0 || !engine_.busy()) next_ = nullptr;
+    if (!next_) readingAhead_.stop();
+    view_.readAhead(next_);
 }
 
 // The displayed run becomes the baseline of the next. During a drag the baseline stays the run from before it.

@@ -51,6 +51,7 @@ private:
     [[nodiscard]] QString defaultTitle() const;
     void requestRun();
     void runStarted(quint64 request, const RunPtr& run);
+    void readAhead();
     void runFinished(quint64 request, const RunPtr& run, const DigestPtr& digest);
     [[nodiscard]] std::optional<RunEntry> baselineOf(const RunEntry& entry) const;
     void repeatRestoredRuns();
@@ -70,6 +71,8 @@ private:
     int drags_ = 0;
     QTimer throttle_;
     bool throttled_ = false;  // the draft waits for the end of the run before it, or of the throttle's pause
+    RunPtr next_;  // the run of a drag that is being simulated
+    QTimer readingAhead_;
     std::optional<Time> resumeAt_;
     quint64 repeatRequest_ = 0;
     std::vector<int> repeating_;  // the serials of the runs that repeatRequest_ recomputes
