@@ -1,4 +1,4 @@
-// What a protocol does differently than in the baseline, and what happened to its messages.
+// Why the run of a protocol differs from its baseline: a role that fell vacant, or messages that were lost, added or delayed.
 #pragma once
 
 #include "core/results/trace/run.h"

@@ -5,6 +5,7 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/session/engine/change_factors.h"
 #include "app/text/language.h"
+#include "sim/session/session.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 
@@ -76,7 +77,28 @@ private slots:
     void aProtocolCountsItsLostMessages() {
         QVERIFY(openExample("51-"));
         studio().injectFault({NodeId(1), Time::fromSeconds(1)});
-        QTRY_VERIFY2(said().contains(QRegularExpression("lost messages is \\d+ instead of 0, and")), qPrintable(said()));
+        QTRY_VERIFY2(said().contains(QRegularExpression("down miss \\d+ messages instead of 0. Compared")), qPrintable(said()));
+    }
+
+    void aProtocolNamesOnlyCausesThatItsRunsShow() {
+        const auto runOf = [](const std::string& star, const std::string& keys) {
+            const std::string text = R"({"clusterloom": 1, "until": "5 s", "programs": [{"name": "log", "run": "raft"}], )" + keys +
+                                     R"("platform": "star[)" + star + "]\"}";
+            RunControl control;
+            return *simulate(*resolveScenario(*parseScenario(text, {})), control);
+        };
+        const std::string five = "nodes=5,latency=5ms";
+        const auto crashOf = [&](const std::string& node) {
+            return runOf(five, R"("failures": {"crashes": [{"at": "2 s", "node": ")" + node + "\"}]},");
+        };
+        const RunPtr calm = runOf(five, "");
+        const auto why = [&](const RunPtr& run) { return QString::fromStdString(featureReasonOf(*run, *calm).english()); };
+        QVERIFY(why(crashOf("n2")).contains("because n2 went down in the role “leader”, which n4 took 985 ms later."));
+        QVERIFY(why(crashOf("n0")).contains("because nodes that are down miss 30 messages instead of 0."));
+        QVERIFY(why(runOf("nodes=7,latency=5ms", "")).contains("7 processes instead of 5, the number of “heartbeat” messages is 228"));
+        QVERIFY(why(runOf("nodes=5,latency=10ms", "")).contains("because a message takes 20 ms instead of 10 ms"));
+        QVERIFY(why(runOf(five, R"("seed": 5,)")).startsWith("Compared with the baseline"));
+        QCOMPARE(why(calm), "");
     }
 };
 
