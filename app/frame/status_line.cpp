@@ -8,6 +8,7 @@
 #include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/schedule/scheduler.h"
 
@@ -20,7 +21,7 @@ QStringList schedulerFact(const Scenario& scenario) {
     if (scenario.system || !scenario.members.empty() || scenario.graph->taskCount() == 0) return {};
     for (const RegistryEntry& entry : schedulerRegistry())
         if (entry.name == scenario.file.scheduler.name)
-            return {StatusLine::tr("scheduler %1 (%2)").arg(toQString(entry.name), registryText(entry.description))};
+            return {StatusLine::tr("scheduler %1 (%2)").arg(withSchedulerTitles(entry.name), registryText(entry.description))};
     return {};
 }
 

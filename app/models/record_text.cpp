@@ -5,6 +5,7 @@
 #include "app/models/recovery_text.h"
 #include "app/state/view_extensions.h"
 #include "app/text/marks.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/model/record/device_records.h"
@@ -237,7 +238,7 @@ QString RecordText::data(DataId data, const TaskGraph& graph) {
 }
 
 QString RecordText::scheduler(std::size_t workload, const Scenario& scenario) {
-    const QString name = toQString(schedulerOf(scenario.file, workload).name), of = toQString(workloadName(scenario, workload));
+    const QString name = withSchedulerTitles(schedulerOf(scenario.file, workload).name), of = toQString(workloadName(scenario, workload));
     return of.isEmpty() ? name : tr("%1 of %2", "the scheduler of a workload").arg(name, of);
 }
 

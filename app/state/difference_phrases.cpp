@@ -3,6 +3,7 @@
 #include <QCoreApplication>
 
 #include "app/state/view_extensions.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
@@ -36,7 +37,8 @@ QStringList differencePhrases(const Scenario& scenario, const Scenario& other) {
     const auto add = [&](const QString& form, const std::string& now, const std::string& before) {
         if (now != before) phrases << form.arg(toQString(now), toQString(before));
     };
-    add(RunPhrases::tr("%1 instead of %2"), schedulersText(a), schedulersText(b));
+    add(RunPhrases::tr("%1 instead of %2"), withSchedulerTitles(schedulersText(a)).toStdString(),
+        withSchedulerTitles(schedulersText(b)).toStdString());
     const int nodes = computingNodeCount(*scenario.platform), otherNodes = computingNodeCount(*other.platform);
     const QString own = firstAnswer(viewExtensions(), &ViewExtensions::clusterDifference, *scenario.platform, *other.platform);
     if (!own.isEmpty())

@@ -6,6 +6,7 @@
 #include "app/text/text.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/families.h"
 #include "core/schedule/own_schedulers.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
@@ -16,8 +17,28 @@ namespace {
 constexpr std::string_view kSystemChoice = "system ";  // as schedulersText() has it
 }  // namespace
 
+QString withSchedulerTitles(std::string_view text) {
+    QStringList parts = toQString(text).split(" + ");
+    for (QString& part : parts) {
+        const QString name = part.section('[', 0, 0);
+        for (const SchedulerFamily& family : schedulerFamilies())
+            for (const SchedulerTitle& each : family.titles)
+                if (name == each.name) part.replace(0, name.size(), messageText(each.title));
+    }
+    return parts.join(" + ");
+}
+
+std::string withSchedulerName(const QString& text) {
+    const QString title = text.section('[', 0, 0);
+    for (const SchedulerFamily& family : schedulerFamilies())
+        for (const SchedulerTitle& each : family.titles)
+            if (title.trimmed().compare(messageText(each.title), Qt::CaseInsensitive) == 0)
+                return each.name + text.mid(title.size()).toStdString();
+    return text.toStdString();
+}
+
 Result<Spec> readScheduler(const QString& text) {
-    Result<Spec> spec = parseSpec(text.toStdString());
+    Result<Spec> spec = parseSpec(withSchedulerName(text));
     if (!spec || !namesBuiltInScheduler(*spec)) return spec;
     if (const Result<std::unique_ptr<Scheduler>> known = makeScheduler(*spec); !known) return known.error();
     return asRegistered(*spec, schedulerRegistry(), Message("scheduler"));
@@ -66,7 +87,7 @@ std::vector<Spec> systemChoices(const ScenarioFile* file) {
 
 QString schedulersTitle(const ScenarioFile& file) {
     static const QRegularExpression keptIn(R"((?<=^| \+ )[^+]*\.loom/scheduler/)");
-    return toQString(schedulersText(file)).remove(keptIn);
+    return withSchedulerTitles(schedulersText(file)).remove(keptIn);
 }
 
 QString runTitle(const ScenarioFile& file) {

@@ -1,6 +1,8 @@
 // A scheduler or a system as people type it, and as the title of a run.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include <QString>
@@ -11,6 +13,11 @@
 namespace loom {
 
 struct ScenarioFile;
+
+// Writes the titles of schedulers for their registered names in a text such as "easy-count[preempt=true] + fifo".
+QString withSchedulerTitles(std::string_view text);
+// The reverse, for one scheduler. Any other text stays as it is.
+std::string withSchedulerName(const QString& text);
 
 // The scheduler of the registry a text names, or a script, which is opened only by who runs it and says what is wrong with it.
 Result<Spec> readScheduler(const QString& text);
@@ -26,7 +33,7 @@ void useChoice(ScenarioFile& file, const Spec& choice);
 // The choice of every system; that of `file` keeps its parameters.
 std::vector<Spec> systemChoices(const ScenarioFile* file = nullptr);
 
-// As schedulersText, but a script that a saved run keeps goes by its own name.
+// As schedulersText, but with titles, and a script that a saved run keeps goes by its own name.
 QString schedulersTitle(const ScenarioFile& file);
 // The schedulers of a scenario, or its programs where it has no tasks.
 QString runTitle(const ScenarioFile& file);

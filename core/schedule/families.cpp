@@ -16,10 +16,12 @@ const std::vector<SchedulerFamily>& schedulerFamilies() {
         const auto titleOf = [](const SchedulerFamily& family) { return std::string_view(family.title); };
         std::vector<SchedulerFamily> merged;
         for (const SchedulerFamily& part : collectItems(coreFeatures(), &CoreFeature::addSchedulerFamilies, shared, titleOf)) {
-            if (const auto same = ranges::find(merged, titleOf(part), titleOf); same != merged.end())
+            if (const auto same = ranges::find(merged, titleOf(part), titleOf); same != merged.end()) {
                 same->members.insert(same->members.end(), part.members.begin(), part.members.end());
-            else
+                same->titles.insert(same->titles.end(), part.titles.begin(), part.titles.end());
+            } else {
                 merged.push_back(part);
+            }
         }
         return merged;
     }();

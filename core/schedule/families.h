@@ -5,15 +5,23 @@
 #include <string>
 #include <vector>
 
+#include "core/base/message.h"
 #include "core/base/spec.h"
 
 namespace loom {
+
+// What the window calls a scheduler whose registered name is neither plain words nor its name in the literature.
+struct SchedulerTitle {
+    const char* name;
+    Text title;  // without commas, brackets and plus signs, which separate schedulers and their parameters
+};
 
 struct SchedulerFamily {
     const char* title;                // plural, lower case
     std::vector<std::string> members; // names of the registry
     bool readsBatchRules = false;
     bool offloads = false;  // they choose between a device and the servers
+    std::vector<SchedulerTitle> titles = {};
 };
 
 // Every registered scheduler in exactly one family; families and members in the order to be shown.

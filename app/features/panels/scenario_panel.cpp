@@ -8,6 +8,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/job_traits.h"
+#include "app/text/scheduler_text.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/text/import_text.h"
 #include "app/text/marks.h"
@@ -58,7 +59,7 @@ void addAdditions(QTreeWidgetItem* top, const std::vector<AdditionSpec>& additio
 }
 
 void addScheduler(QTreeWidgetItem* top, const Spec& scheduler, const SchedulerHost& host) {
-    QTreeWidgetItem* line = addLine(top, ScenarioPanel::tr("scheduler %1").arg(toQString(scheduler.text())));
+    QTreeWidgetItem* line = addLine(top, ScenarioPanel::tr("scheduler %1").arg(withSchedulerTitles(scheduler.text())));
     if (!host.on.empty()) addLine(line, ScenarioPanel::tr("runs on %1").arg(toQString(host.on)));
     if (!host.on.empty() && host.takeover == 0) addLine(line, ScenarioPanel::tr("if it fails, the workload restarts"));
     const std::pair<double, QString> times[] = {{host.takeover, ScenarioPanel::tr("failover after %1")},

@@ -117,9 +117,9 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
     if (question.showsOnClock(time)) figure.clock = question.begins;
     for (std::size_t i = 0; i < answer->outcomes.size(); ++i) {
         const PlanOutcome& outcome = answer->outcomes[i];
-        const Message name = cellPhrase(*answer, i, PlanLabels::settingNames(*answer));
-        figure.columns.push_back({PlanLabels::tick(inputs.axis, answer->values[i]), messageText(name),
-                                  outcomeTip(*answer, name, outcome), outcome.time, outcome.comparedCost,
+        const SettingNames names = PlanLabels::settingNames(*answer);
+        figure.columns.push_back({PlanLabels::tick(inputs.axis, answer->values[i]), messageText(cellLabel(*answer, i, names)),
+                                  outcomeTip(*answer, cellPhrase(*answer, i, names), outcome), outcome.time, outcome.comparedCost,
                                   costAboveBar(outcome.comparedCost)});
     }
     if (ranges::any_of(answer->outcomes, [](const PlanOutcome& each) { return !std::isfinite(each.median()); }))

@@ -15,11 +15,14 @@
 #include "app/frame/controls.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/marks.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "app/views/form/scheduler_names.h"
 #include "core/base/function.h"
+#include "core/base/join.h"
 #include "core/base/typed_text.h"
+#include "core/results/measures/metric_title.h"
 #include "core/scenario/sites/deployment.h"
 
 namespace loom {
@@ -191,7 +194,7 @@ void PlanForm::addGoals() {
     goals->setCheck([this](const QString& text) {
         const PlanBasisPtr basis = planner_->basis();
         const PlanInputs& inputs = planner_->inputs();
-        for (const std::string& each : basis ? splitAtSemicolons(text.toStdString()) : std::vector<std::string>())
+        for (const std::string& each : basis ? PlanLabels::readGoals(text, *basis) : std::vector<std::string>())
             if (const auto goal =
                     parsePlanGoal(each, *basis, inputs.starts, basis->priced ? basis->currency : inputs.currency.toStdString());
                 !goal)
@@ -199,9 +202,13 @@ void PlanForm::addGoals() {
         return QString();
     });
     connect(goals, &FieldEdit::committed, this, [this](const QString& text) {
-        planner_->edit([&](PlanInputs& inputs) { inputs.goals = text.trimmed().toStdString(); });
+        const PlanBasisPtr basis = planner_->basis();
+        planner_->edit([&](PlanInputs& inputs) {
+            inputs.goals = basis ? joinTexts(PlanLabels::readGoals(text, *basis), "; ") : text.trimmed().toStdString();
+        });
     });
-    refreshers_.emplace_back([goals](const PlanInputs& inputs) { goals->setShown(toQString(inputs.goals)); });
+    refreshers_.emplace_back(
+        [this, goals](const PlanInputs& inputs) { goals->setShown(PlanLabels::goalsText(inputs.goals, *planner_->basis())); });
 }
 
 void PlanForm::addObjective() {
@@ -213,10 +220,11 @@ void PlanForm::addObjective() {
     connect(combo, &QComboBox::activated, this, [this, combo] {
         planner_->edit([&](PlanInputs& inputs) { inputs.minimise = combo->currentData().toString().toStdString(); });
     });
-    refreshers_.emplace_back([combo](const PlanInputs& inputs) {
+    refreshers_.emplace_back([this, combo](const PlanInputs& inputs) {
         const QString measure = toQString(inputs.minimise);
+        const QString title = messageText(metricTitle(*planner_->basis()->scenario, inputs.minimise));
         if (!measure.isEmpty() && combo->findData(measure) < 0)
-            combo->addItem(measure == "nodes" ? tr("fewest nodes") : tr("least %1").arg(measure), measure);
+            combo->addItem(measure == "nodes" ? tr("fewest nodes") : tr("least %1").arg(title), measure);
         combo->setCurrentIndex(measure.isEmpty() ? 0 : combo->findData(measure));
     });
     form_->addRow(combo->accessibleName(), combo);
@@ -273,7 +281,7 @@ void PlanForm::addSchedulers() {
     addSchedulerNames(one);
     connect(one, &QComboBox::activated, this, [this, one](int index) {
         planner_->edit(
-            [&](PlanInputs& inputs) { inputs.scheduler = index == 0 ? std::string() : one->itemText(index).toStdString(); });
+            [&](PlanInputs& inputs) { inputs.scheduler = index == 0 ? std::string() : withSchedulerName(one->itemText(index)); });
     });
     auto* several = new FieldEdit;
     several->setObjectName("planSchedulers");
@@ -294,9 +302,9 @@ void PlanForm::addSchedulers() {
     form_->addRow(several);
     showRowWhile(one, [](const PlanInputs& inputs) { return inputs.axis.path != kPlanScheduler; });
     refreshers_.emplace_back([one, several](const PlanInputs& inputs) {
-        one->setCurrentIndex(inputs.scheduler.empty() ? 0 : one->findText(toQString(inputs.scheduler)));
+        one->setCurrentIndex(inputs.scheduler.empty() ? 0 : one->findText(withSchedulerTitles(inputs.scheduler)));
         QStringList names;
-        for (const std::string& name : inputs.schedulers) names << toQString(name);
+        for (const std::string& name : inputs.schedulers) names << withSchedulerTitles(name);
         several->setShown(names.join(", "));
         several->setVisible(inputs.varies(kPlanScheduler));
     });

@@ -8,15 +8,18 @@
 #include "app/session/document/document.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/marks.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
+#include "core/results/measures/metric_title.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/operations/capacity_question.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "sim/features/planning/question.h"
 
 namespace loom {
 
@@ -24,6 +27,23 @@ namespace {
 
 QString plannedTasksText(std::size_t tasks) { return messageText({Text("%1 %plural{task|tasks}1", "plan"), {tasks}}); }
 QString plannedCoresText(std::uint32_t cores) { return messageText({Text("%1 %plural{core|cores}1", "plan"), {cores}}); }
+
+// A goal that can be read as it is keeps its meaning, even if it begins with the title of another metric.
+std::string goalWithMetricName(const std::string& goal, const PlanBasis& basis) {
+    const QString text = toQString(goal);
+    std::vector<std::string> names = measureNames();
+    for (const auto& [name, unit] : basis.partUnits) names.push_back(name);
+    std::string named = goal;
+    qsizetype longest = 0;
+    for (const std::string& name : names) {
+        const QString title = messageText(metricTitle(*basis.scenario, name)), rest = text.mid(title.size());
+        if (title.size() <= longest || !text.startsWith(title, Qt::CaseInsensitive)) continue;
+        if (rest.isEmpty() || !(rest[0].isSpace() || rest[0].isSymbol())) continue;
+        longest = title.size();
+        named = planMeasureOf(title.toStdString(), basis) ? goal : name + rest.toStdString();
+    }
+    return named;
+}
 
 }  // namespace
 
@@ -38,6 +58,7 @@ QString PlanLabels::axisName(const std::string& path, const ScenarioFile& file) 
 }
 
 QString PlanLabels::tick(const PlanAxis& axis, const std::string& value) {
+    if (axis.path == kPlanScheduler) return withSchedulerTitles(value).section('/', -1);
     const Result<double> number = parseQuantity(value, axis.range.dimension);
     return number ? fieldText(*number, axis.range) : toQString(value).section('/', -1);
 }
@@ -47,12 +68,30 @@ SettingNames PlanLabels::settingNames(const PlanAnswer& answer) {
         if (setting.path == kClusterNodes) return nodesPhrase(static_cast<std::uint32_t>(settingNumber(setting.value)));
         const PlanInputs& inputs = answer.inputs;
         const QString value = tick(setting.path == inputs.axis.path ? inputs.axis : inputs.second, setting.value);
+        const std::optional<ScenarioNumber> number = findNumber(*answer.basis->file, setting.path);
+        const QString what = number ? number->nameInSentence : axisName(setting.path, *answer.basis->file);
         const QString name = setting.path == kClusterBandwidth ? tr("links of %1").arg(value)
                              : setting.path == kClusterMttf    ? tr("each node failing every %1").arg(value)
                              : setting.path == kPlanScheduler  ? value
-                                                               : axisName(setting.path, *answer.basis->file) + " = " + value;
+                                                               : tr("“%1” set to %2").arg(what, value);
         return Message::verbatim(name.toStdString());
     };
+}
+
+QString PlanLabels::goalsText(const std::string& written, const PlanBasis& basis) {
+    QStringList shown;
+    for (const std::string& goal : splitAtSemicolons(written)) {
+        const std::string name = goal.substr(0, goal.find_first_of(" <=>"));
+        const QString titled = messageText(metricTitle(*basis.scenario, name)) + toQString(goal.substr(name.size()));
+        shown << (goalWithMetricName(titled.toStdString(), basis) == goal ? titled : toQString(goal));
+    }
+    return shown.join("; ");
+}
+
+std::vector<std::string> PlanLabels::readGoals(const QString& typed, const PlanBasis& basis) {
+    std::vector<std::string> all = splitAtSemicolons(typed.toStdString());
+    for (std::string& goal : all) goal = goalWithMetricName(goal, basis);
+    return all;
 }
 
 QString PlanLabels::time(double seconds) { return fieldText(seconds, kAnyTime); }
@@ -74,7 +113,7 @@ QString PlanLabels::past(const PlanBasis& basis) {
     if (!basis.past) return {};
     // A slider or an edit may have made it another cluster than the log's.
     const QString how = tr("The log, replayed by %1 on %2")
-                            .arg(toQString(schedulersText(*basis.file)), messageText(nodesPhrase(basis.cluster.nodes)));
+                            .arg(withSchedulerTitles(schedulersText(*basis.file)), messageText(nodesPhrase(basis.cluster.nodes)));
     return labelled(how, messageText(basis.past->headline));
 }
 
@@ -158,7 +197,7 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
         lines << labelled(tr("Mean time to repair"),
                           inputs.mttr > 0 ? time(inputs.mttr) : messageText(Text("never", "failing or repaired")));
     if (inputs.axis.path != kPlanScheduler)
-        lines << labelled(tr("Scheduler"), toQString(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
+        lines << labelled(tr("Scheduler"), withSchedulerTitles(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
     const Headline runs = headlineOf({describeRuns(answer, settingNames(answer))});
     const std::uint64_t firstSeed = file.seed + answer.answer().firstRun;
     lines << caveats(answer) << labelled(runs.text, runs.detail)

@@ -19,6 +19,9 @@ public:
     static QString tick(const PlanAxis& axis, const std::string& value);
     // Names such as "13 nodes" and "links of 1 Gbps". The answer must outlive the result.
     static SettingNames settingNames(const PlanAnswer& answer);
+    // Goals with the titles of their metrics, wherever readGoals() can turn those back into the names.
+    static QString goalsText(const std::string& written, const PlanBasis& basis);
+    static std::vector<std::string> readGoals(const QString& typed, const PlanBasis& basis);
     static QString time(double seconds);
     static QString rate(double mttf);
     // "6:00"; empty where the deadline is shown as a duration.

@@ -13,6 +13,7 @@
 
 #include "app/session/document/file_place.h"
 #include "app/features/studies/climb_chart.h"
+#include "app/text/scheduler_text.h"
 #include "app/views/form/scheduler_names.h"
 #include "app/views/save/save_dialog.h"
 #include "app/views/timeline/schedule_canvas.h"
@@ -148,7 +149,7 @@ void AdversaryDialog::start() {
     QString wrong;
     Spec* const into[] = {&order_.loser, &order_.winner};
     for (int i = 0; i < 2; ++i) {
-        const Result<Spec> spec = parseSpec((i == 0 ? loser_ : winner_)->currentText().trimmed().toStdString());
+        const Result<Spec> spec = parseSpec(withSchedulerName((i == 0 ? loser_ : winner_)->currentText().trimmed()));
         if (spec)
             *into[i] = *spec;
         else if (wrong.isEmpty())

@@ -9,6 +9,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/views/form/scheduler_names.h"
 #include "core/scenario/scheduler_choice.h"
@@ -32,7 +33,7 @@ SchedulerCombo::SchedulerCombo(Studio* studio, QWidget* parent) : QComboBox(pare
 }
 
 QString SchedulerCombo::inDocument() const {
-    return studio_->document().empty() ? QString() : toQString(schedulersText(*studio_->document().model().file));
+    return studio_->document().empty() ? QString() : withSchedulerTitles(schedulersText(*studio_->document().model().file));
 }
 
 QString SchedulerCombo::withoutKeys() const {
@@ -50,7 +51,7 @@ void SchedulerCombo::focusOutEvent(QFocusEvent* event) {
 }
 
 void SchedulerCombo::takeText() {
-    const QString text = currentText().trimmed();
+    const QString text = withSchedulerTitles(currentText().trimmed().toStdString());
     QString error;
     if (text == inDocument() || studio_->setScheduler(text, &error)) return;
     emit message(error);

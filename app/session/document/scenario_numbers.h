@@ -19,6 +19,7 @@ struct ScenarioNumber {
     QString help{};      // set for registry parameters
     NumberRange range{};
     std::optional<double> value{};  // empty if not set, such as the repair time of a node that stays down
+    QString nameInSentence{};       // without the owner if that is the whole cluster or system
 };
 
 // Stands for a number that is not set, in fields and on sliders.

@@ -24,9 +24,9 @@ QString changedNumberPhrase(const ScenarioFile& file, const ScenarioFile& earlie
         if (!value || value == old) continue;
         ScenarioFile one = file, other = earlier;
         if (!setNumber(one, now[i].path, value) || !setNumber(other, now[i].path, value) || one != other) return {};
-        if (!old) return ChangeWords::tr("“%1” at %2").arg(now[i].name, fieldText(*value, now[i].range));
+        if (!old) return ChangeWords::tr("“%1” at %2").arg(now[i].nameInSentence, fieldText(*value, now[i].range));
         return ChangeWords::tr("“%1” at %2 instead of %3")
-            .arg(now[i].name, fieldText(*value, now[i].range), fieldText(*old, now[i].range));
+            .arg(now[i].nameInSentence, fieldText(*value, now[i].range), fieldText(*old, now[i].range));
     }
     return {};
 }

@@ -226,7 +226,7 @@ void FaultEditor::fork(Time at, const QString& what, const FailurePlan& plan) {
     auto file = std::make_shared<ScenarioFile>(*document_.model().file);
     file->failures = plan;
     RunEntry draft;
-    draft.title = tr("fork of %1 at %2").arg(parent->label, what);
+    draft.title = tr("%1 (added to run %2)").arg(what, parent->label);
     draft.forkedAt = at;
     draft.baseline = document_.model();
     runner_.playNext();

@@ -275,7 +275,8 @@ bool Studio::setScheduler(const QString& text, QString* error) {
         return false;
     }
     const QString what =
-        isSystemChoice(*spec) ? tr("system %1").arg(toQString(systemOfChoice(*spec).text())) : tr("scheduler %1").arg(text);
+        isSystemChoice(*spec) ? tr("system %1").arg(toQString(systemOfChoice(*spec).text()))
+                              : tr("scheduler %1").arg(withSchedulerTitles(text.toStdString()));
     document_.editFile(what, [&](ScenarioFile& file) { useChoice(file, *spec); });
     return true;
 }

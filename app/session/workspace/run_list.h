@@ -15,7 +15,7 @@ namespace loom {
 
 struct RunEntry {
     QString label;  // A, B, C ...
-    QString title;  // "heft", "fork of A at 18 s: n5 crashes"
+    QString title;  // "heft", "18 s: n5 crashes (added to run A)"
     QString name;   // a person's own; empty: none
     bool pinned = false;
     Model model;    // what was simulated

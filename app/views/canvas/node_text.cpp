@@ -1,6 +1,7 @@
 #include "app/views/canvas/node_text.h"
 
 #include "app/models/record_text.h"
+#include "app/text/text.h"
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/canvas/trouble_text.h"
 #include "app/text/marks.h"
@@ -19,7 +20,7 @@ QString NodeText::describe(const ViewState& state, NodeId node) {
     else
         lines << tr("%L1 cores of %2")
                      .arg(info.cores)
-                     .arg(QString::fromStdString(formatQuantity(info.speed * now.speedFactor, Dimension::speed)));
+                     .arg(quantityText(info.speed * now.speedFactor, Dimension::speed));
     if (!now.up)
         lines << RecordText::down(now.down);
     else if (info.cores > 0)

@@ -7,6 +7,7 @@
 #include <QStandardItemModel>
 #include <QStyle>
 
+#include "app/text/marks.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
@@ -34,7 +35,7 @@ void addSystemNames(QComboBox* combo) {
 
 void addChoiceMenus(QMenu& menu, const Function<void(const QString& choice)>& choose) {
     const auto add = [&](QMenu* members, const std::string& choice) {
-        members->addAction(toQString(choice), members, [choose, text = toQString(choice)] { choose(text); });
+        members->addAction(withSchedulerTitles(choice), members, [choose, text = toQString(choice)] { choose(text); });
     };
     for (const SchedulerFamily& family : schedulerFamilies()) {
         QMenu* members = menu.addMenu(registryText(family.title));
@@ -51,8 +52,8 @@ void addSchedulerNames(QComboBox* combo) {
         addHeading(combo, registryText(family.title));
         for (const std::string& member : family.members) {
             const auto entry = ranges::find_if(table, [&](const RegistryEntry& e) { return e.name == member; });
-            combo->addItem(toQString(member));
-            combo->setItemData(combo->count() - 1, registryText(entry->description), Qt::ToolTipRole);
+            combo->addItem(withSchedulerTitles(member));
+            combo->setItemData(combo->count() - 1, labelled(toQString(member), registryText(entry->description)), Qt::ToolTipRole);
         }
     }
     // The list may be wider than the box, so that no name is cut.

@@ -9,7 +9,7 @@ class QString;
 
 namespace loom {
 
-// Appends all registered schedulers; an item's text is the scheduler's name, its tooltip what it does.
+// Appends all registered schedulers; an item's text is the scheduler's title, its tooltip its name and what it does.
 void addSchedulerNames(QComboBox* combo);
 QString systemsHeading();
 // The same for the systems, as choices of app/text/scheduler_text.h. It comes before addSchedulerNames().

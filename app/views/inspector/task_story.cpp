@@ -9,6 +9,7 @@
 #include "app/text/job_messages.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -119,7 +120,7 @@ TaskStory::Paragraph TaskStory::whyThere() const {
                                                                 : tr("No decision is recorded for this placement.")};
     const QString at = timeText(decision_->at), rule = messageText(decision_->decision.rule);
     if (decision_->recovery) return {question, tr("At %1 the plan was repaired by this rule: %2.").arg(at, rule)};
-    const QString scheduler = toQString(schedulerOf(scenario_, task_).name);
+    const QString scheduler = withSchedulerTitles(schedulerOf(scenario_, task_).name);
     if (rule.isEmpty()) return {question, tr("At %1 %2 chose it and named no rule.").arg(at, scheduler)};
     return {question, tr("At %1 %2 chose it by this rule: %3.").arg(at, scheduler, rule)};
 }

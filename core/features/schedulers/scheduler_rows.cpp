@@ -91,7 +91,9 @@ void addFurtherFamilies(Listing<SchedulerFamily>& list) {
                 "mcp", "bil", "fcp", "flb", "parametric"}},
               {"clustering", {"dsc"}},
               {"batch heuristics", {"min-min", "max-min", "duplex", "sufferage", "mct", "met", "olb", "wba"}}});
-    list.add("online policies", {SchedulerFamily{"online policies", {"device-eft", "delay-scheduling"}}});
+    list.add("online policies", {SchedulerFamily{.title = "online policies",
+                                                 .members = {"device-eft", "delay-scheduling"},
+                                                 .titles = {{"device-eft", Text("earliest-finish device choice")}}}});
     list.add("batch queues", {{"named systems", {"dask", "ray", "spark", "hadoop"}},
                               {"searches", {"annealing", "tabu", "genetic", "grasp"}},
                               {"exact", {"branch-and-bound"}},

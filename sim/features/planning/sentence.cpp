@@ -83,8 +83,9 @@ bool hasNoFixedSize(const PlanQuestion& question) {
 Message enoughSentence(const PlanResult& result, const SettingNames& names) {
     const PlanQuestion& question = result.question;
     const PlanOutcome& cell = result.answer();
+    const Text subject = names ? Text("With %1, the %plural{node|nodes}2", "plan") : Text("Nodes with %1", "plan");
     const Message name = hasNoFixedSize(question)
-                             ? Message(Text("Nodes with %1", "plan"), {settingsPhrase(result.varied(result.chosen), names)})
+                             ? Message(subject, {settingsPhrase(result.varied(result.chosen), names), cell.nodes})
                              : cellPhrase(result, result.chosen, names);
     Message text = goalsMetClause(question, name, cell);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
@@ -209,6 +210,10 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
     ranges::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });
     if (varied.empty()) return nodesPhrase(nodes);
     return {Text("%1 with %2", "plan"), {nodesPhrase(nodes), settingsPhrase(varied, names)}};
+}
+
+Message cellLabel(const PlanResult& result, std::size_t cell, const SettingNames& names) {
+    return names && hasNoFixedSize(result.question) ? settingsPhrase(result.varied(cell), names) : cellPhrase(result, cell, names);
 }
 
 Message cellPhrase(const PlanResult& result, std::size_t cell, const SettingNames& names) {

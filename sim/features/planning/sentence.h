@@ -35,6 +35,8 @@ Message goalsPhrase(const PlanQuestion& question);
 // "13 nodes with scheduler=fifo", of the configuration that has the values `varied` and so many nodes.
 Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t nodes, const SettingNames& names = {});
 Message cellPhrase(const PlanResult& result, std::size_t cell, const SettingNames& names = {});
+// The same where it need not be the subject of a sentence.
+Message cellLabel(const PlanResult& result, std::size_t cell, const SettingNames& names);
 // "are late one night in 10": what follows the name of a configuration that is not enough.
 Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell, bool singular);
 // The claim about the answer, followed by the shortcomings of its run and by a configuration that beats it.

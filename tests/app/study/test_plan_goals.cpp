@@ -91,6 +91,15 @@ private slots:
         QCOMPARE(studio_->part<Planner>().answer()->assumptions.size(), 4u);
     }
 
+    void aGoalShowsTheTitleOfItsMetricAndTakesBothForms() {
+        open(twelveHours());
+        type("planGoals", "missedDeadlines <= 10 %; max(wait) < 9 h");
+        said();
+        QCOMPARE(field("planGoals")->text(), "missed deadlines <= 10 %; max(wait) < 9 h");
+        type("planGoals", "Missed deadlines below 5 %");
+        QCOMPARE(studio_->part<Planner>().inputs().goals, "missedDeadlines below 5 %");
+    }
+
     void whatIsAssumedIsNotShownAsKnown() {
         open(twelveHours());
         const QString assumed = "No goal was given, so this assumes 'end within 4 h'.";

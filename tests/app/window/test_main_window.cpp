@@ -234,7 +234,7 @@ private slots:
         studio().playback().setPlaying(false);
         view().setCursor(at);
         QVERIFY(!view().replay()->nodes()[1].up);
-        QVERIFY(studio().runs().entries().back().title.contains(QStringLiteral("fork of A")));
+        QVERIFY(studio().runs().entries().back().title.contains(QStringLiteral(" crashes (added to run A)")));
         QTest::keyClick(canvas(), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(view().run(), parent);
     }

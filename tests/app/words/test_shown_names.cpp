@@ -11,6 +11,8 @@
 #include "app/session/document/examples.h"
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/language.h"
+#include "app/text/scheduler_text.h"
+#include "app/text/system_text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/window/window_parts.h"
 #include "core/features/programs/protocols/registry.h"
@@ -70,6 +72,19 @@ private slots:
         choice->clearFocus();
         QCOMPARE(choice->currentText(), "system serving …");
         QVERIFY(document().model().file == file);
+    }
+
+    void everySchedulerIsReadByItsTitleAndByItsName() {
+        QCOMPARE(withSchedulerTitles("offload-cut + easy-count[preempt=true] + easy-count.lua"),
+                 "minimum-cut offloading + EASY backfilling[preempt=true] + easy-count.lua");
+        QCOMPARE(readChoice("easy backfilling[preempt=true]")->text(), "easy-count[preempt=true]");
+        for (const RegistryEntry& entry : schedulerRegistry())
+            for (const QString& typed : {toQString(entry.name), withSchedulerTitles(entry.name)})
+                QCOMPARE(withSchedulerName(typed), entry.name);
+    }
+
+    void longTimesOfSystemsAreInMinutes() {
+        QCOMPARE(withLongTimesInMinutes("1104 s, 540 s, 0.6123 s, 1000 shots, 900 s."), "18.4 min, 540 s, 0.6123 s, 1000 shots, 15 min.");
     }
 
     void aFormSpellsOutKeysAndUnitsButKeepsTheText() {

@@ -199,7 +199,7 @@ std::vector<const RunEntry*> Comparison::choosable() const {
 QString Comparison::nameOf(const CompareSide& side) const {
     if (!side.name.isEmpty()) return side.name;
     const RunEntry* entry = side.serial < 0 ? nullptr : runs_->bySerial(side.serial);
-    if (entry == nullptr) return toQString(side.scheduler.text());
+    if (entry == nullptr) return withSchedulerTitles(side.scheduler.text());
     // Panes have letters too, so a run with a name or a file of its own goes without its letter.
     const bool named = !entry->name.isEmpty() || (entry->run && !entry->run->savedBy.empty());
     const bool unique = ranges::count(runs_->entries(), entry->caption(), &RunEntry::caption) == 1;

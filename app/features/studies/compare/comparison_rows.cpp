@@ -14,6 +14,8 @@
 #include "app/pages/general/general_rows.h"
 #include "app/pages/watch/scenes.h"
 #include "app/pages/watch/watch_page.h"
+#include "app/text/scheduler_text.h"
+#include "app/text/text.h"
 #include "app/window/main_window.h"
 #include "app/window/picture.h"
 #include "app/window/window_menus.h"
@@ -98,7 +100,8 @@ bool describeComparedPanes(Studio& studio, FigureOrder& order, FilesBeside& besi
     const Comparison& comparison = studio.part<Comparison>();
     for (const auto& side : comparison.sides()) {
         const QString letter = Comparison::letterOf(static_cast<std::size_t>(order.panes.size()));
-        order.panes << FigurePane{comparison.nameOf(*side), side->serial >= 0 ? beside.addRun(letter, side->run) : QString()};
+        order.panes << (side->serial >= 0 ? FigurePane{comparison.nameOf(*side), beside.addRun(letter, side->run)}
+                                          : FigurePane{toQString(withSchedulerName(comparison.nameOf(*side))), {}});
     }
     return true;
 }

@@ -185,7 +185,7 @@ ReportSection describeRuns(const PlanResult& result, const SettingNames& names) 
     }
     section.line(Message(Text("%1 %2 simulated", "plan"), {result.runs, runNoun(result.question, true)}));
     section.line(Message("With %1 the share lies between %2 and %3 (95 % interval).",
-                         {cellPhrase(result, result.chosen, names), percentPhrase(answer.interval.low),
+                         {cellLabel(result, result.chosen, names), percentPhrase(answer.interval.low),
                           percentPhrase(std::min(1.0, std::ceil(answer.interval.high * 100 - 1e-9) / 100))}));
     if (answer.firstRun > 0) section.line(Message("It comes from %1 runs that had no part in the choice.", {answer.runs}));
     return section;
