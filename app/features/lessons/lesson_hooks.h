@@ -19,7 +19,6 @@ enum class LessonSight : std::uint8_t {
     always,
     begun,    // the curtain does not hide the whole run
     fewRuns,  // beside at most two runs, or in a large window
-    oneRun,
     uncovered,  // the run has no curtain
     answered,   // no curtain and no open question; for views that compute from the scenario and could reveal the answer
     editable,

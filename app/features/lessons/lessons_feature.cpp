@@ -128,7 +128,6 @@ Feature lessonsFeature() {
                      panelRow("lesson-runs", QT_TRANSLATE_NOOP("Views", "Runs of the lesson"))});
     feature.of<LessonHooks>().views = {
         {.key = "graph", .sight = LessonSight::fewRuns},
-        {.key = "cluster", .sight = LessonSight::oneRun, .width = 1},
         {.key = "network", .height = 5},
         {.key = "charts", .sight = LessonSight::begun, .height = 5, .make = makeChartsInLesson},
         {.key = "tables"},
@@ -142,6 +141,8 @@ Feature lessonsFeature() {
         {"runs", LessonSight::editable, LessonSlot::side},
     };
     feature.options = {{.names = {"lesson", "step"}, .open = openOrderedLesson}};
+    // It comes first, because a lesson may hold a table of any kind.
+    feature.addFiles = [](Listing<FeatureFiles>& files) { files.add(kAtFront, {{"lesson", LessonCommands::openFiles}}); };
     feature.extendWindow = [](WindowParts& parts) { new LessonCommands(parts.navigator, parts.opener, parts.remember); };
     feature.extendStart = addLessonSection;
     feature.extendReason = addLessonAboutRounds;

@@ -82,9 +82,9 @@ void LessonCommands::open(const QString& path, const LessonPlace* place) {
 
 bool LessonCommands::inLesson() const { return &navigator_.pages().current() == findView("lesson"); }
 
-bool LessonCommands::openFiles(const QStringList& paths) {
+bool LessonCommands::openFiles(const Navigator& navigator, const QStringList& paths) {
     if (!isLessonFile(paths.first())) return false;
-    open(paths.first());
+    navigator.window()->findChild<LessonCommands*>()->open(paths.first());
     return true;
 }
 
@@ -101,7 +101,7 @@ QString LessonCommands::pose(const PictureOrder& order) {
     player_.stage().studio().playback().setPlaying(false);
     if (order.at)
         player_.stage().studio().view().setCursor(Time::fromSeconds(*order.at));
-    else if (player_.stop()->reveal)
+    else if (player_.stop()->reveal && !player_.stage().watched())
         player_.stage().finish();
     player_.stage().select(order.select.toStdString());
     return {};

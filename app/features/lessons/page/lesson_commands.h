@@ -30,8 +30,7 @@ public:
     void addSearchCommands(std::vector<SearchCommand>& commands) override;
     void followPage() override;
     void followLanguage(const QString& code) override;
-    bool openFiles(const QStringList& paths) override;
-    [[nodiscard]] bool opensFirst() const override { return true; }  // a lesson may hold a table of any kind
+    static bool openFiles(const Navigator& navigator, const QStringList& paths);
     QStringList prepareRestart() override;
     [[nodiscard]] QString subject() const override;
     QString pose(const PictureOrder& order) override;

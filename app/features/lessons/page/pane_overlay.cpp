@@ -4,7 +4,6 @@
 #include <cmath>
 #include <map>
 
-#include <QLabel>
 #include <QPainter>
 
 #include "app/features/lessons/page/lesson_widgets.h"
@@ -28,6 +27,7 @@ PaneOverlay::PaneOverlay(LessonPlayer* player, RunPane* pane) : QWidget(pane), p
 const TimeLayout& PaneOverlay::timeLayout() const { return pane_->canvas()->scene().layout; }
 
 void PaneOverlay::paintEvent(QPaintEvent* /*event*/) {
+    if (!pane_->showsTime()) return;
     const LessonStage& stage = player_->stage();
     const TimeLayout& now = timeLayout();
     const bool isLast = pane_->index() + 1 == stage.runs().size();
@@ -52,7 +52,6 @@ void PaneOverlay::paintEvent(QPaintEvent* /*event*/) {
     }
     if (!counting) paintGuessMarks(painter, isLast);
     if (!hidden) paintEnd(painter);
-    paintNotes(painter, origin);
 }
 
 void PaneOverlay::paintCurtain(QPainter& painter, const QRectF& area) const {
@@ -182,26 +181,6 @@ void PaneOverlay::paintEnd(QPainter& painter) const {
         painter.fillRect(box.adjusted(-3, -2, 3, 2), colors.panel);
         painter.setPen(colors.text);
         return painter.drawText(room, flags, text);
-    }
-}
-
-void PaneOverlay::paintNotes(QPainter& painter, QPoint origin) const {
-    const TimeScene& scene = pane_->canvas()->scene();
-    painter.setPen(QPen(Theme::instance().colors().warning, 2));
-    painter.setBrush(Qt::NoBrush);
-    for (const auto& [label, name] : pane_->notes()) {
-        if (label->isHidden()) continue;
-        const QRectF frame = label->geometry().translated(-origin);
-        painter.drawRoundedRect(frame, 4, 4);
-        const RunPtr& run = pane_->canvas()->state()->run();
-        const std::optional<TaskId> task = run ? run->scenario->graph->find(name) : std::nullopt;
-        if (!task) continue;
-        const std::vector<TimeScene::PlacedBar> bars = scene.place(scene.source.barsOf(*task));
-        if (bars.empty()) continue;
-        const QRectF bar = bars.back().box.adjusted(-2, -2, 2, 2);
-        painter.drawRoundedRect(bar, 3, 3);
-        painter.drawLine(QPointF(std::max(frame.left(), std::min(bar.left() + 2, frame.right())), frame.bottom()),
-                         bar.topLeft() + QPointF(2, 0));
     }
 }
 

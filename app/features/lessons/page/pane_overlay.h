@@ -1,4 +1,4 @@
-// What a lesson draws over a run's time canvas: hatching, "done at", guesses, and the lines from notes to their tasks.
+// What a lesson draws over a run's time canvas: hatching, "done at" and guesses.
 #pragma once
 
 #include <vector>
@@ -36,7 +36,6 @@ private:
     void paintHands(QPainter& painter, const QRectF& area) const;
     void paintGuessMarks(QPainter& painter, bool labelled) const;
     void paintEnd(QPainter& painter) const;
-    void paintNotes(QPainter& painter, QPoint origin) const;
 
     LessonPlayer* player_;
     RunPane* pane_;

@@ -1,6 +1,8 @@
 #include "app/features/lessons/page/request_form.h"
 
 #include <cmath>
+#include <map>
+#include <memory>
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -17,6 +19,7 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/style/widget_style.h"
 #include "app/text/marks.h"
+#include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "core/base/function.h"
@@ -129,15 +132,20 @@ QWidget* RequestForm::makeList(const LessonControl& control) {
     auto* list = new QComboBox;
     list->setPlaceholderText(tr("Choose…"));
     const std::optional<ScenarioNumber> varied = findNumber(*studio_->document().effective(), control.path);
-    for (const std::string& value : control.values) list->addItem(offeredValueText(value, varied), toQString(value));
-    followLessonDocument(studio_, list, [list, control](const ScenarioFile& file) {
+    for (const std::string& value : control.values)
+        list->addItem(control.path == "scheduler" ? withSchedulerTitles(toQString(value)) : offeredValueText(value, varied),
+                      toQString(value));
+    // The scenario may spell a value differently: "120 s" for "2 min". Finding that out is slow, so it is done once.
+    const auto spellings = std::make_shared<std::map<std::string, std::string>>();
+    followLessonDocument(studio_, list, [list, control, spellings](const ScenarioFile& file) {
         const std::optional<ScenarioNumber> number = findNumber(file, control.path);
         const std::string text = number ? std::string() : settingOfFile(file, control.path);
         const auto found = ranges::find_if(control.values, [&](const std::string& value) {
-            if (!number) {  // the scenario may spell it differently: "120 s" for "2 min"
+            if (!number) {
+                if (spellings->contains(value)) return spellings->at(value) == text;
                 const Setting setting{control.path, value};
                 const Result<ScenarioFile> chosen = ScenarioVariation(file).with({&setting, 1});
-                return chosen && settingOfFile(*chosen, control.path) == text;
+                return chosen && spellings->emplace(value, settingOfFile(*chosen, control.path)).first->second == text;
             }
             const Result<double> offered = parseQuantity(value, number->range.dimension);
             return offered && *offered == number->value;

@@ -1,6 +1,8 @@
 #include "app/features/lessons/page/stage_view.h"
 
 #include <algorithm>
+#include <tuple>
+#include <utility>
 
 #include <QBoxLayout>
 #include <QFrame>
@@ -8,11 +10,14 @@
 #include <QPushButton>
 
 #include "app/common/course/view_needs.h"
+#include "app/features/lessons/course/play/named_things.h"
 #include "app/features/lessons/lesson_hooks.h"
 #include "app/features/lessons/page/lesson_widgets.h"
 #include "app/features/lessons/page/run_pane.h"
+#include "app/features/lessons/page/stage_marks.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
+#include "app/features/pictures/course/picture_kinds.h"
 #include "app/features/studies/compare/pane_legend.h"
 #include "app/frame/controls.h"
 #include "app/frame/feature.h"
@@ -36,10 +41,23 @@ const LessonViewInfo* findLessonView(const QString& key) {
     return nullptr;
 }
 
+// A picture may compute from the scenario, so a hidden run has one only if the lesson has opened that run.
+std::vector<std::string> picturesOfRun(const StagedRun& staged, const QStringList& views) {
+    std::vector<std::string> keys;
+    if (!staged.run || staged.run->world == WorldKind::real) return keys;
+    const bool isOpen = staged.sight != RunSight::hidden || staged.opened;
+    for (const QString& view : views) {
+        const picture::PictureKind* kind = findPictureKind(view.toStdString());
+        if (kind != nullptr ? isOpen && kind->suits(*staged.run) : view == "cluster" && (isOpen || !staged.label.isEmpty()))
+            keys.push_back(view.toStdString());
+    }
+    return keys;
+}
+
 }  // namespace
 
 StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
-    : QWidget(parent), player_(player), stage_(&player->stage()), legend_(new PaneLegend(this)), side_(new QWidget(this)) {
+    : QWidget(parent), player_(player), stage_(&player->stage()), legend_(new PaneLegend(this)), side_(new QWidget(this)), marks_(new StageMarks(player, this)) {
     auto* column = new QVBoxLayout;
     auto* above = new QHBoxLayout;
     auto* beside = new QVBoxLayout(side_);
@@ -49,7 +67,7 @@ StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
     QStringList titles;
     int height = 0;
     for (const LessonViewInfo* info : views) {
-        QWidget* view = makeCompanion(*info);
+        QWidget* view = companions_.emplace_back(makeCompanion(*info));
         view->setSizePolicy(QSizePolicy::Ignored, info->slot == LessonSlot::top ? QSizePolicy::Fixed : QSizePolicy::Ignored);
         height = std::max(height, info->height);
         if (info->slot == LessonSlot::top) {
@@ -62,8 +80,7 @@ StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
         }
     }
     side_->setVisible(beside->count() > 0);
-    auto* runs = new QVBoxLayout;
-    addPanes(runs, !views.empty());
+    QLayout* runs = makePanes(above->count() > 0);
     if (!titles.isEmpty() && panes_.size() > 1) {
         QLabel* caption = mutedLabel(labelled(listed(titles), panes_[stage_->focus()]->title()));
         caption->setContentsMargins(16, 4, 12, 2);
@@ -80,16 +97,24 @@ StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
     whole->setSpacing(2);
     whole->addLayout(row, 1);
     if (stage_->latest() > Time::zero()) whole->addLayout(makeControls());
-    for (RunCanvas* canvas : findChildren<RunCanvas*>()) {
-        canvas->setFaultsOffered(!stage_->studio().document().locked());
+    marks_->raise();
+    for (RunCanvas* canvas : findChildren<RunCanvas*>())
         if (canvas->state() == &stage_->studio().view()) connect(canvas, &RunCanvas::opened, this, &StageView::showInspector);
-    }
+    connect(stage_, &LessonStage::watchedToEnd, this, &StageView::offerFaults);
+    offerFaults();
     for (const RunPane* pane : panes_)
         if (const auto* schedule = qobject_cast<ScheduleCanvas*>(pane->canvas()))
             connect(schedule, &ScheduleCanvas::rowsRead, this, &StageView::alignPanes);
     connect(player, &LessonPlayer::stateChanged, this, &StageView::alignPanes);
     connect(&stage_->studio().view(), &ViewState::ghostChanged, this, &StageView::alignPanes);
     alignPanes();
+}
+
+void StageView::resizeEvent(QResizeEvent* /*event*/) { marks_->setGeometry(rect()); }
+
+void StageView::offerFaults() {
+    for (RunCanvas* canvas : findChildren<RunCanvas*>()) canvas->setFaultsOffered(stage_->editable());
+    if (auto* tip = findChild<QLabel*>("lessonFaultTip")) tip->setVisible(stage_->editable());
 }
 
 bool StageView::mayShow(const LessonViewInfo& view, bool compact) const {
@@ -104,14 +129,12 @@ bool StageView::mayShow(const LessonViewInfo& view, bool compact) const {
             return !focus.run->trace->empty();
         case LessonSight::fewRuns:
             return stage_->runs().size() <= 2 || !compact;
-        case LessonSight::oneRun:
-            return stage_->runs().size() == 1;
         case LessonSight::uncovered:
             return !hidden;
         case LessonSight::answered:
             return !hidden && !player_->stop()->ask;
         case LessonSight::editable:
-            return !stage_->studio().document().locked();
+            return stage_->editable() && player_->stop()->request;
     }
     return false;
 }
@@ -133,34 +156,75 @@ QWidget* StageView::makeCompanion(const LessonViewInfo& view) {
     return made;
 }
 
-void StageView::addPanes(QBoxLayout* column, bool selectable) {
-    for (std::size_t i = 0; i < stage_->runs().size(); ++i) {
-        panes_.push_back(new RunPane(player_, i, selectable, this));
+std::vector<PanePlan> StageView::planPanes(bool hasViewsAbove) const {
+    const PreparedStop& stop = *player_->stop();
+    const std::vector<StagedRun>& runs = stage_->runs();
+    const bool stacksAlone = stop.layout == LessonLayout::automatic ? stop.showsTime && !hasViewsAbove : stop.layout == LessonLayout::rows;
+    const bool isStacked = runs.size() == 1 ? stacksAlone : hasColumns_;
+    std::vector<PanePlan> plans(runs.size(), {.isStacked = isStacked, .isNarrow = hasColumns_, .selectable = !companions_.empty() && !stage_->compares()});
+    for (std::size_t i = 0; i < runs.size(); ++i) plans[i].pictures = picturesOfRun(runs[i], stop.views);
+    // Where there would be nothing but curtains, the cluster shows the situation.
+    const bool isBlank = ranges::all_of(runs, [](const StagedRun& run) { return run.isBlank(); });
+    if (isBlank && !hasViewsAbove && runs.front().run && ranges::all_of(plans, [](const PanePlan& plan) { return plan.pictures.empty(); }))
+        plans.front().pictures = {"cluster"};
+    int widest = 0;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        PanePlan& plan = plans[i];
+        plan.showsTime = plan.pictures.empty() || (stop.showsTime && (!isBlank || i + 1 == runs.size()));
+        for (const std::string& key : plan.pictures) plan.pictureShare += key == "cluster" ? 2 : 3;
+        if (isStacked && !plan.pictures.empty()) plan.pictureShare = isBlank ? 7 : 3;
+        if (!isStacked && plan.showsTime) widest = std::max(widest, plan.pictureShare);
     }
-    addNotes();
-    for (RunPane* pane : panes_) {
-        const bool isLast = pane == panes_.back(), marked = isLast && player_->momentOf(1).has_value();
-        if (marked) pane->layout()->setContentsMargins(0, 0, 0, fontMetrics().height() + 10);
-        column->addWidget(pane, pane->weight() + (isLast && !player_->stop()->ask ? 1 : 0) + (marked ? 1 : 0) +
-                                    (pane->notes().empty() ? 0 : 1));
-    }
+    for (PanePlan& plan : plans) plan.pictureShare = std::max(plan.pictureShare, widest);
+    return plans;
 }
 
-// A note goes to the run that the reveal uncovers, unless only another has its task.
+QLayout* StageView::makePanes(bool hasViewsAbove) {
+    const PreparedStop& stop = *player_->stop();
+    hasColumns_ = stage_->runs().size() > 1 && (stop.layout == LessonLayout::automatic ? !stop.showsTime : stop.layout == LessonLayout::columns);
+    for (PanePlan& plan : planPanes(hasViewsAbove)) panes_.push_back(new RunPane(player_, panes_.size(), std::move(plan), this));
+    addNotes();
+    auto* rows = new QVBoxLayout;
+    QHBoxLayout* row = nullptr;
+    for (RunPane* pane : panes_) {
+        const bool isLast = pane == panes_.back() && pane->showsTime(), marked = isLast && player_->momentOf(1).has_value();
+        if (marked) pane->layout()->setContentsMargins(0, 0, 0, fontMetrics().height() + 10);
+        if (!hasColumns_) {
+            rows->addWidget(pane, pane->weight() + (isLast && !stop.ask ? 1 : 0) + (marked ? 1 : 0) + (pane->notes().empty() ? 0 : 1));
+            continue;
+        }
+        if (row == nullptr || (row->count() == 2 && stop.layout == LessonLayout::automatic)) {
+            row = new QHBoxLayout;
+            rows->addLayout(row, 1);
+        }
+        pane->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        row->addWidget(pane, 1);
+    }
+    return rows;
+}
+
+// A note goes to the run that the reveal uncovers, unless only another has its thing. A mark goes to every run.
 void StageView::addNotes() {
     const PreparedStop& stop = *player_->stop();
+    if (stop.measuring || !player_->showsOwnRuns()) return;
+    std::vector<LessonRemark> notes = stop.notes;
     // The bar of a task that a request names may be too narrow for its name.
     if (const std::string task = stop.request ? stop.request->play.select : "";
         !task.empty() && stop.request->request.find(task) != std::string::npos)
-        panes_.front()->addNote({.words = '`' + task + '`', .task = task});
-    if (!stop.reveal || stop.measuring || !std::ranges::equal(stop.runs, stage_->runs(), {}, &StagedRun::run, &StagedRun::run))
-        return;
-    for (const LessonRemark& note : stop.reveal->notes) {
+        notes.push_back({.words = '`' + stop.runs.front().aliases.nameOf(task) + '`', .task = task});
+    for (const LessonRemark& note : notes) {
+        const auto isMeant = [&](const RunPane* pane) { return note.run.empty() || note.run == stop.runs[pane->index()].name; };
         const auto fit = [&](const RunPane* pane) {
             const StagedRun& run = stop.runs[pane->index()];
-            return (run.run && run.run->scenario->graph->find(note.task) ? 2 : 0) + (run.sight == RunSight::fresh ? 1 : 0);
+            return std::tuple(isMeant(pane), run.run && !thingNamed(*run.run, note.task).empty(), run.sight == RunSight::fresh);
         };
-        std::ranges::max(panes_, {}, fit)->addNote(note);
+        RunPane* noted = note.words.empty() ? nullptr : std::ranges::max(panes_, {}, fit);
+        for (RunPane* pane : panes_) {
+            if (noted != nullptr ? pane != noted : !isMeant(pane)) continue;
+            std::vector<QWidget*> views{pane};
+            if (pane->index() == stage_->focus()) views.insert(views.end(), companions_.begin(), companions_.end());
+            marks_->add(note, stop.runs[pane->index()], views, noted != nullptr ? pane->addNote(note) : nullptr);
+        }
     }
 }
 
@@ -169,13 +233,24 @@ QLayout* StageView::makeControls() {
     auto* controls = new PlayControls(studio);
     controls->showEssentials();
     connect(controls, &PlayControls::message, player_, &LessonPlayer::message);
-    connect(controls, &PlayControls::timeEntered, this, [this] { panes_[stage_->focus()]->canvas()->setFocus(); });
+    connect(controls, &PlayControls::timeEntered, this, [this] {
+        const RunPane* pane = panes_[stage_->focus()];
+        (pane->showsTime() ? pane->canvas() : pane->findChild<QWidget*>("lessonPictures")->findChild<RunCanvas*>())->setFocus();
+    });
     auto* row = new QHBoxLayout;
     row->setContentsMargins(10, 0, 12, 0);
     row->setSpacing(6);
     row->addWidget(controls);
     row->addStretch(1);
-    if (studio->document().locked() || player_->stop()->request->restricted) return row;
+    const PreparedStop& stop = *player_->stop();
+    if (stop.reveal && !stage_->compares()) {
+        QLabel* tip = mutedLabel(tr("Right-click a node to break it."));
+        tip->setObjectName("lessonFaultTip");
+        tip->setWordWrap(false);
+        row->addWidget(tip);
+        return row;
+    }
+    if (!stage_->editable() || (stop.request && stop.request->restricted)) return row;
     QPushButton* crash = lessonButton("lessonCrash", tr("Crash…"), [] {});
     crash->setMenu(makeFaultsMenu(studio, this));
     row->addWidget(new QLabel(tr("At the cursor:")));
@@ -189,16 +264,17 @@ void StageView::alignPanes() {
     double gutter = 3.0 * fontMetrics().height();
     std::vector<const TimeCanvas*> explained;
     for (const RunPane* pane : panes_) {
+        if (!pane->showsTime()) continue;
         gutter = std::max(gutter, TimeLayout::widestGutter(pane->canvas()->source().outline(), font(), kUsualPane.width()));
-        if (const RunPtr& run = stage_->runs()[pane->index()].run; run && !run->trace->empty())
+        if (const StagedRun& staged = stage_->runs()[pane->index()]; staged.run && !staged.isBlank())
             explained.push_back(pane->canvas());
     }
     // Votes for answers that are not times must not stand on a time axis.
-    const bool offAxis =
-        stage_->runs().back().sight == RunSight::hidden && stage_->runs().back().cut == Time::zero() && !player_->momentOf(1);
+    const bool offAxis = stage_->runs().back().isBlank() && !player_->momentOf(1);
     for (const RunPane* pane : panes_) {
         pane->canvas()->setPaneGutter(gutter);
-        pane->canvas()->setAxisShown(stage_->hasScale() && pane->index() + (offAxis ? 2 : 1) == panes_.size());
+        const std::size_t place = pane->index() + (offAxis ? 2 : 1);
+        pane->canvas()->setAxisShown(stage_->hasScale() && (hasColumns_ ? place <= panes_.size() : place == panes_.size()));
     }
     legend_->gather(explained, kUsualPane, false);
     legend_->setFixedHeight(
@@ -217,6 +293,7 @@ void StageView::showInspector() {
 void StageView::finishRendering() {
     for (const RunPane* pane : panes_) pane->canvas()->state()->finishTravelling();
     ViewHooks::finishAll(*this);
+    marks_->locate();
 }
 
 }  // namespace loom

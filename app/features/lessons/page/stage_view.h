@@ -1,11 +1,9 @@
-// The pictures of a lesson: its runs one above another, the views that the lesson names, and the controls of playback.
+// The pictures of a lesson: a pane for each run, the views that the lesson names, and the controls of playback.
 #pragma once
 
 #include <vector>
 
 #include <QWidget>
-
-class QBoxLayout;
 
 namespace loom {
 
@@ -13,7 +11,9 @@ class LessonPlayer;
 class LessonStage;
 class PaneLegend;
 class RunPane;
+class StageMarks;
 struct LessonViewInfo;
+struct PanePlan;
 
 // Lives as long as the stage shows the same runs, of which there is at least one.
 class StageView : public QWidget {
@@ -25,13 +25,18 @@ public:
     // Blocks until every canvas has read its run; for pictures and tests.
     void finishRendering();
 
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
 private:
     [[nodiscard]] bool mayShow(const LessonViewInfo& view, bool compact) const;
     [[nodiscard]] std::vector<const LessonViewInfo*> companions(bool compact) const;
     QWidget* makeCompanion(const LessonViewInfo& view);
-    void addPanes(QBoxLayout* column, bool selectable);
+    [[nodiscard]] std::vector<PanePlan> planPanes(bool hasViewsAbove) const;
+    QLayout* makePanes(bool hasViewsAbove);
     void addNotes();
     QLayout* makeControls();
+    void offerFaults();
     void alignPanes();
     void showInspector();
 
@@ -40,6 +45,9 @@ private:
     std::vector<RunPane*> panes_;
     PaneLegend* legend_;
     QWidget* side_;
+    std::vector<QWidget*> companions_;
+    StageMarks* marks_;
+    bool hasColumns_ = false;  // the panes stand side by side
 };
 
 }  // namespace loom

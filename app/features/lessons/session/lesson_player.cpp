@@ -106,7 +106,7 @@ void LessonPlayer::drop(const QString& problem) {
     stops_.clear();
     played_.reset();
     attempt_.reset();
-    if (stage_) stage_->show({}, false);
+    if (stage_) stage_->show({});
     emit stopChanged();
 }
 
@@ -185,8 +185,7 @@ void LessonPlayer::enter(const PreparedStopPtr& stop) {
     record_.step = index;
     record_.furthest = std::max(record_.furthest, index);
     patience_.start();
-    const bool simulated = stop->runs.size() == 1 && stop->runs[0].run && stop->runs[0].run->world == WorldKind::simulated;
-    stage().show(stop->runs, simulated && stop->request, stop->at);
+    stage().show(stop->runs, stageUseOf(*stop, stop->runs));
     stage_->reach(stop_->latestMoment(guess()));
     revealed_ = stage_->watched();
     emit stopChanged();
@@ -312,7 +311,7 @@ void LessonPlayer::tickOff() {
 }
 
 void LessonPlayer::keepEdit() {
-    if (!stop_ || moving_) return;
+    if (!stop_ || moving_ || !stop_->request) return;
     const Document& document = stage_->studio().document();
     if (document.modified())
         record_.edits[record_.step] = {stop_->startHash, toQString(formatScenario(*document.effective()))};
@@ -371,21 +370,26 @@ void LessonPlayer::showMe() {
 
 void LessonPlayer::tryRun(std::size_t index) {
     if (moving_ || stop_->measuring) return;
-    work([this, lesson = *played_, tried = stop_->reveal->tries[index]](const Progress& progress) -> Finish {
-        const Result<LessonRunPtr> made = lesson.perform(tried.recipe, &progress);
-        if (!made) return [this, made] { emit message(errorText(made.error())); };
-        return [this, tried, staged = stageRun(**made, RunSight::fresh)] {
-            // The tried run is shown beside the run that the reveal uncovered.
-            const auto fresh = ranges::find(stop_->runs, RunSight::fresh, &StagedRun::sight);
-            std::vector<StagedRun> runs{fresh != stop_->runs.end() ? *fresh : stop_->runs.back(), staged};
-            runs.front().sight = RunSight::seen;
-            runs.back().label = toQString(tried.words);
-            stage_->show(std::move(runs), false);
+    work([this, lesson = *played_, stop = stop_, tried = stop_->reveal->tries[index]](const Progress& progress) -> Finish {
+        return [this, tried, runs = stageVariant(lesson, *stop, tried, progress)] {
+            if (!runs) return emit message(errorText(runs.error()));
+            stage_->show(*runs, stageUseOf(*stop_, *runs));
             stage_->reach(stop_->latestMoment(guess()));
-            stage_->select(tried.recipe.select);
+            stage_->select(tried.recipes.front().select);
             stage_->unveil();
         };
     });
+}
+
+bool LessonPlayer::showsOwnRuns() const {
+    return std::ranges::equal(stop_->runs, stage_->runs(), {}, &StagedRun::run, &StagedRun::run);
+}
+
+void LessonPlayer::showOwnRuns() {
+    if (moving_) return;
+    stage_->show(stop_->runs, stageUseOf(*stop_, stop_->runs));
+    stage_->reach(stop_->latestMoment(guess()));
+    if (!stage_->watched()) stage_->finish();
 }
 
 }  // namespace loom

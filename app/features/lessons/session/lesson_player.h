@@ -83,6 +83,9 @@ public:
     // The student's run as the request's condition sees it; null until it is known.
     [[nodiscard]] const LessonRunPtr& attempt() const { return attempt_; }
     void tryRun(std::size_t index);
+    // False after a `try` or a change.
+    [[nodiscard]] bool showsOwnRuns() const;
+    void showOwnRuns();
 
 signals:
     // The player moved to another stop, or closed the lesson.

@@ -1,7 +1,9 @@
 // The runs of a lesson that are displayed, on one time axis. One of them is the document of a studio that belongs to the lesson.
 #pragma once
 
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,8 +12,21 @@
 #include "app/features/lessons/session/prepared_stop.h"
 #include "app/session/studio/studio.h"
 #include "app/state/view_link.h"
+#include "core/base/function.h"
 
 namespace loom {
+
+struct StageUse {
+    // The student may change the run of an exercise, and those of a reveal once they have been watched.
+    enum class Kind : std::uint8_t { look, reveal, exercise };
+    Kind kind = Kind::look;
+    std::optional<Time> at{};  // of the cursor; in a reveal, where it comes to rest
+    std::optional<TimeInterval> zoom{};
+    bool keepsOriginal = true;  // a changed run gets a pane of its own beside the original
+};
+
+// `runs` are those of the stop, or of one of its `try` lines.
+StageUse stageUseOf(const PreparedStop& stop, const std::vector<StagedRun>& runs);
 
 // GUI thread.
 class LessonStage : public QObject {
@@ -28,8 +43,13 @@ public:
     // The index of the run that the studio holds.
     [[nodiscard]] std::size_t focus() const { return focus_; }
 
-    // A hidden run is never `editable`.
-    void show(std::vector<StagedRun> runs, bool editable, std::optional<Time> at = {});
+    void show(std::vector<StagedRun> runs, const StageUse& use = {});
+    // Never while a run is hidden or real.
+    [[nodiscard]] bool editable() { return !studio_.document().locked(); }
+    // The runs are an original and, in focus, what the student has made of it.
+    [[nodiscard]] bool compares() const { return compares_; }
+    // Lets `edit` change a run. One that the studio does not hold yet gets there first, with the next round of events.
+    void change(std::size_t run, const Function<void(Studio&)>& edit);
     void setFocus(std::size_t run);
     // Extends the time axis to the guess, up to three times the longest run.
     void reach(Time guess);
@@ -42,7 +62,7 @@ public:
     [[nodiscard]] Time curtainOf(std::size_t run) const;
     // The cursor has been at the latest moment.
     [[nodiscard]] bool watched() const { return uncovered_ >= latest_; }
-    // Plays from the start, quickly; with less motion it goes to the end.
+    // Plays quickly up to where the cursor rests; with less motion it goes there at once.
     void unveil();
     void finish();
 
@@ -60,17 +80,24 @@ signals:
 
 private:
     void arrange(std::size_t focus, Time cursor);
+    void linkStates();
+    void setCompares(bool compares);
+    void followDocument();
+    void updateLock();
     void fitAxis();
     void followCursor();
     void followEdit();
 
     Studio studio_;
+    StageUse use_;
     std::vector<StagedRun> runs_;
+    std::vector<StagedRun> given_;  // the runs before any change
+    std::size_t original_ = 0;      // the one of these that the document started from
     std::vector<std::unique_ptr<ViewState>> states_;  // one for each staged run
     ViewLink link_;
     std::size_t focus_ = 0;
-    Time latest_, uncovered_, reach_;
-    bool arranging_ = false;
+    Time latest_, uncovered_, reach_, rest_;
+    bool arranging_ = false, compares_ = false;
 };
 
 }  // namespace loom

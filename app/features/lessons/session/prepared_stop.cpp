@@ -8,36 +8,13 @@
 
 #include "app/common/markdown/markdown.h"
 #include "app/features/lessons/course/format/lesson_units.h"
+#include "app/features/pictures/course/picture_kinds.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 
 namespace loom {
 
 namespace {
-
-// Copies the run up to `cut`, without plan, totals, metrics and outcome. At time zero no record is kept, because a static
-// scheduler places every task then.
-RunPtr pastOfRun(const Run& run, Time cut) {
-    auto past = std::make_shared<Run>();
-    auto scenario = std::make_shared<Scenario>(*run.scenario);
-    const auto isAhead = [cut](const auto& fault) { return fault.at > cut || cut == Time::zero(); };
-    ranges::erase_if(scenario->file.failures.crashes, isAhead);  // their flags are drawn from the plan
-    ranges::erase_if(scenario->file.failures.slowdowns, isAhead);
-    ranges::erase_if(scenario->file.failures.cuts, isAhead);
-    past->scenario = scenario;
-    past->messages = run.messages;  // reached only through records
-    past->trace = std::make_shared<Trace>();
-    const std::size_t count = cut > Time::zero() ? run.trace->upperBound(cut) : 0;
-    // Running bars end at the last record, so a neutral record closes the trace: it repeats the first node's speed.
-    Record closing{.time = cut + Time::fromNanoseconds(1), .kind = RecordKind::nodeSpeed, .subject = 0, .a = 1'000'000};
-    for (std::size_t i = 0; i < count; ++i) {
-        const Record& record = (*run.trace)[i];
-        if (record.kind == closing.kind && record.subject == closing.subject) closing.a = record.a;
-        past->trace->append(record);
-    }
-    if (count > 0 && count < run.trace->size()) past->trace->append(closing);
-    return past;
-}
 
 template <class Worded>
 void fillTextsOf(const PlayedLesson& played, std::vector<Worded>& all) {
@@ -110,11 +87,33 @@ Status prepareRequest(const PlayedLesson& played, const DoBlock& request, const 
     if (!made) return made.error();
     out.runs = {stageRun(**made, out.wantsWatching() ? RunSight::fresh : RunSight::seen)};
     out.runs.front().label = toQString(played.filled((*made)->label));
+    out.runs.front().name = request.opened;
+    out.runs.front().aliases = played.lesson().aliasesOf(same ? request.opened : request.play.base);
     // Crashes and cuts happen at the cursor, and at the end of the run they would do nothing.
     if (!out.at && !request.restricted && (*made)->run && solution->file.failures != start->file.failures)
         out.at = Time::fromSeconds((*made)->run->trace->end().seconds() / 2);
     if (!request.play.select.empty() && !out.views.contains("inspector")) out.views << "inspector";
     return Done{};
+}
+
+void prepareRuns(const PlayedLesson& played, const LessonStop& stop, PreparedStop& out) {
+    std::vector<StopRun> runs = stop.runs;
+    // An introduction that opens no run still shows what the lesson is about.
+    if (runs.empty() && stop.first == 0 && stop.request == nullptr && !played.lesson().runs.empty())
+        runs.push_back({played.lesson().runs.front().name, RunSight::hidden, false});
+    const bool hasKind = ranges::any_of(stop.views, [](const std::string& key) { return findPictureKind(key) != nullptr; });
+    for (const StopRun& run : runs) {
+        const LessonRunPtr made = played.run(run.name);
+        if (!made) continue;
+        const bool opened = stop.view != nullptr && stop.view->open == run.name;
+        const bool timed = opened && stop.view->at && stop.reveal == nullptr;
+        const Time cut = timed ? out.at.emplace(Time::fromSeconds(*stop.view->at)) : Time::zero();
+        StagedRun& staged = out.runs.emplace_back(stageRun(*made, run.sight, cut, opened && hasKind));
+        staged.label = run.introduced ? toQString(played.filled(made->label)) : QString();
+        staged.opened = opened;
+        staged.name = run.name;
+        staged.aliases = played.lesson().aliasesOf(run.name);
+    }
 }
 
 }  // namespace
@@ -126,16 +125,35 @@ QString plainLessonText(std::string_view markdown) {
 // The texts of lessons give short times to four digits, and round long ones.
 QString lessonSeconds(double seconds) { return seconds < 3600 ? quantityText(seconds, Dimension::time) : secondsText(seconds); }
 
-StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut) {
+StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut, bool keepsStart) {
     StagedRun staged{.label = toQString(made.label), .sight = sight, .cut = cut};
     if (!made.run) return staged;
     const bool hidden = sight == RunSight::hidden;
-    staged.run = hidden ? pastOfRun(*made.run, cut) : made.run;
+    staged.run = hidden ? pastOfRun(*made.run, cut, keepsStart) : made.run;
     staged.digest = makeDigest(*staged.run, hidden ? WithFormulas::no : WithFormulas::yes);
     if (hidden || made.setup.repeat == 1) return staged;
     staged.repeat = made.setup.repeat;
     if (const auto mean = made.measures.find("makespan"); mean != made.measures.end()) staged.mean = mean->second.value;
     return staged;
+}
+
+Result<std::vector<StagedRun>> stageVariant(const PlayedLesson& played, const PreparedStop& stop, const LessonVariant& tried,
+                                            const Progress& progress) {
+    std::vector<StagedRun> runs;
+    const bool isSingle = tried.recipes.size() == 1;
+    if (isSingle) {
+        const auto fresh = ranges::find(stop.runs, RunSight::fresh, &StagedRun::sight);
+        runs.emplace_back(fresh != stop.runs.end() ? *fresh : stop.runs.back()).sight = RunSight::seen;
+    }
+    for (const RunRecipe& recipe : tried.recipes) {
+        const Result<LessonRunPtr> made = played.perform(recipe, &progress);
+        if (!made) return made.error();
+        const LessonRunPtr base = played.run(recipe.base);
+        StagedRun& staged = runs.emplace_back(stageRun(**made, RunSight::fresh));
+        staged.label = toQString(isSingle ? tried.words : (base ? played.filled(base->label) : recipe.base) + " · " + tried.words);
+        staged.aliases = played.lesson().aliasesOf(recipe.base);
+    }
+    return runs;
 }
 
 std::vector<std::string> realRunsOfStop(const PlayedLesson& played, const LessonStop& stop) {
@@ -164,24 +182,20 @@ PreparedStop prepareStop(const PlayedLesson& played, const LessonStop& stop, con
         else if (!std::holds_alternative<ViewBlock>(lesson.parts[i]))
             text = &out.after;
     }
-    if (stop.view != nullptr) {
-        for (const std::string& key : stop.view->show) out.views << toQString(key);
+    for (const std::string& key : stop.views) out.views << toQString(key);
+    out.views.removeDuplicates();
+    if (stop.view != nullptr)
         for (const std::string& key : stop.view->curves) out.curves << toQString(key);
-    }
-    for (const StopRun& run : stop.runs) {
-        const bool opened = stop.view != nullptr && stop.view->open == run.name;
-        const bool timed = opened && stop.view->at && stop.reveal == nullptr;
-        if (timed) out.at = Time::fromSeconds(*stop.view->at);
-        const LessonRunPtr made = played.run(run.name);
-        if (!made) continue;
-        StagedRun& staged = out.runs.emplace_back(stageRun(*made, run.sight, timed ? *out.at : Time::zero()));
-        staged.label = run.introduced ? toQString(played.filled(made->label)) : QString();
-        staged.opened = opened;
-    }
+    out.showsTime = showsTimeView(stop.views);
+    out.layout = stop.layout;
+    if (stop.zoom) out.zoom = TimeInterval{Time::fromSeconds(stop.zoom->from), Time::fromSeconds(stop.zoom->to)};
+    out.notes = stop.notes;
+    fillTextsOf(played, out.notes);
+    prepareRuns(played, stop, out);
     if (stop.ask != nullptr || stop.judged != nullptr) prepareQuestion(played, stop, guess, out);
     if (stop.reveal != nullptr) {
         fillTextsOf(played, out.reveal.emplace(*stop.reveal).tries);
-        fillTextsOf(played, out.reveal->notes);
+        if (stop.reveal->at) out.at = Time::fromSeconds(*stop.reveal->at);
     }
     if (stop.request != nullptr)
         if (const Status ready = prepareRequest(played, *stop.request, progress, out); !ready)

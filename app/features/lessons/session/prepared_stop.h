@@ -13,6 +13,7 @@
 #include "app/features/lessons/session/lesson_progress.h"
 #include "app/session/document/document.h"
 #include "app/session/engine/digest.h"
+#include "app/state/view_state.h"
 
 namespace loom {
 
@@ -25,6 +26,11 @@ struct StagedRun {
     std::uint32_t repeat = 1;      // the number of seeds; the first one is drawn
     std::optional<double> mean{};  // the mean makespan over the seeds, in seconds
     bool opened = false;           // the last `view` block opened this run
+    std::string name{};            // of its `run` block; may be empty
+    picture::Aliases aliases{};
+
+    // Nothing of its course may be seen.
+    [[nodiscard]] bool isBlank() const { return sight == RunSight::hidden && cut == Time::zero(); }
 };
 
 // The texts are Markdown with their numbers filled in.
@@ -45,7 +51,11 @@ struct PreparedStop {
     std::vector<StagedRun> runs{};
     QStringList views{};   // keys of the view table
     QStringList curves{};  // see ViewBlock
+    bool showsTime = true;  // see showsTimeView()
+    LessonLayout layout = LessonLayout::automatic;
+    std::vector<LessonRemark> notes{};
     std::optional<Time> at{};
+    std::optional<TimeInterval> zoom{};
     std::optional<RunSetup> solution{};  // a setup that satisfies the request
     QString startHash{};                 // the hash of the scenario that the request starts from
     bool measuring = false;              // real runs are under way; the stop is prepared again when they end
@@ -61,7 +71,10 @@ using PreparedStopPtr = std::shared_ptr<const PreparedStop>;
 
 // These functions block and may run on any thread. `guess` answers the question that the stop judges.
 PreparedStop prepareStop(const PlayedLesson& played, const LessonStop& stop, const StudentGuess& guess, const Progress& progress);
-StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut = {});
+StagedRun stageRun(const LessonRun& made, RunSight sight, Time cut = {}, bool keepsStart = false);
+// A single tried run stands beside the one that the reveal uncovered, and several stand by themselves.
+Result<std::vector<StagedRun>> stageVariant(const PlayedLesson& played, const PreparedStop& stop, const LessonVariant& tried,
+                                            const Progress& progress);
 // The real runs that the stop needs and that are not made yet.
 std::vector<std::string> realRunsOfStop(const PlayedLesson& played, const LessonStop& stop);
 

@@ -87,6 +87,14 @@ std::pair<std::string_view, std::string_view> splitAtBar(std::string_view text, 
     return {trim(halves.first), trim(halves.second)};
 }
 
+std::pair<std::string_view, std::string_view> splitAtSign(std::string_view text, std::initializer_list<std::string_view> signs) {
+    std::size_t first = text.size();
+    eachOutsideBrackets(text, [&](std::size_t at) {
+        if (at < first && signLength(text.substr(at), signs) > 0) first = at;
+    });
+    return {trim(text.substr(0, first)), trim(text.substr(first + signLength(text.substr(first), signs)))};
+}
+
 // The unit is the first word that follows an operand without an operator between them.
 std::pair<std::string_view, std::string_view> splitOffUnit(std::string_view text) {
     std::size_t unit = text.size();

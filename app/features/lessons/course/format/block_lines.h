@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,6 +32,9 @@ int openBrackets(std::string_view text);
 // Splits a line at a bar outside comments and trims both halves. Without a bar the second half is empty.
 enum class BarSide : std::uint8_t { first, last };
 std::pair<std::string_view, std::string_view> splitAtBar(std::string_view text, BarSide side);
+
+// The same at the first of the signs outside of brackets and quotes.
+std::pair<std::string_view, std::string_view> splitAtSign(std::string_view text, std::initializer_list<std::string_view> signs);
 
 // "a.makespan / 2 s" as the expression and its unit, which may be empty.
 std::pair<std::string_view, std::string_view> splitOffUnit(std::string_view text);

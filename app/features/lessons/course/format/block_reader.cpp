@@ -18,12 +18,14 @@ namespace {
 
 constexpr std::uint64_t kMaxLessonSeeds = 100'000;
 constexpr std::uint64_t kMaxControlValues = 1000;
+constexpr std::size_t kMaxStoryNames = 1000;
+constexpr double kLatestZoom = 1e9;  // s
 constexpr std::size_t kLongestStrayValue = 20;  // bytes; a longer "word: ..." within a question is part of it
 constexpr std::size_t kMaxChoices = 9;          // each choice has a digit key
 
 bool mayRepeat(const std::string& key) {
     return key == "-" || key == "hint" || key == "tempting" || key == "change" || key == "try" || key == "note" ||
-           key == "figure";
+           key == "figure" || key == "mark";
 }
 
 bool endsSentence(std::string_view text) {
@@ -45,6 +47,18 @@ LessonRemark remarkOf(const KeyedLine& line) {
 }
 
 }  // namespace
+
+void readStoryNames(const KeyedLine& line, std::vector<StoryName>& names, LessonDraft& draft) {
+    const auto fault = [&](const Message& cause) { draft.faults.push_back(draft.lesson.faultAt(line.number, cause)); };
+    for (const std::string_view part : commaParts(line.value)) {
+        const auto [left, right] = splitAtSign(part, {"=", "＝"});
+        const std::string raw(withoutQuotes(left)), words(withoutQuotes(right));
+        if (raw.empty() || words.empty()) return fault(Message("names are written 'names: n0 = the bank, n1 = the till'"));
+        if (names.size() == kMaxStoryNames) return fault(Message("there are more than %1 names", {kMaxStoryNames}));
+        if (ranges::count(names, raw, &StoryName::raw) > 0) return fault(Message("'%1' is given twice", {raw}));
+        names.push_back({line.number, raw, words});
+    }
+}
 
 void BlockReader::refuse(int line, const Message& cause) {
     draft_.faults.push_back(draft_.lesson.faultAt(line, cause));
@@ -149,9 +163,11 @@ RunBlock BlockReader::run() {
         if (text.empty()) continue;
         if (line.key == "label") {
             block.label = line.value;
+        } else if (line.key == "names") {
+            readStoryNames(line, block.names, draft_);
         } else if (!line.key.empty()) {
             refuse(line.number,
-                   Message("%1 (a change is written PATH = VALUE)", {unknownWord(Message("key"), line.key, {"label"})}));
+                   Message("%1 (a change is written PATH = VALUE)", {unknownWord(Message("key"), line.key, {"label", "names"})}));
         } else if (std::exchange(first, false)) {
             block.recipe = recipe(line.number, text);
         } else {
@@ -168,24 +184,55 @@ RunBlock BlockReader::run() {
     return block;
 }
 
+// `note.task` holds all that was written: a name or a text in quotes, perhaps followed by "in RUN".
+void BlockReader::addNote(LessonRemark note, ViewBlock& block) {
+    if (const std::size_t in = note.task.rfind(" in ");
+        in != std::string::npos && ranges::count(draft_.lesson.runs, note.task.substr(in + 4), &RunBlock::name) > 0) {
+        note.run = note.task.substr(in + 4);
+        note.task = std::string(trim(note.task.substr(0, in)));
+    }
+    if (note.task.size() > 2 && note.task.starts_with('"') && note.task.ends_with('"')) {
+        note.text = withoutQuotes(note.task);
+        note.task.clear();
+    }
+    block.notes.push_back(std::move(note));
+}
+
+void BlockReader::readPictureLine(const KeyedLine& line, ViewBlock& block) {
+    if (line.key == "note") {
+        addNote(remarkOf(line), block);
+    } else if (line.key == "mark") {
+        for (const std::string_view thing : commaParts(line.value)) addNote({line.number, "", std::string(thing)}, block);
+    } else if (line.key == "at") {
+        const Result<double> at = parseQuantity(line.value, Dimension::time);
+        if (!at) return refuse(line.number, at.error().cause);
+        block.at = *at;
+    } else if (line.key == "layout") {
+        block.layout = line.value == "rows" ? LessonLayout::rows : LessonLayout::columns;
+        if (line.value != "rows" && line.value != "columns") refuse(line.number, Message("the layout is 'rows' or 'columns'"));
+    } else if (line.key == "zoom") {
+        const auto [first, last] = splitAtSign(line.value, {".."});
+        const Result<double> from = parseQuantity(first, Dimension::time), to = parseQuantity(last, Dimension::time);
+        if (!from || !to || *from < 0 || *from >= *to || *to > kLatestZoom)
+            return refuse(line.number, Message("a span of time is written 'zoom: 2 s .. 3 s'"));
+        block.zoom = LessonZoom{*from, *to};
+    } else {
+        for (const std::string_view name : commaParts(line.value))
+            if (ranges::count(lessonViews(), block.show.emplace_back(lowerCase(name))) == 0)
+                refuse(line.number, unknownWord(Message("view"), name, lessonViews()));
+    }
+}
+
 ViewBlock BlockReader::view() {
     ViewBlock block{fence_.first.number};
-    for (const KeyedLine& line : lines({"open", "show", "at", "curves"})) {
+    for (const KeyedLine& line : lines({"open", "show", "at", "curves", "zoom", "layout", "note", "mark"})) {
         if (line.key == "open") {
             block.open = line.value;
             block.openLine = line.number;
-        } else if (line.key == "show") {
-            for (const std::string_view name : commaParts(line.value)) {
-                const std::string& key = block.show.emplace_back(lowerCase(name));
-                if (std::count(lessonViews().begin(), lessonViews().end(), key) == 0)
-                    refuse(line.number, unknownWord(Message("view"), name, lessonViews()));
-            }
         } else if (line.key == "curves") {
             for (const std::string_view name : commaParts(line.value)) block.curves.emplace_back(name);
-        } else if (const Result<double> at = parseQuantity(line.value, Dimension::time)) {
-            block.at = *at;
         } else {
-            refuse(line.number, at.error().cause);
+            readPictureLine(line, block);
         }
     }
     return block;
@@ -279,20 +326,42 @@ AskBlock BlockReader::ask() {
     return block;
 }
 
+LessonVariant BlockReader::variant(const KeyedLine& line) {
+    const auto [words, what] = splitAtBar(line.value, BarSide::last);
+    const std::vector<std::string_view> parts = commaParts(what);
+    if (words.empty() || parts.empty()) {
+        refuse(line.number, Message("it is written 'try: words | RUN'"));
+        return {};
+    }
+    std::size_t last = 0;  // of the names before the changes
+    while (last + 1 < parts.size() && !settingOf(parts[last + 1])) ++last;
+    const RunRecipe changed = recipe(line.number, what.substr(static_cast<std::size_t>(parts[last].data() - what.data())));
+    LessonVariant made{std::string(words)};
+    if (changed.base.empty()) return made;
+    for (std::size_t i = 0; i <= last; ++i) made.recipes.emplace_back(changed).base = parts[i];
+    return made;
+}
+
 RevealBlock BlockReader::reveal() {
     RevealBlock block{fence_.first.number};
-    for (const KeyedLine& line : lines({"show", "try", "note"})) {
+    ViewBlock look;
+    for (const KeyedLine& line : lines({"show", "try", "note", "mark", "views", "at", "zoom", "layout"})) {
         if (line.key == "show") {
             for (const std::string_view name : commaParts(line.value)) block.show.emplace_back(name);
             block.showLine = line.number;
-        } else if (line.key == "note") {
-            block.notes.push_back(remarkOf(line));
-        } else if (const auto [words, what] = splitAtBar(line.value, BarSide::last); words.empty() || what.empty()) {
-            refuse(line.number, Message("it is written 'try: words | RUN'"));
+        } else if (line.key == "try") {
+            block.tries.push_back(variant(line));
         } else {
-            block.tries.push_back({std::string(words), recipe(line.number, what)});
+            readPictureLine(line, look);
         }
     }
+    block.notes = std::move(look.notes);
+    block.views = std::move(look.show);
+    block.at = look.at;
+    block.layout = look.layout;
+    block.zoom = look.zoom;
+    require(!look.at || !look.zoom || (*look.at >= look.zoom->from && *look.at <= look.zoom->to),
+            Message("'at' lies outside of 'zoom'"));
     require(!block.show.empty(), Message("'show: RUN' is missing: there is nothing to reveal"));
     return block;
 }

@@ -12,6 +12,9 @@
 
 namespace loom {
 
+// Adds the names of a `names:` line, or a fault to the draft.
+void readStoryNames(const KeyedLine& line, std::vector<StoryName>& names, LessonDraft& draft);
+
 // One call reads the block, adding its faults to the draft.
 class BlockReader {
 public:
@@ -34,6 +37,10 @@ private:
     std::vector<KeyedLine> lines(const std::vector<std::string>& keys, std::string* words = nullptr);
     void addSetting(RunRecipe& recipe, int line, std::string_view text);
     RunRecipe recipe(int line, std::string_view text);
+    LessonVariant variant(const KeyedLine& line);
+    // Reads a line that `view` and `reveal` have in common.
+    void readPictureLine(const KeyedLine& line, ViewBlock& block);
+    void addNote(LessonRemark note, ViewBlock& block);
     LessonControl control(const KeyedLine& line);
     AskNumber number(const KeyedLine& line);
 

@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "app/features/pictures/course/picture_kinds.h"
 #include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -31,6 +32,19 @@ std::vector<const AskBlock*> Lesson::asks() const {
     for (const LessonPart& part : parts)
         if (const auto* ask = std::get_if<AskBlock>(&part)) all.push_back(ask);
     return all;
+}
+
+picture::Aliases Lesson::aliasesOf(const std::string& run) const {
+    picture::Aliases aliases;
+    std::string_view wanted = run;
+    for (auto block = runs.rbegin(); block != runs.rend(); ++block) {  // a run stands below the one that it starts from
+        if (block->name != wanted) continue;
+        for (const StoryName& name : block->names) aliases.names.emplace_back(name.raw, name.words);
+        wanted = block->recipe.base;
+        if (ranges::count(scenarios, wanted, &ScenarioBlock::name) > 0) break;
+    }
+    for (const StoryName& name : names) aliases.names.emplace_back(name.raw, name.words);
+    return aliases;
 }
 
 Error Lesson::faultAt(int line, const Message& cause) const {
@@ -74,10 +88,14 @@ void sortFaults(std::vector<Error>& faults) {
 }
 
 const std::vector<std::string>& lessonViews() {
-    static const std::vector<std::string> views{
+    static const std::vector<std::string> views = [] {
+        std::vector<std::string> keys{
         "timeline", "graph",   "cluster",      "network",        "programs",   "charts",   "compare",  "inspector", "tables",
         "log",      "what-if", "runs",         "summary",        "laws",       "system",   "frontier", "stream",    "breakdown",
         "loss",     "crowd",   "crowd-people", "crowd-frontier", "crowd-dial", "replicas", "regions"};
+        for (const picture::PictureKind& kind : pictureKinds()) keys.emplace_back(kind.name);
+        return keys;
+    }();
     return views;
 }
 

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "app/common/picture/aliases.h"
 #include "core/base/result.h"
 #include "core/base/special_members.h"
 #include "core/scenario/variation.h"
@@ -39,18 +40,35 @@ struct RunRecipe {
     std::string select{};                   // a task or node to select
 };
 
+// One `NAME = words` of a `names:` line.
+struct StoryName {
+    int line = 0;
+    std::string raw{}, words{};
+};
+
 struct RunBlock {
     int line = 0;
     std::string name{};
     std::string label{};  // may be empty
     RunRecipe recipe{};
+    std::vector<StoryName> names{};
 };
 
-// A `hint:` or a `note:`.
+// A `hint:`, a `note:`, or one thing of a `mark:`, which has no words.
 struct LessonRemark {
     int line = 0;
     std::string words{};
-    std::string task{};  // may be empty
+    std::string task{};  // a task, node, process or type of message; may be empty
+    std::string text{};  // instead of `task`: what a view has written
+    std::string run{};   // the run in which to look; empty: any
+
+    bool operator==(const LessonRemark&) const = default;
+};
+
+enum class LessonLayout : std::uint8_t { automatic, rows, columns };
+
+struct LessonZoom {
+    double from = 0, to = 0;  // s
 };
 
 // Markdown between two blocks. Computed numbers in any block's text are kept as written; PlayedLesson::filled() updates them.
@@ -63,9 +81,12 @@ struct ViewBlock {
     int line = 0;
     std::string open{};  // the run to open; without `open:`, the run that was open before
     int openLine = 0;
-    std::vector<std::string> show{};    // keys of lessonViews(); may be empty
+    std::vector<std::string> show{};    // keys of lessonViews(), which include the kinds of pictures; may be empty
     std::optional<double> at{};         // s
     std::vector<std::string> curves{};  // the gauges that the view `system` shows; empty: its usual charts
+    LessonLayout layout = LessonLayout::automatic;
+    std::optional<LessonZoom> zoom{};
+    std::vector<LessonRemark> notes{};
 };
 
 // A value that the student may change.
@@ -122,7 +143,7 @@ struct AskBlock {
 
 struct LessonVariant {
     std::string words{};
-    RunRecipe recipe{};
+    std::vector<RunRecipe> recipes{};  // at least one; they differ only in their base
 };
 struct RevealBlock {
     int line = 0;
@@ -131,6 +152,10 @@ struct RevealBlock {
     std::string ask{};  // the last question since the previous reveal; may be empty
     std::vector<LessonVariant> tries{};
     std::vector<LessonRemark> notes{};
+    std::vector<std::string> views{};  // empty: those of the last `view`
+    std::optional<double> at{};        // s; where the cursor rests, by default at the end of the zoom or of the runs
+    LessonLayout layout = LessonLayout::automatic;
+    std::optional<LessonZoom> zoom{};
 };
 
 using LessonPart = std::variant<ProseBlock, ViewBlock, DoBlock, AskBlock, RevealBlock>;
@@ -154,6 +179,7 @@ struct Lesson {
     int minutes = 0;
     int revision = 1;
     std::vector<int> needs;
+    std::vector<StoryName> names;
     std::map<std::string, int> headLines;  // the line of each key of the head
 
     std::vector<ScenarioBlock> scenarios;
@@ -163,6 +189,8 @@ struct Lesson {
 
     // The pointers point into `parts`.
     [[nodiscard]] std::vector<const AskBlock*> asks() const;
+    // The story's names in a run or scenario: its own, then those of the runs that it starts from, then those of the head.
+    [[nodiscard]] picture::Aliases aliasesOf(const std::string& run) const;
     [[nodiscard]] Error faultAt(int line, const Message& cause) const;
 
     LOOM_DECLARE_SPECIAL_MEMBERS(Lesson);

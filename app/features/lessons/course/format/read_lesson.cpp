@@ -111,7 +111,7 @@ private:
 
     void readHeadLine(const KeyedLine& line) {
         static const std::vector<std::string> keys{"lesson", "title", "minutes", "revision",
-                                                   "needs",  "cures", "summary", "concept"};
+                                                   "needs",  "cures", "summary", "concept", "names"};
         std::string_view value = line.value;
         if (value.size() >= 2 && (value[0] == '"' || value[0] == '\'') && value.find(value[0], 1) == value.size() - 1)
             value = withoutQuotes(value);
@@ -120,6 +120,7 @@ private:
             if (nearestWord(line.key, keys) == "title") lesson_.title = value;
             return fault(line.number, unknownWord(Message("key"), line.key, keys));
         }
+        if (line.key == "names") return readStoryNames(line, lesson_.names, draft_);
         if (!lesson_.headLines.emplace(line.key, line.number).second)
             return fault(line.number, Message("'%1' is given twice", {line.key}));
         if (line.key == "title") lesson_.title = value;
@@ -230,8 +231,9 @@ private:
                 reveal.line, Message("nothing is guessed before this reveal; put an 'ask' before it, or make it a 'view'")));
         bool usable = reader.usable();
         for (const std::string& name : reveal.show) usable = knows(name, reveal.showLine, false) && usable;
-        ranges::erase_if(reveal.tries,
-                         [&](const LessonVariant& offer) { return !knows(offer.recipe.base, offer.recipe.line, true); });
+        ranges::erase_if(reveal.tries, [&](const LessonVariant& offer) {
+            return !ranges::all_of(offer.recipes, [&](const RunRecipe& each) { return knows(each.base, each.line, true); });
+        });
         opened_ = usable ? reveal.show.front() : "";
         if (usable) lesson_.parts.emplace_back(std::move(reveal));
     }

@@ -9,8 +9,11 @@
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/course/play/choice_coverage.h"
 #include "app/features/lessons/course/play/expressions.h"
+#include "app/features/lessons/course/play/lesson_stops.h"
+#include "app/features/lessons/course/play/named_things.h"
 #include "app/features/lessons/course/play/rehearsal.h"
 #include "app/features/lessons/course/play/translations.h"
+#include "app/features/pictures/course/picture_kinds.h"
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/io/text/lines.h"
@@ -37,6 +40,12 @@ public:
         for (const TextFigure& figure : findFigures(lesson().text))
             if (figure.placed()) figureLines_.emplace(withoutBlanks(figure.value.code), figure.value.line);
         for (const LessonPart& part : lesson().parts) std::visit([this](const auto& block) { this->checkBlock(block); }, part);
+        for (const LessonStop& stop : lessonStops(lesson())) checkStop(stop);
+        for (const auto& [name, run] : played().runs()) remember(name, *run);
+        if (rehearsal_.faults().empty()) {  // otherwise the run that has a name may be missing
+            checkNames(lesson().names);
+            for (const RunBlock& block : lesson().runs) checkNames(block.names);
+        }
         for (const auto& [figure, now] : rehearsal_.staleFigures())
             rehearsal_.fault(figure.value.line,
                              Message("the text says %1 where %2%3; 'lesson fill' updates it",
@@ -87,6 +96,58 @@ private:
         rehearsal_.fault(line, lessonTask(*runs.front()->run, name).error().cause);
     }
 
+    void remember(const std::string& base, const LessonRun& made) {
+        if (made.run != nullptr) named_.emplace_back(lesson().aliasesOf(base), made.run->scenario);
+    }
+
+    void checkNames(const std::vector<StoryName>& names) {
+        for (const StoryName& name : names)
+            if (ranges::none_of(named_, [&](const auto& each) {
+                    return ranges::count(each.first.names, std::pair(name.raw, name.words)) > 0 && mayShowName(*each.second, name.raw);
+                }))
+                rehearsal_.fault(name.line, Message("nothing is called %1 in the runs that get this name", {shown(name.raw)}));
+    }
+
+    void checkNote(const LessonRemark& note, const LessonStop& stop) {
+        RunPtr first;
+        for (const StopRun& each : stop.runs) {
+            if (!note.run.empty() && note.run != each.name) continue;
+            const RunPtr run = played().run(each.name)->run;
+            if (note.task.empty() || !thingNamed(*run, note.task).empty()) return;
+            if (!first) first = run;
+        }
+        rehearsal_.fault(note.line, !first ? Message("the run %1 is not shown here", {shown(note.run)})
+                                    : first->scenario->population
+                                        ? Message("%1 is no task, node, process or type of message; a text stands in double quotes", {shown(note.task)})
+                                        : lessonTask(*first, note.task).error().cause);
+    }
+
+    void checkStop(const LessonStop& stop) {
+        double end = 0;
+        for (const StopRun& each : stop.runs) {
+            const LessonRunPtr made = played().run(each.name);
+            if (made == nullptr || made->run == nullptr) return;
+            end = std::max(end, made->run->trace->end().seconds());
+        }
+        for (const LessonRemark& note : stop.notes) checkNote(note, stop);
+        if ((stop.zoom && stop.zoom->from >= end) || (stop.reveal != nullptr && stop.reveal->at > end))
+            rehearsal_.fault(stop.reveal != nullptr ? stop.reveal->line : stop.view->line,
+                             Message("'at' or 'zoom' lies beyond the end of the runs at %1 s", {formatNumber(end, 4)}));
+    }
+
+    // One of the visible runs must have something for the view.
+    void checkView(int line, const std::string& key) {
+        const picture::PictureKind* kind = findPictureKind(key);
+        const ViewNeed* need = nullptr;
+        for (const LessonRunPtr& made : visible_) {
+            if (made == nullptr || made->run == nullptr) return;
+            need = unmetNeedOfView(key, *made->run->scenario);
+            if (need == nullptr && (kind == nullptr || kind->suits(*made->run))) return;
+        }
+        rehearsal_.fault(line, need != nullptr ? Message("the view %1 will be empty: it needs %2", {shown(key), need->what})
+                                               : Message("the view %1 will be empty: the run has nothing of this kind", {shown(key)}));
+    }
+
     // Returns null if the run cannot be made.
     LessonRunPtr perform(const RunRecipe& recipe) {
         if (rehearsal_.skips(recipe.base)) return nullptr;
@@ -95,6 +156,7 @@ private:
         if (*run != played().run(recipe.base) && tooSlow((*run)->seconds))
             rehearsal_.fault(recipe.line, Message("this run%1", {overTime((*run)->seconds)}));
         checkMark(recipe.line, recipe.select, {*run});
+        remember(recipe.base, **run);
         return *run;
     }
 
@@ -103,9 +165,7 @@ private:
         visible_ = {played().run(view.open)};
         if (visible_.front() == nullptr || visible_.front()->run == nullptr) return;
         const Scenario& scenario = *visible_.front()->run->scenario;
-        for (const std::string& key : view.show)
-            if (const ViewNeed* need = unmetNeedOfView(key, scenario))
-                rehearsal_.fault(view.line, Message("the view %1 will be empty: it needs %2", {shown(key), need->what}));
+        for (const std::string& key : view.show) checkView(view.line, key);
         if (view.curves.empty()) return;
         if (scenario.system == nullptr || ranges::count(view.show, "system") == 0)
             return rehearsal_.fault(view.line, Message("'curves' is for the view 'system' of a run under a system"));
@@ -118,10 +178,11 @@ private:
     void checkBlock(const RevealBlock& reveal) {
         visible_.clear();
         for (const std::string& name : reveal.show) visible_.push_back(played().run(name));
-        for (const LessonRemark& note : reveal.notes) checkMark(note.line, note.task, visible_);
+        for (const std::string& key : reveal.views) checkView(reveal.line, key);
         for (const LessonVariant& offer : reveal.tries)
-            if (const LessonRunPtr run = perform(offer.recipe); run != nullptr && !run->failure.empty())
-                rehearsal_.fault(offer.recipe.line, Message("the run fails: %1", {run->failure}));
+            for (const RunRecipe& recipe : offer.recipes)
+                if (const LessonRunPtr run = perform(recipe); run != nullptr && !run->failure.empty())
+                    rehearsal_.fault(recipe.line, Message("the run fails: %1", {run->failure}));
     }
 
     bool checkControl(const LessonControl& control, const RunRecipe& play, const ScenarioVariation& solved) {
@@ -251,6 +312,7 @@ private:
     LessonCheck result_;
     std::map<std::string, int> figureLines_;  // where each expression first stands as a figure
     std::vector<LessonRunPtr> visible_;       // the runs of the last view or reveal; null: a run that failed
+    std::vector<std::pair<picture::Aliases, ScenarioPtr>> named_;  // of every run that was made
 };
 
 }  // namespace

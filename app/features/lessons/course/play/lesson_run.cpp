@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "sim/loop/clocks.h"
 #include "sim/real/real_run.h"
 #include "sim/session/measured_run.h"
@@ -144,6 +145,30 @@ Result<LessonRunPtr> adoptLessonRun(const RunPtr& run, std::uint32_t repeat, con
     RunWatchdog watchdog(progress, {}, false);
     return withFurtherSeeds(firstSeed({run->scenario->file, run->world == WorldKind::real, repeat}, run, RunMeasures(*run)),
                             watchdog);
+}
+
+RunPtr pastOfRun(const Run& run, Time cut, bool keepsStart) {
+    // At time zero programs set up what their pictures show, whereas a static scheduler already places every task.
+    const bool hasPast = cut > Time::zero() || (keepsStart && run.scenario->graph->taskCount() == 0);
+    auto past = std::make_shared<Run>();
+    auto scenario = std::make_shared<Scenario>(*run.scenario);
+    const auto isAhead = [&](const auto& fault) { return fault.at > cut || !hasPast; };
+    ranges::erase_if(scenario->file.failures.crashes, isAhead);  // their flags are drawn from the plan
+    ranges::erase_if(scenario->file.failures.slowdowns, isAhead);
+    ranges::erase_if(scenario->file.failures.cuts, isAhead);
+    past->scenario = scenario;
+    past->messages = run.messages;  // reached only through records
+    past->trace = std::make_shared<Trace>();
+    const std::size_t count = hasPast ? run.trace->upperBound(cut) : 0;
+    // Running bars end at the last record, so a neutral record closes the trace: it repeats the first node's speed.
+    Record closing{.time = cut + Time::fromNanoseconds(1), .kind = RecordKind::nodeSpeed, .subject = 0, .a = 1'000'000};
+    for (std::size_t i = 0; i < count; ++i) {
+        const Record& record = (*run.trace)[i];
+        if (record.kind == closing.kind && record.subject == closing.subject) closing.a = record.a;
+        past->trace->append(record);
+    }
+    if (count > 0 && count < run.trace->size()) past->trace->append(closing);
+    return past;
 }
 
 }  // namespace loom

@@ -55,6 +55,10 @@ Result<LessonRunPtr> makeLessonRun(RunSetup setup, const Progress* progress = nu
 // Wraps a run that was made elsewhere, and simulates the further seeds of `repeat`.
 Result<LessonRunPtr> adoptLessonRun(const RunPtr& run, std::uint32_t repeat = 1, const Progress* progress = nullptr);
 
+// Copies the run up to `cut`, without plan, totals, metrics and outcome. At time zero no record is kept, except with `keepsStart`
+// those of a run without tasks.
+RunPtr pastOfRun(const Run& run, Time cut, bool keepsStart = false);
+
 // The value of the variable `shown` in a condition.
 struct ShownLessonRun {
     LessonRunPtr run{};

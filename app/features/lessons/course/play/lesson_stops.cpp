@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "app/features/pictures/course/picture_kinds.h"
 #include "core/base/ranges.h"
 
 namespace loom {
@@ -41,7 +42,11 @@ void addStopsOfStep(const Lesson& lesson, std::size_t step, std::vector<LessonSt
         if (taken && !std::holds_alternative<ProseBlock>(part)) begin(i, last.pending);
         LessonStop& stop = stops.back();
         stop.end = i + 1;
-        if (const auto* view = std::get_if<ViewBlock>(&part)) stop.view = view;
+        if (const auto* view = std::get_if<ViewBlock>(&part)) {
+            stop.view = view;
+            stop.zoom = view->zoom;
+            stop.notes = view->notes;
+        }
         if (const auto* request = std::get_if<DoBlock>(&part)) stop.request = request;
         if (const auto* reveal = std::get_if<RevealBlock>(&part)) {
             stop.reveal = reveal;
@@ -53,6 +58,19 @@ void addStopsOfStep(const Lesson& lesson, std::size_t step, std::vector<LessonSt
         begin(i + 1, ask);
         stops.back().judged = ask;
     }
+}
+
+void chooseViewsOf(LessonStop& stop) {
+    if (stop.view != nullptr) {
+        stop.views = stop.view->show;
+        stop.layout = stop.view->layout;
+    }
+    if (stop.reveal == nullptr) return;
+    const RevealBlock& reveal = *stop.reveal;
+    if (!reveal.views.empty()) stop.views = reveal.views;
+    if (!reveal.views.empty() || reveal.layout != LessonLayout::automatic) stop.layout = reveal.layout;
+    if (reveal.zoom || reveal.at) stop.zoom = reveal.zoom;
+    stop.notes.insert(stop.notes.end(), reveal.notes.begin(), reveal.notes.end());
 }
 
 // Walks the stops in order and keeps track of what the student knows.
@@ -183,6 +201,13 @@ private:
 
 }  // namespace
 
+bool isPictureView(std::string_view key) { return key == "cluster" || findPictureKind(key) != nullptr; }
+
+bool showsTimeView(const std::vector<std::string>& views) {
+    const auto hasAxis = [](const std::string& key) { return key == "timeline" || key == "programs" || key == "replicas"; };
+    return ranges::any_of(views, hasAxis) || ranges::none_of(views, isPictureView);
+}
+
 bool changesTheRun(const DoBlock& request) { return !request.play.settings.empty() || request.play.base != request.opened; }
 
 int worksheetNumber(const Lesson& lesson, const LessonPart& part) {
@@ -204,6 +229,7 @@ std::vector<LessonStop> lessonStops(const Lesson& lesson) {
     std::vector<LessonStop> stops;
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) addStopsOfStep(lesson, step, stops);
     if (stops.empty()) stops.emplace_back();
+    for (LessonStop& stop : stops) chooseViewsOf(stop);
     RunVisibility sights(lesson, stops);
     for (std::size_t i = 0; i < stops.size(); ++i) stops[i].runs = sights.runsOf(stops[i], i);
     return stops;

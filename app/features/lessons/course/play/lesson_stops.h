@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,7 +34,17 @@ struct LessonStop {
     const AskBlock* judged = nullptr;   // the question whose verdict is given at this stop
     const ViewBlock* view = nullptr;    // the most recent `view` block
     std::vector<StopRun> runs{};
+    // These come from the reveal, or else from `view`, whose zoom and notes hold only for the stop in which it stands.
+    std::vector<std::string> views{};
+    LessonLayout layout = LessonLayout::automatic;
+    std::optional<LessonZoom> zoom{};
+    std::vector<LessonRemark> notes{};
 };
+
+// Whether the view is the live cluster or a kind of picture, of which each run gets its own.
+bool isPictureView(std::string_view key);
+// Whether runs get their timeline or message diagram: the views name it, or no picture.
+bool showsTimeView(const std::vector<std::string>& views);
 
 // Returns at least one stop.
 std::vector<LessonStop> lessonStops(const Lesson& lesson);

@@ -39,7 +39,18 @@ struct LessonLogic {
         if (!recipe.select.empty()) add(recipe.line, "select = " + recipe.select);
     }
     void add(const std::string& key, const std::vector<LessonRemark>& remarks) const {
-        for (const LessonRemark& remark : remarks) add(remark.line, key + (remark.task.empty() ? "" : " | " + remark.task));
+        for (const LessonRemark& remark : remarks) {
+            const std::string thing = remark.text.empty() ? remark.task : "\"...\"";
+            add(remark.line, key + (thing.empty() ? "" : " | " + thing) + (remark.run.empty() ? "" : " in " + remark.run));
+        }
+    }
+    template <class Block>
+    void addPictureLines(const Block& block) const {
+        if (block.at) add(block.line, "at: " + exactNumber(*block.at) + " s");
+        if (block.zoom) add(block.line, "zoom: " + exactNumber(block.zoom->from) + " s .. " + exactNumber(block.zoom->to) + " s");
+        if (block.layout != LessonLayout::automatic)
+            add(block.line, block.layout == LessonLayout::rows ? "layout: rows" : "layout: columns");
+        add("note", block.notes);
     }
 
     void operator()(const ProseBlock&) const {}
@@ -48,7 +59,7 @@ struct LessonLogic {
         add(std::max(view.line, view.openLine), "open: " + view.open);
         for (const std::string& name : view.show) add(view.line, "show: " + name);
         for (const std::string& name : view.curves) add(view.line, "curves: " + name);
-        if (view.at) add(view.line, "at: " + exactNumber(*view.at) + " s");
+        addPictureLines(view);
     }
     void operator()(const DoBlock& request) {
         begin(request.line, "do");
@@ -78,8 +89,10 @@ struct LessonLogic {
     void operator()(const RevealBlock& reveal) {
         begin(reveal.line, "reveal");
         for (const std::string& name : reveal.show) add(reveal.showLine, "show: " + name);
-        for (const LessonVariant& offer : reveal.tries) add(offer.recipe);
-        add("note", reveal.notes);
+        for (const LessonVariant& offer : reveal.tries)
+            for (const RunRecipe& recipe : offer.recipes) add(recipe);
+        for (const std::string& name : reveal.views) add(reveal.line, "views: " + name);
+        addPictureLines(reveal);
     }
 };
 
