@@ -1,4 +1,4 @@
-// A small lesson. It stands apart from its test because moc cannot read raw strings.
+// Small lessons. They stand apart from their tests because moc cannot read raw strings.
 #pragma once
 
 #include <QByteArray>
@@ -54,6 +54,34 @@ until: shown.makespan < 12
 play: shop, platform.nodes = 3
 ```
 The moral.
+)";
+
+// The fifth shelf gets its keys at 1 s.
+inline const QByteArray kShelvesLesson = R"(---
+title: Shelves
+---
+```scenario parcels
+{"clusterloom": 1, "seed": 2, "platform": "star[nodes=5,latency=45ms]", "until": "1.4 s",
+ "programs": [{"name": "shelves", "run": "consistent-hashing[count=40,placement=ring]"}]}
+```
+```run few
+parcels
+```
+```run many
+parcels
+programs.0.run.vnodes = 4
+```
+```view
+open: few
+show: ring
+```
+```ask moved
+How many move?
+number: few.keysMoved %, within 5 %
+```
+```reveal
+show: few, many
+```
 )";
 
 inline QByteArray shopWith(const QByteArray& old, const QByteArray& now) { return QByteArray(kShopLesson).replace(old, now); }

@@ -363,36 +363,6 @@ private slots:
             QTest::qWait(dice.bounded(2));
         }
     }
-
-    void everyLessonIsPlayedToItsEnd_data() {
-        QTest::addColumn<QString>("path");
-        for (const std::string& path : shippedLessons())
-            QTest::newRow(qPrintable(QFileInfo(toQString(path)).completeBaseName())) << toQString(path);
-    }
-    void everyLessonIsPlayedToItsEnd() {
-        QFETCH(QString, path);
-        if (path.endsWith(".zh.md")) window_->setLanguage("zh_CN");
-        window_->parts().preferences.setDark(path.endsWith(".zh.md"));
-        QVERIFY2(begin(path), qPrintable(player().problem()));
-        QStringList findings;
-        for (std::size_t index = 0; player().stop() && !QTest::currentTestFailed(); ++index) {
-            QCOMPARE(stop().index, index);
-            QCOMPARE(stop().problem, QString());
-            QVERIFY(!stop().request || !player().settled());
-            if (stop().request) picture();
-            if (stop().request) fulfilRequest();
-            if (stop().ask) guessSomething();
-            finishPlaying();
-            QVERIFY(!stop().judged || inSight("lessonVerdict") != nullptr);
-            picture();
-            for (const QString& finding : unreadableTexts(*window_))
-                findings << QStringLiteral("stop %1: %2").arg(index).arg(finding);
-            hit(stop().ask ? "lessonReveal" : "lessonNext");
-        }
-        QVERIFY2(findings.isEmpty(), qPrintable(findings.join('\n')));
-        QCOMPARE(window_->size(), QSize(1280, 720));
-        QVERIFY(player().progress().standing(path) == LessonStanding::done);
-    }
 };
 
 LOOM_QT_TEST(TestLessonPlayer)

@@ -37,7 +37,7 @@ class TestRegionView : public test::OpeningTest {
         studio().view().setCursor(Time::fromSeconds(seconds));
         window_->finishRendering();
         QString all;
-        for (const test::DrawnText& drawn : test::TextRecorder::textsOf(view())) all += drawn.text;
+        for (const DrawnText& drawn : TextRecorder::textsOf(view())) all += drawn.text;
         return all;
     }
 

@@ -1,4 +1,4 @@
-// Every piece of text that a window draws, with its place and colour; and what makes one hard to read.
+// What makes a text that a window draws hard to read.
 #pragma once
 
 #include <algorithm>
@@ -7,60 +7,9 @@
 
 #include <QtWidgets>
 
+#include "app/features/lessons/page/text_recorder.h"
+
 namespace loom::test {
-
-struct DrawnText {
-    const QWidget* widget;
-    QString text;
-    QRectF ink;   // in the widget
-    QRectF clip;  // of the painter, in the widget
-    QColor color;
-};
-
-// A paint device that keeps the texts and drops the rest.
-class TextRecorder : public QImage {
-public:
-    static std::vector<DrawnText> textsOf(QWidget& window) {
-        TextRecorder device(window);
-        qApp->installEventFilter(&device.engine_);
-        window.render(&device);
-        return device.engine_.texts;
-    }
-
-    [[nodiscard]] int devType() const override { return QInternal::UnknownDevice; }
-    [[nodiscard]] QPaintEngine* paintEngine() const override { return &engine_; }
-
-private:
-    struct Engine : QObject, QPaintEngine {
-        Engine() : QPaintEngine(AllFeatures) {}
-        bool eventFilter(QObject* object, QEvent* event) override {
-            if (event->type() == QEvent::Paint) painted = qobject_cast<QWidget*>(object);
-            return false;
-        }
-        void drawTextItem(const QPointF& at, const QTextItem& item) override {
-            if (item.text().trimmed().isEmpty()) return;
-            const QTransform toWidget = painter()->combinedTransform();
-            const QRectF tight = QFontMetricsF(item.font()).tightBoundingRect(item.text());
-            const QRectF ink(at.x(), at.y() + tight.top(), std::min(item.width(), tight.right()), tight.height());
-            const QRectF clip = painter()->hasClipping() ? toWidget.mapRect(painter()->clipBoundingRect()) : painted->rect();
-            texts.push_back({painted, item.text(), toWidget.mapRect(ink), clip, painter()->pen().color()});
-        }
-        bool begin(QPaintDevice*) override { return true; }
-        bool end() override { return true; }
-        [[nodiscard]] Type type() const override { return User; }
-        void updateState(const QPaintEngineState&) override {}
-        void drawPath(const QPainterPath&) override {}
-        void drawPolygon(const QPointF*, int, PolygonDrawMode) override {}
-        void drawPixmap(const QRectF&, const QPixmap&, const QRectF&) override {}
-
-        const QWidget* painted = nullptr;
-        std::vector<DrawnText> texts;
-    };
-
-    explicit TextRecorder(const QWidget& window) : QImage(window.size(), Format_Mono) {}
-
-    mutable Engine engine_;
-};
 
 // WCAG 2.1, "relative luminance" and "contrast ratio".
 inline double wcagContrast(const QColor& a, const QColor& b) {

@@ -6,6 +6,7 @@
 #include "app/features/formats/export_items.h"
 #include "app/features/lessons/course/format/lesson.h"
 #include "app/features/lessons/lesson_hooks.h"
+#include "app/features/pictures/course/picture_kinds.h"
 #include "app/frame/feature.h"
 #include "app/pages/watch/scenes.h"
 #include "app/pages/watch/side_column.h"
@@ -164,7 +165,8 @@ private slots:
         for (const ViewInfo& view : viewTable()) QVERIFY2(findView(view.key) == &view, view.key);
         for (const ViewInfo& part : partsOfPage("watch")) QVERIFY2(part.make != nullptr, part.key);
         // A pane of the lesson draws these itself.
-        QStringList shown{"timeline", "programs", "compare", "replicas"}, named;
+        QStringList shown{"timeline", "programs", "compare", "replicas", "cluster"}, named;
+        for (const picture::PictureKind& kind : pictureKinds()) shown << kind.name;
         for (const Feature& feature : features()) {
             for (const LessonViewInfo& view : feature.of<LessonHooks>().views) {
                 QVERIFY2(view.make != nullptr || findView(view.key)->make != nullptr, view.key);
