@@ -133,7 +133,7 @@ QWidget* RequestForm::makeList(const LessonControl& control) {
     list->setPlaceholderText(tr("Choose…"));
     const std::optional<ScenarioNumber> varied = findNumber(*studio_->document().effective(), control.path);
     for (const std::string& value : control.values)
-        list->addItem(control.path == "scheduler" ? withSchedulerTitles(toQString(value)) : offeredValueText(value, varied),
+        list->addItem(control.path == "scheduler" ? withSchedulerTitles(value) : offeredValueText(value, varied),
                       toQString(value));
     // The scenario may spell a value differently: "120 s" for "2 min". Finding that out is slow, so it is done once.
     const auto spellings = std::make_shared<std::map<std::string, std::string>>();
