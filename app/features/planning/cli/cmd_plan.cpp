@@ -18,6 +18,7 @@
 #include "sim/features/planning/cluster/cluster_study.h"
 #include "sim/features/planning/kept_answer.h"
 #include "sim/features/planning/sentence.h"
+#include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom::cli {
 
@@ -64,7 +65,7 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
     return study.result->promises() && (!study.check || study.check->holds) ? kDone : kRunFailed;
 }
 
-int runPlanCommand(const PlanCommandOptions& options) {
+int runPlanCommand(PlanCommandOptions& options) {
     if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
     if (const Result<ScenarioFile> file = scenarioOfWord(options.input.name)) {
         const std::span<const CommandPlanner> planners = commandPlanners();
@@ -78,7 +79,8 @@ int runPlanCommand(const PlanCommandOptions& options) {
     if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
         reportWarning(warning);
     input.overrides.variesCores = true;
-    const Result<ScenarioPtr> scenario = loadScenario(input.name, input.overrides);
+    const Result<ScenarioPtr> scenario =
+        loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
     if (!scenario) return reportError(scenario.error());
     if (const Status keeping = checkKeeping(options, (*scenario)->file); !keeping) return reportError(keeping.error());
     if (options.printsText()) printUnderstoodFailures(input.overrides, (*scenario)->file);

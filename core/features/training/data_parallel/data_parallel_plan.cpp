@@ -12,6 +12,7 @@
 #include "core/features/training/data_parallel/data_parallel_messages.h"
 #include "core/features/training/data_parallel/synchronous_law.h"
 #include "core/features/training/learning/learner.h"
+#include "core/features/training/model/timed_model.h"
 #include "core/features/training/model/training_job.h"
 #include "core/features/training/model/transformer.h"
 #include "core/io/report/report.h"
@@ -144,6 +145,14 @@ void warnOfUnusedWorkerParams(const Params& params, const DataParallelSettings& 
             Message("`%1` has no effect with %2=%3", {"damping", "consistency", "sync"}).tagged(MessageTag::unusedSetting));
 }
 
+void warnOfUnusedBucketParams(const Params& params, DataParallelPlan& plan) {
+    const Bucketing bucketing = plan.settings.bucketing;
+    const bool gathersLayers = plan.costs.zero == 3 && bucketing == Bucketing::size;
+    if (bucketing != Bucketing::layer && !gathersLayers) warnOfUnusedLayers(*plan.job, plan);
+    if (bucketing != Bucketing::size || gathersLayers)
+        warnOfUnusedParams(params, {"bucket", "firstBucket"}, gathersLayers ? "zero=0|1|2" : "buckets=size", plan.warnings);
+}
+
 Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSettings>& settings, const SystemInput& input) {
     if (!settings) return settings.error();
     const JobForm<TrainingJob>::Made job = input.job.get<TrainingJob>();
@@ -168,6 +177,7 @@ Result<std::shared_ptr<SystemPlan>> planDataParallel(const Result<DataParallelSe
     if (const Status bounded = boundDataParallelRun(*plan, input.platform); !bounded) return bounded.error();
     if (const Status added = plan->addRanks(settings->system, dataParallelRanks(*plan), input); !added) return added.error();
     warnOfUnusedWorkerParams(input.params, *settings, plan->warnings);
+    warnOfUnusedBucketParams(input.params, *plan);
     return std::shared_ptr<SystemPlan>(std::move(plan));
 }
 

@@ -203,6 +203,16 @@ GangState megatronStateOf(const TrainingJob& job) {
 
 void warnOfMegatronPlan(const TrainingJob& job, const Params& params, std::size_t gpus, MegatronPlan& plan) {
     if (plan.stragglerChance == 0) warnOfUnusedParams(params, {"stragglerFactor"}, "stragglerChance", plan.warnings);
+    warnOfUnusedLayers(job, plan);
+    if (std::holds_alternative<Transformer>(job.model)) {
+        warnOfUnusedParams(params, {"activationBytes"}, "workload=training", plan.warnings);
+    } else {
+        warnOfUnusedParams(
+            params,
+            {"sequenceParallel", "fusedAttention", "precision", "efficiency", "attentionEfficiency", "imbalance", "counting"},
+            "workload=transformer", plan.warnings);
+        if (plan.split.pipeline == 1) warnOfUnusedParams(params, {"activationBytes"}, "pipeline", plan.warnings);
+    }
     if (job.learning)
         plan.warnings.push_back(Message("under megatron the model does not learn; ddp and parameter-server give its loss"));
     if (plan.ranks() < gpus && !params.has("data"))

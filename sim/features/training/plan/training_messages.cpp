@@ -150,7 +150,8 @@ Message trainingOptionSentence(const TrainingPlan& plan, const TrainingOption& o
 }
 
 Message trainingSentence(const TrainingPlan& plan) {
-    return trainingLimitClause(plan) += trainingOptionSentence(plan, plan.answer);
+    const Message sentence = trainingLimitClause(plan) += trainingOptionSentence(plan, plan.answer);
+    return plan.question.file.failures.empty() ? sentence : Message("Not counting the scenario's 'failures': %1", {sentence});
 }
 
 Message trainingBandSentence(const TrainingPlan& plan) {
