@@ -10,8 +10,9 @@
 #include "app/features/programs/course/program_words.h"
 #include "app/session/engine/change_factors.h"
 #include "app/text/text.h"
+#include "core/model/process/json_body.h"
 #include "core/model/process/message_paths.h"
-#include "core/model/process/shown_log.h"
+#include "core/model/record/figure.h"
 #include "core/model/record/record_scan.h"
 
 namespace loom {
@@ -76,7 +77,7 @@ Message changedTraffic(MessageTotals& now, MessageTotals& before) {
         if (std::abs(type.sent - old) <= largest || (processes != earlier && (processes > earlier) != (type.sent > old))) continue;
         largest = std::abs(type.sent - old);
         most = Message(processes == earlier ? Text("the number of “%1” messages is %2")
-                                            : Text("the number of “%1” messages is %2, with %3 %plural{process|processes}3 instead of %4"),
+                                            : Text("with %3 %plural{process|processes}3 instead of %4, the number of “%1” messages is %2"),
                        {picture::programWord(now.population, *type.program, name, {}),
                         ChangeFactor{Text("%1 instead of %2", "times"), type.sent, old, MeasureUnit::count}.text(), processes, earlier});
     }

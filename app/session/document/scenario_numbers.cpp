@@ -36,8 +36,10 @@ ScenarioNumber shownNumber(const FoundNumber& number) {
     QStringList owners = messageTexts(number.owners);
     owners.removeAll(QString());
     const QString title = messageText(number.title);
-    return {number.path, owners.isEmpty() ? title : labelled(listed(owners), title),
-            number.help.empty() ? QString() : registryText(number.help), number.range, number.value};
+    const QString name = owners.isEmpty() ? title : labelled(listed(owners), title);
+    const std::string owner = number.path.substr(0, number.path.rfind('.'));
+    return {number.path,  name,         number.help.empty() ? QString() : registryText(number.help),
+            number.range, number.value, owner == "platform" || owner == "system" ? title : name};
 }
 
 // Lists show first what people vary most, and else keep the order of the file.

@@ -48,7 +48,12 @@ CoreFeature edgeCoreFeature() {
             "named systems",
             {SchedulerFamily{.title = "offloading policies",
                              .members = {"offload-local", "offload-cloud", "offload-nearest", "offload-fastest", "offload-cut"},
-                             .offloads = true}});
+                             .offloads = true,
+                             .titles = {{"offload-local", Text("local execution")},
+                                        {"offload-cloud", Text("cloud offloading")},
+                                        {"offload-nearest", Text("nearest-server offloading")},
+                                        {"offload-fastest", Text("least-time offloading")},
+                                        {"offload-cut", Text("minimum-cut offloading")}}}});
     };
     feature.addPlatformBuilders = [](Listing<PlatformBuilder>& list) { list.add("full", {edgeBuilder()}); };
     feature.addScenarioKeys = addEdgeScenarioKeys;
