@@ -151,6 +151,8 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
 
     MainWindow window(picture ? Remember::no : Remember::yes);
     window.setLanguage(language);
+    // Left for later, the change would rebuild the page that is opened next.
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::LanguageChange);
     if (takesOver)
         window.parts().recovery.takeOver(parser.value(QStringLiteral("take-over")), [&] {
             // A file gets a window of its own where it would replace unsaved work.

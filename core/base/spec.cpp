@@ -157,6 +157,14 @@ Result<std::string> knownWord(const ParamDef& def, const std::string& text) {
          shortened(text)});
 }
 
+Message unknownParameterOf(const RegistryEntry& entry, const std::string& key) {
+    if (entry.params.empty()) return Message("'%1' takes no parameters, so '%2' means nothing", {entry.name, key});
+    std::vector<std::string> known;
+    known.reserve(entry.params.size());
+    for (const ParamDef& def : entry.params) known.push_back(documentedName(def.name));
+    return unknownWord(Message("parameter of %1", {entry.name}), key, known);
+}
+
 // A value that holds " key=": the comma before the key was forgotten.
 Status checkCommas(const Spec& spec, const RegistryEntry& entry) {
     for (const auto& [key, value] : spec.arguments) {
@@ -253,23 +261,28 @@ Result<Spec> parseSpec(std::string_view text) {
     return spec;
 }
 
+const Params::Value* Params::find(std::string_view name) const {
+    for (const Value& value : values_)
+        if (std::string_view(value.name) == name) return &value;
+    return nullptr;
+}
+
 const std::string& Params::raw(std::string_view name) const {
-    const auto it = raw_.find(name);
-    assert(it != raw_.end());
-    return it->second;
+    assert(has(name));
+    return find(name)->text;
 }
 
 std::int64_t Params::integer(std::string_view name) const { return static_cast<std::int64_t>(number(name)); }
 
 double Params::number(std::string_view name) const {
-    const auto it = numbers_.find(name);
-    assert(it != numbers_.end());
-    return it->second;
+    const Value* value = find(name);
+    assert(value != nullptr && value->number);
+    return value->number.value_or(0);
 }
 
 bool Params::boolean(std::string_view name) const { return raw(name) == "true"; }
 
-bool Params::has(std::string_view name) const { return raw_.find(name) != raw_.end(); }
+bool Params::has(std::string_view name) const { return find(name) != nullptr; }
 
 const std::string& Params::text(std::string_view name) const { return raw(name); }
 
@@ -284,16 +297,22 @@ std::optional<std::uint32_t> Params::optionalCount(std::string_view name) const 
 bool Params::isGiven(std::string_view name) const { return ranges::find(given_, name) != given_.end(); }
 
 Result<Params> checkParams(const Spec& spec, const RegistryEntry& entry) {
-    std::vector<std::string> known;
-    for (const ParamDef& def : entry.params) known.push_back(documentedName(def.name));
-    for (const auto& [key, value] : spec.arguments)
-        if (ranges::none_of(known, [&key = key](const std::string& name) { return sameParameter(name, key); }))
-            return failure(known.empty() ? Message("'%1' takes no parameters, so '%2' means nothing", {entry.name, key})
-                                         : unknownWord(Message("parameter of %1", {entry.name}), key, known));
+    std::vector<const std::string*> texts(entry.params.size());  // by parameter; null if it is not given
+    for (const auto& [key, value] : spec.arguments) {
+        auto def = ranges::find(entry.params, key, &ParamDef::name);  // much faster than the search for other spellings
+        if (def == entry.params.end())
+            def = ranges::find_if(entry.params, [&key = key](const ParamDef& each) { return sameParameter(each.name, key); });
+        if (def == entry.params.end()) return failure(unknownParameterOf(entry, key));
+        const std::string*& text = texts[static_cast<std::size_t>(def - entry.params.begin())];
+        if (text == nullptr) text = &value;
+    }
     if (const Status commas = checkCommas(spec, entry); !commas) return failure("%1: %2", {entry.name, commas.error().cause});
     Params params;
-    for (const ParamDef& def : entry.params) {
-        const std::string* given = spec.find(def.name);
+    params.values_.reserve(texts.size());
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+        const ParamDef& def = entry.params[i];
+        const std::string* given = texts[i];
+        std::optional<double> number;
         if (given != nullptr) params.given_.push_back(def.name);
         std::string text = given != nullptr ? *given : def.defaultValue;
         if (def.type == ParamType::boolean || def.type == ParamType::choice || def.type == ParamType::text) {
@@ -301,20 +320,21 @@ Result<Params> checkParams(const Spec& spec, const RegistryEntry& entry) {
             if (!word) return failure("%1: %2", {entry.name, word.error().cause});
             text = std::move(*word);
             if (def.type == ParamType::choice)
-                params.numbers_[def.name] = static_cast<double>(ranges::find(def.choices, text) - def.choices.begin());
+                number = static_cast<double>(ranges::find(def.choices, text) - def.choices.begin());
         } else if (text.empty() && def.defaultValue.empty()) {
             continue;
         } else {
             const Result<double> value = numericValue(def, text);
             if (!value) return failure("%1: %2", {entry.name, value.error().cause});
-            params.numbers_[def.name] = *value;
+            number = *value;
         }
-        params.raw_[def.name] = std::move(text);
+        params.values_.push_back({def.name, std::move(text), number});
     }
     return params;
 }
 
 Result<const RegistryEntry*> findEntry(const std::vector<RegistryEntry>& table, std::string_view name, const Message& what) {
+    if (const auto exact = ranges::find(table, name, &RegistryEntry::name); exact != table.end()) return &*exact;
     std::vector<std::string> known;
     for (const RegistryEntry& entry : table) {
         if (sameWord(entry.name, name)) return &entry;

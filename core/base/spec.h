@@ -133,9 +133,13 @@ public:
 
 private:
     friend Result<Params> checkParams(const Spec&, const RegistryEntry&);
+    struct Value {
+        std::string name, text;
+        std::optional<double> number = {};
+    };
+    [[nodiscard]] const Value* find(std::string_view name) const;
     [[nodiscard]] const std::string& raw(std::string_view name) const;
-    std::map<std::string, std::string, std::less<>> raw_;
-    std::map<std::string, double, std::less<>> numbers_;
+    std::vector<Value> values_;
     std::vector<std::string> given_;
 };
 

@@ -64,8 +64,9 @@ Result<UnitScale> timeUnit(std::string_view written, const std::string& quantity
     if (word == "m") return ambiguous(written, quantity, Message("minutes or milliseconds; write min or ms"));
     if (word == "mo" || word == "month" || word == "months" || word == "月" || word == "个月")
         return failure("months in %1 differ in length; write days: 30 d", {quantity});
+    const std::string listed = " " + word + " ";
     for (const TimeUnit& unit : kTimeUnits)
-        if (word.find(' ') == std::string::npos && unit.words.find(" " + word + " ") != std::string_view::npos) return unit.scale;
+        if (word.find(' ') == std::string::npos && unit.words.find(listed) != std::string_view::npos) return unit.scale;
     return unknown(written, Dimension::time, quantity);
 }
 

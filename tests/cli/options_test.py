@@ -3,6 +3,7 @@ in --help work.
 
 Usage: options_test.py PROGRAM. The options are read from --help, so a new one fails here until it has a sample value.
 """
+import functools
 import os
 import re
 import shlex
@@ -99,7 +100,7 @@ def outcome(words):
 
 def idle_options(command):
     words = shlex.split(command)
-    usage = subprocess.run([PROGRAM, words[0], "--help"], capture_output=True, text=True).stdout
+    usage = help_of(words[0])
     usual = outcome(words)
     assert usual[0] != 2 and usual == outcome(words), f"{command} is refused, or does not repeat itself: {usual[2]}"
     idle = []
@@ -111,6 +112,7 @@ def idle_options(command):
     return idle
 
 
+@functools.cache
 def help_of(*words: str) -> str:
     return subprocess.run([PROGRAM, *words, "--help"], capture_output=True, text=True, check=True).stdout
 

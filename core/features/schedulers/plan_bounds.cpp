@@ -29,9 +29,12 @@ PlanBounds::PlanBounds(const Estimator& estimate)
     const bool parted = !graph.distinctTerms().empty();
     double work = 0;
     std::vector<Time> ends(graph.taskCount());  // by task: no plan ends it earlier
+    std::vector<Time> times(rate.size());       // of one task, by worker
     for (const TaskId task : graph.topologicalOrder()) {
-        for (const NodeId node : estimate.workers())
-            shortest[task.index()] = std::min(shortest[task.index()], estimate.computeTime(task, node));
+        for (std::size_t w = 0; w < times.size(); ++w) {
+            times[w] = estimate.computeTime(task, estimate.workers()[w]);
+            shortest[task.index()] = std::min(shortest[task.index()], times[w]);
+        }
         const TaskSpan parents = graph.predecessors(task);
         if (shortest[task.index()].isNever() ||
             ranges::any_of(parents, [&](TaskId t) { return !isPart[t.index()]; }) || (parted && isTooWide(estimate, task)))
@@ -45,7 +48,7 @@ PlanBounds::PlanBounds(const Estimator& estimate)
         least = std::max(least, end);
         work += static_cast<double>(shortest[task.index()].nanoseconds()) * graph.cores(task) * (parted ? graph.terms(task).parts : 1);
         for (std::size_t w = 0; w < rate.size(); ++w) {
-            const Time time = estimate.computeTime(task, estimate.workers()[w]);
+            const Time time = times[w];
             if (time.isNever()) continue;
             rate[w] = std::max(rate[w], time == Time::zero() ? 1 : shortest[task.index()].seconds() / time.seconds());
         }

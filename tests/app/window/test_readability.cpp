@@ -114,10 +114,15 @@ private slots:
         QVERIFY(show());
         qputenv("XDG_STATE_HOME", folder_->path().toUtf8());
         std::size_t measured = 0;
+        bool isDark = false;
         lookAtEveryView([&] {
             QStringList findings = inaccessibleControls();
-            for (const bool dark : {true, false}) {
-                window_->parts().preferences.setDark(dark);
+            // A change of theme repaints everything, so a view is first measured in the theme that the last one left.
+            for (const bool changesTheme : {false, true}) {
+                if (changesTheme) {
+                    isDark = !isDark;
+                    window_->parts().preferences.setDark(isDark);
+                }
                 QTest::qWait(0);
                 window_->finishRendering();
                 findings << unreadableTexts(*window_, &measured);

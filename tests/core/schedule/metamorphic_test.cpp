@@ -19,10 +19,14 @@ constexpr double kScale = 8;  // a power of two: the mantissas of all inputs sta
 // Instances whose results hang on last bits are left out, and PETS, whose ranks are rounded to whole seconds, with the
 // portfolio that asks it.
 void expectScaled(const nlohmann::json& json, const Instance& scaled, double factor) {
+    static std::map<std::string, Plan> plainPlans;  // by instance and form; two tests compare with them
     const auto plain = readInstance(json);
     for (const std::string& form : staticForms()) {
         if (form == "pets" || form == "portfolio") continue;
-        const Plan before = planWith(form, plain->estimate);
+        const std::string key = json["id"].get<std::string>() + " " + form;
+        if (!plainPlans.contains(key)) plainPlans[key] = planWith(form, plain->estimate);
+        Plan& before = plainPlans[key];
+        before.decisions = {};  // they are large and not compared
         const Plan after = planWith(form, scaled.estimate);
         EXPECT_NEAR(after.makespan, before.makespan * factor, 1e-6 * after.makespan) << form;
         for (std::size_t i = 0; i < before.byTask.size(); ++i)

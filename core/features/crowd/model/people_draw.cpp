@@ -71,9 +71,11 @@ Result<KindOfCrowd> kindOfCrowd(const Params& params, PersonKind kind, bool alik
         if (kind == PersonKind::normal || !isAmongTraits(trait.name, {"accuracy", "specificity", "sensitivity", "bias"}))
             take(trait.name, trait.name);
     }
-    const Person own = *makePerson({}, {entry.name, {}}), normal = *makePerson({}, {personRegistry().front().name, {}});
-    for (const auto& [trait, ratio] : {std::pair("time", own.time / normal.time), {"pay", own.pay / normal.pay}})
-        if (params.has(trait) && ratio != 1) traits.set(trait, formatNumber(params.number(trait) * ratio));
+    if (params.has("time") || params.has("pay")) {
+        const Person own = *makePerson({}, {entry.name, {}}), normal = *makePerson({}, {personRegistry().front().name, {}});
+        for (const auto& [trait, ratio] : {std::pair("time", own.time / normal.time), {"pay", own.pay / normal.pay}})
+            if (params.has(trait) && ratio != 1) traits.set(trait, formatNumber(params.number(trait) * ratio));
+    }
     if (kind == PersonKind::expert) take("expertAccuracy", "accuracy");
     if (kind == PersonKind::expert) take("expertPay", "pay");
     if (kind == PersonKind::spammer) take("spammerBias", "bias");

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <cstddef>
 #include <map>
-#include <tuple>
 #include <utility>
 
 #include "core/base/ranges.h"
@@ -65,7 +64,11 @@ double VoteCounts::second() const {
 }
 
 bool operator<(const VoteCounts& a, const VoteCounts& b) {
-    return std::tie(a.answers, a.right, a.wrong) < std::tie(b.answers, b.right, b.wrong);
+    if (a.answers != b.answers) return a.answers < b.answers;
+    if (a.right != b.right) return a.right < b.right;
+    for (std::size_t i = 0, common = std::min(a.wrong.size(), b.wrong.size()); i < common; ++i)
+        if (a.wrong[i] != b.wrong[i]) return a.wrong[i] < b.wrong[i];
+    return a.wrong.size() < b.wrong.size();
 }
 
 std::optional<VotingOutcome> votingOutcome(const Voters& voters, const AskingRule& rule, const VoteCounts& start,

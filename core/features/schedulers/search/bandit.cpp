@@ -36,8 +36,9 @@ TaskGraph resampled(const Estimator& estimate, double sigma, RandomStream& rando
     const TaskGraph& graph = estimate.graph();
     GraphBuilder builder;
     builder.reserve(graph.taskCount(), graph.edgeCount());
+    TaskAttributes task;
+    task.runtimes.resize(estimate.platform().nodeCount());
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
-        TaskAttributes task;
         task.cores = graph.cores(TaskId(t));
         task.memory = graph.memory(TaskId(t));
         task.accelerator = graph.accelerator(TaskId(t));
@@ -48,7 +49,8 @@ TaskGraph resampled(const Estimator& estimate, double sigma, RandomStream& rando
             // Where the task cannot run its needs say so, whatever stands here.
             const bool can = estimate.platform().computes(NodeId(n)) && estimate.canRun(TaskId(t), NodeId(n));
             const double seconds = can ? estimate.computeTime(TaskId(t), NodeId(n)).seconds() * factor : 0;
-            task.runtimes.push_back(std::max(seconds - copySeconds(estimate, TaskId(t), NodeId(n)), 0.0));
+            const double copy = task.accelerator.empty() ? 0 : copySeconds(estimate, TaskId(t), NodeId(n));
+            task.runtimes[n] = std::max(seconds - copy, 0.0);
         }
         builder.addTask(task);
     }

@@ -4,6 +4,7 @@
 #include <map>
 #include <numeric>
 #include <tuple>
+#include <utility>
 
 namespace loom {
 
@@ -41,22 +42,39 @@ private:
             values->erase(std::unique(values->begin(), values->end()), values->end());
         }
         Time most = Time::zero();
-        for (const Time a : begins)
-            for (const Time b : ends)
-                if (b > a) most = std::max(most, excessIn(a, b, length));
+        for (const Time a : begins) most = std::max(most, excessFrom(a, ends, length));
         return most;
     }
-    [[nodiscard]] Time excessIn(Time a, Time b, Time length) const {
-        std::int64_t work = 0;
+    // The greatest excess of an interval from `a` to one of the sorted `ends`. The work that a task must do inside grows with the
+    // end, from its latest start until all is counted that cannot be done before `a`.
+    [[nodiscard]] Time excessFrom(Time a, const std::vector<Time>& ends, Time length) const {
+        std::vector<Time> rises, stops;
         for (const TaskId task : problem_.tasks) {
-            const Time w = problem_.shortest[task.index()];
-            const Time latest = length - problem_.tail[task.index()] - w;
-            const Time inside = std::min({w, b - a, earliest_[task.index()] + w - a, b - latest});
-            work += std::max(inside, Time::zero()).nanoseconds();
+            const Time w = problem_.shortest[task.index()], left = std::min(w, earliest_[task.index()] + w - a);
+            if (left <= Time::zero()) continue;
+            rises.push_back(std::max(a, length - problem_.tail[task.index()] - w));
+            stops.push_back(rises.back() + left);
         }
+        std::sort(rises.begin(), rises.end());
+        std::sort(stops.begin(), stops.end());
         const auto m = static_cast<std::int64_t>(problem_.m);
-        const std::int64_t over = work - m * (b - a).nanoseconds();
-        return Time::fromNanoseconds(over <= 0 ? 0 : (over + m - 1) / m);
+        auto rise = rises.begin(), stop = stops.begin();
+        std::int64_t work = 0, growing = 0, over = 0;
+        Time now = a;
+        const auto advance = [&](Time to) { work += growing * (to - std::exchange(now, to)).nanoseconds(); };
+        for (const Time b : ends) {
+            if (b <= a) continue;
+            while (stop != stops.end()) {
+                const bool isRise = rise != rises.end() && *rise < *stop;
+                auto& next = isRise ? rise : stop;
+                if (*next >= b) break;
+                advance(*next++);
+                growing += isRise ? 1 : -1;
+            }
+            advance(b);
+            over = std::max(over, work - m * (b - a).nanoseconds());
+        }
+        return Time::fromNanoseconds((over + m - 1) / m);
     }
 
     const ExactProblem& problem_;
