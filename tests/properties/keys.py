@@ -194,9 +194,9 @@ def replaced(case, path, value):
 
 
 @functools.lru_cache(20_000)
-def outcome(case):
+def outcome(case, seconds=SECONDS):
     """The report and the warnings of a run; None if it is refused or runs for long."""
-    done = case.command("run", "--json", seconds=SECONDS)
+    done = case.command("run", "--json", seconds=seconds)
     assert done.returncode in (0, 1, 2, -9, -24), f"status {done.returncode} for {case.text}"
     if done.returncode not in (0, 1) or not done.stdout:
         return None
@@ -230,7 +230,7 @@ def is_referred_to(key, old, changed):
     """Whether the scenario is refused because the key no longer defines a name that another key uses."""
     objects = [each for each in old if isinstance(each, dict)] if isinstance(old, list) else [{key.name: old}]
     names = [rf"""['"]{re.escape(each[word])}['"./ ]""" for each in objects for word in NAMES if each.get(word)]
-    return any(re.search(name, changed.command("run", seconds=SECONDS).stderr) for name in names)
+    return bool(names and re.search("|".join(names), changed.command("run", seconds=SECONDS).stderr))
 
 
 def effect_of(key, surveys=(own_survey, survey)):

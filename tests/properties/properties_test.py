@@ -5,8 +5,10 @@ Keys come from the schema and the registries, and scenarios from the examples an
 Each property draws a sample. LOOM_PROPERTY_SEED draws another, and LOOM_PROPERTY_ALL=1 takes everything. The window is tried if
 it lies beside PROGRAM, and the Python module if it is on PYTHONPATH.
 """
+import functools
 import importlib.util
 import json
+import math
 import os
 import random
 import re
@@ -16,17 +18,18 @@ import sys
 import unittest
 import warnings
 
-from corpus import FOLDER, PROGRAM, examples, kinds
+from corpus import FOLDER, PROGRAM, examples, inline, kinds
 from keys import NUMBER, all_keys, at, effect_of, outcome, replaced, survey
 
 # A list scheduler may lose time on a faster cluster, because tasks then meet in another order (Graham 1969). Changes by a factor
 # of four outweigh that, unless they hardly matter.
 FACTOR, ANOMALY = 4, 1.1
 LOADS = ("rate", "load", "work", "bytes", "input", "items", "steps", "iterations")
+TAKES_ALL = bool(os.environ.get("LOOM_PROPERTY_ALL"))
 
 
 def sample(items, count):
-    if os.environ.get("LOOM_PROPERTY_ALL"):
+    if TAKES_ALL:
         return items
     seed = os.environ.get("LOOM_PROPERTY_SEED", 1)
     return sorted(items, key=lambda item: random.Random(f"{seed} {label(item)}").random())[:count]
@@ -36,10 +39,15 @@ def label(item):
     return f"{getattr(item, 'owner', '')} {item.name}".strip()
 
 
+def has_finished_tasks(report):
+    return report is not None and report.get("outcome") == "finished" and report["tasks"] > 0
+
+
 def with_tasks(cases):
-    return [case for case in cases if (outcome(case) or {}).get("outcome") == "finished" and outcome(case)["tasks"] > 0]
+    return [case for case in cases if has_finished_tasks(outcome(case))]
 
 
+@functools.cache
 def metric(case, name, *options):
     done = case.command("run", "--metric", name, *options)
     return float(done.stdout) if done.returncode == 0 else None
@@ -112,19 +120,66 @@ class Properties(unittest.TestCase):
 
     def check_plan(self, case):
         """Returns the plan, after repeating the run that it recommends."""
-        done = case.command("plan", "--runs=1", "--no-assumptions", "--json")
+        done = case.command("plan", "--runs=1", "--no-assumptions", "--json", seconds=3600)
         if done.stderr.startswith("error: --runs"):  # it is planned from formulas
-            done = case.command("plan", "--json")
+            done = case.command("plan", "--check", "--json")
         self.assertIn(done.returncode, (0, 1), done.stderr)
         plan = json.loads(done.stdout)
-        if "shortcomings" not in plan or not plan["met"]:
-            return plan  # training, serving and labelling have planners of their own
+        if plan["met" if "met" in plan else "enough"]:
+            # Each planner has a key of its own. The plan of a new one fails here until it has a check.
+            checks = {"shortcomings": self.check_cluster_plan, "band": self.check_training_plan,
+                      "curve": self.check_serving_plan, "singleAccuracy": self.check_labelling_plan}
+            (planner,) = set(checks) & set(plan)
+            checks[planner](case, plan)
+        return plan
+
+    def check_promises(self, case, options, promises, tolerance=1e-9):
+        done = case.command("run", *options, *(f"--metric={name}" for name in promises))
+        self.assertEqual(done.returncode, 0, done.stderr)
+        values = dict(zip(promises, map(float, done.stdout.split()), strict=True))
+        for name, promised in promises.items():
+            self.assertAlmostEqual(values[name], promised, delta=tolerance * promised, msg=name)
+
+    def check_goal(self, goal, value):
+        (self.assertLessEqual if "<" in goal["relation"] else self.assertGreaterEqual)(value, goal["limit"])
+
+    def check_training_plan(self, case, plan):
+        """The formulas give a mean, from which a run differs by its interruptions."""
+        options, check = shlex.split(plan["command"])[3:], plan["check"]
+        self.check_promises(case, options, {"makespan": check["time"]})
+        end = check["time"]
+        if "failures" in case.scenario:
+            self.assertIn("failures", plan["sentence"].split(". ")[0])
+            end = metric(case.having({**case.scenario, "failures": {}}), "makespan", *options)
+        self.assertAlmostEqual(end / plan["answer"]["time"], 1, delta=check["tolerance"])
+        self.assertLessEqual(plan["answer"]["time"], plan["question"]["deadline"] or math.inf)
+
+    def check_serving_plan(self, case, plan):
+        written = case.folder / "chosen.json"
+        self.assertEqual(case.command("plan", "--runs=1", f"--write={written}").returncode, 0)
+        chosen, answer = case.having(json.loads(written.read_text())), plan["answer"]
+        written.unlink()
+        latencies = {name: value for name, value in answer.items() if re.search("(Ttft|Tpot|Itl|Latency)$", name)}
+        self.assertTrue(latencies)
+        self.check_promises(chosen, [], latencies)
+        hours = metric(chosen, "makespan") / 3600
+        self.check_promises(chosen, [], {"cost": answer["costPerHour"] * hours}, 1e-6)
+
+    def check_labelling_plan(self, case, plan):
+        answer = plan["answer"]
+        options = shlex.split(answer["command"])[3:]
+        self.check_promises(case, options, {"system.accuracy": answer["accuracy"], "makespan": answer["time"],
+                                            "system.answersPerItem": answer["answersPerItem"], "cost": answer["cost"]})
+        for goal in plan["goals"]:
+            self.check_goal(goal, metric(case, goal["measure"], *options))
+
+    def check_cluster_plan(self, case, plan):
         options, first = shlex.split(plan["answer"]["command"])[3:], plan["sentence"].split(". ")[0]
         goals = {goal["measure"]: goal for goal in plan["goals"]}
         for name, goal in goals.items():
             value = metric(case, name, *options)
             self.assertAlmostEqual(value, plan["answer"].get(f"simulated {name}", plan["answer"][name]), delta=1e-9 * abs(value))
-            (self.assertLessEqual if "<" in goal["relation"] else self.assertGreaterEqual)(plan["answer"][name], goal["limit"])
+            self.check_goal(goal, plan["answer"][name])
         for name, word in (("missedDeadlines", "missed"), ("dropped", "dropped"), ("residencyViolations", "privacy")):
             if name not in goals and metric(case, name, *options):
                 self.assertIn(word, first)
@@ -132,14 +187,22 @@ class Properties(unittest.TestCase):
             self.assertAlmostEqual(cost, plan["answer"]["cost"], delta=1e-9 * cost)
         elif "price" not in case.scenario.get("plan", {}):
             self.assertIsNone(plan["currency"])
-        return plan
 
     def test_every_plan_survives_its_own_run(self):
-        cases = with_tasks(sample([case for case in examples() if "question" not in case.scenario], 10))
+        cases = sample([case for case in examples() if "question" not in case.scenario], 10)
+        cases = [case for case in cases if has_finished_tasks(outcome(case, 600))] if TAKES_ALL else with_tasks(cases)
         for case in cases:
             with self.subTest(case.name):
                 self.check_plan(case)
         self.assertGreater(len(cases), 4)
+
+    def test_the_other_planners_keep_their_promises(self):
+        """A sample of the examples may have none of these."""
+        for system, workload in (("megatron", "transformer[model=llama3-8b,tokens=1B]"), ("serving", "llm[rate=60,count=200]"),
+                                 ("crowd", "labelling[items=20]")):
+            with self.subTest(system):
+                plan = self.check_plan(inline(system, {"system": system, "workload": workload}))
+                self.assertTrue(plan.get("met") or plan.get("enough"), plan["sentence"])
 
     def test_plans_agree_with_the_gallery(self):
         gallery = [case for case in examples() if "gallery" in case.name]
