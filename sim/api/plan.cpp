@@ -285,7 +285,7 @@ void takeAssumptionsOfLog(Scenario& scenario, const ScenarioHistory& history, co
 Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& options, loom::PlanHost& host) {
     const Result<ScenarioHistory> history = ScenarioAccess::history(given);
     if (!history) return history.error();
-    const Result<loom::PlanRequest> request = planRequestOf(options, *history);
+    Result<loom::PlanRequest> request = planRequestOf(options, *history);
     if (!request) return request.error();
     if (loom::asksAboutServing(history->file) || !request->serving.empty())
         return answerForServing(*request, history->file, host);
@@ -301,8 +301,12 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
         scenario.set("name", loom::writeJson(std::filesystem::path(input.name).stem().string()));
     const Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(scenario);
     if (!resolved) return resolved.error();
-    for (const loom::Message& warning : (*resolved)->warnings)
-        if (!loom::tellsOfNarrowNodes(warning)) host.warn(warning);
+    for (const loom::Message& warning : (*resolved)->warnings) {
+        if (warning.tag() == loom::MessageTag::unusedSetting)
+            request->unusedSettings.push_back(warning);
+        else if (!loom::tellsOfNarrowNodes(warning))
+            host.warn(warning);
+    }
     return loom::asksPeople((*resolved)->file) ? answerForPeople(*request, *resolved, host)
                                                : answerForCluster(*request, input, *resolved, host);
 }

@@ -66,6 +66,33 @@ TEST(UnusedParamsCli, ASweepWarnsOnlyOfWhatNoPointUses) {
     EXPECT_EQ(clusterloom(command + "workload.reduces=1,2").errors, "");
 }
 
+// `command` is completed once by `unused` and once by `used`.
+void expectWarningOnlyWith(const std::string& command, const char* unused, const char* used, const std::string& key) {
+    SCOPED_TRACE(command);
+    const CommandResult without = clusterloom(command + unused), with = clusterloom(command + used);
+    EXPECT_EQ(without.status, 0);
+    EXPECT_THAT(without.errors, testing::ContainsRegex(key + ". has no effect"));
+    EXPECT_EQ(with.status, 0);
+    EXPECT_THAT(with.errors, testing::Not(testing::HasSubstr("no effect")));
+}
+
+TEST(UnusedParamsCli, Training) {
+    for (const std::string system : {"megatron", "federated"})
+        expectWarningOnlyWith("run --system " + system + " training[steps=2", ",layers=4]", "]", "layers");
+    expectWarningOnlyWith("run --system megatron[efficiency=0.4] ", "training", "transformer[model=gpt2,steps=1]", "efficiency");
+    expectWarningOnlyWith("run training[steps=2] --system ddp[bucket=1MB", ",buckets=single]", "]", "bucket");
+}
+
+TEST(UnusedParamsCli, APlanWarnsOnlyOfWhatNoConfigurationUses) {
+    expectWarningOnlyWith("plan grep[skew=1] --deadline 9d --runs 1 --no-assumptions --vary ", "nodes=2,3", "workload.reduces=1,2", "skew");
+    expectWarningOnlyWith("plan llm[count=20,output=8] --system serving[maxImbalance=2] --vary router=random,", "round-robin", "prefix", "maxImbalance");
+    expectWarningOnlyWith("plan labelling[items=5] --platform crowd[stay=1h] --accuracy 60% --runs 1 --no-assumptions", "", " --vary platform.arrivals=9", "stay");
+}
+
+TEST(UnusedParamsCli, ATournamentWarnsOnlyOfWhatNoSchedulerUses) {
+    expectWarningOnlyWith("tournament jobs[tasks=5] --set usable=0.9 --schedulers heft,", "fifo", "fcfs", "usable");
+}
+
 TEST(UnusedParamsCli, ListedSpeedsReplaceTheSpeed) {
     const std::string command = "run chain --platform star[speeds=3Gf";
     EXPECT_THAT(clusterloom(command + ",speed=2Gf]").errors, testing::HasSubstr("`speed` has no effect"));

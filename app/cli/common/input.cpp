@@ -74,9 +74,9 @@ ScenarioInput openInput(const std::string& path) {
     return {path, path, std::move(file)};
 }
 
-Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides) {
+Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides, const Caller& caller) {
     std::vector<Spec> none;
-    Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, kCommandLine);
+    Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, caller);
     if (!scenario) return scenario;
     if (const char* why = firstAnswer(cliFeatures(), &CliFeature::whyNetworkIsUnused, **scenario)) warnOfUnused("--network", why);
     if ((*scenario)->graph->taskCount() == 0) warnOfUnused("--scheduler", "the scenario has no tasks");

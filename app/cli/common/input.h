@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "app/cli/common/output.h"
 #include "core/io/report/report.h"
 #include "core/scenario/workload/named_files.h"
 #include "core/scenario/scenario.h"
@@ -19,8 +20,8 @@ Result<ScenarioFile> scenarioOfWord(const std::string& word);
 // The same with the name that headings give it. An error has a hint where there is no such file.
 ScenarioInput openInput(const std::string& path);
 
-// openInput() and resolveInput(); warnings go to standard error.
-Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides);
+// openInput() and resolveInput(); by default, warnings go to standard error.
+Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides, const Caller& caller = kCommandLine);
 
 // The file behind a command's input word.
 NamedFile inputRead(const std::string& input);

@@ -2,6 +2,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/base/units.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/failures/checkpoint_plan.h"
 #include "core/scenario/failures/fault_targets.h"
@@ -23,6 +24,7 @@ public:
         checkBatchPolicies();
         checkRetries();
         checkFaultTolerance();
+        checkLoopback();
     }
 
 private:
@@ -98,6 +100,23 @@ private:
         warnIfUnused(
             scenario_, ranges::any_of(file_.failures.random, burstsAlone),
             Message("'burst' has no effect, because it spreads only among the targets of its entry, which has just one"));
+    }
+
+    // A task uses an input on its own node in place. Messages of programs take the platform's loopback, but not the network's.
+    void checkLoopback() {
+        const auto hasLoopback = [](const Spec* spec) {
+            const std::string* text = spec != nullptr ? spec->find("loopback") : nullptr;
+            if (text == nullptr) return false;
+            const Result<double> bandwidth = parseQuantity(*text, Dimension::bandwidth);
+            return bandwidth && *bandwidth > 0;
+        };
+        const bool mayCopy = scenario_.system != nullptr || scenario_.hasStore ||
+                             (scenario_.savePlan != nullptr && scenario_.savePlan->movesStates());
+        for (const auto& [key, isUnused] :
+             {std::pair("network.loopback", hasLoopback(&file_.network)),
+              {"platform.loopback", hasLoopback(std::get_if<Spec>(&file_.platform)) && scenario_.population == nullptr}})
+            warnIfUnused(scenario_, isUnused && !mayCopy,
+                         Message("'%1' has no effect, because no system, store or checkpoint copies data within a node", {key}));
     }
 
     Scenario& scenario_;

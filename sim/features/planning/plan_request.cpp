@@ -1,10 +1,12 @@
 #include "sim/features/planning/plan_request.h"
 
+#include <cassert>
 #include <tuple>
 #include <utility>
 
 #include "core/base/join.h"
 #include "sim/extension/sim_feature.h"
+#include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom {
 
@@ -67,6 +69,16 @@ Error errorOfQuestion(const Error& error, const PlanRequest& request) {
             return Error{flagAsGiven(option, request), {}, error.cause};
     if (error.place.empty()) return error.in(request.input.name);
     return Error{request.input.name, "plan." + error.place, error.cause};
+}
+
+void warnOfSettingsUnusedInPlan(const PlanRequest& request, const PlanSubject& subject, std::size_t cells,
+                                const Function<PlanPoint(std::size_t)>& pointAt, PlanHost& host) {
+    assert(subject.imports != nullptr);
+    const auto scenarioAt = [&](std::size_t cell) -> Result<ScenarioPtr> {
+        Result<ScenarioFile> file = scenarioOfRun(subject, pointAt(cell), 0);
+        return file ? resolveScenario(std::move(*file), nullptr, *subject.imports) : file.error();
+    };
+    for (const Message& warning : withoutUsedSettings(request.unusedSettings, cells, scenarioAt)) host.warn(warning);
 }
 
 Status checkAsksNoTraining(const PlanRequest& request, std::string_view but) {

@@ -50,6 +50,7 @@ struct PlanRequest {
     bool brief = false;      // skip the sensitivity analysis
     bool cellsOnly = false;  // also skip the replay of a log, unless it is fitted
     bool previews = false;   // spend a few runs on a preliminary answer before a long log is learnt
+    Messages unusedSettings{};  // the scenario's warnings of them, held back until it is known what the plan varies
 };
 
 // What has just become known. A plan passes them in this order, and skips those that it does not have.
@@ -92,6 +93,9 @@ using PlanListener = Function<void(PlanStage)>;
 PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file);
 // Rewrites an error about a member of "plan" so that it names the option that gave the member.
 Error errorOfQuestion(const Error& error, const PlanRequest& request);
+// Reports those of the request's unused settings that none of the configurations uses.
+void warnOfSettingsUnusedInPlan(const PlanRequest& request, const PlanSubject& subject, std::size_t cells,
+                                const Function<PlanPoint(std::size_t)>& pointAt, PlanHost& host);
 // Refuses the options for training, except the one whose key is `but`.
 Status checkAsksNoTraining(const PlanRequest& request, std::string_view but = {});
 

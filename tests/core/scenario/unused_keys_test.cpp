@@ -73,6 +73,23 @@ TEST(UnusedKeys, OfTheCluster) {
                         "'from' or 'to'");
 }
 
+TEST(UnusedKeys, OfLoopbacks) {
+    for (const char* remedy : {R"(, "storage": "hdfs", "until": 1)", R"(, "system": "mapreduce", "workload": "sort")"}) {
+        expectUnusedWithout(R"("platform": "star[loopback=1Gbps]"@)", remedy, "'platform.loopback'");
+        expectUnusedWithout(R"("network": "max-min[loopback=1Gbps]"@)", remedy, "'network.loopback'");
+    }
+    expectUnusedWithout(R"("platform": "torus[loopback=1Gbps]"@)", R"(, "programs": [{"name": "p", "run": "gossip"}])",
+                        "'platform.loopback'");
+}
+
+TEST(UnusedKeys, OfTraining) {
+    for (const char* remedy : {"[buckets=layer]", "[zero=3]"})
+        expectUnusedWithout(R"("workload": "training[layers=4]", "system": "ddp@")", remedy, "'layers'");
+    expectUnusedWithout(R"("workload": "training[rate=0.1@]", "system": "ddp")", ",learn=digits", "'rate'");
+    expectUnusedWithout(R"("workload": "training", "system": "megatron[activationBytes=1MB@]")", ",pipeline=2",
+                        "'activationBytes'");
+}
+
 TEST(UnusedKeys, AParameterThatRepeatsItsDefaultIsNotReported) {
     EXPECT_TRUE(buildPlatform(*parseSpec("star[spread=0.30,gpuSpeed=10000Gf]"), 1)->warnings().empty());
 }

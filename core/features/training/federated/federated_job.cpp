@@ -204,6 +204,7 @@ Result<FederatedJob> makeFederatedJob(const SystemInput& input, SystemPlan& plan
     double fastest = 0;
     for (const FederatedJob::Site& site : job.sites) fastest = std::max(fastest, input.platform.node(site.node).speed);
     const TimedModel times = timedModelAt(*model, fastest, input, plan);
+    warnOfUnusedLayers(training, plan);
     job.sampleFlop = (times.forward + times.backward) / times.samples * fastest;
     job.updateFlop = times.update * fastest;
     job.averagingFlop = 2 * model->weights * job.invited;

@@ -29,4 +29,10 @@ TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input
     return model;
 }
 
+void warnOfUnusedLayers(const TrainingJob& job, SystemPlan& plan) {
+    if (!job.statesLayers) return;
+    plan.warnings.push_back(
+        Message("'layers' has no effect unless ddp or parameter-server has buckets=layer").tagged(MessageTag::unusedSetting));
+}
+
 }  // namespace loom

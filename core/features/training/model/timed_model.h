@@ -1,4 +1,4 @@
-// Converts the times of a model from the reference speed to that of a node.
+// What the systems do alike with a model that is given by its times.
 #pragma once
 
 #include "core/features/training/model/training_job.h"
@@ -8,5 +8,7 @@ namespace loom {
 
 // The model with its times on a node of `speed` flop/s.
 TimedModel timedModelAt(TimedModel model, double speed, const SystemInput& input, SystemPlan& plan);
+// For a plan that does not send such a model layer by layer.
+void warnOfUnusedLayers(const TrainingJob& job, SystemPlan& plan);
 
 }  // namespace loom

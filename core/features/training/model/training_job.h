@@ -76,6 +76,7 @@ struct TrainingJob {
     std::optional<std::uint64_t> steps = {};
     std::optional<double> tokens = {};
     std::optional<Learning> learning = {};
+    bool statesLayers = false;  // the user gave the layers of a TimedModel
 };
 
 }  // namespace loom

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/typed_text.h"
+#include "core/base/unused_params.h"
 #include "core/features/training/learning/learner.h"
 #include "core/features/training/model/training_cluster.h"
 #include "core/features/training/model/training_job.h"
@@ -248,7 +249,10 @@ Result<SystemJob> buildTimedTrainingJob(const std::string& /*name*/, const Param
     }
     if (params.has("batch")) job.batch = static_cast<std::uint32_t>(params.integer("batch"));
     job.steps = params.has("steps") ? static_cast<std::uint64_t>(params.integer("steps")) : job.learning ? 200 : 20;
-    return jobOfForm(std::make_shared<const TrainingJob>(std::move(job)));
+    job.statesLayers = params.has("layers");
+    SystemJob made = jobOfForm(std::make_shared<const TrainingJob>(job));
+    if (!job.learning) warnOfUnusedParams(params, {"rate", "width"}, "learn", made.warnings);
+    return made;
 }
 
 RegistryEntry timedTrainingEntry() {

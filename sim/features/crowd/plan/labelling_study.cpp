@@ -83,6 +83,8 @@ Status studyLabelling(const PlanRequest& request, const ScenarioPtr& scenario, P
     Result<LabellingPlan> plan = host.step("planning", [&] { return planLabelling(*question, cache, progress, publish); });
     if (!plan) return plan.error().in(request.input.name);
     study.plan = std::move(*plan);
+    const auto pointAt = [&](std::size_t way) { return study.plan.ways[way].outcome.point; };
+    warnOfSettingsUnusedInPlan(request, *question->subject, study.plan.ways.size(), pointAt, host);
     return qualifyLabelling(request, cache, host, study, listener);
 }
 

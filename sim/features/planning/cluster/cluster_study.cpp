@@ -106,6 +106,8 @@ public:
         if (!plain) return plain.error();
         if (*scenario != given || isBatchPolicy(given->file.scheduler)) question = questionAbout(*plain, true);
         if (!question) return question.error();
+        const auto pointAt = [&](std::size_t cell) { return question->pointWith(question->varied(cell)); };
+        warnOfSettingsUnusedInPlan(request_, *question->subject, question->cellCount(), pointAt, host_);
         const Result<RunFarm*> farm = host_.openFarm(*question->subject->scenario, question->axes);
         if (!farm) return farm.error();
         RunCache cache(**farm);

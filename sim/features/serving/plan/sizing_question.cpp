@@ -14,6 +14,7 @@
 #include "sim/features/serving/plan/load_curve.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"
+#include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom {
 
@@ -150,7 +151,19 @@ private:
         if (!plan) return plan.error();
         question_.plan = std::move(*plan);
         question_.plan.observed = loadCurveMeasures();
+        dropWarningsOfUsedSettings();
         return Done{};
+    }
+
+    void dropWarningsOfUsedSettings() {
+        const PlanQuestion& plan = question_.plan;
+        const Messages kept = withoutUsedSettings(scenario_->warnings, plan.cellCount(), [&](std::size_t cell) -> Result<ScenarioPtr> {
+            Result<ScenarioFile> file = scenarioOfRun(*plan.subject, plan.varied(cell), 0);
+            if (!file) return file.error();
+            return std::holds_alternative<Spec>(file->platform) ? resolvedWithRoom(std::move(*file)) : scenario_;
+        });
+        for (const Message& warning : scenario_->warnings)
+            if (ranges::count(kept, warning) == 0) std::erase(question_.warnings, warning);
     }
 
     Status readGoals() {

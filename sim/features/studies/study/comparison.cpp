@@ -9,7 +9,7 @@
 #include "sim/extension/sim_feature.h"
 #include "sim/features/studies/study/spec_lists.h"
 #include "sim/features/studies/study/sweep_table.h"
-#include "sim/features/studies/study/unused_settings.h"
+#include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom {
 

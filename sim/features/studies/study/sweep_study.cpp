@@ -13,7 +13,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/studies/study/spec_lists.h"
-#include "sim/features/studies/study/unused_settings.h"
+#include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom {
 

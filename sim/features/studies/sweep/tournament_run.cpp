@@ -8,6 +8,7 @@
 #include "core/base/function.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
+#include "sim/features/studies/sweep/unused_settings.h"
 #include "sim/parallel/threads.h"
 #include "sim/session/open_scheduler.h"
 #include "sim/session/session.h"
@@ -93,8 +94,12 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         // A case that only some schedulers refuse is a result about those.
         for (std::size_t s = 1; !scenario && s < question.schedulers.size() && !progress.cancelled(); ++s) scenario = build(s);
         if (!scenario) return failureAt(question.caseName(c), scenario.error().message());
-        if (warn)
-            for (const Message& warning : (*scenario)->warnings) warn(Message("%1: %2", {question.workflowOf(c).name, warning}));
+        if (!warn) continue;
+        for (const Message& warning : withoutUsedSettings((*scenario)->warnings, question.schedulers.size(), build)) {
+            // The setting may have an effect on another platform or network.
+            const bool isOfCase = warning.tag() == MessageTag::unusedSetting && question.cases() > question.workflows.size();
+            warn(Message("%1: %2", {isOfCase ? question.caseName(c) : question.workflowOf(c).name, warning}));
+        }
     }
     tournament.inputs = std::move(*inputs);
     tournament.version = version;
