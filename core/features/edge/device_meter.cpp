@@ -81,9 +81,12 @@ std::span<const NodeId> DeviceMeter::fold(const Record& record) {
 void DeviceMeter::foldAll(const Trace& trace) {
     const std::size_t count = trace.size();
     for (std::size_t i = 0; i < count; ++i) fold(trace[i]);
-    const Time end = count == 0 ? Time::zero() : trace[count - 1].time;
+    advanceAll(count == 0 ? Time::zero() : trace[count - 1].time, true);
+}
+
+void DeviceMeter::advanceAll(Time end, bool endsRun) {
     for (std::size_t n = 0; n < rows_.size(); ++n)
-        if (Row* row = advance(NodeId(n), end); row != nullptr && end < row->tailEnd)
+        if (Row* row = advance(NodeId(n), end); endsRun && row != nullptr && end < row->tailEnd)
             row->used.tail += std::min(row->joulesLeft(), row->power->tailWatts * (row->tailEnd - end).seconds());
 }
 

@@ -25,6 +25,8 @@ public:
     std::span<const NodeId> fold(const Record& record);
     // Folds all records of the run. A tail that outlasts the run is charged in full.
     void foldAll(const Trace& trace);
+    // Charges every device until `end`, and if the run ends there, the rest of its tail.
+    void advanceAll(Time end, bool endsRun);
 
     [[nodiscard]] const DeviceJoules& used(NodeId device) const { return rows_[device.index()].used; }
     [[nodiscard]] bool isUp(NodeId device) const { return rows_[device.index()].isUp; }

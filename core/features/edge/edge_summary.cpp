@@ -22,7 +22,8 @@ void summariseDevices(const Run& run, const std::vector<Reason>& gone, EdgeSumma
     }
 }
 
-// By task, in s: the latest release of the task and its ancestors. A graph may state a request's arrival on its first task only.
+}  // namespace
+
 std::vector<double> requestArrivals(const TaskGraph& graph) {
     std::vector<double> arrivals(graph.taskCount());
     for (const TaskId task : graph.topologicalOrder()) {
@@ -32,8 +33,6 @@ std::vector<double> requestArrivals(const TaskGraph& graph) {
     }
     return arrivals;
 }
-
-}  // namespace
 
 bool isEdgeScenario(const Scenario& scenario) {
     return scenario.platform->edgeDevices() != nullptr || hasDeviceRequests(scenario);

@@ -29,6 +29,8 @@ struct EdgeSummary {
 // Whether the scenario has edge devices, or requests of devices.
 bool isEdgeScenario(const Scenario& scenario);
 bool hasDeviceRequests(const Scenario& scenario);
+// By task, in s: the latest release of the task and its ancestors. A graph may state a request's arrival on its first task only.
+std::vector<double> requestArrivals(const TaskGraph& graph);
 // The run must have kept the records of tasks.
 EdgeSummary edgeSummaryOf(const Run& run);
 

@@ -12,8 +12,18 @@ void StreamHistory::read(std::size_t /*index*/, const Record& record) {
     if (record.kind != RecordKind::gaugeSet || record.extra >= kStreamingGauges) return;
     latest.gauges[record.extra] = amount;
     if (static_cast<StreamingGauge>(record.extra) != StreamingGauge::lag) return;
+    if (toReplay_ > 0) replay(record.time.seconds());
     latest.time = record.time.seconds();
     samples.push_back(latest);
+}
+
+void StreamHistory::replay(double now) {
+    const double rate = latest[StreamingGauge::throughput];
+    if (rate <= 0) return;
+    toReplay_ -= rate * (now - latest.time);
+    if (toReplay_ >= 1) return;  // the records count whole events
+    restarts.back().replayEnd = now + std::min(0.0, toReplay_) / rate;
+    toReplay_ = 0;
 }
 
 void StreamHistory::readRule(const Record& record) {
@@ -23,6 +33,7 @@ void StreamHistory::readRule(const Record& record) {
         for (std::size_t i = 0; i < amounts_.size(); ++i) latest.operators[record.b].*kOperatorSampleMembers[i] = amounts_[i];
     if (is(StreamingRule::checkpointed)) {
         checkpointed = amounts_[0];
+        checkpointBegin = now - amounts_[1];
         longestCheckpoint = std::max(longestCheckpoint, amounts_[1]);
     }
     const bool fails = is(StreamingRule::failed) || is(StreamingRule::failedByCheckpoints);
@@ -30,6 +41,9 @@ void StreamHistory::readRule(const Record& record) {
     if (is(StreamingRule::rewound) && !restarts.empty()) {
         rewoundTo = amounts_[0];
         restarts.back().replayed = amounts_[1];
+        restarts.back().checkpoint = checkpointBegin;
+        toReplay_ += amounts_[1];
+        if (toReplay_ == 0) restarts.back().replayEnd = now;
     }
     // A restart that another one has interrupted ends with that one.
     for (auto each = restarts.rbegin(); is(StreamingRule::resumed) && each != restarts.rend() && std::isinf(each->resumed);

@@ -31,6 +31,8 @@ struct StreamRestart {
     double stopped = 0, resumed = secondsOf(Time::never()), caughtUp = resumed;
     double replayed = 0;
     double lag = 0, capacity = 0, inputRate = 0;  // when it resumed
+    // The work from `checkpoint` to `stopped` is lost. By `replayEnd`, which lies between two samples, it has been read again.
+    double checkpoint = 0, replayEnd = resumed;
 };
 
 // Records that do not fit are skipped.
@@ -46,12 +48,15 @@ public:
     std::vector<StreamSample> samples;
     std::vector<StreamRestart> restarts;
     double longestCheckpoint = 0;            // s
+    double checkpointBegin = 0;              // s, of the latest that is complete
     double checkpointed = 0, rewoundTo = 0;  // events before the latest checkpoint, and before the latest restart's first
 
 private:
     void readRule(const Record& record);
+    void replay(double now);
 
     std::array<double, std::size(kOperatorSampleMembers)> amounts_{};
+    double toReplay_ = 0;  // events
 };
 
 }  // namespace loom

@@ -1,4 +1,5 @@
 #include "app/common/course/course_feature.h"
+#include "app/features/edge/course/offload_picture.h"
 #include "core/features/edge/device_meter.h"
 #include "core/results/trace/run.h"
 
@@ -19,6 +20,7 @@ NodeCharges readBatteries(const Run& run) {
 CourseFeature edgeCourseFeature() {
     CourseFeature feature;
     feature.readCharges = readBatteries;
+    feature.addPictures = [](Listing<picture::PictureKind>& all) { all.add(kAtEnd, {picture::offloadPicture()}); };
     return feature;
 }
 

@@ -1,5 +1,6 @@
 #include "app/common/course/course_feature.h"
 #include "app/common/course/view_needs.h"
+#include "app/features/streams/course/subtasks_picture.h"
 #include "core/features/streams/stream_job.h"
 #include "core/workloads/system_job.h"
 
@@ -16,6 +17,7 @@ constexpr ViewNeed kNeedsStream{[](const Scenario& s) { return s.job != nullptr 
 CourseFeature streamsCourseFeature() {
     CourseFeature feature;
     feature.viewNeeds = {{"stream", &kNeedsStream}};
+    feature.addPictures = [](Listing<picture::PictureKind>& all) { all.add(kAtEnd, {picture::subtasksPicture()}); };
     return feature;
 }
 
