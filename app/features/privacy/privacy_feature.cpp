@@ -1,6 +1,7 @@
 // The panel with a run's privacy rules, the checker's verdict and what the rules cost.
 #include <QTextBrowser>
 
+#include "app/features/privacy/restricted_bars.h"
 #include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/session/studio/studio.h"
@@ -47,6 +48,7 @@ private:
 
 Feature privacyFeature() {
     Feature feature;
+    feature.makeAttemptStyle = makeRestrictedBars;
     feature.addParts("watch", {{.key = "privacy",
                                 .english = QT_TRANSLATE_NOOP("Views", "Privacy"),
                                 .slot = ViewSlot::fold,

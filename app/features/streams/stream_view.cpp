@@ -168,7 +168,7 @@ void StreamView::paintOperator(QPainter& painter, std::size_t op, const QRectF& 
                                                          : tr("%1 busy").arg(percentText(100 * sample.busiest, 0));
     painter.setPen(colors.text);
     painter.setFont(emphasised(font()));
-    for (const QString& text : {toQString(job_->operators[op].name + " ×" + formatNumber(sample.parallelism, 2)), status,
+    for (const QString& text : {toQString(state_->aliases().nameOf(job_->operators[op].name) + " ×" + formatNumber(sample.parallelism, 2)), status,
                                 QString(briefEventCount(sample.rate) + QStringLiteral("/s"))}) {
         if (row.bottom() <= bar.top() + 2)
             painter.drawText(row, Qt::AlignCenter, painter.fontMetrics().elidedText(text, Qt::ElideMiddle, qRound(row.width())));
@@ -257,7 +257,7 @@ QList<TwinColumn> StreamView::twinColumns() const {
 
 TwinCell StreamView::twinCell(int row, int column) const {
     const auto op = static_cast<std::size_t>(row);
-    if (column == 0) return {toQString(job_->operators[op].name)};
+    if (column == 0) return {state_->nameOf(job_->operators[op].name)};
     const double value = shown().operators[op].*kOperatorSampleMembers[column - 1];
     const bool isShare = column >= 3 && column <= 5;
     return {isShare ? percentText(100 * value, 0) : toQString(formatNumber(value, 3)), value};

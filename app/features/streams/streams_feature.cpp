@@ -11,7 +11,11 @@
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
 #include "app/text/job_traits.h"
+#include "app/text/text.h"
+#include "app/views/canvas/paint_helpers.h"
 #include "app/views/study/figure_text.h"
+#include "app/views/timeline/attempt_style.h"
+#include "core/base/ranges.h"
 #include "core/features/streams/stream_job.h"
 #include "core/features/streams/streaming_laws.h"
 #include "core/features/streams/streaming_plan.h"
@@ -108,11 +112,41 @@ std::shared_ptr<const MiniatureDrawing> makeStreamMiniature(const Run& run) {
     return hasStreamJob(*run.scenario) ? std::make_shared<StreamMiniature>(run) : nullptr;
 }
 
+// An attempt holds its slot from one restart to the next, whether or not events come, and checkpoints save most of its work.
+class StreamSlotBars final : public AttemptStyle {
+public:
+    void fold(const Record& record) override { history_.read(0, record); }
+    [[nodiscard]] std::vector<TimeLegendEntry> looks() const override {
+        const QColor color = Theme::instance().style(TaskState::done).fill;
+        return {{messageText(Text("holds a slot, busy or idle")), {tintOfPanel(color, 0.25), color}}};
+    }
+    [[nodiscard]] std::optional<std::uint8_t> lookOf(TaskId, NodeId) const override { return 0; }
+
+    [[nodiscard]] std::optional<TimeInterval> usefulPart(const Bar& attempt) const override {
+        const std::vector<StreamRestart>& restarts = history_.restarts;
+        const auto next = ranges::upper_bound(restarts, attempt.begin.seconds(), {}, &StreamRestart::stopped);
+        // A crash ends its attempts before the job notices it, and no checkpoint completes in between.
+        const double saved = next != restarts.end() ? next->checkpoint : history_.checkpointBegin;
+        const Time end =
+            attempt.kind == BarKind::compute ? attempt.end : std::clamp(Time::fromSeconds(saved), attempt.begin, attempt.end);
+        const Time replayEnd = next != restarts.begin() ? Time::fromSeconds((next - 1)->replayEnd) : attempt.begin;
+        return TimeInterval{std::clamp(replayEnd, attempt.begin, end), end};
+    }
+
+private:
+    StreamHistory history_{0};
+};
+
+std::unique_ptr<AttemptStyle> makeStreamSlotBars(const GanttModel& model) {
+    return hasStreamJob(*model.run()->scenario) ? std::make_unique<StreamSlotBars>() : nullptr;
+}
+
 }  // namespace
 
 Feature streamsFeature() {
     Feature feature;
     feature.makeMiniature = makeStreamMiniature;
+    feature.makeAttemptStyle = makeStreamSlotBars;
     feature.explainChange = explainChangedStream;
     feature.jobTraits = streamJobTraits;
     feature.addParts("watch", {{.key = "stream",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "app/views/timeline/attempt_style.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
@@ -91,6 +92,8 @@ const Bar* LostWork::repeatOf(std::uint32_t attempt) const {
 }
 
 Time LostWork::lostFrom(const Bar& bar) const {
+    if (const auto useful = style_ != nullptr && bar.kind == BarKind::lost ? style_->usefulPart(bar) : std::nullopt)
+        return useful->end;
     const SavePoint* saved = bar.kind == BarKind::lost && bar.loss != LossCause::scheduler ? model_->lastSaveOf(bar) : nullptr;
     return saved != nullptr ? saved->at : bar.begin;
 }

@@ -11,6 +11,8 @@
 
 namespace loom {
 
+class AttemptStyle;
+
 // An attempt is identified by the index of its bar in the model.
 struct NodeOutage {
     NodeId node{};
@@ -28,8 +30,8 @@ std::vector<std::span<const NodeOutage>> incidentsOf(std::span<const NodeOutage>
 
 class LostWork {
 public:
-    // The model must outlive this object.
-    explicit LostWork(const GanttModel& model) : model_(&model) {}
+    // Both must outlive this object. The style may be null.
+    explicit LostWork(const GanttModel& model, const AttemptStyle* style = nullptr) : model_(&model), style_(style) {}
 
     // Call it before folding new records, with the bars that may have ended in them.
     void expect(std::span<const std::uint32_t> bars);
@@ -57,6 +59,7 @@ private:
     static constexpr std::size_t kNoOutage = SIZE_MAX;
 
     const GanttModel* model_;
+    const AttemptStyle* style_;
     std::vector<NodeOutage> outages_;
     std::multimap<std::pair<NodeId, Time>, std::uint32_t> cutOff_;  // the expected bars that are lost, by node and end
     std::map<NodeId, std::size_t> latestOutage_;

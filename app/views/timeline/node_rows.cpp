@@ -47,7 +47,7 @@ void indexSide(NodeRows::Side& side, const Platform& platform, const TimeOutline
     }
 }
 
-void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform& second, TimeOutline& outline) {
+void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform& second, const picture::Aliases& aliases, TimeOutline& outline) {
     const std::size_t shared = outline.rows.size();
     rows.thin.nodeOfRow.resize(shared);
     for (std::size_t n = 0; n < second.nodeCount(); ++n) {
@@ -56,7 +56,7 @@ void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform&
         std::size_t row = same.valid() ? rows.main.rowOfNode[same.index()] : NodeRows::kNoRow;
         if (row == NodeRows::kNoRow) {
             row = outline.rows.size();
-            outline.rows.push_back({toQString(second.node(node).name), {}, static_cast<std::uint32_t>(outline.groups.size()), 0});
+            outline.rows.push_back({toQString(aliases.nameOf(second.node(node).name)), {}, static_cast<std::uint32_t>(outline.groups.size()), 0});
             rows.thin.nodeOfRow.emplace_back();
         }
         outline.rows[row].thinLanes = second.lanes(node);
@@ -70,7 +70,7 @@ void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform&
 
 }  // namespace
 
-NodeRows::NodeRows(const Platform& platform, const Platform* second, TimeOutline& outline) {
+NodeRows::NodeRows(const Platform& platform, const Platform* second, const picture::Aliases& aliases, TimeOutline& outline) {
     std::vector<NamedNodes> units = racksOf(platform);
     const bool hasRacks = units.size() > 1;
     if (!hasRacks) {
@@ -80,13 +80,13 @@ NodeRows::NodeRows(const Platform& platform, const Platform* second, TimeOutline
     }
     const std::size_t perGroup = hasRacks && units.size() <= kMaxRacks ? 1 : (units.size() + kBlocks - 1) / kBlocks;
     const auto nameOfUnit = [&](std::size_t unit) {
-        return units[unit].name.empty() ? tr("no rack") : toQString(units[unit].name);
+        return units[unit].name.empty() ? tr("no rack") : toQString(aliases.nameOf(units[unit].name));
     };
     for (std::size_t first = 0; first < units.size(); first += perGroup) {
         const std::size_t last = std::min(units.size(), first + perGroup) - 1, firstRow = outline.rows.size();
         for (std::size_t unit = first; unit <= last; ++unit) {
             for (const NodeId node : units[unit].nodes) {
-                outline.rows.push_back({toQString(platform.node(node).name), node,
+                outline.rows.push_back({toQString(aliases.nameOf(platform.node(node).name)), node,
                                         static_cast<std::uint32_t>(outline.groups.size()), platform.lanes(node)});
                 main.nodeOfRow.push_back(node);
             }
@@ -99,7 +99,7 @@ NodeRows::NodeRows(const Platform& platform, const Platform* second, TimeOutline
         (hasRacks ? tr("%1 grouped by rack; height: share of busy cores") : tr("%1 in groups; height: share of busy cores"))
             .arg(nodeCountText(outline.rows.size()));
     indexSide(main, platform, outline);
-    if (second != nullptr) addSecondPlatform(*this, platform, *second, outline);
+    if (second != nullptr) addSecondPlatform(*this, platform, *second, aliases, outline);
 }
 
 }  // namespace loom

@@ -6,6 +6,7 @@
 
 #include <QCoreApplication>
 
+#include "app/common/picture/aliases.h"
 #include "app/views/timecanvas/time_source.h"
 #include "core/model/platform/platform.h"
 
@@ -21,7 +22,7 @@ struct NodeRows {
 
     NodeRows() = default;
     // Adds rows and groups to `outline`. Nodes that only `second` has come last, in a group of their own.
-    NodeRows(const Platform& platform, const Platform* second, TimeOutline& outline);
+    NodeRows(const Platform& platform, const Platform* second, const picture::Aliases& aliases, TimeOutline& outline);
 
     Side main, thin;
 

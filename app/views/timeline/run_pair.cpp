@@ -34,13 +34,14 @@ QString shownDifference(Time a, Time b) {
 
 }  // namespace
 
-void RunPair::setRuns(const RunPtr& run, const RunPtr& baseline, TimeOutline& outline) {
+void RunPair::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases, TimeOutline& outline) {
     const RunPtr second = run && baseline != run ? baseline : nullptr;
     sameBars_ = 0;
-    nodes_ = run ? NodeRows(*run->scenario->platform, second ? second->scenario->platform.get() : nullptr, outline) : NodeRows();
-    const auto follow = [](std::unique_ptr<ScheduleIndex>& index, const RunPtr& shown, const NodeRows::Side& side) {
+    nodes_ = run ? NodeRows(*run->scenario->platform, second ? second->scenario->platform.get() : nullptr, aliases, outline) : NodeRows();
+    const auto follow = [&](std::unique_ptr<ScheduleIndex>& index, const RunPtr& shown, const NodeRows::Side& side) {
         if (!index || !index->isOf(shown, side.groupOfNode))
             index = shown ? std::make_unique<ScheduleIndex>(shown, side.groupOfNode) : nullptr;
+        if (index) index->setAliases(aliases);
     };
     if (main_ && main_->isOf(second, nodes_.thin.groupOfNode)) main_.swap(thin_);  // after an edit, the run becomes the baseline
     follow(main_, run, nodes_.main);
@@ -98,11 +99,17 @@ TimeBar RunPair::toTimeBar(const Bar& bar, const HeldLanes& part, TimeTrack trac
                                   : bar.down == DownCause::starting ? kStartingLook
                                                                     : kDownLook;
     shown.look = isOutage ? downLook : lookOf(use, all.groupOf(bar, part.node, colorBy()));
+    if (style() != nullptr && !isOutage && use == SlotUse::compute) shown.look = usefulLook(bar, part.node);
     if (bar.kind == BarKind::compute && main_->failures().verdictOf(bar.task, bar.attempt).wrong) shown.look = kWrongLook;
     shown.doubleEdge = bar.isCopy;
     if (const std::optional<HeldLanes> above = all.partAbove(bar, part))
         shown.joinsAbove = rowOf(above->node) + 1 == shown.place.row;
     return shown;
+}
+
+std::uint8_t RunPair::usefulLook(const Bar& bar, NodeId node) const {
+    const auto own = style() != nullptr && colorBy() == ColorBy::state ? style()->lookOf(bar.task, node) : std::nullopt;
+    return own ? static_cast<std::uint8_t>(kStyleLooks + *own) : lookOf(SlotUse::compute, model()->groupOf(bar, node, colorBy()));
 }
 
 std::optional<TimeEnds> RunPair::ends() const {

@@ -12,7 +12,7 @@ class RunPair : ScheduleLooks {
 
 public:
     // Adds the rows of the nodes to `outline`.
-    void setRuns(const RunPtr& run, const RunPtr& baseline, TimeOutline& outline);
+    void setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases, TimeOutline& outline);
     bool update(std::size_t records);
 
     // None for a note row, and where the track's run has no such node.
@@ -23,11 +23,14 @@ public:
     [[nodiscard]] bool showsThin(const Bar& thin, const HeldLanes& part) const;
     [[nodiscard]] TimeBar toTimeBar(const Bar& bar, const HeldLanes& part, TimeTrack track) const;
     [[nodiscard]] TimeBar toTimeBar(const Bar& bar, TimeTrack track) const { return toTimeBar(bar, firstPartOf(bar), track); }
+    // The look of work in the main run that is neither lost nor repeated.
+    [[nodiscard]] std::uint8_t usefulLook(const Bar& bar, NodeId node) const;
     [[nodiscard]] std::optional<TimeEnds> ends() const;
 
     [[nodiscard]] const ScheduleIndex* main() const { return main_.get(); }  // null without a run
     [[nodiscard]] const ScheduleIndex* thin() const { return thin_.get(); }  // null without a baseline
     [[nodiscard]] const GanttModel* model() const { return main_ ? &main_->model() : nullptr; }
+    [[nodiscard]] const AttemptStyle* style() const { return main_ ? main_->style() : nullptr; }
     [[nodiscard]] const NodeRows& nodes() const { return nodes_; }
     [[nodiscard]] std::uint32_t rowOf(NodeId node) const { return nodes_.main.rowOfNode[node.index()]; }
     [[nodiscard]] const QString& mainName() const { return mainName_; }

@@ -76,7 +76,9 @@ void ScheduleBars::cover(TimeLane place, const TimeScale& range, std::span<LaneC
     const GanttRow& lane = runs_.indexOf(place.track).model().row(runs_.nodeOf(place.row, place.track), place.lane);
     const ColorBy by = isThin ? ColorBy::state : colorBy();
     const std::uint8_t ofNode = by == ColorBy::node ? runs_.model()->groupOf(lane.node) : kNoGroup;
+    const bool isStyled = !isThin && runs_.style() != nullptr;
     const auto look = [&](SlotUse use, const RowSpan& span) {
+        if (isStyled && use == SlotUse::compute) return runs_.usefulLook(runs_.model()->bars()[lane.barOf(span)], lane.node);
         if (by > ColorBy::workload)
             return lookOf(use, runs_.model()->groupOf(runs_.model()->bars()[lane.barOf(span)], lane.node, by));
         return isThin ? kThinLook
@@ -85,7 +87,7 @@ void ScheduleBars::cover(TimeLane place, const TimeScale& range, std::span<LaneC
                                                               : ofNode);
     };
 
-    const PhaseIndex* phases = !isThin && by == ColorBy::state ? runs_.main()->phases() : nullptr;
+    const PhaseIndex* phases = !isThin && !isStyled && by == ColorBy::state ? runs_.main()->phases() : nullptr;
     const auto barOf = [&](const RowSpan& span) -> const Bar& { return runs_.model()->bars()[lane.barOf(span)]; };
 
     std::span<const RowSpan> spans = lane.within(from, range.end);
@@ -96,7 +98,7 @@ void ScheduleBars::cover(TimeLane place, const TimeScale& range, std::span<LaneC
             if (isThin && (cell < firstCell || use == SlotUse::held)) return;
             const Time middle = grid.time(static_cast<double>(cell) + 0.5);
             const bool byPhase = phases != nullptr && use == SlotUse::compute;
-            if (byPhase || (by != ColorBy::state && by != ColorBy::node)) spans = skipSpans(spans, middle);
+            if (byPhase || isStyled || (by != ColorBy::state && by != ColorBy::node)) spans = skipSpans(spans, middle);
             writer.addShare(cell, share,
                             byPhase ? lookOf(phases->phaseAt(barOf(spans.front()), middle).phase) : look(use, spans.front()),
                             use == SlotUse::lost);
@@ -107,6 +109,12 @@ void ScheduleBars::cover(TimeLane place, const TimeScale& range, std::span<LaneC
     for (const RowSpan& span : spans) {
         if (isThin && span.use == SlotUse::held) continue;
         const SlotUse use = mayBeLost && runs_.main()->lost().isResultLost(lane.barOf(span)) ? SlotUse::lost : span.use;
+        if (const auto useful = isStyled && isAttempt(barOf(span)) ? runs_.style()->usefulPart(barOf(span)) : std::nullopt) {
+            writer.add(span.begin, useful->begin.nanoseconds(), look(SlotUse::repeated, span), false);
+            writer.add(useful->begin.nanoseconds(), useful->end.nanoseconds(), look(SlotUse::compute, span), false);
+            writer.add(useful->end.nanoseconds(), span.end, look(use, span), true);
+            continue;
+        }
         if (phases != nullptr && use == SlotUse::compute)
             phases->forPhasesOf(barOf(span), [&](const PhaseSpan& phase) {
                 writer.add(phase.begin.nanoseconds(), phase.end.nanoseconds(), lookOf(phase.phase), false);
@@ -143,14 +151,30 @@ bool ScheduleBars::isDown(std::uint32_t row, Time time) const {
     return time < end || end == runs_.model()->readEnd();
 }
 
-void ScheduleBars::addAttempt(const Bar& bar, const HeldLanes& part, const TimeScale& range, std::vector<TimeBar>& out) const {
-    TimeBar shown = runs_.toTimeBar(bar, part, TimeTrack::main);
-    if (const Time lostFrom = runs_.main()->lost().lostFrom(bar); lostFrom > bar.begin) {  // checkpointed work is not lost
-        out.push_back(shown);
-        out.back().look = lookOf(SlotUse::compute, runs_.model()->groupOf(bar, part.node, colorBy()));
-        out.back().end = shown.begin = lostFrom;
+// Splits off the work that checkpoints have saved, and what is no longer a repeat. Returns the last stretch that it has added,
+// which gets the phases. With a style that is the earliest, in which a restart lies.
+TimeBar ScheduleBars::addStretches(const Bar& bar, const HeldLanes& part, std::vector<TimeBar>& out) const {
+    const TimeBar whole = runs_.toTimeBar(bar, part, TimeTrack::main);
+    const auto add = [&](Time begin, Time end, std::uint8_t look) {
+        TimeBar& stretch = out.emplace_back(whole);
+        stretch.begin = begin;
+        stretch.end = end;
+        stretch.look = look;
+    };
+    if (const auto useful = runs_.style() != nullptr && isAttempt(bar) ? runs_.style()->usefulPart(bar) : std::nullopt) {
+        if (useful->end < bar.end || bar.begin == bar.end) add(useful->end, bar.end, whole.look);
+        if (useful->begin < useful->end) add(useful->begin, useful->end, runs_.usefulLook(bar, part.node));
+        if (bar.begin < useful->begin) add(bar.begin, useful->begin, lookOf(SlotUse::repeated, kNoGroup));
+        return out.back();
     }
-    out.push_back(shown);
+    const Time lostFrom = runs_.main()->lost().lostFrom(bar);
+    if (lostFrom > bar.begin) add(bar.begin, lostFrom, runs_.usefulLook(bar, part.node));
+    add(lostFrom, bar.end, whole.look);
+    return out.back();
+}
+
+void ScheduleBars::addAttempt(const Bar& bar, const HeldLanes& part, const TimeScale& range, std::vector<TimeBar>& out) const {
+    const TimeBar shown = addStretches(bar, part, out);
     if (runs_.main()->phases() != nullptr) addPhases(bar, range, out);
 
     constexpr double kSaveWidth = 12;  // pixels

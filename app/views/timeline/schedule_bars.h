@@ -16,6 +16,7 @@ public:
     [[nodiscard]] bool isDown(std::uint32_t row, Time time) const;
 
 private:
+    TimeBar addStretches(const Bar& bar, const HeldLanes& part, std::vector<TimeBar>& out) const;
     void addAttempt(const Bar& bar, const HeldLanes& part, const TimeScale& range, std::vector<TimeBar>& out) const;
     void addPhases(const Bar& bar, const TimeScale& range, std::vector<TimeBar>& out) const;
     void addLane(const GanttRow& lane, TimeTrack track, const TimeScale& range, Time shortest, std::vector<TimeBar>& out) const;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/session/engine/job_ledger.h"
+#include "app/state/view_extensions.h"
 #include "core/base/ranges.h"
 #include "core/model/record/record_scan.h"
 #include "core/scenario/cluster/check_devices.h"
@@ -17,7 +18,8 @@ constexpr std::size_t kCheckpointRecords = 4096;
 
 ScheduleIndex::ScheduleIndex(RunPtr run, std::vector<std::uint32_t> groups)
     : model_(std::move(run)),
-      lost_(model_),
+      style_(firstAnswer(viewExtensions(), &ViewExtensions::makeAttemptStyle, model_)),
+      lost_(model_, style_.get()),
       failures_(model_.run()),
       groups_(std::move(groups)),
       groupEnds_(groups_.size()),
@@ -58,6 +60,7 @@ void ScheduleIndex::foldRecords(std::size_t begin, std::size_t end) {
     while (begin < end) {
         const std::size_t stop = std::min(end, checkpoints_.size() * kCheckpointRecords);
         for (const Record& record : RecordScan(*model_.run()->trace, kinds, begin, stop)) {
+            if (style_) style_->fold(record);
             lost_.fold(record);
             if (phases_) phases_->fold(record);
             if (stages_) stages_->fold(record);

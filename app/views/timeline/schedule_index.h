@@ -2,10 +2,15 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
+#include <QString>
+
+#include "app/common/picture/aliases.h"
 #include "app/common/picture/failure_history.h"
+#include "app/views/timeline/attempt_style.h"
 #include "app/views/timeline/gantt_model.h"
 #include "app/views/timeline/lane_curve.h"
 #include "app/views/timeline/lost_work.h"
@@ -34,6 +39,10 @@ public:
     }
     [[nodiscard]] const GanttModel& model() const { return model_; }
     [[nodiscard]] const Scenario& scenario() const { return *model_.run()->scenario; }
+    [[nodiscard]] const picture::Aliases& aliases() const { return aliases_; }
+    void setAliases(const picture::Aliases& aliases) { aliases_ = aliases; }
+    [[nodiscard]] QString nameOf(const QString& raw) const { return QString::fromStdString(aliases_.nameOf(raw.toStdString())); }
+    [[nodiscard]] const AttemptStyle* style() const { return style_.get(); }  // may be null
     [[nodiscard]] const LostWork& lost() const { return lost_; }
     [[nodiscard]] const FailureHistory& failures() const { return failures_; }
     // Null unless the run is under a system; attempts on devices have phases, too.
@@ -68,6 +77,8 @@ private:
     }
 
     GanttModel model_;
+    picture::Aliases aliases_;
+    std::unique_ptr<AttemptStyle> style_;
     LostWork lost_;
     FailureHistory failures_;
     std::vector<std::uint32_t> groups_;

@@ -9,7 +9,7 @@
 
 namespace loom {
 
-std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows* jobs) {
+std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows* jobs, const AttemptStyle* style) {
     const Theme& theme = Theme::instance();
     const ThemeColors& colors = theme.colors();
     const auto fill = [&](TaskState state) { return theme.style(state).fill; };
@@ -38,6 +38,8 @@ std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows
         looks[kPhaseLooks + phase] = phaseLook(static_cast<AttemptPhase>(phase));
     if (stages != nullptr) std::ranges::copy(stages->looks(), looks.begin() + kStageLooks);
     std::ranges::copy(TroubleRows::looks(), looks.begin() + kTroubleLooks);
+    if (style != nullptr)
+        for (std::size_t look = kStyleLooks; const TimeLegendEntry& entry : style->looks()) looks.at(look++) = entry.look;
     looks[kAdditionLook] = {colors.text, {}, BarShape::triangle};
     for (std::uint8_t group = 0; group <= kOtherGroup; ++group) {
         const QColor color = colorBy() == ColorBy::wait ? waitColor(group) : groupColor(group);

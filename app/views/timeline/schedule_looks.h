@@ -1,6 +1,7 @@
 // The numbers of the looks of all bars in a schedule.
 #pragma once
 
+#include "app/views/timeline/attempt_style.h"
 #include "app/views/timeline/feature_rows.h"
 #include "app/views/timeline/trouble_rows.h"
 
@@ -20,7 +21,8 @@ struct ScheduleLooks {
     static constexpr std::uint8_t kPhaseLooks = kWrongLook + 1;                     // by AttemptPhase
     static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;       // of StageBand
     static constexpr std::uint8_t kTroubleLooks = kStageLooks + StageBand::kLooks;  // of TroubleRows
-    static constexpr std::uint8_t kJobLooks = kTroubleLooks + TroubleRows::kLooks;  // of QueueRows
+    static constexpr std::uint8_t kStyleLooks = kTroubleLooks + TroubleRows::kLooks;  // of AttemptStyle
+    static constexpr std::uint8_t kJobLooks = kStyleLooks + AttemptStyle::kLooks;  // of QueueRows
 
     // Useful work has the colour of its group, if any. Lost work and waiting keep their own looks.
     static std::uint8_t lookOf(SlotUse use, std::uint8_t group) {
@@ -33,8 +35,8 @@ struct ScheduleLooks {
                                                 : static_cast<std::uint8_t>(kPhaseLooks + static_cast<int>(phase));
     }
 
-    // The looks by number, in the present theme. Both parts may be null.
-    static std::vector<BarLook> all(const StageBand* stages, const QueueRows* jobs);
+    // The looks by number, in the present theme. Each part may be null.
+    static std::vector<BarLook> all(const StageBand* stages, const QueueRows* jobs, const AttemptStyle* style);
 };
 
 }  // namespace loom

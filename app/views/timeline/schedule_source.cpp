@@ -18,13 +18,13 @@
 
 namespace loom {
 
-void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline) {
+void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases) {
     outline_ = {};
     notes_.reset();
     jobs_.reset();
     stages_.reset();
     troubles_.reset();
-    runs_.setRuns(run, baseline, outline_);
+    runs_.setRuns(run, baseline, aliases, outline_);
     if (!run) return;
     outline_.clock = run->scenario->begins();
     notes_ = std::make_unique<NoteRows>(*runs_.main(), outline_);
@@ -85,6 +85,9 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
         return entries;
     }
     if (runs_.thin()) entries.push_back({runs_.thinName(), looks[kThinLook], 7});
+    if (runs_.style() != nullptr && colorBy() == ColorBy::state)
+        for (const TimeLegendEntry& entry : runs_.style()->looks())
+            if (!entry.text.isEmpty()) entries.push_back(entry);
     if (colorBy() != ColorBy::state) {
         for (const TaskGroups::Entry& entry : model()->groups(colorBy()).legend())
             if (colorBy() != ColorBy::wait || entry.group <= runs_.main()->lastWaitGroup())
@@ -131,7 +134,9 @@ void ScheduleSource::load(std::uint32_t group, const TimeScale& range, std::span
 }
 
 std::vector<TimeMark> ScheduleSource::marks(const TimeScale& range) const {
-    return faultMarks(*model()->run(), range, runs_.main()->lost().outages());
+    std::vector<TimeMark> all = faultMarks(*model()->run(), range, runs_.main()->lost().outages(), runs_.main()->aliases());
+    if (runs_.style() != nullptr) runs_.style()->addMarks(range, runs_.main()->aliases(), all);
+    return all;
 }
 
 std::vector<TimeBar> ScheduleSource::barsOf(const Selection& thing) const {
@@ -205,6 +210,7 @@ void ScheduleSource::remakeStagesAndTroubles() {
         stages_ =
             firstAnswer(viewExtensions(), &ViewExtensions::makeStageBand, *runs_.main(), stagesAreOpen_, kStageLooks, outline_);
     troubles_ = std::make_unique<TroubleRows>(*runs_.main(), runs_.nodes().main, kTroubleLooks, outline_);
+    if (runs_.style() != nullptr) runs_.style()->annotate(outline_);
 }
 
 bool ScheduleSource::showJob(TaskId job, const TaskReasons* reasons, Time now) {

@@ -15,7 +15,7 @@ class ScheduleSource : public TimeSource, ScheduleLooks {
 
 public:
     // `baseline` is drawn thin where it differs from `run`. Either may be null; what was read of an unchanged one is kept.
-    void setRuns(const RunPtr& run, const RunPtr& baseline);
+    void setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases);
     // Reads at most `records` of each; true while some are left.
     bool update(std::size_t records);
     // Shows the history of `job` and the reservation that held it. `reasons` may be null. Returns whether the picture changes.
@@ -29,7 +29,9 @@ public:
     [[nodiscard]] std::uint32_t rowOf(NodeId node) const { return runs_.rowOf(node); }
 
     [[nodiscard]] const TimeOutline& outline() const override { return outline_; }
-    [[nodiscard]] std::vector<BarLook> barLooks() const override { return ScheduleLooks::all(stages_.get(), jobs_.get()); }
+    [[nodiscard]] std::vector<BarLook> barLooks() const override {
+        return ScheduleLooks::all(stages_.get(), jobs_.get(), runs_.style());
+    }
     [[nodiscard]] std::vector<ArrowLook> arrowLooks() const override;
     [[nodiscard]] std::vector<TimeLegendEntry> legend(LegendScope scope) const override;
     [[nodiscard]] std::size_t barCount(std::uint32_t row, const TimeScale& range) const override {

@@ -24,13 +24,14 @@ namespace loom {
 namespace {
 
 // The name of the bar's task, process or node.
-QString nameOfBar(const Bar& bar, const Scenario& scenario) {
+QString nameOfBar(const Bar& bar, const ScheduleIndex& index) {
+    const Scenario& scenario = index.scenario();
     constexpr std::size_t kLongestName = 200;  // bytes
-    if (bar.task.valid()) return toQString(scenario.graph->name(bar.task).substr(0, kLongestName));
+    if (bar.task.valid()) return index.nameOf(toQString(scenario.graph->name(bar.task).substr(0, kLongestName)));
     const Population* population = scenario.population.get();
     const bool isProcess = population != nullptr && bar.process.index() < population->processes.size();
-    return isProcess ? toQString(population->processes[bar.process.index()].name)
-                     : RecordText::node(bar.node, *scenario.platform);
+    return index.nameOf(isProcess ? toQString(population->processes[bar.process.index()].name)
+                     : RecordText::node(bar.node, *scenario.platform));
 }
 
 // "on n0", or "3 parts on n0, n1, n4".
@@ -39,7 +40,7 @@ QString placeOfBar(const Bar& bar, const ScheduleIndex& index) {
     QStringList nodes;
     index.model().forPartsOf(bar, [&](const HeldLanes& part) {
         if (nodes.size() > kMaxNodes) return;
-        const QString node = RecordText::node(part.node, *index.scenario().platform);
+        const QString node = index.nameOf(RecordText::node(part.node, *index.scenario().platform));
         if (!nodes.contains(node)) nodes << (nodes.size() == kMaxNodes ? QStringLiteral("…") : node);
     });
     const auto parts = static_cast<int>(bar.task.valid() ? index.scenario().graph->terms(bar.task).parts : 1);
@@ -56,7 +57,7 @@ QStringList fateOfDownBar(const Bar& bar, const Trace& trace, const Scenario& sc
 }
 
 QStringList fateOfBar(const Bar& bar, const ScheduleIndex& index) {
-    const QString node = RecordText::node(bar.node, *index.scenario().platform), place = placeOfBar(bar, index);
+    const QString node = index.nameOf(RecordText::node(bar.node, *index.scenario().platform)), place = placeOfBar(bar, index);
     if (bar.kind == BarKind::down) return fateOfDownBar(bar, *index.model().run()->trace, index.scenario());
     if (bar.kind == BarKind::held) return {ScheduleText::tr("holds a slot of %1 until its inputs arrive").arg(node)};
     if (bar.kind == BarKind::work) return {ScheduleText::tr("computes on %1, without a task").arg(node)};
@@ -71,7 +72,7 @@ QStringList fateOfBar(const Bar& bar, const ScheduleIndex& index) {
                                                     : QStringList{ScheduleText::tr("lost on %1").arg(node)};
     if (const NodeOutage* outage = index.lost().outageOf(index.model().indexOf(bar)))
         return {place, ScheduleText::tr("its result was lost when %1 went down at %2")
-                           .arg(RecordText::node(outage->node, *index.scenario().platform), momentText(outage->at))};
+                           .arg(index.nameOf(RecordText::node(outage->node, *index.scenario().platform)), momentText(outage->at))};
     return index.lost().isResultLost(index.model().indexOf(bar)) ? QStringList{place, ScheduleText::tr("its result was lost")}
                                                                  : QStringList{place};
 }
@@ -127,7 +128,7 @@ Selection ScheduleText::thingOf(const TimeBar& shown) const {
 QStringList ScheduleText::namesOf(const TimeBar& shown) const {
     if (shown.look == kDownLook || shown.look == kOffLook || shown.look == kStartingLook) return {};
     const Bar& bar = runs_.model()->bars()[shown.id];
-    QString name = nameOfBar(bar, runs_.main()->scenario());
+    QString name = nameOfBar(bar, *runs_.main());
     if (colorBy() == ColorBy::workload) name = name.mid(name.indexOf(QLatin1Char('/')) + 1);  // the colour shows the workload
     QString remark = bar.isCopy ? copyWord(runs_.main()->scenario()) : QString();
     if (const SavePoint* saved = runs_.model()->restoreOf(bar)) remark = tr("resumes from %1").arg(savedShare(*saved));
@@ -139,7 +140,7 @@ QStringList ScheduleText::namesOf(const TimeBar& shown) const {
     if (bar.isAbandoned) remark = tr("timed out");
     if (const QString verdict = verdictOfBar(bar, *runs_.main()); !verdict.isEmpty()) remark = verdict;
     QStringList names{name};
-    if (GanttModel::useOf(bar) == SlotUse::repeated) {
+    if (GanttModel::useOf(bar) == SlotUse::repeated && shown.look < kStyleLooks) {
         const QString& sign = Theme::instance().style(TaskState::retry).glyph;
         names = {sign + QLatin1Char(' ') + name, name, sign};
     }
@@ -154,10 +155,11 @@ QString ScheduleText::describe(const TimeBar& shown) const {
         return labelled(row.name, tr("receives data")) + QLatin1Char('\n') + intervalText(shown.begin, shown.end);
     const ScheduleIndex& index = runs_.indexOf(shown.place.track);
     const Bar& bar = index.model().bars()[shown.id];
-    const QString name = nameOfBar(bar, index.scenario());
+    const QString name = nameOfBar(bar, index);
     QStringList lines{shown.place.track == TimeTrack::thin ? labelled(runs_.thinName(), name) : name};
     lines << fateOfBar(bar, index) << intervalText(bar.begin, bar.end) << phaseLinesOfBar(bar, index);
     if (const QString verdict = verdictOfBar(bar, index); !verdict.isEmpty()) lines << verdict;
+    if (shown.look >= kStyleLooks) lines << runs_.style()->looks()[shown.look - kStyleLooks].text;
     if (showsQueue(*runs_.model()->run()) && bar.task.valid()) {
         const Time submit = Time::fromSeconds(index.scenario().graph->release(bar.task));
         lines << tr("submitted at %1, waited %2").arg(clockText(submit, outline_.clock), momentText(bar.begin - submit));
@@ -172,7 +174,7 @@ QString ScheduleText::describe(const TimeBar& shown) const {
 }
 
 QString ScheduleText::describe(const TimeArrow& arrow) const {
-    return labelled(RecordText::task(arrow.thing.task(), *runs_.main()->scenario().graph), copyWord(runs_.main()->scenario()));
+    return labelled(runs_.main()->nameOf(RecordText::task(arrow.thing.task(), *runs_.main()->scenario().graph)), copyWord(runs_.main()->scenario()));
 }
 
 std::vector<TimeCallout> ScheduleText::callouts(const TimeScale& range) const {
@@ -220,8 +222,9 @@ TimeItem ScheduleText::item(std::size_t index) const {
     if (run.lost().isResultLost(run.model().indexOf(bar))) what = tr("its result was lost");
     if (!run.model().rangesOf(bar).empty()) what = listed({what, placeOfBar(bar, run)});
     TimeItem found{
-        nameOfBar(bar, run.scenario()), index < own ? what : labelled(runs_.thinName(), what), {}, runs_.toTimeBar(bar, track)};
+        nameOfBar(bar, run), index < own ? what : labelled(runs_.thinName(), what), {}, runs_.toTimeBar(bar, track)};
     found.bar.begin = bar.begin;
+    if (found.bar.look >= kStyleLooks) found.what = runs_.style()->looks()[found.bar.look - kStyleLooks].text;
     if (found.bar.place.row != NodeRows::kNoRow) found.thing = thingOf(found.bar);
     return found;
 }
@@ -269,7 +272,7 @@ TimeCallout ScheduleText::calloutOf(std::span<const NodeOutage> outages) const {
             allRepeated = allRepeated && repeat != nullptr;
             if (repeat != nullptr && count <= kMaxArrows && runs_.rowOf(repeat->node) != NodeRows::kNoRow)
                 callout.targets.push_back(runs_.toTimeBar(*repeat, TimeTrack::main));
-            if (count <= kMaxNamed) names << nameOfBar(runs_.model()->bars()[attempt], runs_.main()->scenario());
+            if (count <= kMaxNamed) names << nameOfBar(runs_.model()->bars()[attempt], *runs_.main());
         }
         return names;
     };

@@ -1,5 +1,6 @@
 #include "app/common/course/course_feature.h"
 #include "app/common/course/view_needs.h"
+#include "app/features/privacy/course/restricted_marks.h"
 #include "core/features/privacy/residency.h"
 
 namespace loom {
@@ -18,6 +19,7 @@ CourseFeature privacyCourseFeature() {
         const Residency* rules = scenario.part<Residency>().get();
         return rules != nullptr && rules->excludes(node);
     };
+    feature.drawMarks = drawRestrictedMarks;
     return feature;
 }
 
