@@ -44,6 +44,8 @@ void RunPair::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::
         if (index) index->setAliases(aliases);
     };
     if (main_ && main_->isOf(second, nodes_.thin.groupOfNode)) main_.swap(thin_);  // after an edit, the run becomes the baseline
+    if (nextMain_ && nextMain_->isOf(run, nodes_.main.groupOfNode)) main_ = std::move(nextMain_);
+    if (nextThin_ && nextThin_->isOf(second, nodes_.thin.groupOfNode)) thin_ = std::move(nextThin_);
     follow(main_, run, nodes_.main);
     follow(thin_, second, nodes_.thin);
     if (thin_) nameRuns();
@@ -52,6 +54,22 @@ void RunPair::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::
 bool RunPair::update(std::size_t records) {
     assert(main_ && (thin_ || sameBars_ == 0));
     return main_->update(records) || (thin_ && (thin_->update(records) || findDivergence(records)));
+}
+
+void RunPair::readAhead(const RunPtr& next, std::size_t records) {
+    if (!nextMain_ || nextMain_->model().run() != next) {
+        nextMain_.reset();
+        nextThin_.reset();
+        if (!next || !main_) return;
+        TimeOutline outline;
+        const NodeRows rows(*next->scenario->platform, thin_ ? thin_->scenario().platform.get() : nullptr, {}, outline);
+        nextMain_ = std::make_unique<ScheduleIndex>(next, rows.main.groupOfNode);
+        // Another number of nodes also changes the groups of the baseline.
+        if (thin_ && rows.thin.groupOfNode != nodes_.thin.groupOfNode)
+            nextThin_ = std::make_unique<ScheduleIndex>(thin_->model().run(), rows.thin.groupOfNode);
+    }
+    nextMain_->update(records);
+    if (nextThin_) nextThin_->update(records);
 }
 
 NodeId RunPair::nodeOf(std::uint32_t row, TimeTrack track) const {

@@ -14,6 +14,8 @@ public:
     // Adds the rows of the nodes to `outline`.
     void setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases, TimeOutline& outline);
     bool update(std::size_t records);
+    // Reads at most `records` of a run that setRuns() is about to get beside the same baseline. Null drops what was read.
+    void readAhead(const RunPtr& next, std::size_t records);
 
     // None for a note row, and where the track's run has no such node.
     [[nodiscard]] NodeId nodeOf(std::uint32_t row, TimeTrack track) const;
@@ -49,6 +51,7 @@ private:
     [[nodiscard]] const Bar* mainBarBeneath(const Bar& thin, const HeldLanes& part) const;
 
     std::unique_ptr<ScheduleIndex> main_, thin_;
+    std::unique_ptr<ScheduleIndex> nextMain_, nextThin_;
     NodeRows nodes_;
     QString mainName_, thinName_;
     bool differsByFaults_ = false;

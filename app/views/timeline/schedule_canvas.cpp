@@ -33,6 +33,7 @@ ScheduleCanvas::ScheduleCanvas(ViewState* state, std::unique_ptr<ScheduleSource>
     connect(state, &ViewState::runGrew, this, [this] {
         if (shownRows() == nullptr) reading_.start();
     });
+    connect(state, &ViewState::nextRunGrew, this, [this](const RunPtr& next) { schedule_->readAhead(next, kSlice); });
     connect(state, &ViewState::selectionChanged, this, &ScheduleCanvas::followJob);
     connect(state, &ViewState::cursorChanged, this, &ScheduleCanvas::followJob);
     followRuns();

@@ -18,6 +18,7 @@ public:
     void setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases);
     // Reads at most `records` of each; true while some are left.
     bool update(std::size_t records);
+    void readAhead(const RunPtr& next, std::size_t records) { runs_.readAhead(next, records); }
     // Shows the history of `job` and the reservation that held it. `reasons` may be null. Returns whether the picture changes.
     bool showJob(TaskId job, const TaskReasons* reasons, Time now);
     // Folds or unfolds the band of stages; false where there is nothing to fold.
