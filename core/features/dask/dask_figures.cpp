@@ -69,22 +69,23 @@ ReportTable daskStealTable(const SystemTotals& totals) {
 
 }  // namespace
 
-std::vector<Figure> DaskPlan::figures(const SystemTotals& totals) const {
+std::vector<Figure> daskFigures(const DaskPlan& plan, const SystemTotals& totals) {
     const double transfer = daskSum(totals, DaskGauge::fetchTime), compute = totals.all.seconds(AttemptPhase::computing);
     std::vector<Figure> out{
         {"transferBytes", daskSum(totals, DaskGauge::fetched)},
         {"transferSeconds", transfer},
         {"transferShare", transfer > 0 ? transfer / (transfer + compute) : 0},
         {"pausedSeconds", daskSum(totals, DaskGauge::pausedTime)},
-        {"schedulerSeconds", totals.timesApplied(DaskRule::onlyHolder, DaskRule::slot) * settings.perTask.seconds()}};
-    if (queues()) out.push_back({"slots", slots()});
+        {"schedulerSeconds", totals.timesApplied(DaskRule::onlyHolder, DaskRule::slot) * plan.settings.perTask.seconds()}};
+    if (plan.queues()) out.push_back({"slots", plan.slots()});
     return out;
 }
 
-std::vector<ReportTable> DaskPlan::tables(const SystemTotals& totals) const {
-    std::vector<ReportTable> out{daskWorkerTable(*this, totals)};
+std::vector<ReportTable> daskTables(const DaskPlan& plan, const SystemTotals& totals) {
+    std::vector<ReportTable> out{daskWorkerTable(plan, totals)};
     if (ReportTable steals = daskStealTable(totals); steals.size() > 0) out.push_back(std::move(steals));
-    if (!asked->distinctTerms().empty() && graph->kindCount() <= kMaxDaskKindsListed) out.push_back(daskKindTable(*this, totals));
+    if (!plan.asked->distinctTerms().empty() && plan.graph->kindCount() <= kMaxDaskKindsListed)
+        out.push_back(daskKindTable(plan, totals));
     return out;
 }
 

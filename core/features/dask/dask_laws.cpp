@@ -124,23 +124,23 @@ void addDaskMemoryLaws(const DaskPlan& plan, const DaskExtent& extent, std::vect
 
 }  // namespace
 
-std::vector<ExpectedFigure> DaskPlan::laws() const {
-    const DaskExtent extent = daskExtent(*platform);
+std::vector<ExpectedFigure> daskLaws(const DaskPlan& plan) {
+    const DaskExtent extent = daskExtent(*plan.platform);
     std::vector<ExpectedFigure> out{
-        {{"makespan", daskMakespanBound(*this, extent)},
+        {{"makespan", daskMakespanBound(plan, extent)},
          Message("max(work / threads, longest path with a round trip to the scheduler for each task, tasks × perTask)"),
          "the bounds of Graham 1969, and the scheduler as one server",
          Message("a lower bound: transfers, spilling and failures add to it")},
-        {{"schedulerSeconds", static_cast<double>(graph->taskCount()) * settings.perTask.seconds()},
+        {{"schedulerSeconds", static_cast<double>(plan.graph->taskCount()) * plan.settings.perTask.seconds()},
          Message("tasks × perTask"),
          "distributed/scheduler.py: one event loop",
          Message()}};
-    if (queues())
-        out.push_back({{"slots", slots()},
+    if (plan.queues())
+        out.push_back({{"slots", plan.slots()},
                        Message("sum over the workers of max(ceil(saturation × threads), 1)"),
                        "distributed/scheduler.py, _task_slots_available",
                        Message()});
-    addDaskMemoryLaws(*this, extent, out);
+    addDaskMemoryLaws(plan, extent, out);
     return out;
 }
 

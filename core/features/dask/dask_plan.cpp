@@ -136,6 +136,14 @@ double DaskPlan::slots() const {
 
 bool DaskPlan::isWanted(DataId data) const { return settings.persist && graph->consumers(data).empty() && !files.contains(data); }
 
+std::vector<Figure> DaskPlan::figures(const SystemTotals& totals) const { return daskFigures(*this, totals); }
+
+std::vector<ReportTable> DaskPlan::tables(const SystemTotals& totals) const { return daskTables(*this, totals); }
+
+std::vector<ExpectedFigure> DaskPlan::laws() const { return daskLaws(*this); }
+
+std::unique_ptr<RuleFold> DaskPlan::rules() const { return makeDaskRules(*this); }
+
 System daskSystem() {
     return {.entry = daskEntry(),
             .words = daskTexts(),

@@ -33,6 +33,12 @@ public:
     std::vector<double> limits;        // B by node; infinite without a limit
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::vector<Figure> daskFigures(const DaskPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> daskTables(const DaskPlan& plan, const SystemTotals& totals);
+std::vector<ExpectedFigure> daskLaws(const DaskPlan& plan);
+std::unique_ptr<RuleFold> makeDaskRules(const DaskPlan& plan);
+
 System daskSystem();
 
 }  // namespace loom

@@ -193,6 +193,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> DaskPlan::rules() const { return std::make_unique<DaskRules>(*this); }
+std::unique_ptr<RuleFold> makeDaskRules(const DaskPlan& plan) { return std::make_unique<DaskRules>(plan); }
 
 }  // namespace loom

@@ -41,14 +41,15 @@ CoreFeature jobsCoreFeature() {
         list.add(kAtEnd, std::move(rows));
     };
     feature.addSchedulerFamilies = [](Listing<SchedulerFamily>& list) {
-        list.add("online policies", {SchedulerFamily{.title = "batch queues",
-                                                     .members = {"fcfs", "easy-count", "easy-machines", "conservative-count",
-                                                                 "conservative-machines", "sjf", "multifactor", "kube-scheduler"},
-                                                     .readsBatchRules = true,
-                             .titles = {{"easy-count", Text("EASY backfilling")},
-                                        {"easy-machines", Text("EASY backfilling by machine")},
-                                        {"conservative-count", Text("conservative backfilling")},
-                                        {"conservative-machines", Text("conservative backfilling by machine")}}}});
+        list.add("online policies",
+                 {SchedulerFamily{.title = "batch queues",
+                                  .members = {"fcfs", "easy-count", "easy-machines", "conservative-count",
+                                              "conservative-machines", "sjf", "multifactor", "kube-scheduler"},
+                                  .readsBatchRules = true,
+                                  .titles = {{"easy-count", Text("EASY backfilling")},
+                                             {"easy-machines", Text("EASY backfilling by machine")},
+                                             {"conservative-count", Text("conservative backfilling")},
+                                             {"conservative-machines", Text("conservative backfilling by machine")}}}});
     };
     feature.addGenerators = [](Listing<Generator>& list) {
         list.add("image-recognition", savedSince(kWithJobs, {arrivalsGenerator(), jobsGenerator()}));

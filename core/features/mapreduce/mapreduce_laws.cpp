@@ -185,6 +185,6 @@ private:
 
 }  // namespace
 
-std::vector<ExpectedFigure> MapReducePlan::laws() const { return MapReduceLawMaker(*this).make(); }
+std::vector<ExpectedFigure> mapReduceLaws(const MapReducePlan& plan) { return MapReduceLawMaker(plan).make(); }
 
 }  // namespace loom

@@ -65,6 +65,10 @@ std::uint32_t MapReducePlan::slowStartOf(const MapReduceJob& job) const {
     return static_cast<std::uint32_t>(std::max(0.0, std::ceil(settings.slowStart * job.maps.count - 1e-9)));
 }
 
+std::vector<ExpectedFigure> MapReducePlan::laws() const { return mapReduceLaws(*this); }
+
+std::unique_ptr<RuleFold> MapReducePlan::rules() const { return makeMapReduceRules(*this); }
+
 System mapReduceSystem() {
     return {
         .entry = {"mapreduce", "Google's MapReduce and Hadoop: maps near their splits, a shuffle, reduces, speculative execution",

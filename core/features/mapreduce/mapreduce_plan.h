@@ -31,6 +31,10 @@ public:
     bool sharesCores = false;              // some node has not the cores for all its map and reduce slots at once
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::vector<ExpectedFigure> mapReduceLaws(const MapReducePlan& plan);
+std::unique_ptr<RuleFold> makeMapReduceRules(const MapReducePlan& plan);
+
 System mapReduceSystem();
 
 }  // namespace loom

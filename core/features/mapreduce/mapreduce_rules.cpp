@@ -158,6 +158,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> MapReducePlan::rules() const { return std::make_unique<MapReduceRuleFold>(*this); }
+std::unique_ptr<RuleFold> makeMapReduceRules(const MapReducePlan& plan) { return std::make_unique<MapReduceRuleFold>(plan); }
 
 }  // namespace loom

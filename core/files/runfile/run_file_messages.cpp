@@ -93,7 +93,8 @@ Result<std::shared_ptr<MessageLog>> readLogChunks(SqliteFile& file, const std::s
 
 Status writeMessages(SqliteFile& file, const Run& run) {
     if (run.messages == nullptr) return Done{};
-    if (Status status = writeLogChunks(file, "messages", {*run.messages}); !status || run.messages->shown == nullptr) return status;
+    if (Status status = writeLogChunks(file, "messages", {*run.messages}); !status || run.messages->shown == nullptr)
+        return status;
     return writeLogChunks(file, "shown", {run.messages->shown->entries(), run.messages->drawn.get()});
 }
 

@@ -18,7 +18,7 @@ struct KeyForm {
     std::string definition = {};          // the definition of the object that has the short member or the parameters
     std::string replacedKey = {};         // the key that this one replaces when it is set
     std::string unnamedStem = {}, parameterMember = {};  // of a list; see FieldDef::unnamedAs() and ::parametersIn()
-    bool takesFlag = false;               // true or false may stand in place of the object
+    bool takesFlag = false;                              // true or false may stand in place of the object
     bool isReplacedWhole = false;
     bool isKey = false;  // false for a parameter of a registry text
 };

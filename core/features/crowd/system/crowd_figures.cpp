@@ -201,7 +201,7 @@ std::vector<PersonTally> personTallies(const CrowdPlan& plan, const CrowdLedger&
     return people;
 }
 
-std::vector<Figure> CrowdPlan::figures(const SystemTotals& totals) const { return CrowdFigures(*this, totals).all(); }
+std::vector<Figure> crowdFigures(const CrowdPlan& plan, const SystemTotals& totals) { return CrowdFigures(plan, totals).all(); }
 
 Message crowdSummary(const CrowdPlan& plan, std::span<const Figure> figures, double makespan) {
     const auto valueOf = [&](const char* name) { return figureValue(figures, name).value_or(0); };

@@ -340,6 +340,12 @@ Message CrowdPlan::summary(std::span<const Figure> figures, double makespan) con
 
 std::vector<ExpectedFigure> CrowdPlan::laws() const { return crowdLaws(*this); }
 
+std::vector<Figure> CrowdPlan::figures(const SystemTotals& totals) const { return crowdFigures(*this, totals); }
+
+std::vector<ReportTable> CrowdPlan::tables(const SystemTotals& totals) const { return crowdRunTables(*this, totals); }
+
+std::unique_ptr<RuleFold> CrowdPlan::rules() const { return makeCrowdRules(*this); }
+
 System crowdSystem() {
     return {
         .entry = crowdEntry(),

@@ -70,8 +70,12 @@ public:
     WallTime begins = {};
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::vector<Figure> crowdFigures(const CrowdPlan& plan, const SystemTotals& totals);
 Message crowdSummary(const CrowdPlan& plan, std::span<const Figure> figures, double makespan);
+std::vector<ReportTable> crowdRunTables(const CrowdPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> crowdLaws(const CrowdPlan& plan);
+std::unique_ptr<RuleFold> makeCrowdRules(const CrowdPlan& plan);
 
 // Null if the plan is null or of another system.
 [[nodiscard]] inline const CrowdPlan* crowdPlanOf(const SystemPlan* plan) { return dynamic_cast<const CrowdPlan*>(plan); }

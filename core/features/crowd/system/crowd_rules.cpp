@@ -285,6 +285,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> CrowdPlan::rules() const { return std::make_unique<CrowdRules>(*this); }
+std::unique_ptr<RuleFold> makeCrowdRules(const CrowdPlan& plan) { return std::make_unique<CrowdRules>(plan); }
 
 }  // namespace loom

@@ -121,13 +121,13 @@ ReportTable crowdAnswerTable(const CrowdPlan& plan, const CrowdLedger& ledger) {
 
 }  // namespace
 
-std::vector<ReportTable> CrowdPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> crowdRunTables(const CrowdPlan& plan, const SystemTotals& totals) {
     const auto& ledger = static_cast<const CrowdLedger&>(*totals.own);
     const Verdicts verdicts = ledger.verdicts();
     std::vector<ReportTable> all;
-    all.push_back(crowdPeopleTable(*this, ledger, verdicts));
-    all.push_back(crowdItemTable(*this, ledger, verdicts));
-    all.push_back(crowdAnswerTable(*this, ledger));
+    all.push_back(crowdPeopleTable(plan, ledger, verdicts));
+    all.push_back(crowdItemTable(plan, ledger, verdicts));
+    all.push_back(crowdAnswerTable(plan, ledger));
     return all;
 }
 

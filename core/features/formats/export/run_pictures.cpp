@@ -37,7 +37,8 @@ std::string graphTable(const TaskGraph& graph, Language language, const ShownNam
         table.columns.push_back({"", Message::verbatim(names.of(graph.name(task)))});
         work.emplace_back(graph.work(task) > 0 ? formatQuantity(graph.work(task), Dimension::work) : "");
         std::string before;
-        for (const TaskId each : graph.predecessors(task)) before.append(before.empty() ? "" : ", ").append(names.of(graph.name(each)));
+        for (const TaskId each : graph.predecessors(task))
+            before.append(before.empty() ? "" : ", ").append(names.of(graph.name(each)));
         waits.emplace_back(before);
     }
     table.add(std::move(work));

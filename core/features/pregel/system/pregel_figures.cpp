@@ -119,36 +119,36 @@ ReportTable pregelVertexTable(const PregelPlan& plan) {
 
 }  // namespace
 
-std::vector<Figure> PregelPlan::figures(const SystemTotals& totals) const {
+std::vector<Figure> pregelFigures(const PregelPlan& plan, const SystemTotals& totals) {
     const std::uint32_t done = pregelSuperstepsDone(totals);
     SuperstepProfile sum;
     PregelBalance balance;
     for (std::uint32_t number = 0; number < done; ++number) {
-        sum.made += profile.supersteps[number].made;
-        sum.sent += profile.supersteps[number].sent;
-        sum.remote += profile.supersteps[number].remote;
-        balance.longest += balances[number].longest;
-        balance.mean += balances[number].mean;
+        sum.made += plan.profile.supersteps[number].made;
+        sum.sent += plan.profile.supersteps[number].sent;
+        sum.remote += plan.profile.supersteps[number].remote;
+        balance.longest += plan.balances[number].longest;
+        balance.mean += plan.balances[number].mean;
     }
     std::vector<Figure> all{{"supersteps", static_cast<double>(done)},
-                            {"vertices", job->vertices},
-                            {"edges", job->edges},
-                            {"workers", static_cast<double>(workers())},
-                            {"partitions", static_cast<double>(partitions())},
+                            {"vertices", plan.job->vertices},
+                            {"edges", plan.job->edges},
+                            {"workers", static_cast<double>(plan.workers())},
+                            {"partitions", static_cast<double>(plan.partitions())},
                             {"messages", sum.made},
                             {"combinedMessages", sum.sent},
                             {"remoteMessages", sum.remote},
-                            {"cutEdges", profile.cutEdges},
+                            {"cutEdges", plan.profile.cutEdges},
                             {"imbalance", balance.mean > 0 ? balance.longest / balance.mean : 1}};
-    if (hasPregelAnswer(*this, totals)) addPregelAnswer(*this, all);
+    if (hasPregelAnswer(plan, totals)) addPregelAnswer(plan, all);
     return all;
 }
 
-std::vector<ReportTable> PregelPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> pregelTables(const PregelPlan& plan, const SystemTotals& totals) {
     std::vector<ReportTable> all;
-    all.push_back(pregelSuperstepTable(*this, totals));
-    all.push_back(pregelPartitionTable(*this, totals));
-    if (hasPregelAnswer(*this, totals)) all.push_back(pregelVertexTable(*this));
+    all.push_back(pregelSuperstepTable(plan, totals));
+    all.push_back(pregelPartitionTable(plan, totals));
+    if (hasPregelAnswer(plan, totals)) all.push_back(pregelVertexTable(plan));
     return all;
 }
 

@@ -107,6 +107,12 @@ Result<std::shared_ptr<SystemPlan>> planPregel(const SystemInput& input) {
 
 std::vector<ExpectedFigure> PregelPlan::laws() const { return pregelLaws(*this); }
 
+std::vector<Figure> PregelPlan::figures(const SystemTotals& totals) const { return pregelFigures(*this, totals); }
+
+std::vector<ReportTable> PregelPlan::tables(const SystemTotals& totals) const { return pregelTables(*this, totals); }
+
+std::unique_ptr<RuleFold> PregelPlan::rules() const { return makePregelRules(*this); }
+
 System pregelSystem() {
     return {.entry = pregelEntry(),
             .words = pregelTexts(),

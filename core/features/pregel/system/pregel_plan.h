@@ -48,7 +48,11 @@ public:
     std::vector<PregelBalance> balances;  // by superstep
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::vector<Figure> pregelFigures(const PregelPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> pregelTables(const PregelPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> pregelLaws(const PregelPlan& plan);
+std::unique_ptr<RuleFold> makePregelRules(const PregelPlan& plan);
 
 // Null for the plan of another system, and for none.
 [[nodiscard]] inline std::shared_ptr<const PregelPlan> pregelPlanOf(const std::shared_ptr<const SystemPlan>& plan) {

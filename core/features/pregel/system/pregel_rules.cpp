@@ -133,6 +133,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> PregelPlan::rules() const { return std::make_unique<PregelRules>(*this); }
+std::unique_ptr<RuleFold> makePregelRules(const PregelPlan& plan) { return std::make_unique<PregelRules>(plan); }
 
 }  // namespace loom

@@ -57,7 +57,8 @@ Program serverProgram() {
     program.entry = {"raft", "Raft consensus on a replicated log: leader election, replication, snapshots and membership changes",
                      "Ongaro 2014; etcd raft", settingParams()};
     program.words = serverLabels();
-    program.pictures = {{kDrawnLog, DrawnVariable::As::list}, {"term", DrawnVariable::As::stamp}, {kDrawnVotes, DrawnVariable::As::set}};
+    program.pictures = {
+        {kDrawnLog, DrawnVariable::As::list}, {"term", DrawnVariable::As::stamp}, {kDrawnVotes, DrawnVariable::As::set}};
     program.make = makeServer;
     program.check = checkServers;
     program.rules = makeServerRules;

@@ -152,8 +152,8 @@ ReportSection programLawsSection(const Scenario& scenario) {
                        {"", Text("note")}});
     for (const ProgramInstance& program : scenario.population->programs)
         for (const ExpectedFigure& law : lawsOfProgram(scenario, program))
-            table.add({program.name, Message::ofRegistry(law.figure.name), programFigureText(program.program->words.figures, law.figure),
-                       law.formula, law.source, law.note});
+            table.add({program.name, Message::ofRegistry(law.figure.name),
+                       programFigureText(program.program->words.figures, law.figure), law.formula, law.source, law.note});
     ReportSection section;
     if (table.size() == 0) section.line(Text("No formula is known for the programs of this scenario."));
     section.table(std::move(table));

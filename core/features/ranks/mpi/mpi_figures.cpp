@@ -156,28 +156,28 @@ ReportTable mpiCollectiveTable(const MpiTotals& totals) {
 
 }  // namespace
 
-std::vector<Figure> MpiPlan::figures(const SystemTotals& totals) const {
-    std::vector<Figure> all{{"ranks", static_cast<double>(ranks())}};
-    if (recordedSeconds) all.push_back({"recordedTime", *recordedSeconds});
+std::vector<Figure> mpiFigures(const MpiPlan& plan, const SystemTotals& totals) {
+    std::vector<Figure> all{{"ranks", static_cast<double>(plan.ranks())}};
+    if (plan.recordedSeconds) all.push_back({"recordedTime", *plan.recordedSeconds});
     addMpiCollectiveFigures(mpiTotalsOf(totals), all);
     addMpiTimeFigures(totals, all);
     addMpiMessageFigures(mpiTotalsOf(totals), all);
     all.push_back({"reuseError", mpiTotalsOf(totals).reuseError});
     // The gang knows only those simulated steps that were samples.
     const GangTotals run = gangTotals(totals);
-    double simulated = steps > 0 ? run.progress - run.repeatedSteps : 0;
-    for (const GangStop& stop : run.stops) simulated += steps > 0 ? stop.reached - stop.saved : 0;
-    for (Figure& figure : GangPlan::figures(totals)) {
+    double simulated = plan.steps > 0 ? run.progress - run.repeatedSteps : 0;
+    for (const GangStop& stop : run.stops) simulated += plan.steps > 0 ? stop.reached - stop.saved : 0;
+    for (Figure& figure : plan.GangPlan::figures(totals)) {
         if (figure.name == "simulatedSteps") figure.value = simulated;
         all.push_back(std::move(figure));
     }
     return all;
 }
 
-std::vector<ReportTable> MpiPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals) {
     const MpiTotals& own = mpiTotalsOf(totals);
-    std::vector<ReportTable> all{mpiCollectiveTable(own), mpiRankTable(*this, totals), mpiLateTable(own)};
-    for (ReportTable& table : GangPlan::tables(totals)) all.push_back(std::move(table));
+    std::vector<ReportTable> all{mpiCollectiveTable(own), mpiRankTable(plan, totals), mpiLateTable(own)};
+    for (ReportTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
     return all;
 }
 

@@ -156,6 +156,12 @@ std::vector<ExpectedFigure> MpiPlan::laws() const {
     return laws_;
 }
 
+std::vector<Figure> MpiPlan::figures(const SystemTotals& totals) const { return mpiFigures(*this, totals); }
+
+std::vector<ReportTable> MpiPlan::tables(const SystemTotals& totals) const { return mpiTables(*this, totals); }
+
+std::unique_ptr<RuleFold> MpiPlan::rules() const { return makeMpiRules(*this); }
+
 System mpiSystem() {
     return {.entry = mpiEntry(),
             .words = mpiTexts(),

@@ -44,7 +44,11 @@ private:
     mutable std::vector<ExpectedFigure> laws_;
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::vector<Figure> mpiFigures(const MpiPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> mpiTables(const MpiPlan& plan, const SystemTotals& totals);
 std::vector<ExpectedFigure> mpiLaws(const MpiPlan& plan);
+std::unique_ptr<RuleFold> makeMpiRules(const MpiPlan& plan);
 
 System mpiSystem();
 

@@ -103,6 +103,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> MpiPlan::rules() const { return std::make_unique<MpiRules>(*this); }
+std::unique_ptr<RuleFold> makeMpiRules(const MpiPlan& plan) { return std::make_unique<MpiRules>(plan); }
 
 }  // namespace loom

@@ -323,6 +323,8 @@ std::vector<ExpectedFigure> RayPlan::laws() const {
     return laws;
 }
 
+std::unique_ptr<RuleFold> RayPlan::rules() const { return makeRayRules(*this); }
+
 System raySystem() {
     return {
         .entry = rayEntry(),

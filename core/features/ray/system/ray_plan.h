@@ -48,6 +48,7 @@ public:
 };
 
 // The checker of a run's invariants. The plan must outlive it.
+std::unique_ptr<RuleFold> makeRayRules(const RayPlan& plan);
 
 System raySystem();
 

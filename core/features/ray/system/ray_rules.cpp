@@ -198,6 +198,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> RayPlan::rules() const { return std::make_unique<RayRules>(*this); }
+std::unique_ptr<RuleFold> makeRayRules(const RayPlan& plan) { return std::make_unique<RayRules>(plan); }
 
 }  // namespace loom

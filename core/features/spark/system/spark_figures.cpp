@@ -62,10 +62,10 @@ ReportTable sparkStageTable(const SparkPlan& plan, const SystemTotals& totals) {
 
 }  // namespace
 
-std::vector<Figure> SparkPlan::figures(const SystemTotals& totals) const {
+std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& totals) {
     const auto count = [&](SparkRule rule) { return totals.timesApplied(rule, rule); };
     const auto shuffle = static_cast<std::size_t>(FlowPurpose::shuffle);
-    const auto allSlots = static_cast<double>(slots());
+    const auto allSlots = static_cast<double>(plan.slots());
     double attempts = 0, waves = 0, shuffling = 0;
     for (const StageTotals& stage : totals.stages) {
         attempts += stage.submissions;
@@ -87,7 +87,7 @@ std::vector<Figure> SparkPlan::figures(const SystemTotals& totals) const {
                                {"spilledBytes", totals.all.bytesOf(FlowPurpose::spill)},
                                {"cacheMisses", misses},
                                {"cacheHitRate", hits / std::max(1.0, hits + misses)}};
-    const ReportTable replay = sparkReplayTable(*this, totals);
+    const ReportTable replay = sparkReplayTable(plan, totals);
     if (replay.size() == 0) return all;
     double largest = 0;
     for (std::size_t row = 0; row < replay.size(); ++row) largest = std::fmax(largest, std::abs(replay.number(row, "error")));
@@ -95,8 +95,8 @@ std::vector<Figure> SparkPlan::figures(const SystemTotals& totals) const {
     return all;
 }
 
-std::vector<ReportTable> SparkPlan::tables(const SystemTotals& totals) const {
-    std::vector<ReportTable> all{sparkStageTable(*this, totals), sparkReplayTable(*this, totals)};
+std::vector<ReportTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals) {
+    std::vector<ReportTable> all{sparkStageTable(plan, totals), sparkReplayTable(plan, totals)};
     if (all.back().size() == 0) all.pop_back();
     return all;
 }

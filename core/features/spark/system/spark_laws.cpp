@@ -153,18 +153,18 @@ void addSparkLossLaws(const SparkPlan& plan, const SparkCluster& cluster, const 
 
 }  // namespace
 
-std::vector<ExpectedFigure> SparkPlan::laws() const {
-    const SparkCluster cluster = sparkClusterOf(*this);
+std::vector<ExpectedFigure> sparkLaws(const SparkPlan& plan) {
+    const SparkCluster cluster = sparkClusterOf(plan);
     std::vector<SparkStageCost> costs;
     double waves = 0, shuffle = 0, networkBytes = 0;
-    for (std::uint32_t s = 0; s < stages.size(); ++s) {
-        costs.push_back(sparkStageCost(*this, cluster, s));
+    for (std::uint32_t s = 0; s < plan.stages.size(); ++s) {
+        costs.push_back(sparkStageCost(plan, cluster, s));
         waves += costs.back().waves;
         shuffle += costs.back().shuffle;
         networkBytes += costs.back().networkBytes;
     }
     std::vector<ExpectedFigure> all = {
-        {{"makespan", sparkMakespan(*this, cluster, costs)},
+        {{"makespan", sparkMakespan(plan, cluster, costs)},
          Message("along the stages: max(waves x mean task, longest task) + input + shuffle + output"),
          "a stage begins when its parents have ended",
          cluster.unequal ? Message("the nodes differ; the formula takes their mean") : Message()},
@@ -173,7 +173,7 @@ std::vector<ExpectedFigure> SparkPlan::laws() const {
         all.push_back({{"shuffleTime", shuffle},
                        Message("sum over the shuffles of bytes / bandwidth of the busiest link or disk"),
                        "a lower bound",
-                       waves > static_cast<double>(stages.size())
+                       waves > static_cast<double>(plan.stages.size())
                            ? Message("the formula has all reducers fetch at once, not in waves")
                            : Message()});
     if (networkBytes > 0 && std::isfinite(cluster.link))
@@ -181,7 +181,7 @@ std::vector<ExpectedFigure> SparkPlan::laws() const {
                        Message("(shuffled bytes that leave their node + replicas) / (executors x bandwidth)"),
                        "a lower bound",
                        Message()});
-    addSparkLossLaws(*this, cluster, costs, all);
+    addSparkLossLaws(plan, cluster, costs, all);
     return all;
 }
 

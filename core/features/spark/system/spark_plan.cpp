@@ -263,6 +263,14 @@ std::uint64_t SparkPlan::slots() const {
     return all;
 }
 
+std::vector<Figure> SparkPlan::figures(const SystemTotals& totals) const { return sparkFigures(*this, totals); }
+
+std::vector<ReportTable> SparkPlan::tables(const SystemTotals& totals) const { return sparkTables(*this, totals); }
+
+std::vector<ExpectedFigure> SparkPlan::laws() const { return sparkLaws(*this); }
+
+std::unique_ptr<RuleFold> SparkPlan::rules() const { return makeSparkRules(*this); }
+
 System sparkSystem() {
     return {.entry = sparkEntry(),
             .words = sparkTexts(),

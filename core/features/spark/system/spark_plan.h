@@ -77,6 +77,12 @@ public:
     std::vector<DatasetFacts> datasets;
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::vector<Figure> sparkFigures(const SparkPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> sparkTables(const SparkPlan& plan, const SystemTotals& totals);
+std::vector<ExpectedFigure> sparkLaws(const SparkPlan& plan);
+std::unique_ptr<RuleFold> makeSparkRules(const SparkPlan& plan);
+
 System sparkSystem();
 
 }  // namespace loom

@@ -185,6 +185,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> SparkPlan::rules() const { return std::make_unique<SparkRules>(*this); }
+std::unique_ptr<RuleFold> makeSparkRules(const SparkPlan& plan) { return std::make_unique<SparkRules>(plan); }
 
 }  // namespace loom

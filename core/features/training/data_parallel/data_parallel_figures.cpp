@@ -210,34 +210,34 @@ std::shared_ptr<RecordSink> makeDataParallelTally(const DataParallelPlan& plan) 
     return std::make_shared<DataParallelTally>(plan);
 }
 
-std::vector<Figure> DataParallelPlan::figures(const SystemTotals& totals) const {
+std::vector<Figure> dataParallelFigures(const DataParallelPlan& plan, const SystemTotals& totals) {
     const DataParallelTally& seen = dataParallelTally(totals);
     const GangTotals run = seen.totals();
-    const double stepsRun = dataParallelStepsRun(*this, seen, run);
-    std::vector<Figure> all{{"workers", static_cast<double>(workers())}};
-    if (settings.servers) all.push_back({"shards", static_cast<double>(layout.shards())});
-    if (costs.zero > 0) all.push_back({"zero", static_cast<double>(costs.zero)});
-    if (job->learning && !seen.losses.empty()) addLearningFigures(*job->learning, seen, all);
-    addTrainingRates(*this, totals, run, stepsRun, all);
-    addStalenessFigures(*this, seen, all);
-    for (Figure figure : GangPlan::figures(totals)) {
+    const double stepsRun = dataParallelStepsRun(plan, seen, run);
+    std::vector<Figure> all{{"workers", static_cast<double>(plan.workers())}};
+    if (plan.settings.servers) all.push_back({"shards", static_cast<double>(plan.layout.shards())});
+    if (plan.costs.zero > 0) all.push_back({"zero", static_cast<double>(plan.costs.zero)});
+    if (plan.job->learning && !seen.losses.empty()) addLearningFigures(*plan.job->learning, seen, all);
+    addTrainingRates(plan, totals, run, stepsRun, all);
+    addStalenessFigures(plan, seen, all);
+    for (Figure figure : plan.GangPlan::figures(totals)) {
         // The gang sees no steps where each worker goes its own way.
-        if (!settings.isSynchronous() && figure.name == "simulatedSteps") figure.value = stepsRun;
-        if (!settings.isSynchronous() && figure.name == "stepSeconds" && stepsRun > 0)
+        if (!plan.settings.isSynchronous() && figure.name == "simulatedSteps") figure.value = stepsRun;
+        if (!plan.settings.isSynchronous() && figure.name == "stepSeconds" && stepsRun > 0)
             figure.value = (run.ledger.useful + run.ledger.repeated) / stepsRun;
         all.push_back(std::move(figure));
     }
     return all;
 }
 
-std::vector<ReportTable> DataParallelPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals) {
     const DataParallelTally& seen = dataParallelTally(totals);
     std::vector<ReportTable> all;
     if (!seen.losses.empty()) all.push_back(lossTable(seen));
     if (!seen.staleness.empty()) all.push_back(stalenessTable(seen));
-    if (!settings.servers) all.push_back(bucketTable(*this, seen));
-    all.push_back(dataWorkerTable(*this, totals, seen));
-    for (ReportTable& table : GangPlan::tables(totals)) all.push_back(std::move(table));
+    if (!plan.settings.servers) all.push_back(bucketTable(plan, seen));
+    all.push_back(dataWorkerTable(plan, totals, seen));
+    for (ReportTable& table : plan.GangPlan::tables(totals)) all.push_back(std::move(table));
     return all;
 }
 

@@ -288,6 +288,12 @@ std::vector<ExpectedFigure> DataParallelPlan::laws() const {
 
 std::shared_ptr<RecordSink> DataParallelPlan::tally() const { return makeDataParallelTally(*this); }
 
+std::unique_ptr<RuleFold> DataParallelPlan::rules() const { return makeDataParallelRules(*this); }
+
+std::vector<Figure> DataParallelPlan::figures(const SystemTotals& totals) const { return dataParallelFigures(*this, totals); }
+
+std::vector<ReportTable> DataParallelPlan::tables(const SystemTotals& totals) const { return dataParallelTables(*this, totals); }
+
 System ddpSystem() {
     return {.entry = ddpEntry(),
             .words = dataParallelTexts(),

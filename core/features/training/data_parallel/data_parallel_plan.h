@@ -52,7 +52,11 @@ public:
 };
 
 // The readers of a run's records. The plan must outlive them.
+std::unique_ptr<RuleFold> makeDataParallelRules(const DataParallelPlan& plan);
 std::shared_ptr<RecordSink> makeDataParallelTally(const DataParallelPlan& plan);
+// `totals` must hold the tally that makeDataParallelTally() gave.
+std::vector<Figure> dataParallelFigures(const DataParallelPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> dataParallelTables(const DataParallelPlan& plan, const SystemTotals& totals);
 
 System ddpSystem();
 System parameterServerSystem();

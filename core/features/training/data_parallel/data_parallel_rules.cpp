@@ -130,6 +130,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> DataParallelPlan::rules() const { return std::make_unique<DataParallelRules>(*this); }
+std::unique_ptr<RuleFold> makeDataParallelRules(const DataParallelPlan& plan) {
+    return std::make_unique<DataParallelRules>(plan);
+}
 
 }  // namespace loom

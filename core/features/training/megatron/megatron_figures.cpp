@@ -176,22 +176,22 @@ ReportTable megatronMemoryTable(const GpuMemory& memory) {
 
 }  // namespace
 
-std::shared_ptr<RecordSink> MegatronPlan::tally() const { return std::make_shared<MegatronTally>(*this); }
+std::shared_ptr<RecordSink> makeMegatronTally(const MegatronPlan& plan) { return std::make_shared<MegatronTally>(plan); }
 
-std::vector<Figure> MegatronPlan::figures(const SystemTotals& totals) const {
+std::vector<Figure> megatronFigures(const MegatronPlan& plan, const SystemTotals& totals) {
     const auto& tallied = static_cast<const MegatronTally&>(*totals.own);
     const GangTotals run = tallied.totals();
-    std::vector<Figure> figures = GangPlan::figures(totals);
+    std::vector<Figure> figures = plan.GangPlan::figures(totals);
     if (!run.first.phases.empty())
-        for (Figure& rate : megatronRates(*this, run.stepSeconds / (run.simulatedSteps + run.repeatedSteps),
-                                          simulatedTerms(*this, run.first.phases.front())))
+        for (Figure& rate : megatronRates(plan, run.stepSeconds / (run.simulatedSteps + run.repeatedSteps),
+                                          simulatedTerms(plan, run.first.phases.front())))
             figures.push_back(std::move(rate));
-    figures.push_back({"gpuHours", ranks() * run.ledger.taken() / kSecondsOfHour});
+    figures.push_back({"gpuHours", plan.ranks() * run.ledger.taken() / kSecondsOfHour});
     figures.push_back({"mostHeld", std::ranges::max(tallied.mostHeld)});
-    addMegatronSplit(*this, figures);
-    if (!transformer) return figures;
-    const GpuMemory memory = gpuMemoryOf(*transformer);
-    figures.insert(figures.end(), {{"tokens", run.progress * step.tokens},
+    addMegatronSplit(plan, figures);
+    if (!plan.transformer) return figures;
+    const GpuMemory memory = gpuMemoryOf(*plan.transformer);
+    figures.insert(figures.end(), {{"tokens", run.progress * plan.step.tokens},
                                    {"memoryBytes", memory.total()},
                                    {"stateBytes", memory.states()},
                                    {"layerActivationBytes", memory.layerActivations},
@@ -199,31 +199,31 @@ std::vector<Figure> MegatronPlan::figures(const SystemTotals& totals) const {
     return figures;
 }
 
-std::vector<ReportTable> MegatronPlan::tables(const SystemTotals& totals) const {
+std::vector<ReportTable> megatronTables(const MegatronPlan& plan, const SystemTotals& totals) {
     const auto& tallied = static_cast<const MegatronTally&>(*totals.own);
     std::vector<ReportTable> tables;
     if (const GangSample sample = tallied.totals().first; !sample.phases.empty())
-        tables = {megatronStepTable(*this, sample), megatronPipelineTable(*this, sample, tallied.mostHeld)};
-    if (transformer) tables.push_back(megatronMemoryTable(gpuMemoryOf(*transformer)));
-    for (ReportTable& table : GangPlan::tables(totals)) tables.push_back(std::move(table));
+        tables = {megatronStepTable(plan, sample), megatronPipelineTable(plan, sample, tallied.mostHeld)};
+    if (plan.transformer) tables.push_back(megatronMemoryTable(gpuMemoryOf(*plan.transformer)));
+    for (ReportTable& table : plan.GangPlan::tables(totals)) tables.push_back(std::move(table));
     return tables;
 }
 
-std::vector<ExpectedFigure> MegatronPlan::laws() const {
+std::vector<ExpectedFigure> megatronLaws(const MegatronPlan& plan) {
     const char* source = "Narayanan et al., SC 2021";
-    const double seconds = step.time + straggledShare() * (stragglerFactor - 1) * computing();
+    const double seconds = plan.step.time + plan.straggledShare() * (plan.stragglerFactor - 1) * plan.computing();
     std::vector<ExpectedFigure> laws =
-        gangLaws({{"makespan", static_cast<double>(steps) * seconds}, Message("steps · T"), source, Message()});
+        plan.gangLaws({{"makespan", static_cast<double>(plan.steps) * seconds}, Message("steps · T"), source, Message()});
     laws.push_back(
-        {{"gpuHours", ranks() * laws.front().figure.value / kSecondsOfHour}, Message("N · makespan"), source, Message()});
+        {{"gpuHours", plan.ranks() * laws.front().figure.value / kSecondsOfHour}, Message("N · makespan"), source, Message()});
     laws.push_back(
         {{"stepSeconds", seconds}, Message("T = (v m + p − 1)(tf + tb) + borders + gradients + optimiser"), source, Message()});
-    for (const Figure& rate : megatronRates(*this, seconds, step.terms))
+    for (const Figure& rate : megatronRates(plan, seconds, plan.step.terms))
         laws.push_back({rate, megatronFormulaOf(rate.name), source, Message()});
-    const Message held = shape.schedule == PipelineSchedule::gpipe ? Message("v m")
-                         : shape.chunks == 1                       ? Message("min(m, p)")
-                                                                   : Message("min(v m, 2(p − 1) + (v − 1)p + 1)");
-    laws.push_back({{"mostHeld", static_cast<double>(maxChunksHeld(shape, 0))}, held, source, Message()});
+    const Message held = plan.shape.schedule == PipelineSchedule::gpipe ? Message("v m")
+                         : plan.shape.chunks == 1                       ? Message("min(m, p)")
+                                                                        : Message("min(v m, 2(p − 1) + (v − 1)p + 1)");
+    laws.push_back({{"mostHeld", static_cast<double>(maxChunksHeld(plan.shape, 0))}, held, source, Message()});
     return laws;
 }
 

@@ -259,6 +259,16 @@ Result<std::shared_ptr<SystemPlan>> planMegatron(const SystemInput& input) {
 
 double MegatronPlan::straggledShare() const { return 1 - portable(std::pow(1 - stragglerChance, split.gpus())); }
 
+std::shared_ptr<RecordSink> MegatronPlan::tally() const { return makeMegatronTally(*this); }
+
+std::vector<Figure> MegatronPlan::figures(const SystemTotals& totals) const { return megatronFigures(*this, totals); }
+
+std::vector<ReportTable> MegatronPlan::tables(const SystemTotals& totals) const { return megatronTables(*this, totals); }
+
+std::vector<ExpectedFigure> MegatronPlan::laws() const { return megatronLaws(*this); }
+
+std::unique_ptr<RuleFold> MegatronPlan::rules() const { return makeMegatronRules(*this); }
+
 System megatronSystem() {
     return {.entry = megatronEntry(),
             .words = megatronTexts(),

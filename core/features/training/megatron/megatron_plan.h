@@ -47,6 +47,13 @@ public:
     double stragglerChance = 0, stragglerFactor = 1;
 };
 
+// These implement the functions of SystemPlan. The plan must outlive the objects that they make.
+std::shared_ptr<RecordSink> makeMegatronTally(const MegatronPlan& plan);
+std::vector<Figure> megatronFigures(const MegatronPlan& plan, const SystemTotals& totals);
+std::vector<ReportTable> megatronTables(const MegatronPlan& plan, const SystemTotals& totals);
+std::vector<ExpectedFigure> megatronLaws(const MegatronPlan& plan);
+std::unique_ptr<RuleFold> makeMegatronRules(const MegatronPlan& plan);
+
 System megatronSystem();
 
 }  // namespace loom

@@ -66,6 +66,6 @@ private:
 
 }  // namespace
 
-std::unique_ptr<RuleFold> MegatronPlan::rules() const { return std::make_unique<MegatronRules>(*this); }
+std::unique_ptr<RuleFold> makeMegatronRules(const MegatronPlan& plan) { return std::make_unique<MegatronRules>(plan); }
 
 }  // namespace loom

@@ -56,7 +56,7 @@ struct HistoryCheck {
     Validity validity = Validity::valid;
     const char* rule = "";
     Message text = {};
-    std::size_t position = 0;  // as ClientOperation::call
+    std::size_t position = 0;               // as ClientOperation::call
     std::optional<std::size_t> rival = {};  // the call of an earlier operation that a wrong result contradicts
 };
 

@@ -44,7 +44,8 @@ HistoryCheck checkUniqueIds(const ClientHistory& history) {
     OperationsByValue ids;
     for (const ClientOperation* each : completedOperations(history))
         if (const auto [first, isNew] = ids.emplace(each->result, each); !isNew)
-            return wrongResult("uniqueness", *each, Message("an earlier '%1' returned the same id", {first->second->text()}), first->second);
+            return wrongResult("uniqueness", *each, Message("an earlier '%1' returned the same id", {first->second->text()}),
+                               first->second);
     return {};
 }
 
@@ -74,7 +75,8 @@ HistoryCheck checkMutualExclusion(const ClientHistory& history) {
             release && (release.mapped()->type == ClientOperation::Type::info || release.mapped()->end > grant->call);
         if (mayBeOver && (holder == nullptr || holder->end > std::max(grant->call, release.mapped()->call))) continue;
         if (holder != nullptr)
-            return wrongResult("mutual exclusion", *grant, Message("an earlier '%1' still holds the lock", {holder->text()}), holder);
+            return wrongResult("mutual exclusion", *grant, Message("an earlier '%1' still holds the lock", {holder->text()}),
+                               holder);
         holder = grant;
     }
     for (const ClientOperation& each : history.operations)
@@ -101,7 +103,8 @@ HistoryCheck checkAtomicCommit(const ClientHistory& history) {
                 if (const auto other = opposite.find(id); other != opposite.end())
                     return wrongResult("agreement", *each,
                                        Message("'%1' reported that transaction %2 %select{aborted|committed}3",
-                                               {other->second->text(), id, !committed}), other->second);
+                                               {other->second->text(), id, !committed}),
+                                       other->second);
                 (committed ? commits : aborts).emplace(id, each);
             }
     if (commits.empty() && !unanimous.empty())

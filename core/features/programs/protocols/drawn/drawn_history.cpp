@@ -91,7 +91,8 @@ void DrawnHistory::readRecord(std::uint32_t index) {
     if (record.kind == RecordKind::processUp) starts_[process.index()].push_back(index);
     const ProgramLabels& labels = labelsOf(*program, run_.messages.get());
     std::string_view name;
-    if (program->json && record.kind == RecordKind::valueSet && record.extra < labels.values.size()) name = labels.values[record.extra];
+    if (program->json && record.kind == RecordKind::valueSet && record.extra < labels.values.size())
+        name = labels.values[record.extra];
     if (!program->json && record.kind == RecordKind::stateEntered) {
         const std::span<const Change> earlier = changes(process, labels.detail);
         if (std::to_string(record.b) != (earlier.empty() ? "0" : jsonOf(earlier.back()))) name = labels.detail;

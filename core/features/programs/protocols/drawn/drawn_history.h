@@ -65,7 +65,7 @@ private:
     const Run& run_;
     const ProcessHistory& history_;
     std::map<std::pair<std::uint32_t, std::uint16_t>, std::vector<Change>> changes_;  // by process and drawnSlotOf()
-    std::vector<std::vector<std::uint32_t>> starts_;  // by process: its processUp records
+    std::vector<std::vector<std::uint32_t>> starts_;                                  // by process: its processUp records
     std::uint32_t recordsRead_ = 0, entriesRead_ = 0;
     Time fullAt_ = Time::never();
 };

@@ -153,7 +153,8 @@ Message whyNotDrawable(const Population& population, const Program& program, std
         const bool isPartner = !name.empty() && name == picture.partner;
         if (name != picture.name && !isPartner) continue;
         if (!key.empty()) {
-            if (picture.as != DrawnVariable::As::list || isPartner) return Message("'%1' takes no key, since it is no list", {name});
+            if (picture.as != DrawnVariable::As::list || isPartner)
+                return Message("'%1' takes no key, since it is no list", {name});
         } else if (const Message needed = neededByPicture(population, picture, isPartner, json); !needed.empty()) {
             return Message("the picture of '%1' needs %2, but got %3", {name, needed, elidedTo(json, kQuotedBytes)});
         }

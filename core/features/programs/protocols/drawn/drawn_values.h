@@ -19,7 +19,9 @@ struct DrawnCell {
 };
 // Sorts "9" before "10".
 struct ShorterFirst {
-    bool operator()(const std::string& a, const std::string& b) const { return a.size() != b.size() ? a.size() < b.size() : a < b; }
+    bool operator()(const std::string& a, const std::string& b) const {
+        return a.size() != b.size() ? a.size() < b.size() : a < b;
+    }
 };
 using DrawnCells = std::map<std::string, DrawnCell, ShorterFirst>;  // by key, or by position from 1
 

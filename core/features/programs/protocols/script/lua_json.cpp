@@ -46,8 +46,7 @@ public:
         } else {
             return Message("a function, an infinite number or NaN cannot be sent or stored");
         }
-        return out_.size() > kLuaJsonMegabytes << 20U ? Message(kLuaValueTooLarge, {kLuaJsonMegabytes})
-                                                      : Message();
+        return out_.size() > kLuaJsonMegabytes << 20U ? Message(kLuaValueTooLarge, {kLuaJsonMegabytes}) : Message();
     }
 
 private:

@@ -73,7 +73,8 @@ struct LuaTopLevel {
         return 0;
     }
     Result<std::unique_ptr<LuaSandbox>> run(void* laterContext) {
-        Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load(program.script->fileName, program.script->source, this, prepare);
+        Result<std::unique_ptr<LuaSandbox>> sandbox =
+            LuaSandbox::load(program.script->fileName, program.script->source, this, prepare);
         if (sandbox) (*sandbox)->setContext(laterContext);
         return sandbox;
     }
@@ -194,7 +195,8 @@ Messages luaProgramWarnings(const ProgramInstance& instance) {
     for (const DrawnVariable& picture : instance.program->pictures)
         for (const std::string& name : {picture.name, picture.partner})
             if (!name.empty() && script.source.find(name) == script.source.rfind(name))
-                warnings.push_back(Message("%1: a picture needs '%2', which occurs nowhere else in the file", {script.fileName, name}));
+                warnings.push_back(
+                    Message("%1: a picture needs '%2', which occurs nowhere else in the file", {script.fileName, name}));
     return warnings;
 }
 
