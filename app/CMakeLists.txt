@@ -10,8 +10,8 @@ target_link_libraries(loom_version PRIVATE loom_options)
 file(GLOB_RECURSE LOOM_APP_SOURCES CONFIGURE_DEPENDS *.cpp *.h)
 loom_take(elsewhere LOOM_APP_SOURCES "^app/(python/|window/entry_point)")
 
-# What both programs know of lessons. No Qt.
-loom_take(sources LOOM_APP_SOURCES "/(course|markdown)/")
+# What both programs know of lessons and pictures. No Qt.
+loom_take(sources LOOM_APP_SOURCES "/(course|markdown|common/picture)/")
 loom_add_library(loom_course CourseFeature ${sources})
 file(GLOB LOOM_LESSON_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/[0-9]*.md)
 loom_embed(lessons courseFiles ${LOOM_LESSON_FILES} ${PROJECT_SOURCE_DIR}/resources/lessons/course.txt)

@@ -43,7 +43,7 @@ foreach(target loom_gui_shared loom_gui)
   endif()
 endforeach()
 target_link_libraries(loom_gui INTERFACE loom_course)
-loom_link_hot_first(loom_gui INTERFACE loom_gui_shared loom_gui)
+loom_link_hot_first(loom_gui INTERFACE loom_gui_shared loom_gui loom_course_shared loom_course)
 
 add_library(loom_gui_resources OBJECT)
 target_link_libraries(loom_gui_resources PRIVATE Qt6::Core)

@@ -27,7 +27,8 @@ void ViewState::setRun(RunPtr run) {
     replay_.reset();
     failures_.reset();
     pace_.reset();
-    if (run_) replay_ = std::make_unique<Replay>(*run_->scenario->graph, *run_->scenario->platform, *run_->trace);
+    if (run_ == next_) replay_ = std::move(nextReplay_);
+    if (run_ && !replay_) replay_ = std::make_unique<Replay>(*run_->scenario->graph, *run_->scenario->platform, *run_->trace);
     wantedTime_ = sameGraph ? std::min(std::max(cursor_, journeyEnd), end()) : Time::zero();
     wantedRecord_.reset();
     visited_ = 0;
@@ -42,6 +43,14 @@ void ViewState::setRun(RunPtr run) {
     if (!sameGraph) setInterval(std::nullopt);
     emit cursorChanged();
     if (!arrived_) journey_.start();
+}
+
+void ViewState::readAhead(const RunPtr& next) {
+    if (next != next_)
+        nextReplay_ = next ? std::make_unique<Replay>(*next->scenario->graph, *next->scenario->platform, *next->trace) : nullptr;
+    next_ = next;
+    if (nextReplay_) nextReplay_->seekRecord(std::min(next->trace->upperBound(cursor_), nextReplay_->position() + kSlice / 8));
+    emit nextRunGrew(next);
 }
 
 const FailureHistory& ViewState::failures() const {

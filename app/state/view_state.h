@@ -69,6 +69,9 @@ public:
     // Tells the views that the trace of the run has grown (called by the frame tick while the engine writes). The range
     // follows unless the user has zoomed in.
     void announceGrowth();
+    // Reads a slice of a run that is still being simulated and will be shown next, and lets the views do so. That leaves less
+    // for setRun(). Null drops what was read.
+    void readAhead(const RunPtr& next);
     // The names of a lesson's story, which outlast the run. Views keep names with the run, so a change emits runChanged().
     [[nodiscard]] const picture::Aliases& aliases() const { return aliases_; }
     void setAliases(picture::Aliases aliases);
@@ -132,6 +135,7 @@ signals:
     void ghostChanged();
     void recordedChanged();
     void runGrew();
+    void nextRunGrew(const loom::RunPtr& next);
     void cursorChanged();
     void rangeChanged();
     void selectionChanged();
@@ -150,6 +154,8 @@ private:
     RunPtr recorded_;
     picture::Aliases aliases_;
     std::unique_ptr<Replay> replay_;
+    RunPtr next_;
+    std::unique_ptr<Replay> nextReplay_;
     mutable std::shared_ptr<FailureHistory> failures_;  // of run_
     mutable std::shared_ptr<const PlaybackPace> pace_;
     Time cursor_;

@@ -49,7 +49,7 @@ loom_unit(kernels HOT sim/real/kernels/{busy_kernels,image,transpose} sim/featur
 # What the window does for every frame.
 loom_unit(views HOT app/views/canvas/{box_painting,pixels,drawing_painter,time_axis}
   app/common/picture/{cluster_history,drawing,network_shapes,node_shapes,pace}
-  app/features/serving/{request_lanes,request_source} app/features/programs/process_shapes
+  app/features/serving/{request_lanes,request_source} app/features/programs/course/{process_shapes,message_index,message_shapes}
   app/views/dag/{block_layout,edge_layer,group_text,grouping,layer_order,layered_layout,node_painter,task_map}
   app/views/timecanvas/{time_layout,time_painter,time_plot,time_scene,time_shapes}
   app/views/timeline/{gantt_model,node_rows,schedule_bars,run_pair,lane_curve,schedule_index,schedule_source})
@@ -64,7 +64,7 @@ loom_unit(parallel core/features/{ranks,training,serving,crowd})
 loom_unit(drivers sim/features/{systems,dataflow,mapreduce,spark,dask,ray,pregel,streams,quantum,storage}
   sim/features/*/{driver,gang,mpi,megatron,data_parallel,federated}/*)
 loom_unit(api sim/api)  # the public headers and ours have equal names
-loom_unit(pages app/features/editor app/features/{planning,studies}/* app/features/lessons/{page,session})
+loom_unit(pages app/features/editor app/features/{planning,studies,pictures}/* app/features/lessons/{page,session})
 
 # The tests.
 loom_unit(tests_files tests/core/import tests/core/files/{export,runfile} tests/core/io/text tests/core/features/{formats,alerts/promql,ranks/model})

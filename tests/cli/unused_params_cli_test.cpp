@@ -84,9 +84,12 @@ TEST(UnusedParamsCli, Training) {
 }
 
 TEST(UnusedParamsCli, APlanWarnsOnlyOfWhatNoConfigurationUses) {
-    expectWarningOnlyWith("plan grep[skew=1] --deadline 9d --runs 1 --no-assumptions --vary ", "nodes=2,3", "workload.reduces=1,2", "skew");
-    expectWarningOnlyWith("plan llm[count=20,output=8] --system serving[maxImbalance=2] --vary router=random,", "round-robin", "prefix", "maxImbalance");
-    expectWarningOnlyWith("plan labelling[items=5] --platform crowd[stay=1h] --accuracy 60% --runs 1 --no-assumptions", "", " --vary platform.arrivals=9", "stay");
+    expectWarningOnlyWith("plan grep[skew=1] --deadline 9d --runs 1 --no-assumptions --vary ", "nodes=2,3",
+                          "workload.reduces=1,2", "skew");
+    expectWarningOnlyWith("plan llm[count=20,output=8] --system serving[maxImbalance=2] --vary router=random,", "round-robin",
+                          "prefix", "maxImbalance");
+    expectWarningOnlyWith("plan labelling[items=5] --platform crowd[stay=1h] --accuracy 60% --runs 1 --no-assumptions", "",
+                          " --vary platform.arrivals=9", "stay");
 }
 
 TEST(UnusedParamsCli, ATournamentWarnsOnlyOfWhatNoSchedulerUses) {

@@ -17,8 +17,8 @@ struct Run;
 // When a lesson shows a view that its text names. No view may tell an answer that is still to be guessed.
 enum class LessonSight : std::uint8_t {
     always,
-    begun,    // the curtain does not hide the whole run
-    fewRuns,  // beside at most two runs, or in a large window
+    begun,      // the curtain does not hide the whole run
+    fewRuns,    // beside at most two runs, or in a large window
     uncovered,  // the run has no curtain
     answered,   // no curtain and no open question; for views that compute from the scenario and could reveal the answer
     editable,

@@ -197,7 +197,8 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
         lines << labelled(tr("Mean time to repair"),
                           inputs.mttr > 0 ? time(inputs.mttr) : messageText(Text("never", "failing or repaired")));
     if (inputs.axis.path != kPlanScheduler)
-        lines << labelled(tr("Scheduler"), withSchedulerTitles(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
+        lines << labelled(tr("Scheduler"),
+                          withSchedulerTitles(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
     const Headline runs = headlineOf({describeRuns(answer, settingNames(answer))});
     const std::uint64_t firstSeed = file.seed + answer.answer().firstRun;
     lines << caveats(answer) << labelled(runs.text, runs.detail)

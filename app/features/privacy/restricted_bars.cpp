@@ -53,7 +53,8 @@ public:
 
     void annotate(TimeOutline& outline) const override {
         // Under several rules, a node may be open to the data of another.
-        const Text text = rules_.restrictions.size() > 2 ? Text("shaded: closed to some data") : Text("shaded: closed to restricted data");
+        const Text text =
+            rules_.restrictions.size() > 2 ? Text("shaded: closed to some data") : Text("shaded: closed to restricted data");
         TimeRegion closed{.end = model_.readEnd(), .text = messageText(text)};
         for (const TimeRow& row : outline.rows)
             closed.sides.push_back(row.thing.node().valid() && rules_.excludes(row.thing.node()) ? 0 : TimeRegion::kApart);

@@ -91,9 +91,10 @@ private:
             const auto isInState = [&](const Member& member) { return member.state.up && member.state.state == state; };
             const auto count = static_cast<qsizetype>(ranges::count_if(members_, isInState));
             if (states[state].tone == Tone::quiet || (count == 0 && states[state].tone != Tone::strong)) continue;
-            const QString who = count > 0 && count <= kNamed
-                                    ? listed(namesOf(isInState))
-                                    : MomentPhrases::tr("%1 of %2").arg(countText(static_cast<qulonglong>(count)), countText(members_.size()));
+            const QString who =
+                count > 0 && count <= kNamed
+                    ? listed(namesOf(isInState))
+                    : MomentPhrases::tr("%1 of %2").arg(countText(static_cast<qulonglong>(count)), countText(members_.size()));
             (count > 0 ? parts : none) << MomentPhrases::tr("%1.").arg(labelled(headingOf(states[state].name), who));
         }
         return parts.isEmpty() ? none : parts;

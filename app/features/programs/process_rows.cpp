@@ -111,7 +111,8 @@ void ProcessRows::refresh() {
     firstItems_ = {0};
     hasRoutine_ = hasLost_ = false;
     if (records_->population() == nullptr) return;
-    if (const bool folds = picture::foldsAtFirst(*records_->population()); std::exchange(foldsAtFirst_, folds) != folds) all_ = !folds;
+    if (const bool folds = picture::foldsAtFirst(*records_->population()); std::exchange(foldsAtFirst_, folds) != folds)
+        all_ = !folds;
     const std::vector<ProcessPlace>& places = records_->population()->processes;
     for (std::size_t i = 0; i < places.size(); ++i) {
         outline_.rows.push_back({records_->shortNameOf(ProcessId(i)), ProcessId(i), places[i].program});
@@ -247,9 +248,10 @@ bool ProcessRows::placeArrows(const TimeLayout& layout, std::size_t most, std::v
     for (const MessagePath& path : found) {
         if (path.from == path.to) continue;
         const picture::MessageArrow placed = diagram.arrowOf(path);
-        const std::uint8_t look = causality_ ? static_cast<std::uint8_t>(causality_->of(path.number)) : messageLook(diagram.index, path);
-        out.push_back({{(path.from.valid() ? path.from : path.to).value, path.to.value, path.sent, std::min(path.ended, diagram.until), look,
-                        path.lost, MessageKey(path.number)},
+        const std::uint8_t look =
+            causality_ ? static_cast<std::uint8_t>(causality_->of(path.number)) : messageLook(diagram.index, path);
+        out.push_back({{(path.from.valid() ? path.from : path.to).value, path.to.value, path.sent,
+                        std::min(path.ended, diagram.until), look, path.lost, MessageKey(path.number)},
                        {toQt(placed.tail), toQt(placed.tip)}});
     }
     return true;
@@ -286,7 +288,8 @@ std::vector<TimeTraffic> ProcessRows::traffic(std::uint32_t first, std::uint32_t
     const MessagePaths& paths = records_->paths();
     for (std::uint32_t row = 0; row < rows; ++row) {
         for (const MessagePaths::Group group : {MessagePaths::Group::shown, MessagePaths::Group::hidden}) {
-            if (group == MessagePaths::Group::shown || all_) count(paths.sentBy(ProcessId(first + row), group), row, &TimeTraffic::sent);
+            if (group == MessagePaths::Group::shown || all_)
+                count(paths.sentBy(ProcessId(first + row), group), row, &TimeTraffic::sent);
             count(paths.lostBy(ProcessId(first + row), group), row, &TimeTraffic::lost);
         }
     }

@@ -16,7 +16,8 @@ public:
 
     // To be called when the records are replaced or have grown.
     void refresh();
-    // Unfolds or folds heartbeats, replies and repeats. Until then, and again for another kind of program, foldsAtFirst() decides.
+    // Unfolds or folds heartbeats, replies and repeats. Until then, and again for another kind of program, foldsAtFirst()
+    // decides.
     void setAllMessages(bool all) { all_ = all; }
     [[nodiscard]] bool folds() const { return !all_; }
     [[nodiscard]] bool foldsAtFirst() const { return foldsAtFirst_; }

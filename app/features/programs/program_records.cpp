@@ -118,7 +118,8 @@ const ProgramLabels* ProgramRecords::wordsOf(ProcessId process) const {
 QString ProgramRecords::nameOf(ProcessId process) const {
     if (process.index() >= population_->processes.size()) return {};
     const QString alias = shortNameOf(process);
-    return alias != toQString(index_->shortNameOf(process)) ? alias : state_->nameOf(population_->processes[process.index()].name);
+    return alias != toQString(index_->shortNameOf(process)) ? alias
+                                                            : state_->nameOf(population_->processes[process.index()].name);
 }
 
 QString ProgramRecords::shortNameOf(ProcessId process) const { return state_->nameOf(index_->shortNameOf(process)); }

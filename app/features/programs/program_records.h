@@ -86,7 +86,7 @@ private:
     RunPtr run_;
     std::shared_ptr<const Population> population_;
     std::unique_ptr<picture::MessageIndex> index_;
-    std::vector<StateNames> names_;  // by program
+    std::vector<StateNames> names_;                            // by program
     std::vector<std::vector<ProcessHistory::State>> leaders_;  // by program; terms ascend
     std::set<std::string> occurring_;
     std::size_t looked_ = 0;  // number of records searched for states

@@ -262,7 +262,9 @@ void ProgramsView::showEvent(QShowEvent*) { showMoment(); }
 
 void ProgramsView::showSide(bool why, ClusterPlace cluster) {
     clusterPlace_ = cluster;
-    if (QSplitter* holder = cluster == ClusterPlace::first ? columns_ : cluster == ClusterPlace::below ? lower_ : side_;
+    if (QSplitter* holder = cluster == ClusterPlace::first   ? columns_
+                            : cluster == ClusterPlace::below ? lower_
+                                                             : side_;
         clusterCard_->parent() != holder) {
         holder->insertWidget(0, clusterCard_);
         columns_->setSizes(holder == columns_ ? QList{5200, 7000, 2400} : QList{12300, 3660});

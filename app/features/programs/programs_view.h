@@ -1,5 +1,5 @@
-// The programs of a cluster and what they say to each other: a sentence, the diagram over time, their pictures, the cluster, and what
-// is selected.
+// The programs of a cluster and what they say to each other: a sentence, the diagram over time, their pictures, the cluster, and
+// what is selected.
 #pragma once
 
 #include <map>

@@ -74,12 +74,14 @@ Message changedTraffic(MessageTotals& now, MessageTotals& before) {
     double largest = 0;
     for (const auto& [name, type] : now.types) {
         const double old = before.types[name].sent;
-        if (std::abs(type.sent - old) <= largest || (processes != earlier && (processes > earlier) != (type.sent > old))) continue;
+        if (std::abs(type.sent - old) <= largest || (processes != earlier && (processes > earlier) != (type.sent > old)))
+            continue;
         largest = std::abs(type.sent - old);
-        most = Message(processes == earlier ? Text("the number of “%1” messages is %2")
-                                            : Text("with %3 %plural{process|processes}3 instead of %4, the number of “%1” messages is %2"),
-                       {picture::programWord(now.population, *type.program, name, {}),
-                        ChangeFactor{Text("%1 instead of %2", "times"), type.sent, old, MeasureUnit::count}.text(), processes, earlier});
+        most = Message(
+            processes == earlier ? Text("the number of “%1” messages is %2")
+                                 : Text("with %3 %plural{process|processes}3 instead of %4, the number of “%1” messages is %2"),
+            {picture::programWord(now.population, *type.program, name, {}),
+             ChangeFactor{Text("%1 instead of %2", "times"), type.sent, old, MeasureUnit::count}.text(), processes, earlier});
     }
     return most;
 }
@@ -100,7 +102,9 @@ Message successionOf(const Run& run, std::size_t crash, std::uint32_t role) {
     const std::vector<ProgramLabel>& roles = labelsOf(*program.program, run.messages.get()).states;
     if (role >= roles.size()) return {};
     const Message word = picture::programWord(population, *program.program, roles[role].name, {});
-    const auto nodeOf = [&](const Record& record) { return run.scenario->platform->node(population.processes[record.subject].node).name; };
+    const auto nodeOf = [&](const Record& record) {
+        return run.scenario->platform->node(population.processes[record.subject].node).name;
+    };
     for (const Record& next : RecordScan(*run.trace, {RecordKind::stateEntered}, crash))
         if (next.a == role && program.has(next.process()))
             return Message("%1 went down in the role “%2”, which %3 took %4 later",
@@ -164,7 +168,8 @@ Message causeOfChangedProtocol(const Run& run, const Run& baseline, MessageTotal
     const bool canDelay = file.platform != earlier.platform || file.network != earlier.network ||
                           file.failures.messages != earlier.failures.messages || file.failures.pauses != earlier.failures.pauses;
     if (canDelay && std::abs(now.delay - before.delay) > kLeastShift * before.delay)
-        return ChangeFactor{Text("a message takes %1 instead of %2 on average"), now.delay, before.delay, MeasureUnit::seconds}.text();
+        return ChangeFactor{Text("a message takes %1 instead of %2 on average"), now.delay, before.delay, MeasureUnit::seconds}
+            .text();
     return {};
 }
 
@@ -173,11 +178,13 @@ Message causeOfChangedProtocol(const Run& run, const Run& baseline, MessageTotal
 // Nothing is known of how a program computes its metrics, so the cause is that of the difference between the runs as a whole.
 Message explainChangedProtocol(const Run& run, const Run& baseline) {
     for (const Run* each : {&run, &baseline})
-        if (each->scenario->file.programs.empty() || !each->scenario->population || each->scenario->graph->taskCount() > 0) return {};
+        if (each->scenario->file.programs.empty() || !each->scenario->population || each->scenario->graph->taskCount() > 0)
+            return {};
     MessageTotals now(run), before(baseline);
     const Message cause = causeOfChangedProtocol(run, baseline, now, before);
-    const Message effects = joinMessages({cause.empty() ? changedTraffic(now, before) : Message(), mostChangedFigure(run, baseline)},
-                                         Text("%1, and %2", "reasons"));
+    const Message effects =
+        joinMessages({cause.empty() ? changedTraffic(now, before) : Message(), mostChangedFigure(run, baseline)},
+                     Text("%1, and %2", "reasons"));
     return joinSentences({cause.empty() ? cause : Message("The runs differ because %1.", {cause}),
                           effects.empty() ? effects : Message("Compared with the baseline, %1.", {effects})});
 }

@@ -168,8 +168,9 @@ void StreamView::paintOperator(QPainter& painter, std::size_t op, const QRectF& 
                                                          : tr("%1 busy").arg(percentText(100 * sample.busiest, 0));
     painter.setPen(colors.text);
     painter.setFont(emphasised(font()));
-    for (const QString& text : {toQString(state_->aliases().nameOf(job_->operators[op].name) + " ×" + formatNumber(sample.parallelism, 2)), status,
-                                QString(briefEventCount(sample.rate) + QStringLiteral("/s"))}) {
+    for (const QString& text :
+         {toQString(state_->aliases().nameOf(job_->operators[op].name) + " ×" + formatNumber(sample.parallelism, 2)), status,
+          QString(briefEventCount(sample.rate) + QStringLiteral("/s"))}) {
         if (row.bottom() <= bar.top() + 2)
             painter.drawText(row, Qt::AlignCenter, painter.fontMetrics().elidedText(text, Qt::ElideMiddle, qRound(row.width())));
         row.translate(0, row.height());

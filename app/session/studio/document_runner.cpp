@@ -10,7 +10,7 @@
 namespace loom {
 
 namespace {
-constexpr int kSliderPause = 100;  // ms for which a run of a drag may go on before a newer edit replaces it
+constexpr int kSliderPause = 100;   // ms for which a run of a drag may go on before a newer edit replaces it
 constexpr int kReadAheadPause = 3;  // ms from one slice of that run to the next
 }  // namespace
 

@@ -71,7 +71,7 @@ private:
     int drags_ = 0;
     QTimer throttle_;
     bool throttled_ = false;  // the draft waits for the end of the run before it, or of the throttle's pause
-    RunPtr next_;  // the run of a drag that is being simulated
+    RunPtr next_;             // the run of a drag that is being simulated
     QTimer readingAhead_;
     std::optional<Time> resumeAt_;
     quint64 repeatRequest_ = 0;

@@ -25,7 +25,8 @@ QString DagText::describeBox(int index) const {
     const PlaceRange range = view_.box(index).range;
     const auto tasks = view_.grouping().tasks(range);
     return QStringList{
-        GroupText(view_.scenario(), view_.scene()->aliases, view_.grouping()).heading(range), GroupText::progress(countStates(replay_, tasks)).front(),
+        GroupText(view_.scenario(), view_.scene()->aliases, view_.grouping()).heading(range),
+        GroupText::progress(countStates(replay_, tasks)).front(),
         tr("from %1 to %2")
             .arg(nameOf(view_.scene()->graph->name(tasks.front())), nameOf(view_.scene()->graph->name(tasks.back())))}
         .join(u'\n');

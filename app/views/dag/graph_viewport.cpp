@@ -39,7 +39,8 @@ void GraphViewport::layOut() {
     assert(opened_.empty() || scope().end <= grouping().all().end);
     const QRectF area = areaIn(widget_.size());
     map_.setViewport(widget_.size(), area, widget_.devicePixelRatioF());
-    groups_ = scene_ && !showsTasksIn(area) ? layOutGroups(scenario(), scene_->aliases, grouping(), scope(), area, widget_.font()) : GroupLayout();
+    groups_ = scene_ && !showsTasksIn(area) ? layOutGroups(scenario(), scene_->aliases, grouping(), scope(), area, widget_.font())
+                                            : GroupLayout();
 }
 
 void GraphViewport::leaveDetail() {
@@ -97,7 +98,8 @@ int GraphViewport::suitedHeight(int width) const {
     int best = kLowestStrip;
     std::pair least(true, suited.order.size());
     for (int height = kLowestStrip; height <= kHighestStrip && least.second > 0; height += kStep) {
-        const GroupLayout tried = layOutGroups(scenario(), scene_->aliases, suited, suited.all(), areaIn({width, height}), widget_.font());
+        const GroupLayout tried =
+            layOutGroups(scenario(), scene_->aliases, suited, suited.all(), areaIn({width, height}), widget_.font());
         // A greater height is only taken if it shows every group, or the numbers of most tasks.
         const std::pair hidden(tried.regrouped,
                                2 * tried.tasksInCards() < suited.order.size() ? tried.tasksInCards() : suited.order.size());
@@ -175,7 +177,8 @@ QString GraphViewport::notice() const {
     const EdgeLayer& edges = map_.edges();
     if (scene_ && !grouped() && !scene_->isSmall() && edges.quality == EdgeQuality::sampled)
         parts << tr("showing %L1 of %L2 edges").arg(edges.drawn).arg(edges.visible);
-    if (grouped() && !opened_.empty()) parts << tr("showing only %1").arg(GroupText(scenario(), scene_->aliases, grouping()).name(scope()));
+    if (grouped() && !opened_.empty())
+        parts << tr("showing only %1").arg(GroupText(scenario(), scene_->aliases, grouping()).name(scope()));
     if (const std::size_t tasks = groups_.tasksInCards(); tasks > 0)
         parts << tr("%Ln task(s) shown as groups", nullptr, static_cast<int>(tasks));
     if (groups_.linksLeftOut > 0)

@@ -32,7 +32,8 @@ std::uint32_t roundCount(std::uint32_t count) {
 
 class GroupPlacer {
 public:
-    GroupPlacer(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope, const QRectF& area, const QFont& font)
+    GroupPlacer(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope,
+                const QRectF& area, const QFont& font)
         : graph_(*scenario.graph),
           grouping_(grouping),
           text_(scenario, aliases, grouping),
@@ -316,8 +317,8 @@ std::size_t GroupLayout::tasksInCards() const {
     return tasks;
 }
 
-GroupLayout layOutGroups(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope, const QRectF& area,
-                         const QFont& font) {
+GroupLayout layOutGroups(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope,
+                         const QRectF& area, const QFont& font) {
     const double line = QFontMetricsF(font).height();
     if (const double scale = std::min({area.width() / (32 * line), area.height() / (16 * line), 1.6}); scale > 1.1) {
         GroupLayout large = GroupPlacer(scenario, aliases, grouping, scope, area, resizedFont(font, scale)).place();

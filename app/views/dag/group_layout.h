@@ -55,7 +55,7 @@ struct GroupLayout {
 
 // `scope` is all tasks, or the range of a box of an earlier layout; it is not empty. Unless it is a single task, each card is
 // smaller than the scope, so that opening cards reaches every task.
-GroupLayout layOutGroups(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope, const QRectF& area,
-                         const QFont& font);
+GroupLayout layOutGroups(const Scenario& scenario, const picture::Aliases& aliases, const Grouping& grouping, PlaceRange scope,
+                         const QRectF& area, const QFont& font);
 
 }  // namespace loom

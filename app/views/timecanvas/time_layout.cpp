@@ -167,7 +167,8 @@ void TimeLayout::placeBands(const TimeOptions& options) {
                             : anyOpen || !options.mayGroup  ? line
                             : isGrouped || options.isFigure ? kLeastPitch
                                                             : 3;
-    const double fitting = std::min(outline_->isSequence ? kMaxSequencePitch : kMaxPitch, (plot.height() - fixed) / std::max(1.0, weight));
+    const double fitting =
+        std::min(outline_->isSequence ? kMaxSequencePitch : kMaxPitch, (plot.height() - fixed) / std::max(1.0, weight));
     pitch = options.pitch > 0 ? options.pitch : std::max({fitting, kLeastPitch, leastRow / heaviest});
     const double spare = plot.height() - fixed - pitch * weight;
     scrollRange = std::max(0.0, std::round(-spare));

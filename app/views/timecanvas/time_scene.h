@@ -73,7 +73,7 @@ public:
     std::vector<PlacedLoad> loads;
     std::vector<PlacedChart> charts;
     std::vector<PlacedArrow> arrows;  // cut to the plot
-    bool isCrowded = false;  // too many arrows to draw each
+    bool isCrowded = false;           // too many arrows to draw each
     std::vector<PlacedMark> marks;
     std::vector<PlacedCallout> callouts;
     std::vector<TimeRepeat> repeats;  // excludes those that a callout points at

@@ -266,7 +266,9 @@ public:
         return true;
     }
     // The same for a sequence diagram, which places its arrows itself. The lines may leave the plot.
-    virtual bool placeArrows(const TimeLayout&, std::size_t /*most*/, std::vector<PlacedTimeArrow>& /*out*/) const { return true; }
+    virtual bool placeArrows(const TimeLayout&, std::size_t /*most*/, std::vector<PlacedTimeArrow>& /*out*/) const {
+        return true;
+    }
     // Fills TimeScene::notes, once all else is placed.
     virtual void annotate(TimeScene&) const {}
     // The message counts of each row from `first` on between consecutive edges, in row-major order.

@@ -22,7 +22,8 @@ public:
     [[nodiscard]] virtual std::optional<TimeInterval> usefulPart(const Bar& /*attempt*/) const { return std::nullopt; }
     // It is called whenever the rows have been made anew.
     virtual void annotate(TimeOutline& /*outline*/) const {}
-    virtual void addMarks(const TimeScale& /*range*/, const picture::Aliases& /*aliases*/, std::vector<TimeMark>& /*out*/) const {}
+    virtual void addMarks(const TimeScale& /*range*/, const picture::Aliases& /*aliases*/, std::vector<TimeMark>& /*out*/) const {
+    }
 };
 
 }  // namespace loom

@@ -85,10 +85,12 @@ void addPlanned(const std::vector<Fault>& faults, const Run& run, const TimeScal
             marks.push_back(make(faults[i], at, i));
 }
 
-void addPlan(const Run& run, const picture::Aliases& aliases, const TimeScale& range, std::vector<TimeMark>& marks, std::set<Time>& crashTimes) {
+void addPlan(const Run& run, const picture::Aliases& aliases, const TimeScale& range, std::vector<TimeMark>& marks,
+             std::set<Time>& crashTimes) {
     const FailurePlan& plan = run.scenario->file.failures;
     addPlanned(plan.crashes, run, range, marks, [&](const NodeCrash& crash, Time at, std::size_t index) {
-        if (crash.scope == FaultScope::disk) return TimeMark{at, flagText(crashForm(crash.scope), aliases.nameOf(crash.node), at, run), index};
+        if (crash.scope == FaultScope::disk)
+            return TimeMark{at, flagText(crashForm(crash.scope), aliases.nameOf(crash.node), at, run), index};
         if (!crashTimes.insert(at).second) return TimeMark{at};
         QStringList names;
         for (const NodeCrash& each : plan.crashes)
@@ -98,15 +100,18 @@ void addPlan(const Run& run, const picture::Aliases& aliases, const TimeScale& r
         return mark;
     });
     addPlanned(plan.slowdowns, run, range, marks, [&](const Slowdown& slow, Time at, std::size_t) {
-        return TimeMark{at, flagText(FaultMarkText::tr("%1 slows down at %2"), aliases.nameOf(slow.node), at, run), std::nullopt, false};
+        return TimeMark{at, flagText(FaultMarkText::tr("%1 slows down at %2"), aliases.nameOf(slow.node), at, run), std::nullopt,
+                        false};
     });
     addPlanned(plan.pauses, run, range, marks, [&](const NodePause& pause, Time at, std::size_t) {
-        return TimeMark{at, flagText(FaultMarkText::tr("%1 pauses at %2"), aliases.nameOf(pause.node), at, run), std::nullopt, false};
+        return TimeMark{at, flagText(FaultMarkText::tr("%1 pauses at %2"), aliases.nameOf(pause.node), at, run), std::nullopt,
+                        false};
     });
     std::set<Time> cutTimes;  // both directions of a cable have one flag
     addPlanned(plan.cuts, run, range, marks, [&](const LinkCut& cut, Time at, std::size_t) {
-        return TimeMark{
-            at, cutTimes.insert(at).second ? flagText(FaultMarkText::tr("link %1 is cut at %2"), aliases.nameOf(cut.link), at, run) : QString()};
+        return TimeMark{at, cutTimes.insert(at).second
+                                ? flagText(FaultMarkText::tr("link %1 is cut at %2"), aliases.nameOf(cut.link), at, run)
+                                : QString()};
     });
 }
 
@@ -128,9 +133,9 @@ std::vector<TimeMark> faultMarks(const Run& run, const TimeScale& range, std::sp
     const bool areFew = !incidentsOf({outage, end}, kMaxFlags).empty();
     while (outage != end) {
         if (!flagged.contains(outage->at))
-            marks.push_back(
-                areFew ? outageMark({outage, std::ranges::upper_bound(outage, end, outage->at, {}, &NodeOutage::at)}, run, aliases)
-                       : TimeMark{outage->at});
+            marks.push_back(areFew ? outageMark({outage, std::ranges::upper_bound(outage, end, outage->at, {}, &NodeOutage::at)},
+                                                run, aliases)
+                                   : TimeMark{outage->at});
         outage = std::ranges::lower_bound(outage + 1, end, range.time(range.x(outage->at) + 3), {}, &NodeOutage::at);
     }
     return marks;

@@ -47,7 +47,8 @@ void indexSide(NodeRows::Side& side, const Platform& platform, const TimeOutline
     }
 }
 
-void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform& second, const picture::Aliases& aliases, TimeOutline& outline) {
+void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform& second, const picture::Aliases& aliases,
+                       TimeOutline& outline) {
     const std::size_t shared = outline.rows.size();
     rows.thin.nodeOfRow.resize(shared);
     for (std::size_t n = 0; n < second.nodeCount(); ++n) {
@@ -56,7 +57,8 @@ void addSecondPlatform(NodeRows& rows, const Platform& platform, const Platform&
         std::size_t row = same.valid() ? rows.main.rowOfNode[same.index()] : NodeRows::kNoRow;
         if (row == NodeRows::kNoRow) {
             row = outline.rows.size();
-            outline.rows.push_back({toQString(aliases.nameOf(second.node(node).name)), {}, static_cast<std::uint32_t>(outline.groups.size()), 0});
+            outline.rows.push_back(
+                {toQString(aliases.nameOf(second.node(node).name)), {}, static_cast<std::uint32_t>(outline.groups.size()), 0});
             rows.thin.nodeOfRow.emplace_back();
         }
         outline.rows[row].thinLanes = second.lanes(node);

@@ -84,9 +84,9 @@ QString NoteRows::nameOfNote(const TimeBar& bar) const {
     }
     if (bar.look == kSchedulerDownLook) return tr("down");
     const std::uint32_t workload = workloadOfNote(bar.place.row).value_or(0);
-    const QString text =
-        tr("%1 on %2")
-            .arg(toQString(schedulerOf(scenario.file, workload).name), index_.nameOf(RecordText::node(thingOf(bar).node(), *scenario.platform)));
+    const QString text = tr("%1 on %2")
+                             .arg(toQString(schedulerOf(scenario.file, workload).name),
+                                  index_.nameOf(RecordText::node(thingOf(bar).node(), *scenario.platform)));
     return scenario.members.empty() ? text : labelled(toQString(workloadName(scenario, workload)), text);
 }
 

@@ -37,7 +37,8 @@ QString shownDifference(Time a, Time b) {
 void RunPair::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases, TimeOutline& outline) {
     const RunPtr second = run && baseline != run ? baseline : nullptr;
     sameBars_ = 0;
-    nodes_ = run ? NodeRows(*run->scenario->platform, second ? second->scenario->platform.get() : nullptr, aliases, outline) : NodeRows();
+    nodes_ = run ? NodeRows(*run->scenario->platform, second ? second->scenario->platform.get() : nullptr, aliases, outline)
+                 : NodeRows();
     const auto follow = [&](std::unique_ptr<ScheduleIndex>& index, const RunPtr& shown, const NodeRows::Side& side) {
         if (!index || !index->isOf(shown, side.groupOfNode))
             index = shown ? std::make_unique<ScheduleIndex>(shown, side.groupOfNode) : nullptr;

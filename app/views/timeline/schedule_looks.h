@@ -18,11 +18,11 @@ struct ScheduleLooks {
     static constexpr std::uint8_t kAdditionLook = kLostMessageLook + 1;       // the id indexes the additions
     static constexpr std::uint8_t kGroupLooks = kAdditionLook + 1, kAdditionGroupLooks = kGroupLooks + kOtherGroup + 1;
     static constexpr std::uint8_t kWrongLook = kAdditionGroupLooks + kOtherGroup + 1;
-    static constexpr std::uint8_t kPhaseLooks = kWrongLook + 1;                     // by AttemptPhase
-    static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;       // of StageBand
-    static constexpr std::uint8_t kTroubleLooks = kStageLooks + StageBand::kLooks;  // of TroubleRows
+    static constexpr std::uint8_t kPhaseLooks = kWrongLook + 1;                       // by AttemptPhase
+    static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;         // of StageBand
+    static constexpr std::uint8_t kTroubleLooks = kStageLooks + StageBand::kLooks;    // of TroubleRows
     static constexpr std::uint8_t kStyleLooks = kTroubleLooks + TroubleRows::kLooks;  // of AttemptStyle
-    static constexpr std::uint8_t kJobLooks = kStyleLooks + AttemptStyle::kLooks;  // of QueueRows
+    static constexpr std::uint8_t kJobLooks = kStyleLooks + AttemptStyle::kLooks;     // of QueueRows
 
     // Useful work has the colour of its group, if any. Lost work and waiting keep their own looks.
     static std::uint8_t lookOf(SlotUse use, std::uint8_t group) {

@@ -31,7 +31,7 @@ QString nameOfBar(const Bar& bar, const ScheduleIndex& index) {
     const Population* population = scenario.population.get();
     const bool isProcess = population != nullptr && bar.process.index() < population->processes.size();
     return index.nameOf(isProcess ? toQString(population->processes[bar.process.index()].name)
-                     : RecordText::node(bar.node, *scenario.platform));
+                                  : RecordText::node(bar.node, *scenario.platform));
 }
 
 // "on n0", or "3 parts on n0, n1, n4".
@@ -71,8 +71,9 @@ QStringList fateOfBar(const Bar& bar, const ScheduleIndex& index) {
         return !index.model().rangesOf(bar).empty() ? QStringList{place, ScheduleText::tr("lost with all its parts")}
                                                     : QStringList{ScheduleText::tr("lost on %1").arg(node)};
     if (const NodeOutage* outage = index.lost().outageOf(index.model().indexOf(bar)))
-        return {place, ScheduleText::tr("its result was lost when %1 went down at %2")
-                           .arg(index.nameOf(RecordText::node(outage->node, *index.scenario().platform)), momentText(outage->at))};
+        return {place,
+                ScheduleText::tr("its result was lost when %1 went down at %2")
+                    .arg(index.nameOf(RecordText::node(outage->node, *index.scenario().platform)), momentText(outage->at))};
     return index.lost().isResultLost(index.model().indexOf(bar)) ? QStringList{place, ScheduleText::tr("its result was lost")}
                                                                  : QStringList{place};
 }
@@ -174,7 +175,8 @@ QString ScheduleText::describe(const TimeBar& shown) const {
 }
 
 QString ScheduleText::describe(const TimeArrow& arrow) const {
-    return labelled(runs_.main()->nameOf(RecordText::task(arrow.thing.task(), *runs_.main()->scenario().graph)), copyWord(runs_.main()->scenario()));
+    return labelled(runs_.main()->nameOf(RecordText::task(arrow.thing.task(), *runs_.main()->scenario().graph)),
+                    copyWord(runs_.main()->scenario()));
 }
 
 std::vector<TimeCallout> ScheduleText::callouts(const TimeScale& range) const {
@@ -221,8 +223,7 @@ TimeItem ScheduleText::item(std::size_t index) const {
     QString what = bar.kind == BarKind::down ? RecordText::down(bar.down) : useText(GanttModel::useOf(bar));
     if (run.lost().isResultLost(run.model().indexOf(bar))) what = tr("its result was lost");
     if (!run.model().rangesOf(bar).empty()) what = listed({what, placeOfBar(bar, run)});
-    TimeItem found{
-        nameOfBar(bar, run), index < own ? what : labelled(runs_.thinName(), what), {}, runs_.toTimeBar(bar, track)};
+    TimeItem found{nameOfBar(bar, run), index < own ? what : labelled(runs_.thinName(), what), {}, runs_.toTimeBar(bar, track)};
     found.bar.begin = bar.begin;
     if (found.bar.look >= kStyleLooks) found.what = runs_.style()->looks()[found.bar.look - kStyleLooks].text;
     if (found.bar.place.row != NodeRows::kNoRow) found.thing = thingOf(found.bar);

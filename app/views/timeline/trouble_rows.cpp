@@ -161,9 +161,9 @@ QString TroubleRows::subjectOf(Trouble trouble, const TroubleSpan& span) const {
         return span.subject < std::max<std::size_t>(1, scenario.members.size()) ? RecordText::scheduler(span.subject, scenario)
                                                                                 : QString();
     const QString raw = isAlertTrouble(trouble)       ? toQString(index_->failures().alerts()->nameOf(span.subject))
-                          : isInstantTrouble(trouble)   ? RecordText::task(TaskId(span.subject), *scenario.graph)
-                          : trouble == Trouble::linkCut ? RecordText::link(LinkId(span.subject), *scenario.platform)
-                                                        : RecordText::node(NodeId(span.subject), *scenario.platform);
+                        : isInstantTrouble(trouble)   ? RecordText::task(TaskId(span.subject), *scenario.graph)
+                        : trouble == Trouble::linkCut ? RecordText::link(LinkId(span.subject), *scenario.platform)
+                                                      : RecordText::node(NodeId(span.subject), *scenario.platform);
     const QString first = index_->nameOf(raw);
     return span.count > 1 && !isOverNodeRow(trouble) ? QStringLiteral("%1 +%2").arg(first, countText(span.count - 1)) : first;
 }

@@ -47,9 +47,9 @@ struct PlanRequest {
     PlanKeys serving{};        // by the keys of kServingPlanOptions
     unsigned runs = 0, jobs = 0;
     bool check = false, fit = false;
-    bool brief = false;      // skip the sensitivity analysis
-    bool cellsOnly = false;  // also skip the replay of a log, unless it is fitted
-    bool previews = false;   // spend a few runs on a preliminary answer before a long log is learnt
+    bool brief = false;         // skip the sensitivity analysis
+    bool cellsOnly = false;     // also skip the replay of a log, unless it is fitted
+    bool previews = false;      // spend a few runs on a preliminary answer before a long log is learnt
     Messages unusedSettings{};  // the scenario's warnings of them, held back until it is known what the plan varies
 };
 

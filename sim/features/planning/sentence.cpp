@@ -213,7 +213,8 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
 }
 
 Message cellLabel(const PlanResult& result, std::size_t cell, const SettingNames& names) {
-    return names && hasNoFixedSize(result.question) ? settingsPhrase(result.varied(cell), names) : cellPhrase(result, cell, names);
+    return names && hasNoFixedSize(result.question) ? settingsPhrase(result.varied(cell), names)
+                                                    : cellPhrase(result, cell, names);
 }
 
 Message cellPhrase(const PlanResult& result, std::size_t cell, const SettingNames& names) {

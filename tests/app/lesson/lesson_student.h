@@ -47,7 +47,8 @@ protected:
     template <class View>
     View* viewOfRun(std::size_t run) {
         for (RunCanvas* canvas : window_->page().findChildren<RunCanvas*>())
-            if (auto* view = dynamic_cast<View*>(canvas); view != nullptr && view->isVisible() && view->state() == &player().stage().stateOf(run))
+            if (auto* view = dynamic_cast<View*>(canvas);
+                view != nullptr && view->isVisible() && view->state() == &player().stage().stateOf(run))
                 return view;
         return nullptr;
     }
@@ -57,7 +58,8 @@ protected:
         auto* marks = window_->findChild<StageMarks*>();
         if (marks != nullptr) marks->locate();
         for (const LessonRemark& note : stop().notes)
-            if (const QString thing = toQString(note.task + note.text); !thing.isEmpty() && (marks == nullptr || !marks->shows(note)))
+            if (const QString thing = toQString(note.task + note.text);
+                !thing.isEmpty() && (marks == nullptr || !marks->shows(note)))
                 findings << QStringLiteral("line %1: %2 is not visible at a legible size").arg(note.line).arg(thing);
         return findings;
     }

@@ -18,11 +18,15 @@ class TestLessonCourse : public LessonStudent {
     void screenshot(const QString& suffix = {}) {
         picture();
         if (screenshots_.isEmpty()) return;
-        QVERIFY(window_->grab().save(QStringLiteral("%1/%2-%3%4.png").arg(screenshots_, QTest::currentDataTag(), place(), suffix)));
+        QVERIFY(
+            window_->grab().save(QStringLiteral("%1/%2-%3%4.png").arg(screenshots_, QTest::currentDataTag(), place(), suffix)));
     }
     bool showsSituation() {
-        const auto isPicture = [](const Canvas* view) { return view->isVisible() && qobject_cast<const TimeCanvas*>(view) == nullptr; };
-        return !std::ranges::all_of(stop().runs, &StagedRun::isBlank) || std::ranges::any_of(window_->page().findChildren<Canvas*>(), isPicture);
+        const auto isPicture = [](const Canvas* view) {
+            return view->isVisible() && qobject_cast<const TimeCanvas*>(view) == nullptr;
+        };
+        return !std::ranges::all_of(stop().runs, &StagedRun::isBlank) ||
+               std::ranges::any_of(window_->page().findChildren<Canvas*>(), isPicture);
     }
 
     void playStop() {
@@ -77,7 +81,8 @@ private slots:
     void everyLessonIsPlayedToItsEnd_data() {
         QTest::addColumn<QString>("path");
         QStringList paths;
-        for (const QString& file : QProcess::splitCommand(qEnvironmentVariable("LOOM_LESSONS"))) paths << QFileInfo(file).absoluteFilePath();
+        for (const QString& file : QProcess::splitCommand(qEnvironmentVariable("LOOM_LESSONS")))
+            paths << QFileInfo(file).absoluteFilePath();
         if (paths.isEmpty())
             for (const std::string& path : shippedLessons()) paths << toQString(path);
         for (const bool isChinese : {false, true})  // a change of language rebuilds the window

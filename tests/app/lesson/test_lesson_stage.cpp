@@ -17,7 +17,9 @@ class TestLessonStage : public LessonStudent {
         press("9 F3 Return");
         return stop().reveal.has_value();
     }
-    static QByteArray shopRevealing(const QByteArray& lines) { return shopWith("show: two\nnote: It begins late. | long", lines); }
+    static QByteArray shopRevealing(const QByteArray& lines) {
+        return shopWith("show: two\nnote: It begins late. | long", lines);
+    }
     // In whole seconds.
     QList<int> ends() {
         QList<int> all;
@@ -107,7 +109,9 @@ private slots:
         QTest::addColumn<QByteArray>("lesson");
         QTest::addColumn<int>("unseen");
         const auto shop = [](const QByteArray& lines) { return shopRevealing("show: two\n" + lines); };
-        const auto shelves = [](const QByteArray& lines) { return QByteArray(kShelvesLesson).replace("few, many", "few\n" + lines); };
+        const auto shelves = [](const QByteArray& lines) {
+            return QByteArray(kShelvesLesson).replace("few, many", "few\n" + lines);
+        };
         QTest::newRow("a bar, a node and a number") << shop("mark: a, n1, \"14 s\"") << 0;
         QTest::newRow("a hairline") << shop("note: Look. | a").replace("11 Gf", "11000 Gf") << 1;
         QTest::newRow("a hairline, zoomed") << shop("note: Look. | a\nzoom: 0 s .. 9 s").replace("11 Gf", "11000 Gf") << 0;

@@ -30,14 +30,17 @@ private:
         return simulated(parseScenario("{\"clusterloom\": 1, " + keys + "}", "test").value());
     }
     static RunPtr boards(const std::string& failures = "{}") {
-        return runOf("'seed': 4, 'platform': 'star[nodes=5,latency=100ms]', 'failures': " + failures + ", 'programs': ["
-                     "{'name': 'boards', 'run': 'quorum[r=2,w=2,timeout=500ms,bug=no-write-back]'},"
-                     "{'name': 'clients', 'on': ['n0'], 'run': 'clients[workload=lin-kv,count=0,keys=1,cas=0,timeout=2s]', 'inputs': ["
-                     "{'at': 1, 'to': 'clients.n0', 'word': 'write 0 101'}, {'at': 3, 'to': 'clients.n0', 'word': 'read 0'},"
-                     "{'at': 5, 'to': 'clients.n0', 'word': 'write 0 202'}, {'at': 7, 'to': 'clients.n0', 'word': 'read 0'},"
-                     "{'at': 8, 'to': 'clients.n0', 'word': 'read 0'}, {'at': 9, 'to': 'clients.n0', 'word': 'read 0'}]}]");
+        return runOf(
+            "'seed': 4, 'platform': 'star[nodes=5,latency=100ms]', 'failures': " + failures +
+            ", 'programs': ["
+            "{'name': 'boards', 'run': 'quorum[r=2,w=2,timeout=500ms,bug=no-write-back]'},"
+            "{'name': 'clients', 'on': ['n0'], 'run': 'clients[workload=lin-kv,count=0,keys=1,cas=0,timeout=2s]', 'inputs': ["
+            "{'at': 1, 'to': 'clients.n0', 'word': 'write 0 101'}, {'at': 3, 'to': 'clients.n0', 'word': 'read 0'},"
+            "{'at': 5, 'to': 'clients.n0', 'word': 'write 0 202'}, {'at': 7, 'to': 'clients.n0', 'word': 'read 0'},"
+            "{'at': 8, 'to': 'clients.n0', 'word': 'read 0'}, {'at': 9, 'to': 'clients.n0', 'word': 'read 0'}]}]");
     }
-    static QStringList textsOf(const PictureKind& kind, const RunPtr& run, double seconds, const Aliases& aliases = {}, double width = 900) {
+    static QStringList textsOf(const PictureKind& kind, const RunPtr& run, double seconds, const Aliases& aliases = {},
+                               double width = 900) {
         Drawing out({0, 0, width, 420}, svgTypeface(Language::english, aliases));
         kind.make(run)->draw(out, Time::fromSeconds(seconds));
         QStringList texts;
@@ -48,8 +51,9 @@ private:
 
 private slots:
     void clocksAreWrittenAtTheirEventsUpToTheCursor() {
-        const RunPtr run = runOf("'seed': 4, 'until': 2.2, 'platform': 'star[nodes=3,latency=50ms]',"
-                                 "'programs': [{'name': 'chat', 'run': 'lamport-clocks[count=4]'}]");
+        const RunPtr run = runOf(
+            "'seed': 4, 'until': 2.2, 'platform': 'star[nodes=3,latency=50ms]',"
+            "'programs': [{'name': 'chat', 'run': 'lamport-clocks[count=4]'}]");
         const QStringList texts = textsOf(messagesPictureKind(), run, 3, {{{"n*", "phone *"}}});
         for (int clock = 1; clock <= 15; ++clock) QVERIFY(texts.contains(QString::number(clock)));
         QVERIFY(texts.contains("phone 2") && texts.count("note") > 6);
@@ -62,16 +66,19 @@ private slots:
     }
 
     void aPauseHasALength() {
-        const RunPtr run = runOf("'until': 12, 'platform': 'star[nodes=2]', 'programs': [{'name': 'watch', 'run': 'heartbeat[to=0]'}],"
-                                 "'failures': {'pauses': [{'node': 'n1', 'at': 4, 'duration': 5}]}");
+        const RunPtr run = runOf(
+            "'until': 12, 'platform': 'star[nodes=2]', 'programs': [{'name': 'watch', 'run': 'heartbeat[to=0]'}],"
+            "'failures': {'pauses': [{'node': 'n1', 'at': 4, 'duration': 5}]}");
         QVERIFY(textsOf(messagesPictureKind(), run, 12).contains("paused for 5 s"));
         QVERIFY(textsOf(messagesPictureKind(), run, 7).contains("paused for 3 s"));
     }
 
     void foldingKeepsEveryLoss() {
         for (const std::string program : {"raft", "primary-backup"}) {
-            MessageIndex index(runOf("'until': 5, 'platform': 'star[nodes=4]', 'failures': {'messages': [{'loss': 0.1}]},"
-                                     "'programs': [{'name': 'p', 'run': '" + program + "'}]"));
+            MessageIndex index(
+                runOf("'until': 5, 'platform': 'star[nodes=4]', 'failures': {'messages': [{'loss': 0.1}]},"
+                      "'programs': [{'name': 'p', 'run': '" +
+                      program + "'}]"));
             index.update();
             const auto all = index.messages({}, Time::never(), false, 9999), few = index.messages({}, Time::never(), true, 9999);
             QVERIFY(2 * few.size() < all.size());
@@ -95,15 +102,18 @@ private slots:
         QSet<int> inks;
         for (const char* type : {"prepare", "promise", "reject", "accept", "accepted", "decide"})
             for (const std::uint16_t kind : {0, 3})
-                inks << static_cast<int>(inkOfMessage(*run->scenario->population, {0, ProcessId(0), ProcessId(1), kind, {}, {}}, {type}));
+                inks << static_cast<int>(
+                    inkOfMessage(*run->scenario->population, {0, ProcessId(0), ProcessId(1), kind, {}, {}}, {type}));
         QCOMPARE(inks.size(), 6);
     }
 
     void aStaleReadIsMarkedWithTheWriteThatItMissed() {
         const RunPtr run = boards();
         const QString narrow = textsOf(historyPictureKind(), run, 20, {}, 420).join(u'|');
-        QVERIFY2(narrow.contains("contradicted|write x = 202") && narrow.contains("stale read|read x → no value"), qPrintable(narrow));
-        const QStringList early = textsOf(historyPictureKind(), run, 3, {{{"x", "room"}, {"write", "post"}, {"101", "A"}, {"c0", "Ann"}}});
+        QVERIFY2(narrow.contains("contradicted|write x = 202") && narrow.contains("stale read|read x → no value"),
+                 qPrintable(narrow));
+        const QStringList early =
+            textsOf(historyPictureKind(), run, 3, {{{"x", "room"}, {"write", "post"}, {"101", "A"}, {"c0", "Ann"}}});
         QVERIFY(early.contains("post room = A") && early.contains("Ann") && !early.contains("contradicted"));
         QVERIFY(textsOf(historyPictureKind(), run, 0).contains("c0"));
         QCOMPARE(requestWords({"transact", "", "[1,[]]"}, {}).english(), std::string("transaction 1"));

@@ -51,7 +51,8 @@ private slots:
 
     void aStreamRepeatsOnlyTheWorkSinceItsCheckpoint() {
         auto sums = show(
-            "\"system\": \"streaming[checkpointInterval=1min,timeout=50s,restart=10s]\", \"platform\": \"star[nodes=2,cores=1]\", "
+            "\"system\": \"streaming[checkpointInterval=1min,timeout=50s,restart=10s]\", \"platform\": "
+            "\"star[nodes=2,cores=1]\", "
             "\"workload\": {\"duration\": 1800, \"operators\": [{\"name\": \"in\", \"rate\": 10, \"time\": 0.05, "
             "\"parallelism\": 1}]}, \"failures\": {\"crashes\": [{\"node\": \"n0\", \"at\": 330}]}");
         QCOMPARE(qRound(sums["lost"]), 30);

@@ -82,8 +82,8 @@ private slots:
 
     void aProtocolNamesOnlyCausesThatItsRunsShow() {
         const auto runOf = [](const std::string& star, const std::string& keys) {
-            const std::string text = R"({"clusterloom": 1, "until": "5 s", "programs": [{"name": "log", "run": "raft"}], )" + keys +
-                                     R"("platform": "star[)" + star + "]\"}";
+            const std::string text = R"({"clusterloom": 1, "until": "5 s", "programs": [{"name": "log", "run": "raft"}], )" +
+                                     keys + R"("platform": "star[)" + star + "]\"}";
             RunControl control;
             return *simulate(*resolveScenario(*parseScenario(text, {})), control);
         };
@@ -95,7 +95,8 @@ private slots:
         const auto why = [&](const RunPtr& run) { return QString::fromStdString(featureReasonOf(*run, *calm).english()); };
         QVERIFY(why(crashOf("n2")).contains("because n2 went down in the role “leader”, which n4 took 985 ms later."));
         QVERIFY(why(crashOf("n0")).contains("because nodes that are down miss 30 messages instead of 0."));
-        QVERIFY(why(runOf("nodes=7,latency=5ms", "")).contains("7 processes instead of 5, the number of “heartbeat” messages is 228"));
+        QVERIFY(why(runOf("nodes=7,latency=5ms", ""))
+                    .contains("7 processes instead of 5, the number of “heartbeat” messages is 228"));
         QVERIFY(why(runOf("nodes=5,latency=10ms", "")).contains("because a message takes 20 ms instead of 10 ms"));
         QVERIFY(why(runOf(five, R"("seed": 5,)")).startsWith("Compared with the baseline"));
         QCOMPARE(why(calm), "");

@@ -84,7 +84,8 @@ private slots:
     }
 
     void longTimesOfSystemsAreInMinutes() {
-        QCOMPARE(withLongTimesInMinutes("1104 s, 540 s, 0.6123 s, 1000 shots, 900 s."), "18.4 min, 540 s, 0.6123 s, 1000 shots, 15 min.");
+        QCOMPARE(withLongTimesInMinutes("1104 s, 540 s, 0.6123 s, 1000 shots, 900 s."),
+                 "18.4 min, 540 s, 0.6123 s, 1000 shots, 15 min.");
     }
 
     void aFormSpellsOutKeysAndUnitsButKeepsTheText() {

@@ -55,7 +55,8 @@ std::string drawnRows(const picture::PictureKind& kind, const RunPtr& run, doubl
     std::string all;
     for (std::size_t row = 1; row < rows.size(); ++row) {
         all += rows[row][0];
-        for (std::size_t column = 2; column < rows[row].size(); ++column) all += rows[row][column].empty() ? "" : " " + rows[row][column];
+        for (std::size_t column = 2; column < rows[row].size(); ++column)
+            all += rows[row][column].empty() ? "" : " " + rows[row][column];
         all += ";";
     }
     return all;
@@ -114,7 +115,8 @@ TEST(DeclaredPictures, TheRingShowsTheKeysThatMovedAlsoInASavedRun) {
         const std::string path = (folder.path() / (placement + ".loom")).string();
         ASSERT_TRUE(saveRun(*run, path).ok());
         const auto ring = picture::ringPictureKind().make(loadRun(path).value());
-        EXPECT_THAT(drawnTexts(drawnAt(*ring, 4)), HasSubstr("|100 keys|" + picture::roundedPercent(figureOf(*run, "keys moved")) + " moved|"));
+        EXPECT_THAT(drawnTexts(drawnAt(*ring, 4)),
+                    HasSubstr("|100 keys|" + picture::roundedPercent(figureOf(*run, "keys moved")) + " moved|"));
         const std::string before = drawnTexts(drawnAt(*ring, 0.5));
         EXPECT_THAT(before, testing::Not(HasSubstr("moved")));
         EXPECT_EQ(before, drawnTexts(drawnAt(*picture::ringPictureKind().make(run), 0.5)));
@@ -124,10 +126,11 @@ TEST(DeclaredPictures, TheRingShowsTheKeysThatMovedAlsoInASavedRun) {
 TEST(DeclaredPictures, TheTreeHasEveryMinedBlock) {
     const RunPtr run = drawnProtocol("blockchain[delay=1s]");
     const auto tree = picture::treePictureKind().make(run);
-    const auto length = static_cast<int>(figureOf(*run, "chain length")), mined = static_cast<int>(figureOf(*run, "blocks mined"));
+    const auto length = static_cast<int>(figureOf(*run, "chain length")),
+               mined = static_cast<int>(figureOf(*run, "blocks mined"));
     ASSERT_GT(mined, length);
-    EXPECT_THAT(drawnTexts(drawnAt(*tree, 30)),
-                HasSubstr("chain: " + std::to_string(length) + " · blocks off it (dashed): " + std::to_string(mined - length) + " "));
+    EXPECT_THAT(drawnTexts(drawnAt(*tree, 30)), HasSubstr("chain: " + std::to_string(length) +
+                                                          " · blocks off it (dashed): " + std::to_string(mined - length) + " "));
     EXPECT_THAT(drawnTexts(drawnAt(*tree, 0)), HasSubstr("|0|n0, n1, n2, n3|longest chain: 0"));
 }
 
@@ -142,7 +145,8 @@ TEST(DeclaredPictures, SetsOverlapInTheClusterUntilACrash) {
     FailureHistory failures(run);
     failures.readUntil(replay.position());
     const PlaybackPace pace(*run->trace);
-    EXPECT_THAT(drawnTexts(picture::ClusterPicture(run).draw({replay, failures, pace}, {{0, 0, 900, 500}}, picture::svgTypeface(Language::english))),
+    EXPECT_THAT(drawnTexts(picture::ClusterPicture(run).draw({replay, failures, pace}, {{0, 0, 900, 500}},
+                                                             picture::svgTypeface(Language::english))),
                 HasSubstr("|overlap|n0: q|"));
 }
 

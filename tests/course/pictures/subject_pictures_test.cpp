@@ -53,7 +53,8 @@ protected:
 TEST_F(SubjectPictures, SerialWorkIsNamedAmongManyNodes) {
     show(serialPicture(), R"("scheduler": "fifo", "platform": "star[nodes=128]",
         "workload": "fork-join[width=128,work=1Gflop,join-work=8Gflop,bytes=1kB]")");
-    expectTexts({"Serial work takes 16 s of 17 s, which is 94 %", "fork · 8 s", "join · 8 s", "nodes: 1 of 128", "nodes: 128 of 128"});
+    expectTexts(
+        {"Serial work takes 16 s of 17 s, which is 94 %", "fork · 8 s", "join · 8 s", "nodes: 1 of 128", "nodes: 128 of 128"});
     expectTexts({"Serial work takes 4 s of 4 s, which is 100 %", "nodes: 0 of 128"}, Time::fromSeconds(4));
     const RunPtr chain = runOf(R"("workload": "chain")");
     for (const PictureKind& kind : {serialPicture(), rooflinePicture(), offloadPicture(), subtasksPicture()})

@@ -41,8 +41,7 @@ public:
         room.takeLeft(std::max(0.3 * room.w, std::min(0.4 * room.w, 8 * out.lineHeight())));
         const Point server = drawServers(out, room, radio, now);
         if (tally_.uploaded > 0)
-            out.label((radio + server) * 0.5,
-                      out.say(Message("upload %1", {roundedQuantity(tally_.uploaded, Dimension::bytes)})),
+            out.label((radio + server) * 0.5, out.say(Message("upload %1", {roundedQuantity(tally_.uploaded, Dimension::bytes)})),
                       {Ink::transfer, tally_.uploading > 0 ? 1 : 0.25});
     }
 

@@ -87,7 +87,8 @@ QBoxLayout* RunPane::makeHead() {
     // Both actions replace this pane, so they wait until the click is over.
     const auto addLink = [&](const QString& name, const QString& text, const QString& tip, const Function<void()>& action) {
         QPushButton* link = lessonButton(name, text, [stage = stage_, action] {
-            QMetaObject::invokeMethod(stage, [action] { action(); }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(
+                stage, [action] { action(); }, Qt::QueuedConnection);
         });
         link->setToolTip(tip);
         setButtonLook(link, ButtonLook::link);
@@ -108,7 +109,8 @@ QBoxLayout* RunPane::makeBody() {
     auto* gallery = new QWidget(this);
     gallery->setObjectName("lessonPictures");
     gallery->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* pictures = new QBoxLayout(plan_.isStacked && !plan_.showsTime ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight, gallery);
+    auto* pictures =
+        new QBoxLayout(plan_.isStacked && !plan_.showsTime ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight, gallery);
     pictures->setContentsMargins(4, 0, 4, 0);
     const auto add = [pictures](QWidget* view) {
         view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -135,8 +137,9 @@ QWidget* RunPane::makeCluster() {
     NetworkWatch* network = index_ == stage_->focus() ? &stage_->studio().network() : nullptr;
     ClusterView* cluster = picture_.makeCluster ? picture_.makeCluster() : new ClusterView(&stage_->stateOf(index_), network);
     const std::optional<DoBlock>& request = player_->stop()->request;
-    const bool counts = request ? !request->restricted || ranges::count(request->controls, "platform.nodes", &LessonControl::path) > 0
-                                : player_->stop()->reveal.has_value();
+    const bool counts = request
+                            ? !request->restricted || ranges::count(request->controls, "platform.nodes", &LessonControl::path) > 0
+                            : player_->stop()->reveal.has_value();
     if (!counts || !withOneMoreNode(stage_->studio().document())) return cluster;
     auto* add = new QAction(tr("Add a node"), cluster);
     add->setObjectName("lessonAddNode");
@@ -186,7 +189,8 @@ QLabel* RunPane::addNote(const LessonRemark& note) {
     QSizePolicy policy = label->sizePolicy();
     policy.setRetainSizeWhenHidden(true);
     label->setSizePolicy(policy);
-    label->setWordWrap(fontMetrics().horizontalAdvance(plainLessonText(note.words)) > (plan_.isNarrow ? 8 : 20) * fontMetrics().height());
+    label->setWordWrap(fontMetrics().horizontalAdvance(plainLessonText(note.words)) >
+                       (plan_.isNarrow ? 8 : 20) * fontMetrics().height());
     noteRow_->addWidget(label, 0, label->wordWrap() ? Qt::Alignment() : Qt::AlignHCenter);
     notes_.push_back({label, note.task});
     refresh();

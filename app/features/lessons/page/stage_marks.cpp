@@ -135,7 +135,8 @@ void StageMarks::locate() {
             if (lines.empty()) lines = drawnLinesOf(*parentWidget());
             findText(mark, lines, spots);
         }
-        if (ranges::count(spots, true, &Spot::isLegible) > 0) ranges::erase_if(spots, [](const Spot& spot) { return !spot.isLegible; });
+        if (ranges::count(spots, true, &Spot::isLegible) > 0)
+            ranges::erase_if(spots, [](const Spot& spot) { return !spot.isLegible; });
         spots.resize(std::min(spots.size(), kMaxSpotsOfMark));
         if (std::exchange(mark.spots, spots) != spots) update();
     }
@@ -143,9 +144,8 @@ void StageMarks::locate() {
 }
 
 bool StageMarks::shows(const LessonRemark& note) const {
-    return ranges::any_of(marks_, [&](const Mark& mark) {
-        return mark.note == note && !mark.spots.empty() && mark.spots.front().isLegible;
-    });
+    return ranges::any_of(
+        marks_, [&](const Mark& mark) { return mark.note == note && !mark.spots.empty() && mark.spots.front().isLegible; });
 }
 
 void StageMarks::paintEvent(QPaintEvent* /*event*/) {
@@ -166,7 +166,8 @@ void StageMarks::paintEvent(QPaintEvent* /*event*/) {
         if (mark.spots.empty()) continue;
         const Spot& spot = mark.spots.front();
         const QPointF tip = spot.path.isEmpty() ? spot.box.topLeft() - QPointF(0, 2) : spot.path.front();
-        painter.drawLine(QPointF(std::clamp(tip.x(), frame.left(), frame.right()), std::clamp(tip.y(), frame.top(), frame.bottom())), tip);
+        painter.drawLine(
+            QPointF(std::clamp(tip.x(), frame.left(), frame.right()), std::clamp(tip.y(), frame.top(), frame.bottom())), tip);
     }
 }
 

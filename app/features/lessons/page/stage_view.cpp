@@ -57,7 +57,12 @@ std::vector<std::string> picturesOfRun(const StagedRun& staged, const QStringLis
 }  // namespace
 
 StageView::StageView(LessonPlayer* player, bool compact, QWidget* parent)
-    : QWidget(parent), player_(player), stage_(&player->stage()), legend_(new PaneLegend(this)), side_(new QWidget(this)), marks_(new StageMarks(player, this)) {
+    : QWidget(parent),
+      player_(player),
+      stage_(&player->stage()),
+      legend_(new PaneLegend(this)),
+      side_(new QWidget(this)),
+      marks_(new StageMarks(player, this)) {
     auto* column = new QVBoxLayout;
     auto* above = new QHBoxLayout;
     auto* beside = new QVBoxLayout(side_);
@@ -159,13 +164,17 @@ QWidget* StageView::makeCompanion(const LessonViewInfo& view) {
 std::vector<PanePlan> StageView::planPanes(bool hasViewsAbove) const {
     const PreparedStop& stop = *player_->stop();
     const std::vector<StagedRun>& runs = stage_->runs();
-    const bool stacksAlone = stop.layout == LessonLayout::automatic ? stop.showsTime && !hasViewsAbove : stop.layout == LessonLayout::rows;
+    const bool stacksAlone =
+        stop.layout == LessonLayout::automatic ? stop.showsTime && !hasViewsAbove : stop.layout == LessonLayout::rows;
     const bool isStacked = runs.size() == 1 ? stacksAlone : hasColumns_;
-    std::vector<PanePlan> plans(runs.size(), {.isStacked = isStacked, .isNarrow = hasColumns_, .selectable = !companions_.empty() && !stage_->compares()});
+    std::vector<PanePlan> plans(
+        runs.size(),
+        {.isStacked = isStacked, .isNarrow = hasColumns_, .selectable = !companions_.empty() && !stage_->compares()});
     for (std::size_t i = 0; i < runs.size(); ++i) plans[i].pictures = picturesOfRun(runs[i], stop.views);
     // Where there would be nothing but curtains, the cluster shows the situation.
     const bool isBlank = ranges::all_of(runs, [](const StagedRun& run) { return run.isBlank(); });
-    if (isBlank && !hasViewsAbove && runs.front().run && ranges::all_of(plans, [](const PanePlan& plan) { return plan.pictures.empty(); }))
+    if (isBlank && !hasViewsAbove && runs.front().run &&
+        ranges::all_of(plans, [](const PanePlan& plan) { return plan.pictures.empty(); }))
         plans.front().pictures = {"cluster"};
     int widest = 0;
     for (std::size_t i = 0; i < runs.size(); ++i) {
@@ -181,7 +190,8 @@ std::vector<PanePlan> StageView::planPanes(bool hasViewsAbove) const {
 
 QLayout* StageView::makePanes(bool hasViewsAbove) {
     const PreparedStop& stop = *player_->stop();
-    hasColumns_ = stage_->runs().size() > 1 && (stop.layout == LessonLayout::automatic ? !stop.showsTime : stop.layout == LessonLayout::columns);
+    hasColumns_ = stage_->runs().size() > 1 &&
+                  (stop.layout == LessonLayout::automatic ? !stop.showsTime : stop.layout == LessonLayout::columns);
     for (PanePlan& plan : planPanes(hasViewsAbove)) panes_.push_back(new RunPane(player_, panes_.size(), std::move(plan), this));
     addNotes();
     auto* rows = new QVBoxLayout;
@@ -190,7 +200,8 @@ QLayout* StageView::makePanes(bool hasViewsAbove) {
         const bool isLast = pane == panes_.back() && pane->showsTime(), marked = isLast && player_->momentOf(1).has_value();
         if (marked) pane->layout()->setContentsMargins(0, 0, 0, fontMetrics().height() + 10);
         if (!hasColumns_) {
-            rows->addWidget(pane, pane->weight() + (isLast && !stop.ask ? 1 : 0) + (marked ? 1 : 0) + (pane->notes().empty() ? 0 : 1));
+            rows->addWidget(pane,
+                            pane->weight() + (isLast && !stop.ask ? 1 : 0) + (marked ? 1 : 0) + (pane->notes().empty() ? 0 : 1));
             continue;
         }
         if (row == nullptr || (row->count() == 2 && stop.layout == LessonLayout::automatic)) {

@@ -134,9 +134,8 @@ void LessonStage::linkStates() {
         if (i == focus_ || !runs_[i].run) continue;
         state.setAliases(runs_[i].aliases);
         state.setRun(runs_[i].run);
-        connect(&state, &ViewState::faultRequested, this, [this, i](const FaultRequest& fault) {
-            change(i, [fault](Studio& studio) { studio.injectFault(fault); });
-        });
+        connect(&state, &ViewState::faultRequested, this,
+                [this, i](const FaultRequest& fault) { change(i, [fault](Studio& studio) { studio.injectFault(fault); }); });
         linked.push_back(&state);
     }
     fitAxis();
@@ -219,9 +218,8 @@ void LessonStage::finish() {
 void LessonStage::followEdit() {
     const RunPtr& run = studio_.view().run();
     if (arranging_ || !run || runs_.empty() || run == runs_[focus_].run) return;
-    runs_[focus_] = {.run = run,
-                     .repeat = use_.kind == StageUse::Kind::exercise ? runs_[focus_].repeat : 1,
-                     .aliases = runs_[focus_].aliases};
+    runs_[focus_] = {
+        .run = run, .repeat = use_.kind == StageUse::Kind::exercise ? runs_[focus_].repeat : 1, .aliases = runs_[focus_].aliases};
     if (use_.keepsOriginal) {
         studio_.view().setGhost(nullptr);
         // The panes are made anew, and one of them may be handling the click that led here.

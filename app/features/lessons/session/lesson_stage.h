@@ -91,8 +91,8 @@ private:
     Studio studio_;
     StageUse use_;
     std::vector<StagedRun> runs_;
-    std::vector<StagedRun> given_;  // the runs before any change
-    std::size_t original_ = 0;      // the one of these that the document started from
+    std::vector<StagedRun> given_;                    // the runs before any change
+    std::size_t original_ = 0;                        // the one of these that the document started from
     std::vector<std::unique_ptr<ViewState>> states_;  // one for each staged run
     ViewLink link_;
     std::size_t focus_ = 0;

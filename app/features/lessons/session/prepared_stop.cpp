@@ -150,7 +150,8 @@ Result<std::vector<StagedRun>> stageVariant(const PlayedLesson& played, const Pr
         if (!made) return made.error();
         const LessonRunPtr base = played.run(recipe.base);
         StagedRun& staged = runs.emplace_back(stageRun(**made, RunSight::fresh));
-        staged.label = toQString(isSingle ? tried.words : (base ? played.filled(base->label) : recipe.base) + " · " + tried.words);
+        staged.label =
+            toQString(isSingle ? tried.words : (base ? played.filled(base->label) : recipe.base) + " · " + tried.words);
         staged.aliases = played.lesson().aliasesOf(recipe.base);
     }
     return runs;

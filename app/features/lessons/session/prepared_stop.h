@@ -49,8 +49,8 @@ struct PreparedStop {
     std::vector<double> choiceSeconds{};
 
     std::vector<StagedRun> runs{};
-    QStringList views{};   // keys of the view table
-    QStringList curves{};  // see ViewBlock
+    QStringList views{};    // keys of the view table
+    QStringList curves{};   // see ViewBlock
     bool showsTime = true;  // see showsTimeView()
     LessonLayout layout = LessonLayout::automatic;
     std::vector<LessonRemark> notes{};

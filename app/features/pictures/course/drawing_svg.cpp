@@ -98,11 +98,10 @@ Typeface svgTypeface(Language language, Aliases aliases) {
 std::string svgOf(const Drawing& drawing, const std::string& title) {
     assert(drawing.lineHeight() == kStillLine);
     const Rect box = drawing.bounds().inset(-4, -4);
-    std::string svg = R"(<svg role="img" aria-label=")" + xmlText(title) + "\" viewBox=\"" + svgLength(box.x) + ' ' +
-                      svgLength(box.y) + ' ' + svgLength(box.w) + ' ' + svgLength(box.h) + '"' +
-                      svgAttribute("font-size", kStillFontSize) +
-                      R"( font-family="Helvetica,Arial,sans-serif" stroke-linejoin="round">)" +
-                      svgOfShape({.rect = box, .fill = {Ink::panel}});
+    std::string svg =
+        R"(<svg role="img" aria-label=")" + xmlText(title) + "\" viewBox=\"" + svgLength(box.x) + ' ' + svgLength(box.y) + ' ' +
+        svgLength(box.w) + ' ' + svgLength(box.h) + '"' + svgAttribute("font-size", kStillFontSize) +
+        R"( font-family="Helvetica,Arial,sans-serif" stroke-linejoin="round">)" + svgOfShape({.rect = box, .fill = {Ink::panel}});
     for (const Shape& shape : drawing.shapes()) svg += svgOfShape(shape);
     return svg + "</svg>\n";
 }

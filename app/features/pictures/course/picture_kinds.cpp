@@ -5,8 +5,8 @@
 namespace loom {
 
 std::span<const picture::PictureKind> pictureKinds() {
-    static const std::vector<picture::PictureKind> kinds =
-        collectItems(courseFeatures(), &CourseFeature::addPictures, {}, [](const picture::PictureKind& kind) { return kind.name; });
+    static const std::vector<picture::PictureKind> kinds = collectItems(
+        courseFeatures(), &CourseFeature::addPictures, {}, [](const picture::PictureKind& kind) { return kind.name; });
     return kinds;
 }
 

@@ -213,7 +213,8 @@ private:
 
 bool statesIntensity(const Run& run) {
     return run.world == WorldKind::simulated && run.scenario->system == nullptr &&
-           ranges::any_of(run.scenario->graph->distinctTerms(), [](const TaskTerms& terms) { return terms.kernel.intensity > 0; });
+           ranges::any_of(run.scenario->graph->distinctTerms(),
+                          [](const TaskTerms& terms) { return terms.kernel.intensity > 0; });
 }
 
 }  // namespace

@@ -88,8 +88,8 @@ public:
         for (std::size_t i = 0; i < parts_.size(); ++i) {
             const SerialOrParallelPart& part = parts_[i];
             const Rect box = bar.takeLeft(total > 0 ? out.bounds().w * secondsOfPart(i, now) / total : 0);
-            const std::string name = part.tasks == 1 ? out.nameOf(std::string(graph_.name(part.first)))
-                                                     : out.say(Message("%1 tasks", {part.tasks}));
+            const std::string name =
+                part.tasks == 1 ? out.nameOf(std::string(graph_.name(part.first))) : out.say(Message("%1 tasks", {part.tasks}));
             const std::string time = roundedSeconds(secondsOfPart(i, now));
             const TextStyle style{Ink::none, 0.5, false, part.fill()};
             const Target target{part.tasks == 1 ? part.first : TaskId::none()};
@@ -128,7 +128,8 @@ private:
         if (room.empty()) return;
         const int squares = static_cast<int>(std::min<std::size_t>(nodes_, 256));
         const double rows = std::clamp<double>(std::round(std::sqrt(squares * room.h / room.w)), 1, squares);
-        const double columns = std::ceil(squares / rows), side = std::min({room.w / columns, room.h / rows, 2 * out.lineHeight()});
+        const double columns = std::ceil(squares / rows),
+                     side = std::min({room.w / columns, room.h / rows, 2 * out.lineHeight()});
         room = Rect::around(room.centre(), columns * side, rows * side);
         for (int i = 0; i < squares; ++i)
             out.box({room.x + side * std::fmod(i, columns), room.y + side * std::floor(i / columns), 0.85 * side, 0.85 * side},

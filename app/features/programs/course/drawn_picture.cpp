@@ -21,7 +21,8 @@ DrawnPicture::DrawnPicture(RunPtr run, DrawnVariable::As as)
 }
 
 Message DrawnPicture::readUpTo(Time cursor) {
-    if (const std::size_t moment = run_->trace->upperBound(cursor); moment > history_.read()) history_.update(moment - history_.read());
+    if (const std::size_t moment = run_->trace->upperBound(cursor); moment > history_.read())
+        history_.update(moment - history_.read());
     drawn_.update();
     if (run_->detail != RecordDetail::full) return Text("This run was not recorded in full.");
     if (drawn_.fullAt().isNever() || cursor < drawn_.fullAt()) return {};

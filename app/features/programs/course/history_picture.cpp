@@ -94,7 +94,9 @@ public:
             out.box({plot.x, y, plot.w, 1}, {Ink::border}, {}, 0, {ProcessId(client)});
             middles[client] = std::exchange(y, y + pitch * static_cast<double>(ends.size()));
         }
-        const auto middleOf = [&](const OperationBar& bar) { return middles[bar.client.value] + pitch * static_cast<double>(bar.lane); };
+        const auto middleOf = [&](const OperationBar& bar) {
+            return middles[bar.client.value] + pitch * static_cast<double>(bar.lane);
+        };
         for (const auto& [call, bar] : layout.bars) {
             const double x = plot.x + stretch * bar.left;
             const std::string time = roundedQuantity(bar.operation.called.seconds(), Dimension::time);
@@ -109,12 +111,21 @@ public:
 
     ReportTable table(Time cursor) override {
         update();
-        return {{{"client", Text("Client")}, {"operation", Text("Operation", "of a client")}, {"result", Text("Result")},
-                 {"called", Text("Sent at"), nullptr, "s"}, {"answered", Text("Answered at"), nullptr, "s"}, {"conflict", Text("Conflict")}},
-                begunAt(cursor), [this, cursor](std::size_t row) {
+        return {{{"client", Text("Client")},
+                 {"operation", Text("Operation", "of a client")},
+                 {"result", Text("Result")},
+                 {"called", Text("Sent at"), nullptr, "s"},
+                 {"answered", Text("Answered at"), nullptr, "s"},
+                 {"conflict", Text("Conflict")}},
+                begunAt(cursor),
+                [this, cursor](std::size_t row) {
                     const OperationBar bar = barOf(calls_[row], cursor, {});
-                    return ReportRow{addressOf(bar.client), bar.request, bar.outcome, bar.operation.called,
-                                     bar.end == bar.operation.end ? bar.operation.ended : Time::never(), bar.remark};
+                    return ReportRow{addressOf(bar.client),
+                                     bar.request,
+                                     bar.outcome,
+                                     bar.operation.called,
+                                     bar.end == bar.operation.end ? bar.operation.ended : Time::never(),
+                                     bar.remark};
                 }};
     }
 
@@ -183,16 +194,20 @@ private:
     static Message decisionWords(const ClientOperation& read, const Aliases& aliases) {
         Messages parts;
         for (bool commits = true; const std::string_view list : jsonElements(read.result)) {
-            const ClientOperation decision{.function = "transact", .result = std::exchange(commits, false) ? "commit" : "abort", .type = read.type};
+            const ClientOperation decision{
+                .function = "transact", .result = std::exchange(commits, false) ? "commit" : "abort", .type = read.type};
             if (!jsonElements(list).empty())
-                parts.push_back(outcomeWords(decision, aliases) += Message::verbatim(' ' + valueWords(list.substr(1, list.size() - 2), aliases)));
+                parts.push_back(outcomeWords(decision, aliases) +=
+                                Message::verbatim(' ' + valueWords(list.substr(1, list.size() - 2), aliases)));
         }
         return parts.empty() ? Text("no value") : joinAsList(parts);
     }
 
     [[nodiscard]] OperationBar barOf(const Call& call, Time cursor, const Aliases& aliases) const {
         const ClientOperation& operation = call.operation();
-        OperationBar bar{.operation = operation, .client = processOfRecord((*run_->trace)[call.record]), .request = requestWords(operation, aliases)};
+        OperationBar bar{.operation = operation,
+                         .client = processOfRecord((*run_->trace)[call.record]),
+                         .request = requestWords(operation, aliases)};
         const bool isAnswered = operation.end > operation.call;
         const Time ended = isAnswered ? operation.ended : operation.called + call.recorder->patience();
         if (ended <= std::min(cursor, run_->trace->end())) {
@@ -206,7 +221,8 @@ private:
             const char* rule = found->second.rule;
             bar.remark = rule == nullptr ? Text("stale read") : Message("breaks %1", {Message::ofRegistry(rule)});
             bar.ink = Ink::failed;
-        } else if (const auto since = rivalSince_.find(call.record); since != rivalSince_.end() && since->second < momentAt(cursor)) {
+        } else if (const auto since = rivalSince_.find(call.record);
+                   since != rivalSince_.end() && since->second < momentAt(cursor)) {
             bar.remark = Text("contradicted");
             bar.ink = Ink::warning;
         }
@@ -244,9 +260,11 @@ private:
 
     void drawHeading(Drawing& out, const Rect& room, std::size_t shown, Time cursor) const {
         const std::size_t begun = begunAt(cursor);
-        out.text(room, begun == 0 ? Message("No operation has begun yet")
-                       : shown == begun ? Message("History of %1 %plural{operation|operations}1", {begun})
-                                        : Message("History: %1 of %2 operations", {shown, begun}), {Ink::text, 0, true});
+        out.text(room,
+                 begun == 0       ? Message("No operation has begun yet")
+                 : shown == begun ? Message("History of %1 %plural{operation|operations}1", {begun})
+                                  : Message("History: %1 of %2 operations", {shown, begun}),
+                 {Ink::text, 0, true});
         if (const Conflict* conflict = latestConflict(cursor))
             out.text(room, Message("red: %1", {barOf(calls_[callsBefore(conflict->call)], cursor, {}).remark}), {Ink::failed, 1});
     }
@@ -257,7 +275,8 @@ private:
         out.box(box, {bar.ink, 0.15}, {bar.ink, bar.remark.empty() ? 1 : 2.5, isUncertain}, 4,
                 {call.kind == RecordKind::messageSent ? Selection(MessageKey(call.subject)) : bar.client});
         Rect room = box.inset(0, 0.08 * box.h);
-        if (!bar.remark.empty() && room.h >= 1.9 * out.lineHeight()) out.text(room.takeBottom(room.h / 2), bar.remark, {bar.ink, 0.5, true});
+        if (!bar.remark.empty() && room.h >= 1.9 * out.lineHeight())
+            out.text(room.takeBottom(room.h / 2), bar.remark, {bar.ink, 0.5, true});
         if (!out.text(room, bar.text, {Ink::text, 0.5})) out.text(room, bar.request, {Ink::text, 0.5});
     }
 

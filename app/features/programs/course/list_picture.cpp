@@ -48,11 +48,11 @@ private:
             const std::string role = state.state < roles.size() ? wordOf(out, panel, roles[state.state].name) : "";
             out.box(row.room.inset(0, 1), isDown ? Fill{Ink::failed, 0.12} : Fill{Ink::ground}, {}, 4, {row.process});
             row.room.takeLeft(0.3 * line);
-            drawElided(out, row.room.takeLeft(std::min(width + 0.5 * line, 0.3 * whole)), out.nameOf(drawnNameOf(*run_, row.process)),
-                       {isDown ? Ink::failed : Ink::text, 0, true});
+            drawElided(out, row.room.takeLeft(std::min(width + 0.5 * line, 0.3 * whole)),
+                       out.nameOf(drawnNameOf(*run_, row.process)), {isDown ? Ink::failed : Ink::text, 0, true});
             if (whole > 22 * line)
-                drawElided(out, row.room.takeLeft((whole > 40 * line ? 6.5 : 4.2) * line), isDown ? out.say(Text("✕ down")) : role,
-                           {isDown ? Ink::failed : Ink::muted});
+                drawElided(out, row.room.takeLeft((whole > 40 * line ? 6.5 : 4.2) * line),
+                           isDown ? out.say(Text("✕ down")) : role, {isDown ? Ink::failed : Ink::muted});
         }
     }
 
@@ -147,7 +147,9 @@ private:
 
 }  // namespace
 
-PictureKind listsPictureKind() { return DrawnPicture::kind<ListPicture, DrawnVariable::As::list>("lists", Text("Lists and logs")); }
+PictureKind listsPictureKind() {
+    return DrawnPicture::kind<ListPicture, DrawnVariable::As::list>("lists", Text("Lists and logs"));
+}
 PictureKind setsPictureKind() { return DrawnPicture::kind<ListPicture, DrawnVariable::As::set>("sets", Text("Sets of nodes")); }
 
 }  // namespace loom::picture

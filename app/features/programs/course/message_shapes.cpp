@@ -68,7 +68,8 @@ void drawPausesOfRow(Drawing& out, const MessageDiagram& diagram, ProcessId proc
     while (pause != pauses.end() && pause->begin < std::min(diagram.end, diagram.until)) {
         const Rect bar = diagram.bar(process, pause->begin, pause->end, diagram.barHeight);
         out.box(bar, {Ink::warning, 0.2}, {Ink::warning, 1, true}, 3, {process});
-        const std::string length = roundedQuantity((std::min(pause->end, diagram.until) - pause->begin).seconds(), Dimension::time);
+        const std::string length =
+            roundedQuantity((std::min(pause->end, diagram.until) - pause->begin).seconds(), Dimension::time);
         if (!out.text(bar, Message("paused for %1", {length}), {Ink::text, 0.5})) out.text(bar, length, {Ink::text, 0.5});
         pause = std::max(pause + 1, ranges::upper_bound(pauses, diagram.timeAt(bar.right() + 1), {}, &MessageIndex::Span::end));
     }
@@ -136,7 +137,8 @@ public:
         for (const auto& [message, tail, tip] : arrows_) {
             if (message.from.valid() || ++count > kMaxLabelled) continue;
             const std::string text = out_.say(inputWords(diagram_.index, message, out_.aliases()));
-            const Rect plate = movedInto(plateAt(tail + Point{0, std::copysign(out_.lineHeight() / 2, tail.y - tip.y)}, text), out_.bounds());
+            const Rect plate =
+                movedInto(plateAt(tail + Point{0, std::copysign(out_.lineHeight() / 2, tail.y - tip.y)}, text), out_.bounds());
             if (out_.isFree(plate)) drawDiagramPlate(out_, plate, text, {Ink::panel}, {Ink::text}, MessageKey(message.number));
         }
     }
@@ -184,7 +186,8 @@ private:
         const double spare = std::min(line + 1, (diagram_.pitch - diagram_.barHeight - line) / 2 - 4);
         const auto hides = [&](const Rect& plate) {
             return ranges::any_of(arrows_, [&](const MessageArrow& other) {
-                return plate.inset(-3, -3).contains(other.tip) || (!mayCover && other.message.kind != message.kind && crosses(other, plate));
+                return plate.inset(-3, -3).contains(other.tip) ||
+                       (!mayCover && other.message.kind != message.kind && crosses(other, plate));
             });
         };
         for (const double side : {0.0, -1.0, 1.0})
@@ -194,7 +197,9 @@ private:
                     if (y < upper || y > lower || (shift != 0 && spare < line / 3)) continue;
                     Rect plate = plateAt({xAt(arrow, y), y}, text);
                     // One label serves a broadcast, and a few serve a row of heartbeats.
-                    const auto serves = [&](const Placed& each) { return each.kind == message.kind && each.surroundings.meets(plate); };
+                    const auto serves = [&](const Placed& each) {
+                        return each.kind == message.kind && each.surroundings.meets(plate);
+                    };
                     if (ranges::any_of(placed_, serves)) return true;
                     plate.x += side * (plate.w / 2 + 2);
                     if (!out_.isFree(plate) || hides(plate)) continue;
@@ -232,7 +237,8 @@ MessageArrow MessageDiagram::arrowOf(const MessagePath& message) const {
     double atTip = reachOfRow(*this, message.to, ended) + 1;
     if (!message.from.valid()) {
         // Beneath the last row, its label is in the way of no message.
-        const bool isBeneath = message.to.index() + 1 == index.history().processes() && target.y + atTip + 10 + lineHeight < plot.bottom();
+        const bool isBeneath =
+            message.to.index() + 1 == index.history().processes() && target.y + atTip + 10 + lineHeight < plot.bottom();
         const Point away{0, isBeneath ? 1.0 : -1.0};
         return {message, target + away * (atTip + 10), target + away * atTip};
     }

@@ -31,7 +31,8 @@ struct MessageDiagram {
     // The part of a row between two times that is in sight; may be empty.
     [[nodiscard]] Rect bar(ProcessId process, Time from, Time to, double height) const;
 
-    // It runs between the edges of two rows. A lost message stops just before its receiver, or at the partition that is in its way.
+    // It runs between the edges of two rows. A lost message stops just before its receiver, or at the partition that is in its
+    // way.
     [[nodiscard]] MessageArrow arrowOf(const MessagePath& message) const;
     // Draws pauses, folded messages, stamps and the labels of arrows over the bars and arrows, as far as there is room.
     void annotate(Drawing& out, const std::vector<MessageArrow>& arrows) const;

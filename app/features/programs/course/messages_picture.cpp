@@ -27,8 +27,9 @@ public:
         if (plot.empty()) return;
         const double pitch = std::min(8 * line, plot.h / rows);
         const Time begin = beginFor(until), end = begin > Time::zero() ? until : last > begin ? last : Time::fromSeconds(1);
-        const MessageDiagram diagram{index_, plot, begin, end, until, plot.centre().y - rows * pitch / 2, pitch,
-                                     std::min(1.25 * line, 0.6 * pitch), line, folds_};
+        const MessageDiagram diagram{
+            index_, plot,  begin, end, until, plot.centre().y - rows * pitch / 2, pitch, std::min(1.25 * line, 0.6 * pitch),
+            line,   folds_};
         drawCuts(out, diagram);
         drawAxis(out, diagram, axis);
         const std::vector<MessagePath> messages = index_.messages(begin, until, folds_, kMaxArrows);
@@ -53,9 +54,13 @@ public:
         std::size_t count = 0;
         const Trace& trace = *index_.run().trace;
         for (std::size_t i = index_.momentBefore(cursor + Time::fromNanoseconds(1)); i-- > 0 && count == 0;)
-            if (trace[i].kind == RecordKind::messageSent) count = std::min(trace[i].subject + std::size_t{1}, index_.paths().numberCount());
-        std::vector<ReportColumn> columns{{"from", Text("Sender")}, {"to", Text("Receiver")}, {"type", Text("Message")},
-                                          {"sent", Text("Sent at"), nullptr, "s"}, {"arrived", Text("Arrived at"), nullptr, "s"},
+            if (trace[i].kind == RecordKind::messageSent)
+                count = std::min(trace[i].subject + std::size_t{1}, index_.paths().numberCount());
+        std::vector<ReportColumn> columns{{"from", Text("Sender")},
+                                          {"to", Text("Receiver")},
+                                          {"type", Text("Message")},
+                                          {"sent", Text("Sent at"), nullptr, "s"},
+                                          {"arrived", Text("Arrived at"), nullptr, "s"},
                                           {"lost", Text("Lost at"), nullptr, "s"}};
         const std::vector<DeclaredPicture> stamps = declaredPictures(*index_.run().scenario, DrawnVariable::As::stamp);
         for (const auto& [instance, variable] : stamps)
@@ -70,8 +75,12 @@ private:
         MessagePath path;
         if (!index_.paths().pathOf(static_cast<std::uint32_t>(number), path)) return ReportRow(6 + stamps.size());
         const Time ended = path.ended <= cursor ? path.ended : Time::never(), arrived = path.lost ? Time::never() : ended;
-        ReportRow row{path.from.valid() ? index_.shortNameOf(path.from) : std::string(), index_.shortNameOf(path.to),
-                      index_.typeOf(path, {}), path.sent, arrived, path.lost ? ended : Time::never()};
+        ReportRow row{path.from.valid() ? index_.shortNameOf(path.from) : std::string(),
+                      index_.shortNameOf(path.to),
+                      index_.typeOf(path, {}),
+                      path.sent,
+                      arrived,
+                      path.lost ? ended : Time::never()};
         for (const DeclaredPicture& stamp : stamps) {
             const auto at = [&](ProcessId process, Time time) {
                 if (!stamp.instance.has(process) || time.isNever()) return std::string();
@@ -105,7 +114,8 @@ private:
     [[nodiscard]] Time beginFor(Time until) const {
         constexpr std::size_t kLegible = 200;
         Time begin = Time::zero();
-        while (index_.history().processes() <= kMaxNamedRows && index_.messages(begin, until, folds_, kLegible).size() > kLegible) {
+        while (index_.history().processes() <= kMaxNamedRows &&
+               index_.messages(begin, until, folds_, kLegible).size() > kLegible) {
             const Time later = begin + Time::fromNanoseconds((until - begin).nanoseconds() / 2);
             if (later == begin || index_.messages(later, until, folds_, 0).empty()) return Time::zero();
             begin = later;
@@ -153,7 +163,8 @@ private:
         const double line = out.lineHeight(), left = out.bounds().x;
         out.text({left, diagram.y(process) - line / 2, diagram.plot.x - left - 0.8 * line, line},
                  out.nameOf(index_.shortNameOf(process)), {Ink::text, 1, true});
-        if (diagram.pitch > 4) out.box({diagram.plot.x, diagram.y(process) - 0.5, diagram.plot.w, 1}, {Ink::border}, {}, 0, {process});
+        if (diagram.pitch > 4)
+            out.box({diagram.plot.x, diagram.y(process) - 0.5, diagram.plot.w, 1}, {Ink::border}, {}, 0, {process});
         const std::span<const std::uint32_t> turns = index_.history().turns(process);
         const auto timeOf = [&](std::uint32_t turn) { return (*index_.run().trace)[turn].time; };
         for (Time time = diagram.begin; time < diagram.until;) {
@@ -165,7 +176,8 @@ private:
                 const Tone tone = role != nullptr ? role->tone : Tone::quiet;
                 const bool isSlim = state.up && tone == Tone::quiet;
                 const Fill fill = !state.up ? Fill{Ink::failed, 0.2} : Fill{inkOfTone(tone), isSlim ? 0.6 : 1};
-                const Rect bar = diagram.bar(process, time, end, isSlim ? diagram.barHeight / 4 : std::max(1.0, diagram.barHeight));
+                const Rect bar =
+                    diagram.bar(process, time, end, isSlim ? diagram.barHeight / 4 : std::max(1.0, diagram.barHeight));
                 out.box(bar, fill, {}, 0, {process});
                 if (!isSlim)
                     out.text(bar.inset(2, 0), state.up ? index_.wordOf(process, role->name, out.aliases()) : Text("✕ down"),

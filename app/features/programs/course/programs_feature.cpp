@@ -24,7 +24,8 @@ CourseFeature programsCourseFeature() {
     feature.makeProcessLayer = makeProcessShapes;
     feature.addPictures = [](Listing<picture::PictureKind>& kinds) {
         kinds.add(kAtEnd, {picture::listsPictureKind(), picture::ringPictureKind(), picture::treePictureKind(),
-                           picture::setsPictureKind(), picture::historyPictureKind(), picture::messagesPictureKind()});
+                           picture::setsPictureKind(), picture::historyPictureKind(), picture::messagesPictureKind(),
+                           picture::heartbeatsPictureKind()});
     };
     return feature;
 }

@@ -31,7 +31,9 @@ struct HashRing {
     std::vector<std::size_t> read;  // by node: how many changes of its keys are in `keys`
     std::size_t changes = 0;        // of points and keys, up to the cursor
 
-    [[nodiscard]] std::string percentMoved() const { return roundedPercent(static_cast<double>(moved) / static_cast<double>(keys.size())); }
+    [[nodiscard]] std::string percentMoved() const {
+        return roundedPercent(static_cast<double>(moved) / static_cast<double>(keys.size()));
+    }
 };
 
 Point pointOnRing(Point centre, double radius, double turns) {
@@ -125,7 +127,8 @@ private:
                 out.line({point, point + outward * (1.4 * width)}, {seriesInk(node), 1.5});
                 continue;
             }
-            out.box(Rect::around(point, 2 * width, 2 * width), {Ink::panel}, {seriesInk(node), 2.5}, width, {instance.process(node)});
+            out.box(Rect::around(point, 2 * width, 2 * width), {Ink::panel}, {seriesInk(node), 2.5}, width,
+                    {instance.process(node)});
             const std::string name = out.nameOf(drawnNameOf(*run_, instance.process(node)));
             const double length = out.widthOf(name, true) + 4;
             const Point shift{outward.x * (width + 2 + length / 2), outward.y * (width + 0.6 * line)};
@@ -137,7 +140,8 @@ private:
     void drawLoads(Drawing& out, const HashRing& ring, const DeclaredPicture& picture, Rect room) const {
         const bool hasKeys = !picture.variable.partner.empty();
         const auto loadOf = [&](const HashRing::Load& load) { return hasKeys ? static_cast<double>(load.keys) : load.arc; };
-        const double line = out.lineHeight(), rows = picture.instance.count + 1, pitch = std::clamp(room.h / rows, line, 2 * line);
+        const double line = out.lineHeight(), rows = picture.instance.count + 1,
+                     pitch = std::clamp(room.h / rows, line, 2 * line);
         double most = 1e-9, names = 0;
         for (std::size_t node = 0; node < ring.loads.size(); ++node) {
             most = std::max(most, loadOf(ring.loads[node]));
@@ -150,7 +154,8 @@ private:
             const HashRing::Load& load = ring.loads[node];
             const ProcessId process = picture.instance.process(node);
             Rect row = room.takeTop(pitch);
-            drawElided(out, row.takeLeft(std::min(names + 0.5 * line, 0.45 * room.w)), out.nameOf(drawnNameOf(*run_, process)), {});
+            drawElided(out, row.takeLeft(std::min(names + 0.5 * line, 0.45 * room.w)), out.nameOf(drawnNameOf(*run_, process)),
+                       {});
             const double scale = std::max(0.0, row.w - 3.2 * line) / most;
             Rect bar = row.takeLeft(2 + scale * loadOf(load)).inset(0, 0.2 * pitch);
             out.box(bar, {seriesInk(node)}, {}, 0, {process});

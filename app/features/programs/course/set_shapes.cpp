@@ -19,7 +19,8 @@ struct OutlinedSet {
 };
 
 // Those of the process `only`, or of all if that is none(). The variables share three outlines, but each gets at least one.
-std::vector<OutlinedSet> newestSets(const std::vector<DeclaredPicture>& pictures, const DrawnHistory& drawn, ProcessId only, Time now) {
+std::vector<OutlinedSet> newestSets(const std::vector<DeclaredPicture>& pictures, const DrawnHistory& drawn, ProcessId only,
+                                    Time now) {
     constexpr std::size_t kOutlines = 3, kMaxAsked = 64;
     const std::size_t each = std::max<std::size_t>(1, kOutlines / pictures.size());
     std::vector<OutlinedSet> all;
@@ -47,8 +48,10 @@ std::vector<OutlinedSet> newestSets(const std::vector<DeclaredPicture>& pictures
 
 // Prefers the side that faces away from the middle, where no messages fly.
 bool labelOutline(const ClusterFrame& frame, const Rect& box, const std::string& text, Fill fill) {
-    const double reach = box.h / 2 + 0.6 * frame.line(), outward = box.centre().y < frame.out.bounds().centre().y ? -reach : reach;
-    return frame.out.label(box.centre() + Point{0, outward}, text, fill) || frame.out.label(box.centre() - Point{0, outward}, text, fill);
+    const double reach = box.h / 2 + 0.6 * frame.line(),
+                 outward = box.centre().y < frame.out.bounds().centre().y ? -reach : reach;
+    return frame.out.label(box.centre() + Point{0, outward}, text, fill) ||
+           frame.out.label(box.centre() - Point{0, outward}, text, fill);
 }
 
 }  // namespace
@@ -66,7 +69,8 @@ void drawNodeSets(const ClusterFrame& frame, const DrawnHistory& drawn) {
     std::map<std::uint32_t, std::uint32_t> outlines;  // by process
     for (const OutlinedSet& each : sets) {
         for (const ProcessId member : each.set.members) {
-            const double gap = (isRing ? 0.55 * frame.line() : width) + width * outlines[member.value]++;  // beyond the timer's arc
+            const double gap =
+                (isRing ? 0.55 * frame.line() : width) + width * outlines[member.value]++;  // beyond the timer's arc
             const Rect box = boxOf(member).inset(-gap, -gap);
             out.box(box, {}, {each.ink, width}, isRing ? box.w : 4);
         }

@@ -29,7 +29,8 @@ struct BlockTree {
     std::uint32_t add(const DrawnBlock& shown, std::uint32_t node) {
         if (shown.id.empty()) return kNone;
         const auto known = byId.find(shown.id);
-        if (known != byId.end() && (shown.parent.empty() || blocks[known->second].shown.parent == shown.parent)) return known->second;
+        if (known != byId.end() && (shown.parent.empty() || blocks[known->second].shown.parent == shown.parent))
+            return known->second;
         const std::uint32_t parent = add({shown.parent, {}, {}}, node), index = static_cast<std::uint32_t>(blocks.size());
         const bool isRoot = parent == kNone;
         blocks.push_back({shown, parent, isRoot ? index : blocks[parent].root, isRoot ? 0 : blocks[parent].height + 1, node});
@@ -49,7 +50,8 @@ struct BlockTree {
     }
 
     // By block, from the height `first` on. A branch takes the first free lane below the one from which it forks.
-    [[nodiscard]] std::map<std::uint32_t, std::uint32_t> lanes(const std::vector<std::uint32_t>& used, std::uint32_t first) const {
+    [[nodiscard]] std::map<std::uint32_t, std::uint32_t> lanes(const std::vector<std::uint32_t>& used,
+                                                               std::uint32_t first) const {
         std::map<std::uint32_t, std::uint32_t> lanes;
         std::vector<std::uint32_t> takenFrom;  // by lane: the lowest height in use
         for (const std::uint32_t tip : used) {
@@ -102,7 +104,8 @@ private:
         for (std::size_t node = 0; node < panels_[panel].instance.count; ++node) {
             const std::string name = nameOf(out, panel, node);
             if (out.widthOf(name) + line > room.w) return;
-            out.box(Rect::around(room.takeLeft(line).centre(), 0.7 * line, 0.7 * line), {seriesInk(node), 0.4}, {seriesInk(node)}, 2);
+            out.box(Rect::around(room.takeLeft(line).centre(), 0.7 * line, 0.7 * line), {seriesInk(node), 0.4}, {seriesInk(node)},
+                    2);
             out.text(room.takeLeft(out.widthOf(name) + 0.6 * line), name);
         }
     }
@@ -127,7 +130,8 @@ private:
         drawMakers(out, room.takeBottom(1.2 * line), panel);
         if (used.empty()) return {Text("empty at this moment")};
         const std::uint32_t top = tree.blocks[used.front()].height;
-        const double step = std::clamp(room.w / (top + 1.5), 1.5 * line + out.widthOf(std::to_string(top)), 7 * line + room.w / 50);
+        const double step =
+            std::clamp(room.w / (top + 1.5), 1.5 * line + out.widthOf(std::to_string(top)), 7 * line + room.w / 50);
         const std::uint32_t first = top - std::min(top, static_cast<std::uint32_t>(std::max(0.0, room.w / step - 1.4)));
         const std::map<std::uint32_t, std::uint32_t> lanes = tree.lanes(used, first);
         double rows = 2;
@@ -136,7 +140,8 @@ private:
         const double width = 0.72 * step, height = std::min({width, std::max(0.45 * pitch, line), 0.85 * pitch});
         room.takeTop((room.h - rows * pitch) / 2);
         const auto centreOf = [&](std::uint32_t block) {
-            return Point{room.x + (tree.blocks[block].height - first + 0.65) * step, room.y + lanes.at(block) * pitch + height / 2 + 2};
+            return Point{room.x + (tree.blocks[block].height - first + 0.65) * step,
+                         room.y + lanes.at(block) * pitch + height / 2 + 2};
         };
         for (const auto& [index, lane] : lanes) {
             const BlockTree::Block& block = tree.blocks[index];
@@ -156,14 +161,16 @@ private:
             if (lanes.contains(block))
                 drawHeads(out, panel, block, centreOf(block) + Point{0, height / 2 + 0.7 * line}, "");
             else if (block != BlockTree::kNone)
-                drawHeads(out, panel, block, {room.x + 1, room.bottom() - 1.4 * line}, "← " + std::to_string(tree.blocks[block].height) + ": ");
+                drawHeads(out, panel, block, {room.x + 1, room.bottom() - 1.4 * line},
+                          "← " + std::to_string(tree.blocks[block].height) + ": ");
         }
         return {Message("longest chain: %1", {top}), Message("blocks off it (dashed): %1", {used.size() - top - 1}),
                 Text("a name marks that node's head")};
     }
 
     [[nodiscard]] Messages columnTitles() const override {
-        return {Text("Block", "chain"), Text("Parent block"), Text("Height", "chain"), Text("In the longest chain"), Text("Head of")};
+        return {Text("Block", "chain"), Text("Parent block"), Text("Height", "chain"), Text("In the longest chain"),
+                Text("Head of")};
     }
 
     void addRows(ReportTable& table, std::size_t panel, Time cursor) override {
@@ -187,6 +194,8 @@ private:
 
 }  // namespace
 
-PictureKind treePictureKind() { return DrawnPicture::kind<TreePicture, DrawnVariable::As::tree>("tree", Text("Blocks and forks")); }
+PictureKind treePictureKind() {
+    return DrawnPicture::kind<TreePicture, DrawnVariable::As::tree>("tree", Text("Blocks and forks"));
+}
 
 }  // namespace loom::picture

@@ -50,7 +50,9 @@ public:
         drawChartLegend(out, room, legend);
         const Rect axis = room.takeBottom(1.2 * line), title = room.takeTop(1.2 * line);
         const std::vector<SubtaskRow> all = rows();
-        out.text(title, Message("Stream of %1 events a second; largest lag: %2", {formatNumber(plan_.job->meanRate, 3), formatNumber(history_.latest[StreamingGauge::maxLag])}),
+        out.text(title,
+                 Message("Stream of %1 events a second; largest lag: %2",
+                         {formatNumber(plan_.job->meanRate, 3), formatNumber(history_.latest[StreamingGauge::maxLag])}),
                  {.bold = true});
         double left = 3 * line;
         for (const SubtaskRow& row : all) left = std::max(left, out.widthOf(titleOf(out, row)) + 0.5 * line);
@@ -65,7 +67,8 @@ public:
         const Rect lag = nextChart(2, out.say(Text("lag", "stream")), {});
         drawLag(out, lag);
         for (const SubtaskRow& row : all)
-            drawRow(out, nextChart(1, titleOf(out, row), history_.latest.time > 0 ? roundedPercent(row.busy(row.mean)) : ""), row);
+            drawRow(out, nextChart(1, titleOf(out, row), history_.latest.time > 0 ? roundedPercent(row.busy(row.mean)) : ""),
+                    row);
         for (const double share : {0.0, 1.0, 0.5})
             out.text({lag.x, axis.y, lag.w, line}, roundedSeconds(share * length()), {Ink::muted, share});
     }
@@ -124,8 +127,8 @@ private:
         out.text(notes.takeTop(out.lineHeight()), Message("last restart: %1 events replayed", {formatNumber(last.replayed)}),
                  {Ink::text, 1});
         if (std::isfinite(last.caughtUp))
-            out.text(notes.takeTop(out.lineHeight()), Message("caught up after %1", {roundedSeconds(last.caughtUp - last.resumed)}),
-                     {Ink::text, 1});
+            out.text(notes.takeTop(out.lineHeight()),
+                     Message("caught up after %1", {roundedSeconds(last.caughtUp - last.resumed)}), {Ink::text, 1});
     }
 
     [[nodiscard]] Ink inkAt(double time) const {

@@ -157,11 +157,12 @@ private:
 
     void dropWarningsOfUsedSettings() {
         const PlanQuestion& plan = question_.plan;
-        const Messages kept = withoutUsedSettings(scenario_->warnings, plan.cellCount(), [&](std::size_t cell) -> Result<ScenarioPtr> {
-            Result<ScenarioFile> file = scenarioOfRun(*plan.subject, plan.varied(cell), 0);
-            if (!file) return file.error();
-            return std::holds_alternative<Spec>(file->platform) ? resolvedWithRoom(std::move(*file)) : scenario_;
-        });
+        const Messages kept =
+            withoutUsedSettings(scenario_->warnings, plan.cellCount(), [&](std::size_t cell) -> Result<ScenarioPtr> {
+                Result<ScenarioFile> file = scenarioOfRun(*plan.subject, plan.varied(cell), 0);
+                if (!file) return file.error();
+                return std::holds_alternative<Spec>(file->platform) ? resolvedWithRoom(std::move(*file)) : scenario_;
+            });
         for (const Message& warning : scenario_->warnings)
             if (ranges::count(kept, warning) == 0) std::erase(question_.warnings, warning);
     }

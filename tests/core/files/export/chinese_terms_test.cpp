@@ -95,14 +95,12 @@ constexpr Pair kPairs[] = {
 };
 
 // There entries of a replicated log are committed, which is 已提交, not tasks.
-bool speaksOfLogs(const XmlElement& context) {
-    for (const XmlElement& child : context.children())
-        if (child.name() == "name") return child.content() == "loom::LogModel" || child.content() == "loom::ProgramsView";
-    return false;
+bool speaksOfLogs(const std::string& english) {
+    return english == "Committed" || english == "the number of committed entries" ||
+           english == "solid frame: committed; dashed: not yet";
 }
 
 void addMessages(const XmlElement& element, std::vector<Translation>& out) {
-    if (speaksOfLogs(element)) return;
     Translation message;
     for (const XmlElement& child : element.children()) {
         if (child.name() == "source") message.english = child.content();
@@ -112,7 +110,7 @@ void addMessages(const XmlElement& element, std::vector<Translation>& out) {
         }
         addMessages(child, out);
     }
-    if (!message.english.empty()) out.push_back(message);
+    if (!message.english.empty() && !speaksOfLogs(message.english)) out.push_back(message);
 }
 
 // "%select{a|b}1" becomes "{a|b}", and "%node" becomes "%1".

@@ -19,7 +19,7 @@ namespace {
 constexpr std::uint64_t kMaxLessonSeeds = 100'000;
 constexpr std::uint64_t kMaxControlValues = 1000;
 constexpr std::size_t kMaxStoryNames = 1000;
-constexpr double kLatestZoom = 1e9;  // s
+constexpr double kLatestZoom = 1e9;             // s
 constexpr std::size_t kLongestStrayValue = 20;  // bytes; a longer "word: ..." within a question is part of it
 constexpr std::size_t kMaxChoices = 9;          // each choice has a digit key
 

@@ -89,10 +89,11 @@ void sortFaults(std::vector<Error>& faults) {
 
 const std::vector<std::string>& lessonViews() {
     static const std::vector<std::string> views = [] {
-        std::vector<std::string> keys{
-        "timeline", "graph",   "cluster",      "network",        "programs",   "charts",   "compare",  "inspector", "tables",
-        "log",      "what-if", "runs",         "summary",        "laws",       "system",   "frontier", "stream",    "breakdown",
-        "loss",     "crowd",   "crowd-people", "crowd-frontier", "crowd-dial", "replicas", "regions"};
+        std::vector<std::string> keys{"timeline",     "graph",          "cluster",    "network",  "programs",
+                                      "charts",       "compare",        "inspector",  "tables",   "log",
+                                      "what-if",      "runs",           "summary",    "laws",     "system",
+                                      "frontier",     "stream",         "breakdown",  "loss",     "crowd",
+                                      "crowd-people", "crowd-frontier", "crowd-dial", "replicas", "regions"};
         for (const picture::PictureKind& kind : pictureKinds()) keys.emplace_back(kind.name);
         return keys;
     }();

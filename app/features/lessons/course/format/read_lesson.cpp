@@ -110,8 +110,8 @@ private:
     }
 
     void readHeadLine(const KeyedLine& line) {
-        static const std::vector<std::string> keys{"lesson", "title", "minutes", "revision",
-                                                   "needs",  "cures", "summary", "concept", "names"};
+        static const std::vector<std::string> keys{"lesson", "title",   "minutes", "revision", "needs",
+                                                   "cures",  "summary", "concept", "names"};
         std::string_view value = line.value;
         if (value.size() >= 2 && (value[0] == '"' || value[0] == '\'') && value.find(value[0], 1) == value.size() - 1)
             value = withoutQuotes(value);

@@ -114,7 +114,8 @@ private:
             return {};
         }
         const LessonRunPtr base = played_.run(recipe.base);
-        return PlayerList().add(numberOf(*made, recipe.base), numberOfStills(stillsOf(lesson_, stop, {recipe.base}, (*made)->run)),
+        return PlayerList().add(numberOf(*made, recipe.base),
+                                numberOfStills(stillsOf(lesson_, stop, {recipe.base}, (*made)->run)),
                                 words(base ? base->label : recipe.base));
     }
 
@@ -162,7 +163,8 @@ private:
             const bool opened = recorded->run && stop.view != nullptr && stop.view->open == each.name;
             const bool queue = recorded->run && each.sight != RunSight::hidden && most > 0;
             if (opened && each.introduced && stopShows(stop, "graph"))
-                graph = graphTable(*recorded->run->scenario->graph, language_, shownNamesOf(lesson_, each.name, *recorded->run->scenario));
+                graph = graphTable(*recorded->run->scenario->graph, language_,
+                                   shownNamesOf(lesson_, each.name, *recorded->run->scenario));
             runs.addRow(numberOf(recorded, each.name), static_cast<int>(each.sight), each.introduced,
                         opened ? stop.view->at.value_or(0) : 0.0,
                         queue ? deflatedText(queuePicture(*recorded->run, language_, end, most)) : "",
@@ -182,7 +184,7 @@ private:
     const Lesson& lesson_;
     const Progress& progress_;
     Language language_;
-    std::map<LessonRunPtr, std::size_t> numbers_;  // each run's index in runs_
+    std::map<LessonRunPtr, std::size_t> numbers_;      // each run's index in runs_
     std::map<std::string, std::size_t> stillNumbers_;  // the same for stills_
     PlayerList asks_, runs_, stills_;
     Hasher questions_;  // invalidates the guesses stored in the browser when the questions change

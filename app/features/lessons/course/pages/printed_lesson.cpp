@@ -119,9 +119,11 @@ private:
         std::string html;
         for (const LessonRemark& note : stop.notes) {
             if (note.words.empty()) continue;
-            const picture::Aliases names = lesson_.aliasesOf(note.run.empty() && !stop.runs.empty() ? stop.runs.back().name : note.run);
+            const picture::Aliases names =
+                lesson_.aliasesOf(note.run.empty() && !stop.runs.empty() ? stop.runs.back().name : note.run);
             const std::string thing = note.task.empty() ? note.text : names.nameOf(note.task);
-            html += "<p class=\"aside\">" + (thing.empty() ? "" : xmlText(thing) + say(Text(": "))) + words(note.words) + "</p>\n";
+            html +=
+                "<p class=\"aside\">" + (thing.empty() ? "" : xmlText(thing) + say(Text(": "))) + words(note.words) + "</p>\n";
         }
         return html;
     }
@@ -160,7 +162,8 @@ private:
         } else if (const auto* view = std::get_if<ViewBlock>(&part)) {
             const LessonRunPtr open = played_.run(view->open);
             if (open && open->run && stopShows(stop, "graph") && number_ == 0)
-                worksheet_ += graphTable(*open->run->scenario->graph, language_, shownNamesOf(lesson_, view->open, *open->run->scenario));
+                worksheet_ +=
+                    graphTable(*open->run->scenario->graph, language_, shownNamesOf(lesson_, view->open, *open->run->scenario));
         } else if (const auto* request = std::get_if<DoBlock>(&part)) {
             const bool puzzle = changesTheRun(*request);
             const std::string text = secrets_.masked(request->request);
@@ -244,9 +247,9 @@ private:
     bool solved_;
     WorksheetSecrets secrets_;
     std::set<std::string> drawn_, stills_;  // the runs whose charts the worksheet has, and its stills after their run's name
-    std::map<std::string, int> mentions_;  // for each heading, the line of a text that refers to a picture
-    std::set<std::string> illustrated_;    // headings whose sections have a picture
-    int number_ = 0;                       // the number of the last question or puzzle
+    std::map<std::string, int> mentions_;   // for each heading, the line of a text that refers to a picture
+    std::set<std::string> illustrated_;     // headings whose sections have a picture
+    int number_ = 0;                        // the number of the last question or puzzle
     std::string worksheet_, solutions_;
 };
 

@@ -8,6 +8,7 @@
 #include "app/features/pictures/course/drawing_svg.h"
 #include "app/features/pictures/course/picture_kinds.h"
 #include "app/features/pictures/course/stills.h"
+#include "core/base/ranges.h"
 #include "core/model/process/program.h"
 
 namespace loom {
@@ -37,7 +38,8 @@ std::string stillsOf(const Lesson& lesson, const LessonStop& stop, const StopRun
     const Time end = isHidden ? Time::fromSeconds(stop.view->at.value_or(0))
                               : std::min(run->trace->end(), stop.zoom ? Time::fromSeconds(stop.zoom->to) : Time::never());
     const Time at = isHidden ? end : std::min(momentOfStill(stop, isOpened, end), run->trace->end());
-    const RunPtr known = isHidden ? pastOfRun(*run, end) : run;
+    const bool hasKind = ranges::any_of(stop.views, [](const std::string& key) { return findPictureKind(key) != nullptr; });
+    const RunPtr known = isHidden ? pastOfRun(*run, end, hasKind) : run;
     const picture::Typeface typeface = picture::svgTypeface(pageLanguage(lesson), lesson.aliasesOf(shown.name));
     std::string html;
     for (const std::string& key : stop.views) {

@@ -103,7 +103,8 @@ private:
     void checkNames(const std::vector<StoryName>& names) {
         for (const StoryName& name : names)
             if (ranges::none_of(named_, [&](const auto& each) {
-                    return ranges::count(each.first.names, std::pair(name.raw, name.words)) > 0 && mayShowName(*each.second, name.raw);
+                    return ranges::count(each.first.names, std::pair(name.raw, name.words)) > 0 &&
+                           mayShowName(*each.second, name.raw);
                 }))
                 rehearsal_.fault(name.line, Message("nothing is called %1 in the runs that get this name", {shown(name.raw)}));
     }
@@ -116,10 +117,12 @@ private:
             if (note.task.empty() || !thingNamed(*run, note.task).empty()) return;
             if (!first) first = run;
         }
-        rehearsal_.fault(note.line, !first ? Message("the run %1 is not shown here", {shown(note.run)})
-                                    : first->scenario->population
-                                        ? Message("%1 is no task, node, process or type of message; a text stands in double quotes", {shown(note.task)})
-                                        : lessonTask(*first, note.task).error().cause);
+        rehearsal_.fault(
+            note.line,
+            !first ? Message("the run %1 is not shown here", {shown(note.run)})
+            : first->scenario->population
+                ? Message("%1 is no task, node, process or type of message; a text stands in double quotes", {shown(note.task)})
+                : lessonTask(*first, note.task).error().cause);
     }
 
     void checkStop(const LessonStop& stop) {
@@ -144,8 +147,9 @@ private:
             need = unmetNeedOfView(key, *made->run->scenario);
             if (need == nullptr && (kind == nullptr || kind->suits(*made->run))) return;
         }
-        rehearsal_.fault(line, need != nullptr ? Message("the view %1 will be empty: it needs %2", {shown(key), need->what})
-                                               : Message("the view %1 will be empty: the run has nothing of this kind", {shown(key)}));
+        rehearsal_.fault(line, need != nullptr
+                                   ? Message("the view %1 will be empty: it needs %2", {shown(key), need->what})
+                                   : Message("the view %1 will be empty: the run has nothing of this kind", {shown(key)}));
     }
 
     // Returns null if the run cannot be made.
@@ -310,8 +314,8 @@ private:
     double maxSeconds_;
     LessonRehearsal rehearsal_;
     LessonCheck result_;
-    std::map<std::string, int> figureLines_;  // where each expression first stands as a figure
-    std::vector<LessonRunPtr> visible_;       // the runs of the last view or reveal; null: a run that failed
+    std::map<std::string, int> figureLines_;                       // where each expression first stands as a figure
+    std::vector<LessonRunPtr> visible_;                            // the runs of the last view or reveal; null: a run that failed
     std::vector<std::pair<picture::Aliases, ScenarioPtr>> named_;  // of every run that was made
 };
 
