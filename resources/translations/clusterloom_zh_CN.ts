@@ -2734,10 +2734,6 @@
         <translation>%1 个</translation>
     </message>
     <message>
-        <source>%1 of %2 %3</source>
-        <translation>%3 %1/%2</translation>
-    </message>
-    <message>
         <source>%1.</source>
         <translation>%1。</translation>
     </message>
@@ -2756,6 +2752,18 @@
     <message>
         <source>%1 still acts as the leader of term %2.</source>
         <translation>%1 仍以为自己是领导者（第 %2 任期）。</translation>
+    </message>
+    <message>
+        <source>Suspecting another node</source>
+        <translation>正在怀疑其他节点</translation>
+    </message>
+    <message>
+        <source>Taking another node for dead</source>
+        <translation>认定其他节点已宕机</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
     </message>
 </context>
 <context>
@@ -3651,6 +3659,10 @@
     <message>
         <source>Deployment</source>
         <translation>部署方式</translation>
+    </message>
+    <message>
+        <source>“%1” set to %2</source>
+        <translation>“%1”设为 %2</translation>
     </message>
 </context>
 <context>
@@ -8516,10 +8528,6 @@
         <translation>用真实线程运行</translation>
     </message>
     <message>
-        <source>heartbeats and replies are hidden</source>
-        <translation>心跳和应答已隐藏</translation>
-    </message>
-    <message>
         <source>System metrics</source>
         <translation>系统指标</translation>
     </message>
@@ -8618,6 +8626,10 @@
     <message>
         <source>Calibration</source>
         <translation>校准</translation>
+    </message>
+    <message>
+        <source>heartbeats and replies are folded</source>
+        <translation>心跳和应答已折叠</translation>
     </message>
 </context>
 <context>
@@ -11608,10 +11620,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
 <context>
     <name>loom::FaultEditor</name>
     <message>
-        <source>fork of %1 at %2</source>
-        <translation>%1 在 %2 时的分叉</translation>
-    </message>
-    <message>
         <source>%1: %2 crashes</source>
         <translation>%1：%2 崩溃</translation>
     </message>
@@ -11622,6 +11630,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>%1 without failures</source>
         <translation>%1（无故障）</translation>
+    </message>
+    <message>
+        <source>%1 (added to run %2)</source>
+        <translation>%1（基于运行 %2）</translation>
     </message>
 </context>
 <context>
@@ -13201,25 +13213,6 @@ every %2</source>
     </message>
 </context>
 <context>
-    <name>loom::LogModel</name>
-    <message>
-        <source>since term %1</source>
-        <translation>自第 %1 任期</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>已提交</translation>
-    </message>
-    <message>
-        <source>not committed</source>
-        <translation>未提交</translation>
-    </message>
-    <message>
-        <source>entry %1</source>
-        <translation>条目 %1</translation>
-    </message>
-</context>
-<context>
     <name>loom::LogPanel</name>
     <message>
         <source>Filter: task, node or event</source>
@@ -14604,14 +14597,6 @@ every %2</source>
 <context>
     <name>loom::ProgramRecords</name>
     <message>
-        <source>message</source>
-        <translation>消息</translation>
-    </message>
-    <message>
-        <source>input</source>
-        <translation>输入</translation>
-    </message>
-    <message>
         <source>down</source>
         <translation>宕机</translation>
     </message>
@@ -14641,10 +14626,6 @@ every %2</source>
     <message>
         <source>State</source>
         <translation>状态</translation>
-    </message>
-    <message>
-        <source>Logs of the servers</source>
-        <translation>各服务器的日志</translation>
     </message>
     <message>
         <source>Cut…</source>
@@ -14691,12 +14672,12 @@ every %2</source>
         <translation>全部消息</translation>
     </message>
     <message>
-        <source>Also show heartbeats and replies</source>
-        <translation>同时显示心跳和应答</translation>
+        <source>Unfold heartbeats, replies and repeated messages</source>
+        <translation>展开心跳、应答和重复的消息</translation>
     </message>
     <message>
-        <source>Logs at %1. Solid: committed. Colours are terms.</source>
-        <translation>%1 时的日志。实线框：已提交。颜色表示任期。</translation>
+        <source>Variables</source>
+        <translation>变量</translation>
     </message>
 </context>
 <context>
@@ -15606,6 +15587,26 @@ every %2</source>
         <source>One of %1 runs.</source>
         <translation>%1 次运行中的一次。</translation>
     </message>
+    <message>
+        <source>Restore</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Show the runs of the lesson again</source>
+        <translation>重新显示本课原来的运行</translation>
+    </message>
+    <message>
+        <source>Add a node</source>
+        <translation>添加节点</translation>
+    </message>
+    <message>
+        <source>This cluster cannot get another node.</source>
+        <translation>此集群无法再添加节点。</translation>
+    </message>
+    <message>
+        <source>The rest is hidden until you have guessed.</source>
+        <translation>猜过之后才会显示其余部分。</translation>
+    </message>
 </context>
 <context>
     <name>loom::RunTableModel</name>
@@ -16362,6 +16363,10 @@ or config.json</source>
     <message>
         <source>Crash…</source>
         <translation>制造故障…</translation>
+    </message>
+    <message>
+        <source>Right-click a node to break it.</source>
+        <translation>右键单击节点，让它出故障。</translation>
     </message>
 </context>
 <context>

@@ -98,6 +98,8 @@
   <translation>%1 个 %2</translation></message>
 <message><source>%1 %2</source><comment>goals</comment>
   <translation>%1、%2</translation></message>
+<message><source>%1 %2 from %3 to %4</source>
+  <translation>%1 %2：从 %3 到 %4</translation></message>
 <message><source>%1 %2 has no unit and counts as seconds; write %2s, %2min or %2h</source>
   <translation>%1 %2 没有单位，按秒计；请写 %2s、%2min 或 %2h</translation></message>
 <message><source>%1 %2 in %3 of %4 (%5%6), %7</source><comment>goals met</comment>
@@ -518,6 +520,8 @@
   <translation>%1 '%2'，%3</translation></message>
 <message><source>%1 '%2': %3</source>
   <translation>%1 '%2'：%3</translation></message>
+<message><source>%1 (%2 of %3)</source>
+  <translation>%1（%3 个中的 %2 个）</translation></message>
 <message><source>%1 (%2 to %3)</source>
   <translation>%1（%2 到 %3）</translation></message>
 <message><source>%1 (%2)</source>
@@ -582,6 +586,8 @@
   <translation>%1，而 '%2' 有 %3 个；只有混洗才能改变分区数</translation></message>
 <message><source>%1 and the times before it are not all dates or all seconds from the beginning</source>
   <translation>%1 与之前的时间不统一：应全是日期，或全是从开始算起的秒数</translation></message>
+<message><source>%1 anonymises</source>
+  <translation>%1 匿名化</translation></message>
 <message><source>%1 appears twice</source>
   <translation>%1 出现了两次</translation></message>
 <message><source>%1 are %2 on average where the log has %3</source>
@@ -640,6 +646,8 @@
   <translation>有 %1 个依赖；最多允许 %2 个</translation></message>
 <message><source>%1 depends on itself: it reads and writes %2</source>
   <translation>%1 依赖它自己：它既读取又写入 %2</translation></message>
+<message><source>%1 devices</source>
+  <translation>%1 台设备</translation></message>
 <message><source>%1 did best on this instance with noise (mean bound / makespan %2 in %3 of %4 trial plans): </source>
   <translation>%1 在加了噪声的这个算例上表现最好（%4 次试做中占 %3 次，下界 / 完工时间的平均值为 %2）：</translation></message>
 <message><source>%1 does not divide %2</source>
@@ -768,6 +776,8 @@
   <translation>%1 是负数</translation></message>
 <message><source>%1 is neither a date nor a Unix time</source>
   <translation>%1 既不是日期也不是 Unix 时间</translation></message>
+<message><source>%1 is no task, node, process or type of message; a text stands in double quotes</source>
+  <translation>%1 不是任务、节点、进程或消息类别；文字应放在英文双引号中</translation></message>
 <message><source>%1 is not a JSON number; leave it out or write null</source>
   <translation>%1 在 JSON 中不是数字；请省略它或写 null</translation></message>
 <message><source>%1 is not a JSON number; with a unit it needs double quotes, and digits are needed on both sides of the point</source>
@@ -840,6 +850,8 @@
   <translation>%1 应写作 math.%2</translation></message>
 <message><source>%1 job %plural{id is used again; the job is kept under another name|ids are used again; the jobs are kept under other names}1</source>
   <translation>%1 个作业编号重复使用；作业以另外的名字保留</translation></message>
+<message><source>%1 keys</source>
+  <translation>%1 个键</translation></message>
 <message><source>%1 layers, width %2, %3 heads, feed-forward %4</source>
   <translation>%1 层，宽度 %2，%3 个注意力头，前馈宽度 %4</translation></message>
 <message><source>%1 lines are taken for totals, not tasks (first: %2)</source>
@@ -862,6 +874,8 @@
   <translation>其余 %1 个（完整内容见 --json）</translation></message>
 <message><source>%1 more%hint{: --table workers}</source>
   <translation>还有 %1 名%hint{：--table workers}</translation></message>
+<message><source>%1 moved</source><comment>keys</comment>
+  <translation>%1 已迁移</translation></message>
 <message><source>%1 must agree</source>
   <translation>%1 个必须一致</translation></message>
 <message><source>%1 must be %select{positive|zero or positive}2, found '%3'</source>
@@ -1042,6 +1056,8 @@
   <translation>%1 需要 %2%3%select{ 个数| 个数}4，实际有 %5 个</translation></message>
 <message><source>%1 takes 0 to %2</source>
   <translation>%1 的数据量必须在 0 到 %2 之间</translation></message>
+<message><source>%1 tasks</source>
+  <translation>%1 个任务</translation></message>
 <message><source>%1 tasks are not done, of which %2 are queued; %3 workers run</source>
   <translation>%1 个任务尚未完成，其中 %2 个在排队；%3 个工作进程在运行</translation></message>
 <message><source>%1 tasks of the %select{former |}2critical path</source>
@@ -1098,12 +1114,18 @@
   <translation>调度器始终没有分配 %1</translation></message>
 <message><source>%1 went down at %2.</source><comment>player</comment>
   <translation>%1 在 %2 宕机。</translation></message>
+<message><source>%1 went down in the role “%2”, which %3 took %4 later</source>
+  <translation>%1 宕机时的角色是“%2”，%3 在 %4 后接任</translation></message>
+<message><source>%1 went down in the role “%2”, which no node took afterwards</source>
+  <translation>%1 宕机时的角色是“%2”，此后没有节点接任</translation></message>
 <message><source>%1 were read from storage; these reads are part of the runtimes</source>
   <translation>从存储读取了 %1；这些读取已计入运行时间</translation></message>
 <message><source>%1 where it is known, else Dawid–Skene</source>
   <translation>%1（没有真值时用 Dawid–Skene）</translation></message>
 <message><source>%1 with %2</source><comment>plan</comment>
   <translation>%1（%2）</translation></message>
+<message><source>%1 with copies</source>
+  <translation>计入复制为 %1</translation></message>
 <message><source>%1 within a window</source>
   <translation>%1，窗口内放置</translation></message>
 <message><source>%1 workers are asked for; at most 256 are accepted</source>
@@ -1120,6 +1142,8 @@
   <translation>%1 等待重试的时间将超出仿真时间所能表示的 292 年</translation></message>
 <message><source>%1 · %2</source>
   <translation>%1 · %2</translation></message>
+<message><source>%1 × %2/s</source>
+  <translation>%1 × %2/s</translation></message>
 <message><source>%1 × your GPU</source>
   <translation>%1 × 你的 GPU</translation></message>
 <message><source>%1%2  %3</source>
@@ -1184,6 +1208,8 @@
   <translation>%1，每隔 %2</translation></message>
 <message><source>%1, more than its bundle of the placement group '%2' has</source>
   <translation>%1，超过了它在放置组 '%2' 中的资源束所含的资源</translation></message>
+<message><source>%1, refused by %2</source>
+  <translation>%1，%2 反对</translation></message>
 <message><source>%1, so it is under-replicated</source>
   <translation>%1，因此副本不足</translation></message>
 <message><source>%1, such as %2</source>
@@ -1230,8 +1256,12 @@
   <translation>%1：'%2' 超出范围</translation></message>
 <message><source>%1: a crash loses this value; store it with disk.write(key, value)</source>
   <translation>%1：这个值在崩溃时会丢失；请用 disk.write(key, value) 保存它</translation></message>
+<message><source>%1: a picture needs '%2', which occurs nowhere else in the file</source>
+  <translation>%1：有一幅图需要“%2”，但文件的其他地方没有这个名称</translation></message>
 <message><source>%1: a script may have at most 1 MB</source>
   <translation>%1：脚本不能超过 1 MB</translation></message>
+<message><source>%1: busiest</source>
+  <translation>%1：最忙的</translation></message>
 <message><source>%1: bytes are %2</source>
   <translation>%1：字节数为 %2</translation></message>
 <message><source>%1: compression=custom needs a compression-ratio</source>
@@ -1268,6 +1298,10 @@
   <translation>%1：区域 '%3' 中没有主机或路由器 '%2'</translation></message>
 <message><source>%1: no zone '%2'</source>
   <translation>%1：没有区域 '%2'</translation></message>
+<message><source>%1: ok</source>
+  <translation>%1：成功</translation></message>
+<message><source>%1: other %2</source>
+  <translation>%1：其余 %2 个</translation></message>
 <message><source>%1: p = %2</source>
   <translation>%1：p = %2</translation></message>
 <message><source>%1: parameter '%2' means nothing without %3</source>
@@ -1276,6 +1310,10 @@
   <translation>%1：前驱 %2 必须是排在它前面的任务</translation></message>
 <message><source>%1: part of the best of %2 plans, %3 % shorter than HEFT's</source>
   <translation>%1：属于 %2 个方案中最好的一个，比 HEFT 的短 %3%</translation></message>
+<message><source>%1: peak %2</source>
+  <translation>%1：峰值 %2</translation></message>
+<message><source>%1: restricted</source>
+  <translation>%1：受限</translation></message>
 <message><source>%1: the log is taken to have run with %2</source>
   <translation>%1：日志被视为是在 %2 的设置下运行的</translation></message>
 <message><source>%1: the ranks take %2 servers and `spares` asks for %3 more, but the cluster has %4</source>
@@ -1324,6 +1362,8 @@
   <translation>%1；在网络模型 max-min 下，各传输会共享该链路</translation></message>
 <message><source>%1=%2</source>
   <translation>%1=%2</translation></message>
+<message><source>%1_ok</source>
+  <translation>%1 应答</translation></message>
 <message><source>%1a machine that can run the model</source>
   <translation>%1 能运行模型的节点</translation></message>
 <message><source>%1a profile cannot repeat before it ends</source>
@@ -1956,6 +1996,8 @@
   <translation>不使用 fcfs 等批处理策略时，“%1”不起作用</translation></message>
 <message><source>'%1' has no effect without an online scheduler such as fifo</source>
   <translation>不使用 fifo 等在线调度器时，“%1”不起作用</translation></message>
+<message><source>'%1' has no effect, because no system, store or checkpoint copies data within a node</source>
+  <translation>“%1”不起作用，因为没有系统、存储或检查点在节点内部复制数据</translation></message>
 <message><source>'%1' has no effect, because no task states its '%2'</source>
   <translation>“%1”不起作用，因为没有任务给出“%2”</translation></message>
 <message><source>'%1' has no label '%2'; it has %3</source>
@@ -2094,6 +2136,8 @@
   <translation>“%1”表示位置；请改用站点自己的键</translation></message>
 <message><source>'%1' takes a whole number, not %2</source>
   <translation>'%1' 应为整数，而不是 %2</translation></message>
+<message><source>'%1' takes no key, since it is no list</source>
+  <translation>“%1”不是列表，不能指定键</translation></message>
 <message><source>'%1' takes no parameters, so '%2' means nothing</source>
   <translation>'%1' 没有参数，所以 '%2' 没有意义</translation></message>
 <message><source>'%1' timed out without any fault, which means a deadlock or too short a 'timeout'</source>
@@ -2134,6 +2178,10 @@
   <translation>'any' 和 'none' 不是数</translation></message>
 <message><source>'ask' must name a question</source>
   <translation>'ask' 必须指明一个问题</translation></message>
+<message><source>'at' lies outside of 'zoom'</source>
+  <translation>“at”不在“zoom”的范围内</translation></message>
+<message><source>'at' or 'zoom' lies beyond the end of the runs at %1 s</source>
+  <translation>“at”或“zoom”超出了运行的结束时刻 %1 s</translation></message>
 <message><source>'bad' and 'total' go together</source>
   <translation>'bad' 和 'total' 必须同时给出</translation></message>
 <message><source>'burst' has no effect, because it spreads only among the targets of its entry, which has just one</source>
@@ -2176,6 +2224,8 @@
   <translation>'labelling' 或 'digits'</translation></message>
 <message><source>'latency' and 'workload' are about tasks; a goal with 'bad' and 'total' has neither</source>
   <translation>延迟（'latency'）和工作负载（'workload'）针对的是任务；带有 'bad' 和 'total' 的目标不能有这两项</translation></message>
+<message><source>'layers' has no effect unless ddp or parameter-server has buckets=layer</source>
+  <translation>除非 ddp 或 parameter-server 设置了 buckets=layer，否则“layers”不起作用</translation></message>
 <message><source>'llm' or 'inference'</source>
   <translation>“llm”或“inference”</translation></message>
 <message><source>'lose-racks' is %1, but there are only %2 racks</source>
@@ -2518,6 +2568,8 @@
   <translation>=、!=、=~ 或 !~</translation></message>
 <message><source>? </source>
   <translation>？</translation></message>
+<message><source>A bar lasts from call to reply; time is not to scale.</source>
+  <translation>每个条形从调用画到应答；时间不按比例。</translation></message>
 <message><source>A batch failed: %1</source>
   <translation>有一个批次失败：%1</translation></message>
 <message><source>A checkpoint begins before step %1. It blocks the ranks for %2.</source>
@@ -2552,6 +2604,8 @@
   <translation>%node 上新的工作进程已就绪，现共有 %1 个。</translation></message>
 <message><source>A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2</source>
   <translation>每个节点有 %1 个核心%select{。|，这是最宽的任务所需要的。}2</translation></message>
+<message><source>A picture of the run at the cursor's time</source>
+  <translation>这次运行在光标时刻的图示</translation></message>
 <message><source>A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap differ only if one is significantly ahead of the other.</source>
   <translation>名次区间是检验未能排除的名次。区间重叠的两个调度器，只有在一方显著领先于另一方时才算有差别。</translation></message>
 <message><source>A real run on your own computer needs the program Clusterloom.</source><comment>player</comment>
@@ -2582,6 +2636,8 @@
   <translation>在分区 '%3' 中增加 %1 个 '%2' 型实例。</translation></message>
 <message><source>Add %1 of the instance type '%2'.</source>
   <translation>增加 %1 个 '%2' 型实例。</translation></message>
+<message><source>Added by</source>
+  <translation>添加者</translation></message>
 <message><source>After a restart, the job has not caught up while events were arriving. Its lag peaks at %1 events.</source>
   <translation>重启之后，作业未能在事件持续到达期间追平。积压最多达 %1 个事件。</translation></message>
 <message><source>After round %1 the loss is %2 and the accuracy %3.</source>
@@ -2632,10 +2688,14 @@
   <translation>保留的答案由较早的版本给出：%1</translation></message>
 <message><source>An owner on %node evicts half of its lineage: it has %1, above %2.</source>
   <translation>%node 上的所有者逐出一半血缘：已有 %1，超过 %2。</translation></message>
+<message><source>Answered at</source>
+  <translation>应答时刻</translation></message>
 <message><source>Answers</source>
   <translation>回答</translation></message>
 <message><source>Any loss in the cluster within %1</source>
   <translation>%1 内集群中发生丢失</translation></message>
+<message><source>Arrived at</source>
+  <translation>到达时刻</translation></message>
 <message><source>Assumed: all experts get equally many tokens.</source>
   <translation>假设：所有专家分到的词元一样多。</translation></message>
 <message><source>Assumed: all logs are of the same job on the same data.</source>
@@ -2826,6 +2886,10 @@
   <translation>站点之间已传输：%1</translation></message>
 <message><source>Beyond %1, no size tried gains over 5 %.</source>
   <translation>超过 %1 后，试过的规模最多再快 5%。</translation></message>
+<message><source>Block</source><comment>chain</comment>
+  <translation>区块</translation></message>
+<message><source>Blocks and forks</source>
+  <translation>区块与分叉</translation></message>
 <message><source>Bruck</source>
   <translation>Bruck</translation></message>
 <message><source>Buckets of the first step</source>
@@ -2880,6 +2944,8 @@
   <translation>点击节点或消息，或划过连线将其切断</translation></message>
 <message><source>Click or tap a bar or an arrow to see what happened and why.</source><comment>player</comment>
   <translation>点击色块或箭头，查看发生了什么及其原因。</translation></message>
+<message><source>Client</source>
+  <translation>客户端</translation></message>
 <message><source>Cluster</source>
   <translation>集群</translation></message>
 <message><source>Cluster</source><comment>picture</comment>
@@ -2900,6 +2966,8 @@
   <translation>命令</translation></message>
 <message><source>Commands lost</source>
   <translation>丢失的指令</translation></message>
+<message><source>Committed</source>
+  <translation>已提交</translation></message>
 <message><source>Compared with the baseline, %1.</source>
   <translation>与基线相比，%1。</translation></message>
 <message><source>Computed in</source>
@@ -2908,6 +2976,8 @@
   <translation>计算占比</translation></message>
 <message><source>Configurations</source>
   <translation>配置</translation></message>
+<message><source>Conflict</source>
+  <translation>冲突</translation></message>
 <message><source>Confusion matrix of worker %1</source>
   <translation>标注员 %1 的混淆矩阵</translation></message>
 <message><source>Contents</source><comment>player</comment>
@@ -2978,6 +3048,10 @@
   <translation>调度器的决策与消息需要时间。</translation></message>
 <message><source>Declare a node dead after 10 s of silence</source>
   <translation>无响应 10 s 即认定节点失效</translation></message>
+<message><source>Device energy per request: %1</source>
+  <translation>每个请求的设备能耗：%1</translation></message>
+<message><source>Device energy so far: %1</source>
+  <translation>目前的设备能耗：%1</translation></message>
 <message><source>Disk of %1</source>
   <translation>%1 的磁盘</translation></message>
 <message><source>Drop the message</source>
@@ -2988,6 +3062,10 @@
   <translation>文件中的耗时按 1 Gflop/s 的核心计；这些核心的速度是 %1。</translation></message>
 <message><source>During the run an image took %1, of which %2 was processor time.</source>
   <translation>运行期间每张图像用时 %1，其中处理器时间为 %2。</translation></message>
+<message><source>EASY backfilling</source>
+  <translation>EASY 回填</translation></message>
+<message><source>EASY backfilling by machine</source>
+  <translation>按机器的 EASY 回填</translation></message>
 <message><source>EFT</source>
   <translation>EFT</translation></message>
 <message><source>EFT + OCT</source>
@@ -3036,6 +3114,8 @@
   <translation>结束状态</translation></message>
 <message><source>Energy</source>
   <translation>能耗</translation></message>
+<message><source>Entry</source>
+  <translation>条目</translation></message>
 <message><source>Errors that workers share cannot be seen without ground truth: expect less than the fit says.</source>
   <translation>没有真值就看不出标注员共同的错误：实际会低于拟合的结果。</translation></message>
 <message><source>Estimates</source>
@@ -3100,10 +3180,22 @@
   <translation>之前的间隔</translation></message>
 <message><source>Guess first</source><comment>player</comment>
   <translation>先猜一猜</translation></message>
+<message><source>Hash ring</source>
+  <translation>哈希环</translation></message>
+<message><source>Head of</source>
+  <translation>以此为链头的节点</translation></message>
 <message><source>Heartbeats and replies</source><comment>player</comment>
   <translation>心跳与应答</translation></message>
+<message><source>Height</source><comment>chain</comment>
+  <translation>高度</translation></message>
 <message><source>History</source><comment>player</comment>
   <translation>历史</translation></message>
+<message><source>History of %1 %plural{operation|operations}1</source>
+  <translation>%1 个操作的历史</translation></message>
+<message><source>History of the clients</source>
+  <translation>客户端的操作历史</translation></message>
+<message><source>History: %1 of %2 operations</source>
+  <translation>历史：%2 个操作中的 %1 个</translation></message>
 <message><source>Hold a server back as a spare</source>
   <translation>留出一台服务器作为备用</translation></message>
 <message><source>How sure are you?</source><comment>player</comment>
@@ -3116,6 +3208,8 @@
   <translation>如果其余的等待也随之缩短，%1</translation></message>
 <message><source>In superstep %1 no worker waited for another's computing: each took %2.</source>
   <translation>超步 %1 中没有工作进程等待别人计算：每个都用了 %2。</translation></message>
+<message><source>In the longest chain</source>
+  <translation>在最长链上</translation></message>
 <message><source>Interruptions</source>
   <translation>中断</translation></message>
 <message><source>Invite every site, and average however few updates arrive</source>
@@ -3282,6 +3376,10 @@
   <translation>由混洗服务保存混洗文件</translation></message>
 <message><source>Keep two replicas of every result in a file system</source>
   <translation>在文件系统中为每个结果保留两份副本</translation></message>
+<message><source>Keys held</source>
+  <translation>持有的键</translation></message>
+<message><source>Keys taken over</source>
+  <translation>接管的键</translation></message>
 <message><source>KilledWorker: %1 workers died while %2 was assigned to them, the last of them %3%select{| for lack of memory}4; allowedFailures is %5</source>
   <translation>KilledWorker：%1 个工作进程在分到 %2 期间死亡，最后一个是 %3%select{|，原因是内存不足}4；allowedFailures 为 %5</translation></message>
 <message><source>Kinds</source>
@@ -3320,6 +3418,8 @@
   <translation>链路</translation></message>
 <message><source>Link %1</source>
   <translation>链路 %1</translation></message>
+<message><source>Lists and logs</source>
+  <translation>列表与日志</translation></message>
 <message><source>Little's law: sum of rate x time at each operator</source>
   <translation>利特尔定律：各算子的速率 × 时间之和</translation></message>
 <message><source>Longest queue before tasks are shed</source>
@@ -3330,6 +3430,8 @@
   <translation>同时损坏 %1</translation></message>
 <message><source>Loss</source>
   <translation>损失</translation></message>
+<message><source>Lost at</source>
+  <translation>丢失时刻</translation></message>
 <message><source>Lost computing time</source>
   <translation>损失的计算时间</translation></message>
 <message><source>Lost: %1</source><comment>player</comment>
@@ -3356,12 +3458,22 @@
   <translation>MapReduce 不做缓存：每个作业都从文件系统读取输入</translation></message>
 <message><source>MapReduce has no pools: its jobs are served in order</source>
   <translation>MapReduce 没有调度池：作业按顺序执行</translation></message>
+<message><source>Mean time of a request: %1</source>
+  <translation>请求平均用时：%1</translation></message>
 <message><source>Mean time to data loss, and the share of the data that cannot be read at a given moment</source>
   <translation>平均数据丢失时间，以及任一时刻不可读的数据比例</translation></message>
+<message><source>Member</source>
+  <translation>成员</translation></message>
 <message><source>Memory is taken to be unlimited; a task needs up to %1.</source>
   <translation>内存按不限计算；单个任务最多需要 %1。</translation></message>
 <message><source>Memory of the fullest GPU</source>
   <translation>最满的 GPU 的显存</translation></message>
+<message><source>Message</source>
+  <translation>消息</translation></message>
+<message><source>Message diagram</source>
+  <translation>消息图</translation></message>
+<message><source>Message diagram with heartbeats</source>
+  <translation>含心跳的消息图</translation></message>
 <message><source>Message fault %1</source>
   <translation>消息故障 %1</translation></message>
 <message><source>Messages</source><comment>player</comment>
@@ -3452,6 +3564,8 @@
   <translation>没有发送任何消息，也没有进行任何检查。只有用“workload”指定了工作负载，客户端才会发送请求。</translation></message>
 <message><source>No number of nodes can run the job: a task needs %1 of memory.</source>
   <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation></message>
+<message><source>No operation has begun yet</source>
+  <translation>还没有操作开始</translation></message>
 <message><source>No price was given%hint{; --price gives one}.</source>
   <translation>未给出价格%hint{；可用 --price 给出}。</translation></message>
 <message><source>No random failure of the scenario destroys a node's data.</source>
@@ -3512,6 +3626,8 @@
   <translation>采用 %1 的节点</translation></message>
 <message><source>Not at all</source><comment>player</comment>
   <translation>没把握</translation></message>
+<message><source>Not counting the scenario's 'failures': %1</source>
+  <translation>不计场景中的“failures”：%1</translation></message>
 <message><source>Not every result passes one link: what is used where it was made does not move.</source>
   <translation>并非每个结果都经过同一条链路：在产生处使用的数据不会移动。</translation></message>
 <message><source>Nothing can be promised: the log records %1 for '%2', and the simulation explains only %3 of that.</source>
@@ -3540,6 +3656,8 @@
   <translation>任务的经过共有 %2 步，本页包含 %1 步。</translation></message>
 <message><source>Of them %1 %plural{is|are}1 model-labelled.</source>
   <translation>其中 %1 道为模型标注。</translation></message>
+<message><source>Offloading</source>
+  <translation>计算卸载</translation></message>
 <message><source>One answer is right %1 of the time, and more answers gain too little.</source>
   <translation>单个回答的正确率是 %1，多问带来的提高太小。</translation></message>
 <message><source>One answer is right %1 of the time, no better than the %2 of a guess, so more answers do not help; below that they make it worse. It takes better people.</source>
@@ -3562,6 +3680,8 @@
   <translation>只有传输会超时，例如“传输 30 秒后超时”。</translation></message>
 <message><source>Open MPI</source>
   <translation>Open MPI</translation></message>
+<message><source>Operation</source><comment>of a client</comment>
+  <translation>操作</translation></message>
 <message><source>Operators, as means over the run</source>
   <translation>各算子在整次运行中的平均值</translation></message>
 <message><source>Other sizes%hint{ (--csv has all)}:</source>
@@ -3584,6 +3704,8 @@
   <translation>P(正确类别最先达到所需票数)</translation></message>
 <message><source>PROCESS_LOCAL launches</source>
   <translation>PROCESS_LOCAL 启动数</translation></message>
+<message><source>Padlock: restricted data</source>
+  <translation>挂锁：受限数据</translation></message>
 <message><source>Pairs of answers that agree: %1; Fleiss' kappa %2, Krippendorff's alpha %3%select{|, Cohen's kappa %5}4.</source>
   <translation>回答两两一致的比例：%1；Fleiss kappa %2，Krippendorff alpha %3%select{|，Cohen kappa %5}4。</translation></message>
 <message><source>Pairs of case and seed that nobody finished, left out: %1.</source>
@@ -3592,6 +3714,8 @@
   <translation>Pajek 格式</translation></message>
 <message><source>Parallel form: every task has its own worker and waits for no other.</source>
   <translation>并行形式：每个任务各有一个工作节点，互不等待。</translation></message>
+<message><source>Parent block</source>
+  <translation>父区块</translation></message>
 <message><source>Partition %1</source>
   <translation>网络分区 %1</translation></message>
 <message><source>Partitions</source>
@@ -3624,6 +3748,8 @@
   <translation>播放</translation></message>
 <message><source>Playback</source><comment>player</comment>
   <translation>播放控制</translation></message>
+<message><source>Points on the ring</source>
+  <translation>环上的点</translation></message>
 <message><source>Power, PUE included</source>
   <translation>功率（含 PUE）</translation></message>
 <message><source>Pregel keeps the graph in memory, but the %1 on %2 do not fit into its %3</source>
@@ -3656,6 +3782,8 @@
   <translation>QPU 使用时间 + 迭代之间的空闲时间</translation></message>
 <message><source>Queue %1</source>
   <translation>队列 %1</translation></message>
+<message><source>Queues over time</source>
+  <translation>队列长度随时间的变化</translation></message>
 <message><source>R</source>
   <translation>R</translation></message>
 <message><source>RACK_LOCAL launches</source>
@@ -3674,6 +3802,8 @@
   <translation>实际运行</translation></message>
 <message><source>Received</source>
   <translation>接收</translation></message>
+<message><source>Receiver</source>
+  <translation>接收方</translation></message>
 <message><source>Recompute lost results from their lineage</source>
   <translation>按血缘重新计算丢失的结果</translation></message>
 <message><source>Recorded and simulated</source>
@@ -3738,6 +3868,8 @@
   <translation>响应时间：从提交到最后一个任务完成。核心时间包括丢失和停止的尝试。</translation></message>
 <message><source>Restarts</source>
   <translation>重启</translation></message>
+<message><source>Result</source>
+  <translation>结果</translation></message>
 <message><source>Results that are wrong: %1.</source>
   <translation>错误的结果：%1。</translation></message>
 <message><source>Retries</source>
@@ -3746,6 +3878,8 @@
   <translation>角色</translation></message>
 <message><source>Rolling restart %1</source>
   <translation>滚动重启 %1</translation></message>
+<message><source>Roofline</source>
+  <translation>屋顶线</translation></message>
 <message><source>Round %1 goes on without %node, which has failed or is too late.</source>
   <translation>%node 发生故障或已超时，第 %1 轮不再等它。</translation></message>
 <message><source>Round %1 is abandoned and the model stays as it was: of the updates it needs %3, and has %2.</source>
@@ -3824,10 +3958,24 @@
   <translation>随机种子</translation></message>
 <message><source>Seed</source><comment>slider</comment>
   <translation>种子</translation></message>
+<message><source>Sender</source>
+  <translation>发送方</translation></message>
 <message><source>Sent</source>
   <translation>发送</translation></message>
+<message><source>Sent at</source>
+  <translation>发送时刻</translation></message>
+<message><source>Serial and parallel work</source>
+  <translation>串行与并行部分</translation></message>
 <message><source>Serial total: one worker does every task and transfer in turn.</source>
   <translation>串行总时间：一个工作节点依次完成所有任务和传输。</translation></message>
+<message><source>Serial work takes %1 of %2, which is %3</source>
+  <translation>总用时 %2，串行部分 %1，占 %3</translation></message>
+<message><source>Servers for offloading</source>
+  <translation>可供卸载的服务器</translation></message>
+<message><source>Sets of nodes</source>
+  <translation>节点集合</translation></message>
+<message><source>Share of the ring</source>
+  <translation>占环的比例</translation></message>
 <message><source>Sharing of cores</source>
   <translation>核心共享</translation></message>
 <message><source>Shed load beyond a queue of %1</source>
@@ -3924,8 +4072,12 @@
   <translation>存储每个结果</translation></message>
 <message><source>Stragglers %1</source>
   <translation>掉队任务 %1</translation></message>
+<message><source>Stream of %1 events a second; largest lag: %2</source>
+  <translation>数据流每秒 %1 个事件；最大积压：%2</translation></message>
 <message><source>Submit batches of jobs with five circuits each</source>
   <translation>成批提交作业，每个作业五条线路</translation></message>
+<message><source>Subtasks over time</source>
+  <translation>并行实例的忙闲变化</translation></message>
 <message><source>Sun</source>
   <translation>周日</translation></message>
 <message><source>Superstep %1 ends with a barrier of %2. Another follows (active vertices: %3, messages to read: %4).</source>
@@ -3998,6 +4150,8 @@
   <translation>即使另一个节点空闲，任务也会共用同一节点的核心。</translation></message>
 <message><source>Tasks that were dropped: %1.</source>
   <translation>被丢弃的任务：%1。</translation></message>
+<message><source>Term or ballot</source>
+  <translation>任期或提案编号</translation></message>
 <message><source>That contradicts the answer; allow it more runs.</source>
   <translation>这与答案矛盾；请允许更多的运行次数。</translation></message>
 <message><source>That is %select{not enough|enough}1.</source>
@@ -4352,6 +4506,8 @@
   <translation>运行在 %1 停止，未能完成。</translation></message>
 <message><source>The run was stopped at %1: %2.</source>
   <translation>运行在 %1 时被终止：%2。</translation></message>
+<message><source>The runs differ because %1.</source>
+  <translation>两次运行不同，是因为 %1。</translation></message>
 <message><source>The scenario checks neither clients nor invariants, so only errors could be found.</source>
   <translation>场景既不检查客户端也不检查不变式，因此只能发现运行错误。</translation></message>
 <message><source>The scenario does not say when it begins, so the time counts from %1: %2 until the deadline.%hint{ --begins 17:00 sets the clock.}</source>
@@ -4452,12 +4608,16 @@
   <translation>共有 %1 个条目，所以图像会重复使用。</translation></message>
 <message><source>There are only %1 of them.</source>
   <translation>一共只有 %1 个。</translation></message>
+<message><source>There are too many messages to draw each.</source>
+  <translation>消息太多，无法逐条画出。</translation></message>
 <message><source>There is no way %1.</source>
   <translation>无法做到%1。</translation></message>
 <message><source>These GPUs are too few for %1: </source>
   <translation>这些 GPU 不足以在 %1 内完成：</translation></message>
 <message><source>These are the %1 of %2 configurations next to the answer%hint{; --all or --csv prints all}.</source>
   <translation>共 %2 个配置，这里是答案附近的 %1 个%hint{；--all 或 --csv 给出全部}。</translation></message>
+<message><source>These are the last %1 entries of each list.</source>
+  <translation>这里是每个列表的最后 %1 个条目。</translation></message>
 <message><source>These figures were recorded on the computer that made this page.</source><comment>player</comment>
   <translation>这里的数字是在制作本页的那台计算机上测得的。</translation></message>
 <message><source>These numbers come from formulas. This simulates the answer%hint{, as --check does}:</source>
@@ -4488,8 +4648,12 @@
   <translation>这次运行没有流算子。stream 等工作负载才有。</translation></message>
 <message><source>This run has no task graph. Ranks and programs exchange messages instead.</source>
   <translation>本次运行没有任务图：进程和程序之间交换的是消息。</translation></message>
+<message><source>This run has nothing to show in this picture.</source>
+  <translation>这次运行没有可在此图中显示的内容。</translation></message>
 <message><source>This run serves no model. A workload such as llm has requests.</source>
   <translation>这次运行没有提供推理服务的模型。llm 等工作负载才有请求。</translation></message>
+<message><source>This run was not recorded in full.</source>
+  <translation>这次运行没有完整记录。</translation></message>
 <message><source>This runs it:</source>
   <translation>这条命令运行它：</translation></message>
 <message><source>This scenario has no file system.</source>
@@ -4518,6 +4682,12 @@
   <translation>公式中的故障间隔</translation></message>
 <message><source>Time of a step</source>
   <translation>每步的时间</translation></message>
+<message><source>Time of the first request so far: %1</source>
+  <translation>第一个请求已用时：%1</translation></message>
+<message><source>Time of the request: %1</source>
+  <translation>请求用时：%1</translation></message>
+<message><source>Time on the accelerators</source>
+  <translation>加速器上的用时</translation></message>
 <message><source>Time taken</source>
   <translation>总用时</translation></message>
 <message><source>Timeline</source><comment>player</comment>
@@ -4546,6 +4716,8 @@
   <translation>假设现有集群有 %1 个节点，共 %2 个核心。</translation></message>
 <message><source>Too many attempts or lanes to draw one by one: the darker, the busier the nodes of the row were.</source>
   <translation>尝试或槽位太多，无法逐条绘制：颜色越深，该行的节点越忙。</translation></message>
+<message><source>Too much was drawn: the picture stops at %1.</source>
+  <translation>绘制的数据过多，图停在 %1。</translation></message>
 <message><source>Training diverges: the loss has grown from %3 to %2 by update %1. The rate is too large for this model, or for gradients so stale.</source>
   <translation>训练发散：到第 %1 次更新，损失已从 %3 增至 %2。对这个模型或如此陈旧的梯度来说，学习率过大。</translation></message>
 <message><source>Transfers</source>
@@ -4586,6 +4758,8 @@
   <translation>全部核心的利用率</translation></message>
 <message><source>Value</source>
   <translation>值</translation></message>
+<message><source>Variable</source>
+  <translation>变量</translation></message>
 <message><source>Verify checksums, if that takes 2 % longer</source>
   <translation>验证校验和（假设多耗时 2%）</translation></message>
 <message><source>Version</source>
@@ -4652,6 +4826,8 @@
   <translation>使用 %1，作业在 %2 完成。</translation></message>
 <message><source>With %1 the share lies between %2 and %3 (95 % interval).</source>
   <translation>使用 %1 时，达标比例在 %2 到 %3 之间（95% 置信区间）。</translation></message>
+<message><source>With %1, the %plural{node|nodes}2</source><comment>plan</comment>
+  <translation>当 %1 时，节点</translation></message>
 <message><source>With %1: %2</source><comment>plan</comment>
   <translation>采用 %1 时：%2</translation></message>
 <message><source>With Clusterloom</source>
@@ -4998,6 +5174,8 @@
   <translation>有一个作业没有 id</translation></message>
 <message><source>a key and its value are separated by ':', not '='</source>
   <translation>键和值之间应为 ':'，而不是 '='</translation></message>
+<message><source>a key has the colour of its node</source>
+  <translation>键与所在节点同色</translation></message>
 <message><source>a key in a list; keys belong in {}</source>
   <translation>列表中出现了键；键要写在 {} 中</translation></message>
 <message><source>a key is missing in the path</source>
@@ -5044,8 +5222,8 @@
   <translation>消息不是有效的 JSON，或嵌套过深</translation></message>
 <message><source>a message needs a 'type' that is a text</source>
   <translation>消息必须有文本形式的“type”</translation></message>
-<message><source>a message takes %1 instead of %2</source>
-  <translation>每条消息用时 %1，而不是 %2</translation></message>
+<message><source>a message takes %1 instead of %2 on average</source>
+  <translation>每条消息平均用时 %1，而不是 %2</translation></message>
 <message><source>a method runs where its actor is</source>
   <translation>方法在它的 actor 所在的节点上运行</translation></message>
 <message><source>a metric is written 'figure: words | EXPRESSION'</source>
@@ -5080,6 +5258,8 @@
   <translation>名称须有 1 到 100 个字符，且不含 '#'</translation></message>
 <message><source>a name is missing in %1</source>
   <translation>%1 中缺少名称</translation></message>
+<message><source>a name marks that node's head</source>
+  <translation>名称标出该节点的链头</translation></message>
 <message><source>a name must stand in the square brackets</source>
   <translation>方括号中必须是名称</translation></message>
 <message><source>a name that a call has after 'as', or 'waitall'</source>
@@ -5114,6 +5294,8 @@
   <translation>分段数</translation></message>
 <message><source>a number or text such as "%1"</source>
   <translation>数字或 "%1" 这样的文本</translation></message>
+<message><source>a number, a text or a table of numbers</source>
+  <translation>数字、文本或由数字组成的表</translation></message>
 <message><source>a number, a text, true or false</source>
   <translation>数字、文本、true 或 false</translation></message>
 <message><source>a parameter is missing after the last comma in %1</source>
@@ -5144,6 +5326,8 @@
   <translation>一个平台只能有一个最外层区域</translation></message>
 <message><source>a platform; it is given with --platform</source>
   <translation>平台；请用 --platform 给出</translation></message>
+<message><source>a position from 0 to below %1, or a table of them</source>
+  <translation>不小于 0 且小于 %1 的位置，或由这些位置组成的表</translation></message>
 <message><source>a privacy rule is broken</source>
   <translation>违反了一条隐私规则</translation></message>
 <message><source>a probe ends before its timeout: timeout must not be above probe</source>
@@ -5256,6 +5440,8 @@
   <translation>根任务，且有工作进程有空位：每个线程任务最少的一个</translation></message>
 <message><source>a round needs %1 updates because of `%2`, but invites only %3 of the sites</source>
   <translation>由于 `%2`，每轮需要 %1 份更新，但只邀请了 %3 个站点</translation></message>
+<message><source>a row is one node's set</source>
+  <translation>每行是一个节点的集合</translation></message>
 <message><source>a rule has 'expr', and 'alert' or 'record'</source>
   <translation>规则必须有 'expr'，以及 'alert' 或 'record'</translation></message>
 <message><source>a rule needs series, as in 'utilisation &gt; 0.9'; this is a number</source>
@@ -5334,6 +5520,8 @@
   <translation>降速需要不小于 1 的 'factor'：用时是原来的几倍</translation></message>
 <message><source>a solution could remove the invariants that the skeleton declares; move them into a file, and name it under the program's key 'invariants'</source>
   <translation>解答可以删除代码框架中声明的不变式；请把它们移入单独的文件，并在程序的“invariants”键中指定该文件</translation></message>
+<message><source>a span of time is written 'zoom: 2 s .. 3 s'</source>
+  <translation>时间段应写作“zoom: 2 s .. 3 s”</translation></message>
 <message><source>a split of the input has no replica that can be read</source>
   <translation>有一个输入分片没有可读取的副本</translation></message>
 <message><source>a star has at most %1 nodes</source>
@@ -5378,6 +5566,8 @@
   <translation>文本中有制表符；请写成 \t</translation></message>
 <message><source>a table contains itself, or is nested more than %1 deep</source>
   <translation>表包含自身，或嵌套超过 %1 层</translation></message>
+<message><source>a table of entries</source>
+  <translation>由条目组成的表</translation></message>
 <message><source>a table of jobs needs a heading with the columns 'submit' and 'runtime'</source>
   <translation>作业表需要表头，其中要有 'submit' 和 'runtime' 两列</translation></message>
 <message><source>a table of options, such as {tag = 1}</source>
@@ -5388,8 +5578,12 @@
   <translation>预测表的表头应为 item,label,confidence，还可以有 truth</translation></message>
 <message><source>a table of tasks needs a heading with the columns 'task' and 'duration', and may have 'depends on, cores, memory, output size'</source>
   <translation>任务表的表头需要有“任务”（'task'）和“耗时”（'duration'）两列，还可以有“前置任务、核数、内存、输出大小”（'depends on, cores, memory, output size'）</translation></message>
+<message><source>a table of the addresses of processes</source>
+  <translation>由进程地址组成的表</translation></message>
 <message><source>a table of truths needs the columns 'item' and 'truth'</source>
   <translation>真值表需要 'item' 和 'truth' 两列</translation></message>
+<message><source>a table whose 'id' and 'parent' are texts or numbers</source>
+  <translation>“id”和“parent”为文本或数字的表</translation></message>
 <message><source>a tag</source>
   <translation>消息标签</translation></message>
 <message><source>a tag is a whole number from 0 to %1, not %2</source>
@@ -5524,10 +5718,16 @@
   <translation>出现了零字节</translation></message>
 <message><source>a zone with routing %select{None|Wifi}1 has no routes</source>
   <translation>routing 为 %select{None|Wifi}1 的区域不能有路由</translation></message>
+<message><source>abort</source><comment>protocol</comment>
+  <translation>中止</translation></message>
 <message><source>about %1, one in %2; %3; %4 to restart, %5 to repair</source>
   <translation>约 %1 次，每 %2 一次；%3；重启用时 %4，修复用时 %5</translation></message>
 <message><source>above the bound</source>
   <translation>高出下界</translation></message>
+<message><source>accept</source><comment>protocol</comment>
+  <translation>接受</translation></message>
+<message><source>accepted</source><comment>protocol</comment>
+  <translation>已接受</translation></message>
 <message><source>accuracy</source>
   <translation>正确率</translation></message>
 <message><source>accuracy</source><comment>data-parallel</comment>
@@ -5550,6 +5750,8 @@
   <translation>模型标注题目的正确率</translation></message>
 <message><source>accuracy with pooled data</source>
   <translation>集中数据的准确率</translation></message>
+<message><source>acquire</source><comment>protocol</comment>
+  <translation>加锁</translation></message>
 <message><source>action</source>
   <translation>动作</translation></message>
 <message><source>action</source><comment>dataflow</comment>
@@ -5572,6 +5774,8 @@
   <translation>每秒启动的 actor</translation></message>
 <message><source>actors that died</source>
   <translation>死亡的 actor</translation></message>
+<message><source>add</source><comment>protocol</comment>
+  <translation>加</translation></message>
 <message><source>added</source>
   <translation>加入时刻</translation></message>
 <message><source>addition</source><comment>workload</comment>
@@ -5674,6 +5878,8 @@
   <translation>一条因事故触发的告警，或该目标的一个事件</translation></message>
 <message><source>an algorithm</source>
   <translation>算法</translation></message>
+<message><source>an arc belongs to the next node clockwise</source>
+  <translation>每段弧属于顺时针方向的下一个节点</translation></message>
 <message><source>an array</source>
   <translation>数组</translation></message>
 <message><source>an array of node names</source>
@@ -5776,8 +5982,12 @@
   <translation>已有另一条规则名为 '%1'</translation></message>
 <message><source>another site puts the region '%1' in '%2'</source>
   <translation>另一个站点已把区域“%1”放在“%2”</translation></message>
+<message><source>another value</source>
+  <translation>值不符</translation></message>
 <message><source>answer</source><comment>method</comment>
   <translation>答案</translation></message>
+<message><source>answered</source><comment>protocol</comment>
+  <translation>已回答</translation></message>
 <message><source>answered init with %1 instead of init_ok</source>
   <translation>对 init 的回复是 %1，而不是 init_ok</translation></message>
 <message><source>answers</source>
@@ -5806,6 +6016,8 @@
   <translation>任意进程</translation></message>
 <message><source>any region</source>
   <translation>任意区域</translation></message>
+<message><source>append</source><comment>protocol</comment>
+  <translation>追加</translation></message>
 <message><source>applies neither to a source nor with 'keys'</source>
   <translation>不适用于数据源，也不能与 'keys' 同用</translation></message>
 <message><source>applies only to a source</source>
@@ -5822,6 +6034,8 @@
   <translation>面积界（下界）</translation></message>
 <message><source>arithmetic intensity</source>
   <translation>算术强度</translation></message>
+<message><source>arithmetic intensity (operations per byte)</source>
+  <translation>算术强度（每字节运算次数）</translation></message>
 <message><source>arrival</source>
   <translation>到达时刻</translation></message>
 <message><source>arrival rate × time in the batch, while busy</source>
@@ -5914,6 +6128,10 @@
   <translation>结束时</translation></message>
 <message><source>at the interval in use</source>
   <translation>按当前使用的间隔</translation></message>
+<message><source>attack</source><comment>protocol</comment>
+  <translation>攻击序号</translation></message>
+<message><source>attacker</source><comment>protocol</comment>
+  <translation>攻击者</translation></message>
 <message><source>attempts</source>
   <translation>尝试次数</translation></message>
 <message><source>attempts</source><comment>systems</comment>
@@ -5952,6 +6170,8 @@
   <translation>单个节点的可用性为 %1%，全部节点同时可用的比例为 %2%；MTBF 为 %3</translation></message>
 <message><source>available</source>
   <translation>可用时刻</translation></message>
+<message><source>awaited markers</source><comment>protocol</comment>
+  <translation>等待的标记</translation></message>
 <message><source>back after</source>
   <translation>恢复时间</translation></message>
 <message><source>back to</source>
@@ -5960,10 +6180,14 @@
   <translation>退避倍数</translation></message>
 <message><source>backpressure</source>
   <translation>反压</translation></message>
+<message><source>backup</source><comment>protocol</comment>
+  <translation>备份节点</translation></message>
 <message><source>backward pass</source>
   <translation>反向传播</translation></message>
 <message><source>bad records skipped</source>
   <translation>跳过的坏记录</translation></message>
+<message><source>balance</source><comment>protocol</comment>
+  <translation>余额</translation></message>
 <message><source>balanced</source>
   <translation>均衡迁移</translation></message>
 <message><source>bandwidth</source>
@@ -6034,15 +6258,23 @@
   <translation>每秒比特或每秒字节；请写 %1bit/s 或 %1B/s</translation></message>
 <message><source>bitstream</source>
   <translation>比特流</translation></message>
+<message><source>block</source><comment>protocol</comment>
+  <translation>区块</translation></message>
 <message><source>block %1</source>
   <translation>块 %1</translation></message>
+<message><source>blocks off it (dashed): %1</source>
+  <translation>不在其上的区块（虚线）：%1</translation></message>
 <message><source>bottleneck rate</source>
   <translation>瓶颈速率</translation></message>
 <message><source>brackets, commas, quotes and blanks at the ends are not allowed in a parameter</source>
   <translation>参数中不能有括号、逗号、引号，首尾也不能有空白</translation></message>
 <message><source>break-even work</source>
   <translation>临界计算量</translation></message>
+<message><source>breaks %1</source>
+  <translation>违反 %1</translation></message>
 <message><source>broadcast</source>
+  <translation>广播</translation></message>
+<message><source>broadcast</source><comment>protocol</comment>
   <translation>广播</translation></message>
 <message><source>bubble (idle over busy)</source>
   <translation>流水线气泡（空闲除以忙碌）</translation></message>
@@ -6062,6 +6294,8 @@
   <translation>最忙的实例</translation></message>
 <message><source>busy</source>
   <translation>繁忙</translation></message>
+<message><source>busy</source><comment>subtask</comment>
+  <translation>忙碌</translation></message>
 <message><source>busy core time</source>
   <translation>忙碌的核心时间</translation></message>
 <message><source>busy time of the replicas</source>
@@ -6124,6 +6358,10 @@
   <translation>校准和“tenantLoad”占去 QPU 时间的 %1，没有时间留给循环</translation></message>
 <message><source>calibration windows</source>
   <translation>校准窗口</translation></message>
+<message><source>caller</source><comment>protocol</comment>
+  <translation>调用方</translation></message>
+<message><source>calls</source><comment>protocol</comment>
+  <translation>调用次数</translation></message>
 <message><source>calls / that bound</source>
   <translation>调用数 / 该下界</translation></message>
 <message><source>calls are nested more than 200 deep: end a recursion with `less` and `base`</source>
@@ -6136,6 +6374,8 @@
   <translation>已取消</translation></message>
 <message><source>cancelled before every run was repeated</source>
   <translation>还没把每次运行都重复一遍就被取消了</translation></message>
+<message><source>candidate</source><comment>protocol</comment>
+  <translation>候选人</translation></message>
 <message><source>cannot be combined with '%1'</source>
   <translation>不能与 '%1' 同时使用</translation></message>
 <message><source>cannot be combined with '%1'; give each an entry of its own</source>
@@ -6214,10 +6454,14 @@
   <translation>无法运行</translation></message>
 <message><source>carbon</source>
   <translation>碳排放</translation></message>
+<message><source>cas</source><comment>protocol</comment>
+  <translation>比较并设置</translation></message>
 <message><source>case</source>
   <translation>算例</translation></message>
 <message><source>cases within ... of the best</source>
   <translation>不超过最好结果若干倍的算例</translation></message>
+<message><source>caught up after %1</source>
+  <translation>%1 后追平</translation></message>
 <message><source>cause</source>
   <translation>原因</translation></message>
 <message><source>cause of the loss</source>
@@ -6226,8 +6470,12 @@
   <translation>ceil(map 数 / map 槽位数)</translation></message>
 <message><source>ceil(reduces / reduce slots)</source>
   <translation>ceil(reduce 数 / reduce 槽位数)</translation></message>
+<message><source>chain</source><comment>protocol</comment>
+  <translation>区块链</translation></message>
 <message><source>chance</source>
   <translation>概率</translation></message>
+<message><source>change</source><comment>register</comment>
+  <translation>修改</translation></message>
 <message><source>changed</source>
   <translation>值改变的顶点</translation></message>
 <message><source>checkpoint cost d = 1 s, assumed: nothing moves in this scenario</source>
@@ -6242,6 +6490,8 @@
   <translation>checkpointEvery 按训练步计，而每步的用时因集群而异；规划改按 Daly 间隔保存%hint{（可用 --checkpoint-every 另设间隔）}</translation></message>
 <message><source>checkpoints</source>
   <translation>检查点</translation></message>
+<message><source>checkpoints</source><comment>metric</comment>
+  <translation>检查点数</translation></message>
 <message><source>checkpoints</source><comment>systems</comment>
   <translation>写检查点</translation></message>
 <message><source>checkpoints</source><comment>training</comment>
@@ -6272,6 +6522,10 @@
   <translation>每级的块数</translation></message>
 <message><source>chunks=%1 needs a pipeline of 2 or more</source>
   <translation>chunks=%1 要求 pipeline 至少为 2</translation></message>
+<message><source>circled: %1</source>
+  <translation>圈内：%1</translation></message>
+<message><source>circled: %1 (kept until %2)</source>
+  <translation>圈内：%1（记录到 %2 为止）</translation></message>
 <message><source>circuit breaker</source>
   <translation>熔断器</translation></message>
 <message><source>circuit breaker open</source>
@@ -6284,8 +6538,12 @@
   <translation>类别数</translation></message>
 <message><source>classes of operation, rooflines or modelled devices</source>
   <translation>运算类别、屋顶线模型或设备模型</translation></message>
+<message><source>clock</source><comment>protocol</comment>
+  <translation>时钟</translation></message>
 <message><source>closed to some data</source>
   <translation>部分数据禁止进入</translation></message>
+<message><source>cloud offloading</source>
+  <translation>云端卸载</translation></message>
 <message><source>cluster</source><comment>training</comment>
   <translation>集群</translation></message>
 <message><source>collective</source>
@@ -6306,6 +6564,8 @@
   <translation>未读取的列：'%1'</translation></message>
 <message><source>combining</source>
   <translation>本地合并</translation></message>
+<message><source>commit</source><comment>protocol</comment>
+  <translation>提交</translation></message>
 <message><source>committed</source><comment>report</comment>
   <translation>已完成</translation></message>
 <message><source>communication / computation</source>
@@ -6326,6 +6586,8 @@
   <translation>计算模型</translation></message>
 <message><source>compute time</source>
   <translation>计算时间</translation></message>
+<message><source>compute-bound</source>
+  <translation>计算受限</translation></message>
 <message><source>computed by processes</source>
   <translation>进程的计算</translation></message>
 <message><source>computing</source>
@@ -6340,6 +6602,10 @@
   <translation>条件要用 'and' 和 'or' 连接</translation></message>
 <message><source>configuration</source>
   <translation>配置</translation></message>
+<message><source>conservative backfilling</source>
+  <translation>保守回填</translation></message>
+<message><source>conservative backfilling by machine</source>
+  <translation>按机器的保守回填</translation></message>
 <message><source>conservative backfilling promises every job its start, and cannot preempt</source>
   <translation>保守回填向每个作业承诺开始时间，因此不能抢占</translation></message>
 <message><source>constant</source>
@@ -6350,6 +6616,8 @@
   <translation>上下文环形通信</translation></message>
 <message><source>context=%1 does not divide a sequence of %2 tokens</source>
   <translation>context=%1 不能整除序列的词元数 %2</translation></message>
+<message><source>contradicted</source>
+  <translation>与之矛盾</translation></message>
 <message><source>coordinated checkpoints: %1, rollbacks: %2</source>
   <translation>协同检查点：%1 个，回滚：%2 次</translation></message>
 <message><source>coordinates must be three numbers, found '%1'</source>
@@ -6406,6 +6674,8 @@
   <translation>数量</translation></message>
 <message><source>count the model's guess as an answer</source>
   <translation>把模型的猜测算作一份回答</translation></message>
+<message><source>counter</source><comment>protocol</comment>
+  <translation>计数器</translation></message>
 <message><source>crash</source><comment>event</comment>
   <translation>崩溃</translation></message>
 <message><source>crashes noticed</source>
@@ -6450,6 +6720,8 @@
   <translation>曲线</translation></message>
 <message><source>cut edges</source>
   <translation>切割边数</translation></message>
+<message><source>cut links lose %1 %plural{message|messages}1 instead of %2</source>
+  <translation>断开的链路造成 %1 条消息丢失，而不是 %2 条</translation></message>
 <message><source>cut off</source>
   <translation>被隔离</translation></message>
 <message><source>cuts and partitions affect only the data that moves between replicas</source>
@@ -6462,6 +6734,8 @@
   <translation>d 和 R：给定的保存和重启用时，加上独占链路和磁盘时传输状态的时间</translation></message>
 <message><source>dangling rank</source>
   <translation>悬挂顶点的排名值</translation></message>
+<message><source>data</source><comment>protocol</comment>
+  <translation>数据</translation></message>
 <message><source>data '%1': %2</source>
   <translation>数据 '%1'：%2</translation></message>
 <message><source>data are stored in %1</source>
@@ -6498,8 +6772,14 @@
   <translation>截止时间：%1</translation></message>
 <message><source>deadlock: %1%2%3</source>
   <translation>死锁：%1%2%3</translation></message>
+<message><source>decide</source><comment>protocol</comment>
+  <translation>决定</translation></message>
+<message><source>decided</source><comment>protocol</comment>
+  <translation>已决定</translation></message>
 <message><source>decided at</source>
   <translation>确定时间</translation></message>
+<message><source>decision</source><comment>protocol</comment>
+  <translation>决定</translation></message>
 <message><source>declared dead</source>
   <translation>判定故障</translation></message>
 <message><source>declares %1 but holds %2, which counts</source>
@@ -6512,6 +6792,8 @@
   <translation>解码</translation></message>
 <message><source>dedicated shards (%1) leave none of the machines (%2) to the workers; take fewer, or dedicated=false</source>
   <translation>专用的分片（%1 个）占满了全部节点（%2 个），工作进程没有节点可用；请减少分片，或设置 dedicated=false</translation></message>
+<message><source>deferred</source><comment>protocol</comment>
+  <translation>暂缓的请求</translation></message>
 <message><source>degraded reads</source>
   <translation>降级读取</translation></message>
 <message><source>delay</source>
@@ -6520,6 +6802,10 @@
   <translation>连带故障的延迟</translation></message>
 <message><source>deleted as surplus</source>
   <translation>因多余而删除</translation></message>
+<message><source>delivered</source><comment>protocol</comment>
+  <translation>已交付</translation></message>
+<message><source>delivery</source><comment>protocol</comment>
+  <translation>交货</translation></message>
 <message><source>dependencies</source>
   <translation>个依赖</translation></message>
 <message><source>dependency %1 names a task that does not exist</source>
@@ -6604,6 +6890,8 @@
   <translation>加倍</translation></message>
 <message><source>down</source><comment>player</comment>
   <translation>宕机</translation></message>
+<message><source>download</source><comment>request</comment>
+  <translation>下载</translation></message>
 <message><source>downtime</source>
   <translation>宕机时间</translation></message>
 <message><source>draining</source><comment>node</comment>
@@ -6652,12 +6940,16 @@
   <translation>等概率地随机选一个节点；按就绪次序</translation></message>
 <message><source>earlier entries name all these nodes; put this entry before them</source>
   <translation>前面的条目已包含所有这些节点；请把本条目移到它们之前</translation></message>
+<message><source>earliest-finish device choice</source>
+  <translation>最早完成设备优先</translation></message>
 <message><source>early reduces take cores from the maps</source>
   <translation>提前启动的 reduce 占用了 map 的核心</translation></message>
 <message><source>earned</source>
   <translation>收入</translation></message>
 <message><source>earnings per hour of work</source>
   <translation>每工作一小时的收入</translation></message>
+<message><source>echo</source><comment>protocol</comment>
+  <translation>回显</translation></message>
 <message><source>edge devices</source>
   <translation>边缘设备</translation></message>
 <message><source>edge devices use energy to compute and to communicate</source>
@@ -6674,16 +6966,22 @@
   <translation>矩阵乘法的效率</translation></message>
 <message><source>efficiency on %1 %plural{core|cores}1</source>
   <translation>用 %1 个核心时的效率</translation></message>
+<message><source>elected</source><comment>protocol</comment>
+  <translation>当选</translation></message>
 <message><source>election</source>
   <translation>选举</translation></message>
 <message><source>election time</source>
   <translation>选举时间</translation></message>
 <message><source>electricity is not on the bill without the key 'power'</source>
   <translation>没有键 'power' 时，电费不计入账单</translation></message>
+<message><source>elements</source><comment>protocol</comment>
+  <translation>元素</translation></message>
 <message><source>elements are nested deeper than %1</source>
   <translation>元素的嵌套超过 %1 层</translation></message>
 <message><source>elementwise work</source>
   <translation>逐元素运算</translation></message>
+<message><source>empty at this moment</source>
+  <translation>此刻为空</translation></message>
 <message><source>en</source>
   <translation>zh-CN</translation></message>
 <message><source>enclave</source>
@@ -6716,6 +7014,10 @@
   <translation>XML（%1）中不允许声明实体</translation></message>
 <message><source>entry</source>
   <translation>条目</translation></message>
+<message><source>equal entries have the same colour</source>
+  <translation>相同的条目颜色相同</translation></message>
+<message><source>error</source><comment>protocol</comment>
+  <translation>错误</translation></message>
 <message><source>error after</source>
   <translation>拟合后误差</translation></message>
 <message><source>error before</source>
@@ -6786,6 +7088,8 @@
   <translation>样本数</translation></message>
 <message><source>executeCost is a part of rpcTime, and cannot be longer</source>
   <translation>executeCost 是 rpcTime 的一部分，不能比它长</translation></message>
+<message><source>executed calls</source><comment>protocol</comment>
+  <translation>已执行的调用</translation></message>
 <message><source>execution memory</source>
   <translation>执行内存</translation></message>
 <message><source>executors</source>
@@ -6954,6 +7258,8 @@
   <translation>所有数据量的倍数</translation></message>
 <message><source>failed</source>
   <translation>失败</translation></message>
+<message><source>failed</source><comment>operation</comment>
+  <translation>失败</translation></message>
 <message><source>failed attempts</source>
   <translation>失败的尝试</translation></message>
 <message><source>failed fetches</source>
@@ -7052,6 +7358,8 @@
   <translation>初始损失</translation></message>
 <message><source>first start</source>
   <translation>开始时间</translation></message>
+<message><source>first task</source>
+  <translation>首个任务</translation></message>
 <message><source>first to %1</source>
   <translation>先到 %1 票</translation></message>
 <message><source>first worker</source>
@@ -7076,6 +7384,8 @@
   <translation>输出过多：所有节点合计已超过 %1（maxOutput）</translation></message>
 <message><source>floods the network with more than %1 messages in a second (maxRate)</source>
   <translation>发送过多：一秒内超过 %1 条消息（maxRate）</translation></message>
+<message><source>follower</source><comment>protocol</comment>
+  <translation>跟随者</translation></message>
 <message><source>for</source>
   <translation>时长</translation></message>
 <message><source>for %1</source><comment>duration</comment>
@@ -7148,6 +7458,10 @@
   <translation>网关 '%1' 不在区域 '%2' 中</translation></message>
 <message><source>gather</source>
   <translation>收集</translation></message>
+<message><source>generate</source><comment>protocol</comment>
+  <translation>生成</translation></message>
+<message><source>get</source><comment>protocol</comment>
+  <translation>查询</translation></message>
 <message><source>gets per second</source>
   <translation>每秒 get 次数</translation></message>
 <message><source>give a dataflow 'pools'</source>
@@ -7240,6 +7554,8 @@
   <translation>减半</translation></message>
 <message><source>halved</source>
   <translation>减半</translation></message>
+<message><source>handover</source><comment>protocol</comment>
+  <translation>移交</translation></message>
 <message><source>handover time</source>
   <translation>切换时间</translation></message>
 <message><source>handovers</source>
@@ -7280,14 +7596,20 @@
   <translation>没有可供规划的任务</translation></message>
 <message><source>has the unknown format 0</source>
   <translation>格式为 0，无法识别</translation></message>
+<message><source>hash values</source><comment>protocol</comment>
+  <translation>哈希值</translation></message>
 <message><source>head: there is no node '%1'</source>
   <translation>head：没有节点 '%1'</translation></message>
 <message><source>headWorks: no other node has cores</source>
   <translation>headWorks：其他节点都没有核心</translation></message>
 <message><source>healed</source><comment>event</comment>
   <translation>网络恢复</translation></message>
+<message><source>heartbeat</source><comment>protocol</comment>
+  <translation>心跳</translation></message>
 <message><source>heaviest partition</source>
   <translation>最重分区</translation></message>
+<message><source>height</source><comment>protocol</comment>
+  <translation>高度</translation></message>
 <message><source>hidden</source>
   <translation>被掩盖的通信</translation></message>
 <message><source>hidden communication of a rank</source>
@@ -7296,14 +7618,22 @@
   <translation>分层</translation></message>
 <message><source>highest request throughput</source>
   <translation>最高请求吞吐量</translation></message>
+<message><source>holding</source><comment>protocol</comment>
+  <translation>持有锁</translation></message>
 <message><source>holds %1</source>
   <translation>存有 %1</translation></message>
+<message><source>holds a slot, busy or idle</source>
+  <translation>占用槽位（忙碌或空闲）</translation></message>
 <message><source>holds a table that is not of this format</source>
   <translation>含有不属于此格式的表</translation></message>
 <message><source>holds an empty text</source>
   <translation>含有空文本</translation></message>
 <message><source>holds no results of a sweep or a plan</source>
   <translation>其中没有参数扫描或规划的结果</translation></message>
+<message><source>hollow: held by no node</source>
+  <translation>空心：没有节点持有</translation></message>
+<message><source>honest</source><comment>protocol</comment>
+  <translation>诚实方</translation></message>
 <message><source>honest people banned</source>
   <translation>被误封的诚实者</translation></message>
 <message><source>hosts held × (makespan − classical steps)</source>
@@ -7313,6 +7643,8 @@
 <message><source>idle</source>
   <translation>空闲</translation></message>
 <message><source>idle</source><comment>core</comment>
+  <translation>空闲</translation></message>
+<message><source>idle</source><comment>protocol</comment>
   <translation>空闲</translation></message>
 <message><source>idle devices use %1 instead of %2</source>
   <translation>设备空闲时耗能 %1，而不是 %2</translation></message>
@@ -7344,6 +7676,8 @@
   <translation>合计</translation></message>
 <message><source>in all %1 %2 tried</source>
   <translation>在试过的全部 %2（%1 次）都</translation></message>
+<message><source>in doubt</source><comment>protocol</comment>
+  <translation>存疑</translation></message>
 <message><source>in each pass, ready tasks bid for their best node, which keeps the one that would lose most elsewhere</source>
   <translation>每轮中，各就绪任务竞争自己 EFT 最小的节点，节点留下损失最大的那个</translation></message>
 <message><source>in index order, each task goes to the first available node, however slow</source>
@@ -7376,14 +7710,22 @@
   <translation>传输中</translation></message>
 <message><source>in use</source>
   <translation>当前设置</translation></message>
+<message><source>in_doubt</source><comment>protocol</comment>
+  <translation>存疑的事务</translation></message>
+<message><source>in_transit</source><comment>protocol</comment>
+  <translation>在途</translation></message>
 <message><source>incidents</source>
   <translation>事故数</translation></message>
 <message><source>increase of the makespan</source>
   <translation>完工时间增量</translation></message>
+<message><source>increment</source><comment>protocol</comment>
+  <translation>累加</translation></message>
 <message><source>independent tasks, grouped by rank_u, go where they finish first, then move off the node that ends last</source>
   <translation>按 rank_u 分成独立任务组；各放到最早完成处，再从最后完成的节点移走</translation></message>
 <message><source>information mode</source>
   <translation>信息模式</translation></message>
+<message><source>init</source><comment>protocol</comment>
+  <translation>初始化</translation></message>
 <message><source>initial backoff</source>
   <translation>初始退避时间</translation></message>
 <message><source>initial is %1, more than max, which is %2</source>
@@ -7396,6 +7738,8 @@
   <translation>输入文件 %1 已丢失：它有一个数据块剩余的副本太少，且没有任务能重新生成它</translation></message>
 <message><source>input peaks</source>
   <translation>输入达到峰值</translation></message>
+<message><source>inquire</source><comment>protocol</comment>
+  <translation>询问</translation></message>
 <message><source>instance types are chosen only for jobs that arrive over time, on a platform that lists its nodes</source>
   <translation>只有作业陆续到达、且平台逐一列出节点时，才会选择实例规格</translation></message>
 <message><source>inter-token latency (ITL)</source>
@@ -7714,6 +8058,8 @@
   <translation>日志最多只用到集群 %2 个核心中的 %1 个，却有作业在等待</translation></message>
 <message><source>jobs without times in the log are left out: %1</source>
   <translation>日志中没有时间的作业不计入：%1 个</translation></message>
+<message><source>joining</source><comment>protocol</comment>
+  <translation>加入中</translation></message>
 <message><source>judged against</source>
   <translation>评判依据</translation></message>
 <message><source>keeps no file called '%1'</source>
@@ -7728,6 +8074,8 @@
   <translation>计算程序 inference：weights= 只用于 model=resnet18</translation></message>
 <message><source>key</source>
   <translation>键</translation></message>
+<message><source>keys</source><comment>protocol</comment>
+  <translation>键数</translation></message>
 <message><source>keys and values round the ring</source>
   <translation>环上传递键和值</translation></message>
 <message><source>killed attempts</source>
@@ -7758,6 +8106,8 @@
   <translation>去掉乱答者后改变的标注</translation></message>
 <message><source>labels that differ only in case or a final full stop, such as %1 and %2, are one class</source>
   <translation>只有大小写或末尾句点不同的标签算作同一类别，例如 %1 和 %2</translation></message>
+<message><source>lag</source><comment>stream</comment>
+  <translation>积压</translation></message>
 <message><source>lag / (bottleneck rate - input rate)</source>
   <translation>积压 /（瓶颈速率 − 输入速率）</translation></message>
 <message><source>lag / spare rate</source>
@@ -7778,6 +8128,10 @@
   <translation>最大积压</translation></message>
 <message><source>largest stable rate at that staleness</source>
   <translation>该陈旧度下最大的稳定学习率</translation></message>
+<message><source>last</source><comment>protocol</comment>
+  <translation>最近的结果</translation></message>
+<message><source>last restart: %1 events replayed</source>
+  <translation>上次重启：重放 %1 个事件</translation></message>
 <message><source>late</source>
   <translation>超时</translation></message>
 <message><source>late</source><comment>alerts</comment>
@@ -7808,8 +8162,12 @@
   <translation>其他类别的层（如线性注意力）按完整注意力计</translation></message>
 <message><source>layout</source><comment>durability</comment>
   <translation>存放方式</translation></message>
+<message><source>lead</source><comment>protocol</comment>
+  <translation>领先</translation></message>
 <message><source>lead by %1</source>
   <translation>领先 %1 票</translation></message>
+<message><source>leader</source><comment>protocol</comment>
+  <translation>领导者</translation></message>
 <message><source>learnt next to nothing (1: yes)</source>
   <translation>是否几乎没有学到东西（1 为是）</translation></message>
 <message><source>leases</source>
@@ -7818,6 +8176,8 @@
   <translation>租约、资源束和主副本</translation></message>
 <message><source>least service rate / share of the input</source>
   <translation>服务速率 / 输入份额的最小值</translation></message>
+<message><source>least-time offloading</source>
+  <translation>最短用时卸载</translation></message>
 <message><source>leave %2 items model-labelled (threshold %1)</source>
   <translation>%2 道题保留模型标注（阈值 %1）</translation></message>
 <message><source>leaves no server of the platform to work</source>
@@ -7886,6 +8246,8 @@
   <translation>加载</translation></message>
 <message><source>loading + sum of (max w + g max h + l) + saving</source>
   <translation>加载 + Σ(max w + g max h + l) + 保存</translation></message>
+<message><source>local execution</source>
+  <translation>本地执行</translation></message>
 <message><source>local steps per round</source>
   <translation>每轮本地步数</translation></message>
 <message><source>log3 n + ln ln n + 1</source>
@@ -7894,6 +8256,8 @@
   <translation>长窗口</translation></message>
 <message><source>longest</source>
   <translation>最长</translation></message>
+<message><source>longest chain: %1</source>
+  <translation>最长链：%1</translation></message>
 <message><source>longest checkpoint</source>
   <translation>检查点的最长耗时</translation></message>
 <message><source>longest estimate</source>
@@ -7908,6 +8272,8 @@
   <translation>最长路径：w</translation></message>
 <message><source>longest path: w (1 + E[max ε])</source>
   <translation>最长路径：w (1 + E[max ε])</translation></message>
+<message><source>longest queue</source>
+  <translation>最长队列</translation></message>
 <message><source>longest queue of a replica</source>
   <translation>单个副本的最长队列</translation></message>
 <message><source>longest queue time</source>
@@ -7942,6 +8308,8 @@
   <translation>丢失的消息</translation></message>
 <message><source>lost scheduler messages</source>
   <translation>丢失的调度器消息</translation></message>
+<message><source>lost since the checkpoint</source>
+  <translation>检查点之后丢失的</translation></message>
 <message><source>lost then</source>
   <translation>一次丢失</translation></message>
 <message><source>lost: a link was down</source><comment>player</comment>
@@ -7970,6 +8338,8 @@
   <translation>多数投票</translation></message>
 <message><source>makespan</source>
   <translation>完工时间</translation></message>
+<message><source>malformed reply</source>
+  <translation>应答格式有误</translation></message>
 <message><source>map output</source>
   <translation>map 输出</translation></message>
 <message><source>map output x (1 - 1 / nodes)</source>
@@ -7988,6 +8358,8 @@
   <translation>map 在此之前结束</translation></message>
 <message><source>maps run again for a lost output</source>
   <translation>因输出丢失而重跑的 map</translation></message>
+<message><source>marker</source><comment>protocol</comment>
+  <translation>标记</translation></message>
 <message><source>matrix products</source>
   <translation>矩阵乘法</translation></message>
 <message><source>max t_i</source>
@@ -8134,12 +8506,16 @@
   <translation>megatron：gpus=%1 超过了集群除备用服务器之外的 GPU 数 %2</translation></message>
 <message><source>megatron: the job would train for more than thirty years; take more GPUs</source>
   <translation>megatron：作业的训练时间会超过三十年；请使用更多 GPU</translation></message>
+<message><source>member</source><comment>protocol</comment>
+  <translation>成员</translation></message>
 <message><source>member of mpi</source>
   <translation>mpi 成员</translation></message>
 <message><source>memory</source>
   <translation>内存</translation></message>
 <message><source>memory</source><comment>training</comment>
   <translation>显存</translation></message>
+<message><source>memory %1/s</source>
+  <translation>内存 %1/s</translation></message>
 <message><source>memory bandwidth</source>
   <translation>内存带宽</translation></message>
 <message><source>memory in use</source>
@@ -8152,6 +8528,10 @@
   <translation>最满的 GPU 所用显存</translation></message>
 <message><source>memory of the process</source>
   <translation>进程内存</translation></message>
+<message><source>memory-bound</source>
+  <translation>访存受限</translation></message>
+<message><source>merge</source><comment>protocol</comment>
+  <translation>合并</translation></message>
 <message><source>merging</source>
   <translation>归并</translation></message>
 <message><source>message</source>
@@ -8218,6 +8598,12 @@
   <translation>最少节点数</translation></message>
 <message><source>minimum retries</source>
   <translation>最少重试次数</translation></message>
+<message><source>minimum-cut offloading</source>
+  <translation>最小割卸载</translation></message>
+<message><source>mining</source><comment>protocol</comment>
+  <translation>挖矿中</translation></message>
+<message><source>minus</source><comment>protocol</comment>
+  <translation>减量</translation></message>
 <message><source>minutes or milliseconds; write min or ms</source>
   <translation>分钟或毫秒；请写 min 或 ms</translation></message>
 <message><source>missed</source><comment>alerts</comment>
@@ -8282,6 +8668,8 @@
   <translation>%1 中的月份长短不一；请写成天数：30 d</translation></message>
 <message><source>more as CSV, with 'run --table NAME': %1</source>
   <translation>更多表格可用 'run --table NAME' 导出为 CSV：%1</translation></message>
+<message><source>more in the table</source>
+  <translation>其余见表格</translation></message>
 <message><source>more than %1 attributes</source>
   <translation>属性超过 %1 个</translation></message>
 <message><source>more than %1 cables</source>
@@ -8510,6 +8898,8 @@
   <translation>两次列出了 '%1'</translation></message>
 <message><source>names a node that 'storage.on' leaves out</source>
   <translation>指定了不在 'storage.on' 中的节点</translation></message>
+<message><source>names are written 'names: n0 = the bank, n1 = the till'</source>
+  <translation>名称应写作“names: n0 = 银行 A, n1 = 银行 B”</translation></message>
 <message><source>names no cluster</source>
   <translation>没有给出集群</translation></message>
 <message><source>names no dataset</source>
@@ -8540,6 +8930,8 @@
   <translation>两次列出了节点 '%1'</translation></message>
 <message><source>names programs to run but no runtimes, so there is nothing to simulate</source>
   <translation>只列出了要运行的程序，没有运行时间，因此无法仿真</translation></message>
+<message><source>nearest-server offloading</source>
+  <translation>就近卸载</translation></message>
 <message><source>needs "outputs": "all"</source>
   <translation>需要 "outputs": "all"</translation></message>
 <message><source>needs "terms": "spot"</source>
@@ -8594,6 +8986,8 @@
   <translation>网络恢复</translation></message>
 <message><source>network model</source>
   <translation>网络模型</translation></message>
+<message><source>network partition</source>
+  <translation>网络分区</translation></message>
 <message><source>network traffic</source>
   <translation>网络流量</translation></message>
 <message><source>never</source>
@@ -8768,6 +9162,8 @@
   <translation>没有对应的注册表</translation></message>
 <message><source>no replica can answer the remaining requests (%1)</source>
   <translation>没有副本能回答剩余的 %1 个请求</translation></message>
+<message><source>no reply</source>
+  <translation>无应答</translation></message>
 <message><source>no request arrives in the chosen time</source>
   <translation>所选时段内没有请求到达</translation></message>
 <message><source>no round received enough updates within its timeout of %1</source>
@@ -8856,6 +9252,8 @@
   <translation>没有副本不足的块</translation></message>
 <message><source>no update fits into a packet: 'packet' must be at least twice 'news'</source>
   <translation>数据包装不下任何新消息：packet 至少应为 news 的两倍</translation></message>
+<message><source>no value</source>
+  <translation>无值</translation></message>
 <message><source>no way of sharing it is faster</source>
   <translation>任何分发方式都不会更快</translation></message>
 <message><source>no worker can run task %1</source>
@@ -8934,12 +9332,16 @@
   <translation>节点故障后不再恢复，而公式假定备用服务器够用</translation></message>
 <message><source>nodes marked dead</source>
   <translation>被判定失效的节点</translation></message>
+<message><source>nodes that are down miss %1 %plural{message|messages}1 instead of %2</source>
+  <translation>宕机的节点错过 %1 条消息，而不是 %2 条</translation></message>
 <message><source>nodes that fail never come back, because no time to repair is given; add one, as %1 cluster.mttr=30min</source>
   <translation>没有给出修复时间，因此发生故障的节点永远不会恢复；请加上修复时间，如 %1 cluster.mttr=30min</translation></message>
 <message><source>nodes up: mean, peak</source>
   <translation>在线节点数：平均、峰值</translation></message>
 <message><source>nodes with %1</source><comment>plan</comment>
   <translation>采用 %1 的节点</translation></message>
+<message><source>nodes: %1 of %2</source>
+  <translation>节点：%1 / %2</translation></message>
 <message><source>nodes: expected 1 to 100, the fewer first</source>
   <translation>nodes：应为 1 到 100，较小的数在前</translation></message>
 <message><source>noise is drawn task by task: another order would be another scenario</source>
@@ -9008,6 +9410,8 @@
   <translation>未写入：已取消</translation></message>
 <message><source>note</source>
   <translation>备注</translation></message>
+<message><source>note</source><comment>protocol</comment>
+  <translation>留言</translation></message>
 <message><source>note: %1</source>
   <translation>注：%1</translation></message>
 <message><source>nothing</source><comment>alerts</comment>
@@ -9018,6 +9422,8 @@
   <translation>'%1' 中没有名为 '%2%3</translation></message>
 <message><source>nothing in this job can run for real: %1; in 'digits' a network really reads pictures</source>
   <translation>这个作业中没有可以实际运行的内容：%1；在 'digits' 中，网络会真正识别图片</translation></message>
+<message><source>nothing is called %1 in the runs that get this name</source>
+  <translation>使用此名称的运行中没有名为 %1 的对象</translation></message>
 <message><source>nothing is fetched; put the file beside the lesson</source>
   <translation>不会下载任何内容；请把文件放在课文旁边</translation></message>
 <message><source>nothing is guessed before this reveal; put an 'ask' before it, or make it a 'view'</source>
@@ -9034,6 +9440,8 @@
   <translation>null</translation></message>
 <message><source>number %1 of %2 must be %3, not %4</source>
   <translation>%2 的第 %1 个数必须是 %3，而不是 %4</translation></message>
+<message><source>number and colour: the term or ballot</source>
+  <translation>数字和颜色：任期或提案编号</translation></message>
 <message><source>number of failed requests</source>
   <translation>失败的请求数</translation></message>
 <message><source>number of files</source>
@@ -9154,8 +9562,12 @@
   <translation>只有 Lua 或 Python 程序才会显示供不变式检查的变量</translation></message>
 <message><source>only a file system has name servers</source>
   <translation>只有文件系统才有 NameNode</translation></message>
+<message><source>only a list has this key</source>
+  <translation>只有列表才有这个键</translation></message>
 <message><source>only a receive takes any rank or any tag</source>
   <translation>只有接收操作才能使用任意进程或任意消息标签</translation></message>
+<message><source>only a ring has this key</source>
+  <translation>只有环才有这个键</translation></message>
 <message><source>only a selector has a range; for an expression write [%1:]</source>
   <translation>只有选择器才能带范围；对表达式请写 [%1:]</translation></message>
 <message><source>only independent random crashes are counted</source>
@@ -9172,6 +9584,8 @@
   <translation>每个进程只回放一个线程；其他线程和设备不计入</translation></message>
 <message><source>only series have a range, not %1</source>
   <translation>只有序列才能带范围，%1 不能</translation></message>
+<message><source>only the complete program reads failures in words; use that, or the key 'failures'</source>
+  <translation>只有完整版程序才能读取用文字描述的故障；请改用完整版，或使用键“failures”</translation></message>
 <message><source>only the digits can be divided among sites; give the workload learn=digits</source>
   <translation>只有手写数字可以划分给各站点；请为工作负载设置 learn=digits</translation></message>
 <message><source>only the first %1 rows are read</source>
@@ -9190,6 +9604,8 @@
   <translation>熔断器断开的次数</translation></message>
 <message><source>operations</source>
   <translation>操作</translation></message>
+<message><source>operations per byte</source>
+  <translation>每字节运算次数</translation></message>
 <message><source>operator</source>
   <translation>算子</translation></message>
 <message><source>optimiser</source>
@@ -9210,6 +9626,8 @@
   <translation>资源耗尽：%1</translation></message>
 <message><source>out-edges</source>
   <translation>出边</translation></message>
+<message><source>outcome unknown</source>
+  <translation>结果未知</translation></message>
 <message><source>output</source>
   <translation>输出</translation></message>
 <message><source>output token throughput</source>
@@ -9220,6 +9638,8 @@
   <translation>集群外部</translation></message>
 <message><source>overall</source><comment>label set</comment>
   <translation>总正确率</translation></message>
+<message><source>overlap</source><comment>sets</comment>
+  <translation>交集</translation></message>
 <message><source>own disk %1, own rack %2, other racks %3</source>
   <translation>本地磁盘 %1，本机架 %2，其他机架 %3</translation></message>
 <message><source>p</source>
@@ -9244,6 +9664,8 @@
   <translation>成对交换</translation></message>
 <message><source>paper</source>
   <translation>论文</translation></message>
+<message><source>parallel</source><comment>part of a job</comment>
+  <translation>并行</translation></message>
 <message><source>parallel efficiency</source>
   <translation>并行效率</translation></message>
 <message><source>parameter</source>
@@ -9344,12 +9766,18 @@
   <translation>暂停</translation></message>
 <message><source>paused</source><comment>event</comment>
   <translation>暂停</translation></message>
+<message><source>paused for %1</source>
+  <translation>暂停 %1</translation></message>
 <message><source>pauses of workers</source>
   <translation>工作进程暂停</translation></message>
 <message><source>pay is 20 % higher</source>
   <translation>报酬高 20%</translation></message>
 <message><source>pay is 20 % lower</source>
   <translation>报酬低 20%</translation></message>
+<message><source>payment</source><comment>protocol</comment>
+  <translation>付款</translation></message>
+<message><source>peak</source><comment>roofline</comment>
+  <translation>峰值</translation></message>
 <message><source>peak CPUs</source>
   <translation>CPU 峰值</translation></message>
 <message><source>peak managed</source>
@@ -9412,6 +9840,8 @@
   <translation>目标的周期</translation></message>
 <message><source>periodicity must be a number of seconds, found '%1'</source>
   <translation>periodicity 必须是秒数，写的是 '%1'</translation></message>
+<message><source>permissions</source><comment>protocol</comment>
+  <translation>已获许可</translation></message>
 <message><source>person</source>
   <translation>人员</translation></message>
 <message><source>pipeline bubble</source>
@@ -9444,6 +9874,8 @@
   <translation>调度器的预计</translation></message>
 <message><source>platform</source>
   <translation>平台</translation></message>
+<message><source>plus</source><comment>protocol</comment>
+  <translation>增量</translation></message>
 <message><source>point-to-point messages</source>
   <translation>点对点消息</translation></message>
 <message><source>pool</source><comment>dataflow</comment>
@@ -9452,6 +9884,8 @@
   <translation>节点池 %1</translation></message>
 <message><source>pooled data (time by formula)</source>
   <translation>集中数据（时间按公式）</translation></message>
+<message><source>post</source><comment>protocol</comment>
+  <translation>帖子</translation></message>
 <message><source>posterior</source>
   <translation>后验概率</translation></message>
 <message><source>posterior %1</source>
@@ -9496,6 +9930,8 @@
   <translation>pregel：没有节点具备 `threads` 要求的 %1 个核心</translation></message>
 <message><source>pregel: the job would compute for more than thirty years</source>
   <translation>pregel：作业的计算时间会超过三十年</translation></message>
+<message><source>prepare</source><comment>protocol</comment>
+  <translation>准备</translation></message>
 <message><source>price</source><comment>assumed</comment>
   <translation>价格</translation></message>
 <message><source>prices</source>
@@ -9514,6 +9950,8 @@
   <translation>prices：%1</translation></message>
 <message><source>prices: a row of 'traffic' without 'from' or 'to' has no effect, because all nodes are in one group</source>
   <translation>prices：“traffic”中没有“from”或“to”的行不起作用，因为所有节点都在同一组</translation></message>
+<message><source>primary</source><comment>protocol</comment>
+  <translation>主节点</translation></message>
 <message><source>printed %1 without ending the line; print a newline and flush after each message</source>
   <translation>输出了 %1，但没有换行；请在每条消息后换行并刷新缓冲区</translation></message>
 <message><source>printed %1, which %2</source>
@@ -9570,16 +10008,24 @@
   <translation>占用核心的程序</translation></message>
 <message><source>programs: %1</source>
   <translation>程序：%1</translation></message>
+<message><source>promise</source><comment>protocol</comment>
+  <translation>承诺</translation></message>
+<message><source>promised</source><comment>protocol</comment>
+  <translation>已承诺</translation></message>
 <message><source>prompt tokens</source>
   <translation>提示词元数</translation></message>
 <message><source>property of a task</source>
   <translation>任务属性</translation></message>
+<message><source>proposing</source><comment>protocol</comment>
+  <translation>提议中</translation></message>
 <message><source>provider</source>
   <translation>云服务商</translation></message>
 <message><source>pull + t_f + max(t_b, end of the pushes) + t_opt / shards, each wave by its busiest link</source>
   <translation>拉取 + t_f + max(t_b, 推送结束时刻) + t_opt / 分片数，每一波按其最忙的链路计</translation></message>
 <message><source>pulled objects</source>
   <translation>拉取的对象</translation></message>
+<message><source>put</source><comment>protocol</comment>
+  <translation>存入</translation></message>
 <message><source>puts per second</source>
   <translation>每秒 put 次数</translation></message>
 <message><source>quantities without a unit are read as flop/s, B/s and s</source>
@@ -9590,6 +10036,8 @@
   <translation>quantum：没有“%2”时，“%1”不起作用</translation></message>
 <message><source>queue</source>
   <translation>队列</translation></message>
+<message><source>queue</source><comment>request</comment>
+  <translation>排队</translation></message>
 <message><source>queue '%1': %2</source>
   <translation>队列 '%1'：%2</translation></message>
 <message><source>queue '%1': the limits of the queues must rise</source>
@@ -9618,6 +10066,8 @@
   <translation>queues：'%1' 不是 0 到 1e6 的数</translation></message>
 <message><source>queues: there is no task</source>
   <translation>queues：没有任务</translation></message>
+<message><source>quorum</source><comment>protocol</comment>
+  <translation>法定人数</translation></message>
 <message><source>r</source>
   <translation>r</translation></message>
 <message><source>rack-local maps</source>
@@ -9678,6 +10128,8 @@
   <translation>对 %other 的 ray.get 抛出错误，%node 上的调用者将其捕获。</translation></message>
 <message><source>raylets asked for each lease</source>
   <translation>每个租约询问的 raylet 数</translation></message>
+<message><source>read</source><comment>protocol</comment>
+  <translation>读</translation></message>
 <message><source>read</source><comment>storage</comment>
   <translation>读取</translation></message>
 <message><source>read back</source>
@@ -9686,6 +10138,8 @@
   <translation>读带宽</translation></message>
 <message><source>read from</source>
   <translation>读取来源</translation></message>
+<message><source>read quorum</source><comment>protocol</comment>
+  <translation>读法定人数</translation></message>
 <message><source>reading input</source>
   <translation>读取输入</translation></message>
 <message><source>reads files outside its folder, and a saved run or an export holds their content: %1</source>
@@ -9704,6 +10158,8 @@
   <translation>接收操作（来自 %1%2）%3</translation></message>
 <message><source>received</source><comment>event</comment>
   <translation>收到</translation></message>
+<message><source>received</source><comment>protocol</comment>
+  <translation>收到的时钟</translation></message>
 <message><source>receivers do not serve each other</source>
   <translation>接收方之间不互相转发</translation></message>
 <message><source>receiving</source>
@@ -9724,6 +10180,8 @@
   <translation>重建次数</translation></message>
 <message><source>recorded</source>
   <translation>记录值</translation></message>
+<message><source>recorded</source><comment>protocol</comment>
+  <translation>已记录</translation></message>
 <message><source>recorded %1, computed %2</source>
   <translation>记录值为 %1，计算值为 %2</translation></message>
 <message><source>recorded TTFT</source>
@@ -9738,6 +10196,8 @@
   <translation>记录的完工时间</translation></message>
 <message><source>recorded wait</source><comment>replay</comment>
   <translation>记录的等待</translation></message>
+<message><source>recording</source><comment>protocol</comment>
+  <translation>记录中</translation></message>
 <message><source>records</source>
   <translation>记录数</translation></message>
 <message><source>records</source><comment>federated</comment>
@@ -9754,6 +10214,8 @@
   <translation>递归倍增</translation></message>
 <message><source>recursive halving</source>
   <translation>递归减半</translation></message>
+<message><source>red: %1</source>
+  <translation>红色：%1</translation></message>
 <message><source>redirect</source>
   <translation>重定向</translation></message>
 <message><source>redirection time</source>
@@ -9772,10 +10234,16 @@
   <translation>已完成的 reduce</translation></message>
 <message><source>region</source>
   <translation>区域</translation></message>
+<message><source>reject</source><comment>protocol</comment>
+  <translation>拒绝</translation></message>
 <message><source>rejected lease requests</source>
   <translation>被拒绝的租约请求</translation></message>
 <message><source>relative error</source>
   <translation>相对误差</translation></message>
+<message><source>relay</source><comment>protocol</comment>
+  <translation>转发</translation></message>
+<message><source>release</source><comment>protocol</comment>
+  <translation>解锁</translation></message>
 <message><source>release time</source>
   <translation>释放时间</translation></message>
 <message><source>remote calls under ray can have a placement group</source>
@@ -9794,11 +10262,15 @@
   <translation>重复间隔</translation></message>
 <message><source>repeats every</source>
   <translation>重复周期</translation></message>
+<message><source>replayed</source><comment>events</comment>
+  <translation>重放</translation></message>
 <message><source>replica</source>
   <translation>副本</translation></message>
 <message><source>replicaInterval: at least 1 ms, or 0 for off</source>
   <translation>replicaInterval：至少为 1 ms，或用 0 表示关闭</translation></message>
 <message><source>replicas</source>
+  <translation>副本</translation></message>
+<message><source>replicas</source><comment>protocol</comment>
   <translation>副本</translation></message>
 <message><source>replicas do not use 'storage'; the system's parameters set the time to start one</source>
   <translation>副本不使用 'storage'；启动副本所需的时间由系统的参数决定</translation></message>
@@ -9810,9 +10282,13 @@
   <translation>服务中的副本</translation></message>
 <message><source>replicas × full batch / time in the batch</source>
   <translation>副本数 × 最大批次 / 在批次中的时间</translation></message>
+<message><source>replicate</source><comment>protocol</comment>
+  <translation>复制</translation></message>
 <message><source>report delay</source>
   <translation>汇报的延迟</translation></message>
 <message><source>request</source>
+  <translation>请求</translation></message>
+<message><source>request</source><comment>protocol</comment>
   <translation>请求</translation></message>
 <message><source>request %1 of the benchmark is not completed in the simulation; state the GPUs and settings with which it ran</source>
   <translation>基准测试的第 %1 个请求在仿真中未能完成；请指明测试时所用的 GPU 和设置</translation></message>
@@ -9890,6 +10366,10 @@
   <translation>恢复次数（保住的核心时间）</translation></message>
 <message><source>restricted data</source>
   <translation>受限数据</translation></message>
+<message><source>restricted data against the rules</source>
+  <translation>受限数据（违反规则）</translation></message>
+<message><source>restricted data in an enclave</source>
+  <translation>飞地中的受限数据</translation></message>
 <message><source>restricted tasks</source>
   <translation>受限任务</translation></message>
 <message><source>restricts nothing; give it 'regions' or 'enclave'</source>
@@ -9924,6 +10404,8 @@
   <translation>正确且及时的结果</translation></message>
 <message><source>ring</source>
   <translation>环</translation></message>
+<message><source>ring</source><comment>protocol</comment>
+  <translation>哈希环</translation></message>
 <message><source>role</source>
   <translation>角色</translation></message>
 <message><source>round</source><comment>federated</comment>
@@ -10064,6 +10546,8 @@
   <translation>采集间隔和评估间隔都至少应为 1 ms</translation></message>
 <message><source>search: %1 evaluations, %2 incumbents, %3</source>
   <translation>搜索：评估 %1 次，先后找到 %2 个更短的方案，%3</translation></message>
+<message><source>secret</source><comment>protocol</comment>
+  <translation>私藏</translation></message>
 <message><source>seed</source>
   <translation>种子</translation></message>
 <message><source>sending</source>
@@ -10078,10 +10562,14 @@
   <translation>收到客户端请求后 %1 内没有发送任何消息（hangTimeout）；它已卡住、忽略了请求，或没有刷新标准输出</translation></message>
 <message><source>sequences of 4096 tokens are assumed; 'sequence' sets another length</source>
   <translation>假设序列长 4096 个词元；可用 'sequence' 另设长度</translation></message>
+<message><source>serial</source><comment>part of a job</comment>
+  <translation>串行</translation></message>
 <message><source>serial fraction</source>
   <translation>串行比例</translation></message>
 <message><source>series</source>
   <translation>序列</translation></message>
+<message><source>server</source><comment>protocol</comment>
+  <translation>服务器</translation></message>
 <message><source>servers under repair</source>
   <translation>维修中的服务器</translation></message>
 <message><source>service</source>
@@ -10138,6 +10626,10 @@
   <translation>多个工作负载</translation></message>
 <message><source>severity</source>
   <translation>严重程度</translation></message>
+<message><source>shaded: closed to restricted data</source>
+  <translation>阴影区：受限数据不得进入</translation></message>
+<message><source>shaded: closed to some data</source>
+  <translation>阴影区：部分数据不得进入</translation></message>
 <message><source>shape belongs to times=weibull and times=pareto</source>
   <translation>shape 只用于 times=weibull 和 times=pareto</translation></message>
 <message><source>shards of the weights</source>
@@ -10284,14 +10776,20 @@
   <translation>数据倾斜：最大分区与平均之比</translation></message>
 <message><source>skipped stages</source>
   <translation>跳过的阶段</translation></message>
+<message><source>slot</source><comment>protocol</comment>
+  <translation>槽位</translation></message>
 <message><source>slots for roots</source>
   <translation>根任务槽位</translation></message>
 <message><source>smallest sufficient size</source>
   <translation>所需规模</translation></message>
+<message><source>snapshot</source><comment>protocol</comment>
+  <translation>快照</translation></message>
 <message><source>so many supersteps on so many partitions do not fit into memory; take fewer</source>
   <translation>分区和超步都这么多，内存放不下；请减少数量</translation></message>
 <message><source>so on through %1 more ranks; %2</source>
   <translation>如此再经过 %1 个进程；%2</translation></message>
+<message><source>solid frame: committed; dashed: not yet</source>
+  <translation>实线框：已提交；虚线框：未提交</translation></message>
 <message><source>solution</source>
   <translation>解答</translation></message>
 <message><source>something follows the end</source>
@@ -10312,6 +10810,8 @@
   <translation>被识破的乱答者</translation></message>
 <message><source>spammers who answered</source>
   <translation>作答的乱答者</translation></message>
+<message><source>spare</source><comment>protocol</comment>
+  <translation>备用</translation></message>
 <message><source>spares</source><comment>training</comment>
   <translation>备用服务器</translation></message>
 <message><source>speculative attempt</source>
@@ -10366,6 +10866,8 @@
   <translation>竞价节点会在提前通知后被回收</translation></message>
 <message><source>spot nodes: %1 %plural{reclaim|reclaims}1, which cut off %2 %plural{attempt|attempts}2</source>
   <translation>竞价节点：回收 %1 次，中断了 %2 次尝试</translation></message>
+<message><source>squares: the %1 of keys that moved</source>
+  <translation>方块：已迁移的键，占 %1</translation></message>
 <message><source>stage</source>
   <translation>阶段</translation></message>
 <message><source>stage</source><comment>megatron</comment>
@@ -10380,6 +10882,8 @@
   <translation>重新提交的阶段</translation></message>
 <message><source>staging of inputs</source>
   <translation>输入的预置</translation></message>
+<message><source>stale read</source>
+  <translation>读到旧值</translation></message>
 <message><source>staleness</source>
   <translation>陈旧度</translation></message>
 <message><source>standard error from shot noise</source>
@@ -10462,6 +10966,8 @@
   <translation>存储</translation></message>
 <message><source>storeRate moves no bytes: a program does not say how large its state is; set checkpointBytes</source>
   <translation>storeRate 没有数据可传：程序没有给出其状态的大小；请设置 checkpointBytes</translation></message>
+<message><source>stored</source><comment>protocol</comment>
+  <translation>已存的键</translation></message>
 <message><source>stored at the end</source>
   <translation>结束时的存储量</translation></message>
 <message><source>storing output</source>
@@ -11326,6 +11832,8 @@
   <translation>%1 的延迟曲线</translation></message>
 <message><source>the layout %1 needs %2 nodes, and there are %3</source>
   <translation>存放方式 %1 需要 %2 个节点，但只有 %3 个</translation></message>
+<message><source>the layout is 'rows' or 'columns'</source>
+  <translation>布局应为“rows”或“columns”</translation></message>
 <message><source>the lesson %1%select{ cannot be read; left out| is not found; name its file with --lesson}2</source>
   <translation>课文 %1 %select{无法读取；已略去|未找到；请用 --lesson 指明它的文件}2</translation></message>
 <message><source>the lesson has no question %1; that answer is left out</source>
@@ -11438,6 +11946,8 @@
   <translation>所有文件和数据块的名称共占 %1，超过了节点 %2 的内存</translation></message>
 <message><source>the network before the operator '%1' is the bottleneck</source>
   <translation>算子 '%1' 之前的网络是瓶颈</translation></message>
+<message><source>the network drops %1 %plural{message|messages}1 instead of %2</source>
+  <translation>网络丢弃 %1 条消息，而不是 %2 条</translation></message>
 <message><source>the network gives %1 scores; 2 to 100000 classes are accepted</source>
   <translation>网络给出 %1 个分数；只接受 2 到 100000 个类别</translation></message>
 <message><source>the network is partitioned permanently, and processes such as '%1' have sent %2 messages without progress; give the partition a 'duration', or the run a time limit ("until")</source>
@@ -11490,14 +12000,12 @@
   <translation>数字 %1 太大</translation></message>
 <message><source>the number is too large to be written</source>
   <translation>数值太大，无法写出</translation></message>
+<message><source>the number of committed entries</source>
+  <translation>已提交条目的数量</translation></message>
 <message><source>the number of cores must be a whole number from 1 to %1</source>
   <translation>核心数必须是 1 到 %1 之间的整数</translation></message>
 <message><source>the number of jobs that overtake an earlier one is %1 instead of %2</source>
   <translation>有 %1 个作业先于更早到达的作业开始，而不是 %2 个</translation></message>
-<message><source>the number of lost messages is %1 instead of %2</source>
-  <translation>丢失的消息为 %1 条，而不是 %2 条</translation></message>
-<message><source>the number of messages is %1 instead of %2</source>
-  <translation>消息为 %1 条，而不是 %2 条</translation></message>
 <message><source>the number of nodes must be a whole number from 1 to %1</source>
   <translation>节点数必须是 1 到 %1 之间的整数</translation></message>
 <message><source>the number of nodes of this platform must be a multiple of %1</source>
@@ -11510,6 +12018,8 @@
   <translation>轮数应为 0 到 10^12 之间的整数，而不是 %1</translation></message>
 <message><source>the number of trials must be from 1 to %1</source>
   <translation>试验次数必须在 1 到 %1 之间</translation></message>
+<message><source>the number of “%1” messages is %2</source>
+  <translation>“%1”消息的数量为 %2</translation></message>
 <message><source>the objects may not fit into the store of %1, which has no disk: spilling takes no time there</source>
   <translation>%1 的对象存储可能放不下这些对象，而该节点没有磁盘：在那里溢写不花时间</translation></message>
 <message><source>the operator '%1' is limited by its stated parallelism of %2, where %3%select{| for all operators}4 would do</source>
@@ -11524,6 +12034,8 @@
   <translation>参数服务器要单独占用一个进程；请至少启动 2 个</translation></message>
 <message><source>the partition '%1' has jobs but no node</source>
   <translation>分区 '%1' 有作业，却没有节点</translation></message>
+<message><source>the partition loses %1 %plural{message|messages}1 instead of %2</source>
+  <translation>网络分区造成 %1 条消息丢失，而不是 %2 条</translation></message>
 <message><source>the partitions name too many nodes</source>
   <translation>各分区列出的节点太多</translation></message>
 <message><source>the path is too long</source>
@@ -11546,6 +12058,8 @@
   <translation>图片无法编码为 PNG</translation></message>
 <message><source>the picture is not shown: write its file in round brackets after its text</source>
   <translation>图片未显示：请在图片的文字后面用圆括号写出它的文件</translation></message>
+<message><source>the picture of '%1' needs %2, but got %3</source>
+  <translation>“%1”的图需要 %2，但得到的是 %3</translation></message>
 <message><source>the pipeline's bubble</source>
   <translation>流水线气泡</translation></message>
 <message><source>the plan finds the number of replicas itself, and can vary gpu, tensor, quantization and the system's other parameters</source>
@@ -11612,6 +12126,8 @@
   <translation>程序“%1”违反了规则“%2”</translation></message>
 <message><source>the program declares no metric '%1' that takes samples</source>
   <translation>程序没有声明可接收样本的指标“%1”</translation></message>
+<message><source>the program declares no picture of '%1'</source>
+  <translation>程序没有为“%1”声明图</translation></message>
 <message><source>the program has more than 4,000,000 tasks</source>
   <translation>程序的任务超过 4,000,000 个</translation></message>
 <message><source>the program has more than 48,000,000 steps and references</source>
@@ -11780,6 +12296,8 @@
   <translation>运行 %1 失败：%2</translation></message>
 <message><source>the run %1 has not been made yet</source>
   <translation>运行 %1 还没有执行</translation></message>
+<message><source>the run %1 is not shown here</source>
+  <translation>此处未显示运行 %1</translation></message>
 <message><source>the run begins at %1 of the log; 'begins' with a date chooses another time</source>
   <translation>运行从日志中的 %1 开始；给 'begins' 指定日期可另选时间</translation></message>
 <message><source>the run could not be examined: %1</source>
@@ -11804,6 +12322,8 @@
   <translation>本次运行保留的记录太少，无法得出这些序列；详细程度需要设为 '%1'</translation></message>
 <message><source>the run kept too few records to judge these rules; they need the detail '%1'</source>
   <translation>本次运行保留的记录太少，无法评判这些规则；详细程度需要设为 '%1'</translation></message>
+<message><source>the run lasts %1 instead of %2</source>
+  <translation>运行持续 %1，而不是 %2</translation></message>
 <message><source>the run makes no progress: %1</source>
   <translation>运行无法推进：%1</translation></message>
 <message><source>the run was cancelled</source>
@@ -12128,6 +12648,8 @@
   <translation>正在读取的文件本身</translation></message>
 <message><source>the view %1 will be empty: it needs %2</source>
   <translation>视图 %1 将是空的：它需要 %2</translation></message>
+<message><source>the view %1 will be empty: the run has nothing of this kind</source>
+  <translation>视图 %1 将是空的：这次运行没有此类内容</translation></message>
 <message><source>the wait for the slowest QPU</source>
   <translation>对最慢的 QPU 的等待</translation></message>
 <message><source>the weight %1 is not a number%select{; write a decimal point|}2</source>
@@ -12192,6 +12714,8 @@
   <translation>消息数超过了一次运行的上限</translation></message>
 <message><source>there are more records than the file says</source>
   <translation>记录数多于文件声明的数量</translation></message>
+<message><source>there are more than %1 names</source>
+  <translation>名称超过 %1 个</translation></message>
 <message><source>there are more than %1 rules</source>
   <translation>规则超过 %1 条</translation></message>
 <message><source>there are more than 10 million samples</source>
@@ -12354,6 +12878,8 @@
   <translation>被限流</translation></message>
 <message><source>throughput</source>
   <translation>吞吐量</translation></message>
+<message><source>ticks: folded messages</source>
+  <translation>短线：折叠的消息</translation></message>
 <message><source>tier</source>
   <translation>层级</translation></message>
 <message><source>ties=expert needs people of the kind `expert` beside others, so ties get another answer</source>
@@ -12496,6 +13022,10 @@
   <translation>耗时倍数</translation></message>
 <message><source>times waited for</source>
   <translation>被等待次数</translation></message>
+<message><source>timestamp</source><comment>protocol</comment>
+  <translation>时间戳</translation></message>
+<message><source>tip</source><comment>protocol</comment>
+  <translation>链顶</translation></message>
 <message><source>to</source><comment>message</comment>
   <translation>接收方</translation></message>
 <message><source>to</source><comment>site</comment>
@@ -12548,6 +13078,8 @@
   <translation>topo_parameters '%1' 需要 %2 台主机，但 radical 列出了 %3 台</translation></message>
 <message><source>topo_parameters of a torus are written 'x,y,z'</source>
   <translation>环面网络的 topo_parameters 应写成 'x,y,z'</translation></message>
+<message><source>topology</source><comment>protocol</comment>
+  <translation>拓扑</translation></message>
 <message><source>topology '%1' is not supported; known: FLAT, FAT_TREE, TORUS, DRAGONFLY</source>
   <translation>不支持拓扑 '%1'；已知的有：FLAT、FAT_TREE、TORUS、DRAGONFLY</translation></message>
 <message><source>total</source>
@@ -12570,6 +13102,14 @@
   <translation>训练要在平台 gpu-cluster 上规划，如 gpu-cluster[gpu=a100,port=200Gbps]</translation></message>
 <message><source>training is planned under the system megatron; for data parallelism alone write megatron[tensor=1,pipeline=1], with zero=3 for FSDP</source>
   <translation>训练要在系统 megatron 下规划；只用数据并行时请写 megatron[tensor=1,pipeline=1]，FSDP 再加上 zero=3</translation></message>
+<message><source>transact</source><comment>protocol</comment>
+  <translation>发起事务</translation></message>
+<message><source>transaction</source>
+  <translation>事务</translation></message>
+<message><source>transactions</source><comment>protocol</comment>
+  <translation>事务</translation></message>
+<message><source>transfer</source><comment>protocol</comment>
+  <translation>转账</translation></message>
 <message><source>transfer time</source>
   <translation>传输时间</translation></message>
 <message><source>transfer time so far</source>
@@ -12636,6 +13176,10 @@
   <translation>有两个 trace 都名为 '%1'：以第一个为准，与 SimGrid 相同</translation></message>
 <message><source>two zones are called '%1'</source>
   <translation>有两个区域都名为 '%1'</translation></message>
+<message><source>txn</source><comment>protocol</comment>
+  <translation>事务</translation></message>
+<message><source>uid</source><comment>protocol</comment>
+  <translation>编号</translation></message>
 <message><source>unavailable</source>
   <translation>无法访问</translation></message>
 <message><source>uncertainty of the reused mean step</source>
@@ -12708,6 +13252,8 @@
   <translation>解压后的大小超过上限</translation></message>
 <message><source>unreadable</source><comment>durability</comment>
   <translation>不可读</translation></message>
+<message><source>up to %1</source><comment>queue</comment>
+  <translation>最多 %1</translation></message>
 <message><source>update</source>
   <translation>更新</translation></message>
 <message><source>updates missed</source>
@@ -12720,6 +13266,10 @@
   <translation>达到目标损失的更新次数</translation></message>
 <message><source>updating weights</source>
   <translation>更新权重</translation></message>
+<message><source>upload</source><comment>request</comment>
+  <translation>上传</translation></message>
+<message><source>upload %1</source>
+  <translation>上传 %1</translation></message>
 <message><source>upload of the records + steps × step</source>
   <translation>上传数据 + 步数 × 每步用时</translation></message>
 <message><source>uptime</source>
@@ -12741,6 +13291,8 @@
 <message><source>value</source>
   <translation>数值</translation></message>
 <message><source>value</source><comment>pregel</comment>
+  <translation>值</translation></message>
+<message><source>value</source><comment>protocol</comment>
   <translation>值</translation></message>
 <message><source>value of point %1</source>
   <translation>第 %1 个点的值</translation></message>
@@ -12766,6 +13318,14 @@
   <translation>很有把握</translation></message>
 <message><source>view</source>
   <translation>视图</translation></message>
+<message><source>view</source><comment>protocol</comment>
+  <translation>视图</translation></message>
+<message><source>view members</source><comment>protocol</comment>
+  <translation>视图成员</translation></message>
+<message><source>view server</source><comment>protocol</comment>
+  <translation>视图服务器</translation></message>
+<message><source>vote</source><comment>protocol</comment>
+  <translation>投票</translation></message>
 <message><source>vs best</source>
   <translation>比最好的多</translation></message>
 <message><source>vs best, worst: how much longer than the best of the case (arithmetic mean, largest); vs bound: mean multiple of its lower bound;</source>
@@ -12782,6 +13342,8 @@
   <translation>被等待</translation></message>
 <message><source>waiting</source>
   <translation>等待</translation></message>
+<message><source>waiting</source><comment>protocol</comment>
+  <translation>等待中</translation></message>
 <message><source>waiting for a late receiver</source>
   <translation>等待迟到的接收方</translation></message>
 <message><source>waiting for a late sender</source>
@@ -12878,10 +13440,14 @@
   <translation>共用 %1 个 GPU</translation></message>
 <message><source>with %1, setting up and copying to devices take their time, but are not shown apart</source>
   <translation>使用 %1 时，配置设备和复制数据的时间照常计入，但不单独显示</translation></message>
+<message><source>with %3 %plural{process|processes}3 instead of %4, the number of “%1” messages is %2</source>
+  <translation>进程从 %4 个变为 %3 个后，“%1”消息的数量为 %2</translation></message>
 <message><source>with 'workloads', additions belong in the workload that they join</source>
   <translation>使用 'workloads' 时，additions 应写在它要加入的工作负载中</translation></message>
 <message><source>with a rank that is not a member</source>
   <translation>但通信的对方不是其中的成员</translation></message>
+<message><source>with copies</source>
+  <translation>计入复制</translation></message>
 <message><source>with long sequences</source>
   <translation>长序列的</translation></message>
 <message><source>with reuse=false, or with noise and reuseTolerance=0, every iteration is simulated; take fewer iterations or ranks</source>
@@ -12960,12 +13526,16 @@
   <translation>最不擅长</translation></message>
 <message><source>would be too large to read again; keep large workloads in files of their own</source>
   <translation>会大到无法再读取；请把大的工作负载放在单独的文件中</translation></message>
+<message><source>write</source><comment>protocol</comment>
+  <translation>写</translation></message>
 <message><source>write an edge as its two vertices, without %1</source>
   <translation>一条边只写它的两个顶点，不要写 %1</translation></message>
 <message><source>write bandwidth</source>
   <translation>写带宽</translation></message>
 <message><source>write it as 'p95(wait) &lt; 10 min', 'end before 06:00' or 'cost &lt;= 50 EUR'</source>
   <translation>请写成“p95(wait) &lt; 10 min”、“end before 06:00”或“cost &lt;= 50 EUR”</translation></message>
+<message><source>write quorum</source><comment>protocol</comment>
+  <translation>写法定人数</translation></message>
 <message><source>writes, at least</source>
   <translation>写出速率下限</translation></message>
 <message><source>writes, at most</source>
@@ -12992,6 +13562,8 @@
   <translation>年份</translation></message>
 <message><source>yes</source>
   <translation>是</translation></message>
+<message><source>yes votes</source><comment>protocol</comment>
+  <translation>赞成票</translation></message>
 <message><source>you are not among the people of this run</source>
   <translation>你不在这次运行的人员之中</translation></message>
 <message><source>your load</source>
@@ -13036,6 +13608,8 @@
   <translation>✕ 自 %1 起宕机</translation></message>
 <message><source>✕ link %1 down</source><comment>player</comment>
   <translation>✕ 链路 %1 中断</translation></message>
+<message><source>✕ lost</source>
+  <translation>✕ 丢失</translation></message>
 <message><source>✕ network partition: %1</source><comment>player</comment>
   <translation>✕ 网络分区：%1</translation></message>
 <message><source>中文</source><comment>player</comment>
@@ -14152,8 +14726,6 @@
   <translation>检查点耗时</translation></message>
 <message><source>checkpoint timeout</source><comment>parameter</comment>
   <translation>检查点超时时间</translation></message>
-<message><source>checkpoints</source><comment>metric</comment>
-  <translation>检查点数</translation></message>
 <message><source>checkpoints much shorter than M</source>
   <translation>检查点远短于 M</translation></message>
 <message><source>checkpoints that may expire in a row before the job restarts</source>
@@ -14880,8 +15452,6 @@
   <translation>首个条目</translation></message>
 <message><source>first put rate</source><comment>parameter</comment>
   <translation>首次写入速率</translation></message>
-<message><source>first task</source>
-  <translation>首个任务</translation></message>
 <message><source>first-to, trust: answers that must agree</source>
   <translation>first-to、trust：必须一致的回答数</translation></message>
 <message><source>first: the first of the classes wins; another: one more answer; expert: one decides</source>
@@ -16664,6 +17234,8 @@
   <translation>输出的副本数；不设则由系统决定</translation></message>
 <message><source>replicas, of which a random one serves each request</source>
   <translation>副本数，每个请求由随机的一个副本处理</translation></message>
+<message><source>replicated log</source>
+  <translation>复制日志</translation></message>
 <message><source>replications</source>
   <translation>复制次数</translation></message>
 <message><source>reply format</source>
@@ -17436,6 +18008,8 @@
   <translation>多余的副本数</translation></message>
 <message><source>suspected</source>
   <translation>疑似故障</translation></message>
+<message><source>suspects</source>
+  <translation>怀疑的节点</translation></message>
 <message><source>suspects some</source>
   <translation>怀疑有成员故障</translation></message>
 <message><source>suspicion</source><comment>parameter</comment>
@@ -18124,6 +18698,8 @@
   <translation>投票成员</translation></message>
 <message><source>voters</source><comment>parameter</comment>
   <translation>投票成员</translation></message>
+<message><source>votes</source>
+  <translation>选票</translation></message>
 <message><source>wait</source>
   <translation>等待</translation></message>
 <message><source>wait</source><comment>parameter</comment>
