@@ -5,7 +5,6 @@
 
 #include <QCoreApplication>
 #include <QLocale>
-#include <QRegularExpression>
 
 #include "app/text/marks.h"
 #include "app/text/text.h"
@@ -61,13 +60,6 @@ QString systemAmountText(double amount, Dimension dimension) {
     if (dimension != Dimension::number) return quantityText(amount, dimension);
     const bool isCount = amount >= 0 && amount <= kMaxExactCount && (amount >= 1000 || amount == std::floor(amount));
     return isCount ? countText(static_cast<qulonglong>(std::round(amount))) : toQString(formatNumber(amount, 4));
-}
-
-QString withLongTimesInMinutes(QString report) {
-    static const QRegularExpression seconds(R"((?<![\w.,])([6-9]\d\d(\.\d+)?|\d{4}) s\b)");
-    for (auto found = seconds.match(report); found.hasMatch(); found = seconds.match(report, found.capturedStart() + 1))
-        report.replace(found.capturedStart(), found.capturedLength(), secondsText(found.captured(1).toDouble()));
-    return report;
 }
 
 QString systemPlacesItself(const ScenarioFile& file) {

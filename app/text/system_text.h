@@ -29,8 +29,6 @@ QString kindOfRankText(const Scenario& scenario, TaskId rank);
 QString replicaText(const Platform& platform, std::span<const NodeId> nodes);
 // An amount with its unit: whole numbers in full, others with four digits, and a dash for NaN.
 QString systemAmountText(double amount, Dimension dimension);
-// Systems report up to two hours in seconds. Writes those times as the rest of the window does: "18.4 min" for "1101 s".
-QString withLongTimesInMinutes(QString report);
 // Why something that needs a scheduler cannot be done with the file; empty where it has no system.
 QString systemPlacesItself(const ScenarioFile& file);
 

@@ -4,7 +4,6 @@
 
 #include <QRegularExpression>
 
-#include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
@@ -37,10 +36,9 @@ SystemFigureCells systemFigureCells(const Run& run, const Digest& digest) {
     for (QList<TwinCell>& row : rows)
         for (TwinCell& cell : row) {
             const QString digits = kLongNumber.match(cell.text).captured();
-            const QString shown = digits.isEmpty() ? withLongTimesInMinutes(cell.text)
-                                                   : countText(digits.toULongLong()) + cell.text.mid(digits.size());
-            if (shown != cell.text && !cell.bare.isValid()) cell.bare = cell.text;  // an export keeps the report's form
-            cell.text = shown;
+            if (digits.isEmpty()) continue;
+            if (!cell.bare.isValid()) cell.bare = cell.text;  // an export has no grouping
+            cell.text.replace(0, digits.size(), countText(digits.toULongLong()));
         }
     std::stable_partition(rows.begin() + 1, rows.end(),
                           [](const QList<TwinCell>& row) { return !row[figureFormulaColumn].text.isEmpty(); });

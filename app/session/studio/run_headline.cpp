@@ -209,8 +209,7 @@ private:
     [[nodiscard]] QString systemName() const { return toQString(scenario_.file.system->name); }
     // Empty unless the system judges its runs by more than their makespan.
     [[nodiscard]] QString summary() const {
-        if (!scenario_.system) return {};
-        return withLongTimesInMinutes(messageText(scenario_.system->summary(run_.systemFigures, end_)));
+        return scenario_.system ? messageText(scenario_.system->summary(run_.systemFigures, end_)) : QString();
     }
     [[nodiscard]] QString costs() const {
         const Headline said = digest_.feature  ? digest_.feature->costs(scenario_, digest_)

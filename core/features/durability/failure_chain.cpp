@@ -74,9 +74,8 @@ FailureChain::Walk FailureChain::walk(const Chances& chances, std::size_t from, 
     do {
         const double rate = failures(dead) + repairs(dead), up = failures(dead) / rate;
         const double tried = biased && chances[dead] == 0 ? std::max(up, std::min(0.9, 1 - up)) : up;
-        const double draw = random.uniform();
-        // The time of a biased walk means nothing. No fingerprint depends on the faster logarithm.
-        if (!biased) walk.time += walk.survival * (-(1 / rate) * std::log(draw));
+        walk.time +=
+            walk.survival * (-(1 / rate) * std::log(random.uniform()));  // the faster logarithm: no fingerprint depends on it
         if (random.uniform() < tried) {
             const double loss = lossByDeath(chances, ++dead);
             walk.loss += walk.survival * up / tried * loss;

@@ -12,7 +12,6 @@
 #include "app/session/document/scenario_numbers.h"
 #include "app/text/language.h"
 #include "app/text/scheduler_text.h"
-#include "app/text/system_text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/window/window_parts.h"
 #include "core/features/programs/protocols/registry.h"
@@ -81,11 +80,6 @@ private slots:
         for (const RegistryEntry& entry : schedulerRegistry())
             for (const QString& typed : {toQString(entry.name), withSchedulerTitles(entry.name)})
                 QCOMPARE(withSchedulerName(typed), entry.name);
-    }
-
-    void longTimesOfSystemsAreInMinutes() {
-        QCOMPARE(withLongTimesInMinutes("1104 s, 540 s, 0.6123 s, 1000 shots, 900 s."),
-                 "18.4 min, 540 s, 0.6123 s, 1000 shots, 15 min.");
     }
 
     void aFormSpellsOutKeysAndUnitsButKeepsTheText() {
