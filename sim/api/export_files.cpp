@@ -81,7 +81,7 @@ Result<std::string> timelineHtml(const Run& run) {
         const loom::Run& inner = *RunAccess::inside(run);
         if (auto lacking = checkRecorded(inner, loom::RecordDetail::tasks, "the timeline")) return *lacking;
         return std::string("<div class=\"clusterloom-timeline\">") + kTimelineStyle +
-               loom::timelinePicture(inner, loom::Language::english, 0) + "</div>";
+               loom::timelinePicture(inner, loom::Language::english, 0, {}) + "</div>";
     });
 }
 

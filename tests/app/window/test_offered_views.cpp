@@ -21,6 +21,7 @@ namespace {
 const QString kRaftRun =
     "'until': '1 s', 'platform': 'star[nodes=3]', 'programs': [{'name': 'log', 'run': 'raft'}],"
     "'failures': {'crashes': [{'node': 'n1', 'at': 0.5}]}";
+const QString kRaftPictures = ", Lists and logs, Sets of nodes, Message diagram, Message diagram with heartbeats";
 
 }  // namespace
 
@@ -62,7 +63,7 @@ private slots:
         for (const char* column : {"keys", "listed", "shown", "ownFolds"}) QTest::addColumn<QString>(column);
         const QString pair = "'platform': 'star[nodes=4]', 'workload': 'chain[tasks=2]'";
         QTest::newRow("task graph") << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
-                                    << "Schedule, Cluster, Network, Side by side, Overview"
+                                    << "Schedule, Cluster, Network, Side by side, Overview, Serial and parallel work"
                                     << "timeline graph cluster throughput"
                                     << "charts tables";
         QTest::newRow("job log") << "'platform': 'star[nodes=2]', 'scheduler': 'easy-count', 'workload': {'tasks': ["
@@ -70,8 +71,7 @@ private slots:
                                  << "Schedule, Cluster, Side by side, Overview"
                                  << "timeline inspector queue"
                                  << "charts tables";
-        QTest::newRow("Raft") << kRaftRun << "Cluster, Programs"
-                              << "programs"
+        QTest::newRow("Raft") << kRaftRun << "Cluster, Programs" + kRaftPictures << "programs"
                               << "";
         QTest::newRow("MapReduce")
             << "'platform': 'star[nodes=4]', 'system': 'mapreduce', 'workload': 'sort[bytes=1GB,maps=4,reduces=2]'"
@@ -79,7 +79,7 @@ private slots:
             << "timeline system system-figures"
             << "graph charts system-tables tables";
         QTest::newRow("gossip") << "'platform': 'star[nodes=8]', 'programs': [{'name': 'news', 'run': 'gossip'}]"
-                                << "Cluster, Programs"
+                                << "Cluster, Programs, Message diagram"
                                 << "programs"
                                 << "";
         QTest::newRow("MPI ranks") << "'workload': 'collective[ranks=4,bytes=1kB]'"
@@ -125,10 +125,10 @@ private slots:
     void aViewThatIsNotOfferedOpensOnRequestOrSaysWhyNot() {
         QVERIFY(open(kRaftRun));
         window_->showView("network");
-        QCOMPARE(scenes(), "Cluster, Network, Programs");
+        QCOMPARE(scenes(), "Cluster, Network, Programs" + kRaftPictures);
         QCOMPARE(inSight(), "network");
         window_->showView("programs");
-        QCOMPARE(scenes(), "Cluster, Programs");
+        QCOMPARE(scenes(), "Cluster, Programs" + kRaftPictures);
         window_->showView("overview");
         QCOMPARE(inSight(), "programs");
         window_->showView("charts");
