@@ -143,7 +143,9 @@ void Drawing::image(const Rect& rect, std::uint32_t item, double strength) {
 }
 
 bool Drawing::isFree(const Rect& rect) const {
-    return bounds_.contains(rect) && ranges::none_of(texts_, [&](const Rect& other) { return other.meets(rect); });
+    constexpr double kRounding = 1e-6;  // pixels; a text that is aligned with an edge may lie that far outside
+    return bounds_.inset(-kRounding, -kRounding).contains(rect) &&
+           ranges::none_of(texts_, [&](const Rect& other) { return other.meets(rect); });
 }
 
 bool Drawing::text(const Rect& room, const std::string& text, const TextStyle& style) {

@@ -265,6 +265,8 @@ void ProcessRows::annotate(TimeScene& scene) const {
     for (const TimeScene::PlacedName& name : scene.names) scene.notes.occupy(fromQt(name.box));
     for (const TimeScene::PlacedMark& mark : scene.marks) scene.notes.occupy(fromQt(mark.flag));
     for (const QRectF& label : scene.regionLabels) scene.notes.occupy(fromQt(label));
+    // The overlay writes its notice along the lower edge.
+    if (scene.isCrowded) scene.notes.occupy(fromQt(layout.plot).takeBottom(layout.lineHeight + 10));
     std::vector<picture::MessageArrow> arrows;
     for (const auto& [arrow, line] : scene.arrows)
         if (MessagePath path; records_->paths().pathOf(arrow.thing.message().value, path))

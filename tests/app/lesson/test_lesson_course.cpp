@@ -71,6 +71,7 @@ private slots:
         pictured_ = 0;
         if (window_) return;
         QVERIFY(installLanguage("en") && show());
+        window_->parts().preferences.setDark(false);  // sets the palette, as the program does at its start
         window_->setGeometry({QPoint(), size_});
     }
     void cleanup() {

@@ -79,7 +79,7 @@ private slots:
             << "timeline system system-figures"
             << "graph charts system-tables tables";
         QTest::newRow("gossip") << "'platform': 'star[nodes=8]', 'programs': [{'name': 'news', 'run': 'gossip'}]"
-                                << "Cluster, Programs, Message diagram"
+                                << "Cluster, Programs, Message diagram, Message diagram with heartbeats"
                                 << "programs"
                                 << "";
         QTest::newRow("MPI ranks") << "'workload': 'collective[ranks=4,bytes=1kB]'"

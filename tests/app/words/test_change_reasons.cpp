@@ -82,14 +82,16 @@ private slots:
 
     void aProtocolNamesOnlyCausesThatItsRunsShow() {
         const auto runOf = [](const std::string& star, const std::string& keys) {
-            const std::string text = R"({"clusterloom": 1, "until": "5 s", "programs": [{"name": "log", "run": "raft"}], )" +
-                                     keys + R"("platform": "star[)" + star + "]\"}";
+            // With ' for ", since moc cannot read raw strings.
+            std::string text = "{'clusterloom': 1, 'until': '5 s', 'programs': [{'name': 'log', 'run': 'raft'}], " + keys +
+                               "'platform': 'star[" + star + "]'}";
+            std::ranges::replace(text, '\'', '"');
             RunControl control;
             return *simulate(*resolveScenario(*parseScenario(text, {})), control);
         };
         const std::string five = "nodes=5,latency=5ms";
         const auto crashOf = [&](const std::string& node) {
-            return runOf(five, R"("failures": {"crashes": [{"at": "2 s", "node": ")" + node + "\"}]},");
+            return runOf(five, "'failures': {'crashes': [{'at': '2 s', 'node': '" + node + "'}]},");
         };
         const RunPtr calm = runOf(five, "");
         const auto why = [&](const RunPtr& run) { return QString::fromStdString(featureReasonOf(*run, *calm).english()); };
@@ -98,7 +100,7 @@ private slots:
         QVERIFY(why(runOf("nodes=7,latency=5ms", ""))
                     .contains("7 processes instead of 5, the number of “heartbeat” messages is 228"));
         QVERIFY(why(runOf("nodes=5,latency=10ms", "")).contains("because a message takes 20 ms instead of 10 ms"));
-        QVERIFY(why(runOf(five, R"("seed": 5,)")).startsWith("Compared with the baseline"));
+        QVERIFY(why(runOf(five, "'seed': 5,")).startsWith("Compared with the baseline"));
         QCOMPARE(why(calm), "");
     }
 };

@@ -14,6 +14,7 @@
 #include "core/files/runfile/run_file.h"
 #include "core/io/text/text_escape.h"
 #include "tests/sim/features/programs/host/program_run.h"
+#include "tests/support/paths.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {
@@ -63,7 +64,7 @@ std::string drawnRows(const picture::PictureKind& kind, const RunPtr& run, doubl
 }
 
 TEST(DeclaredPictures, TheManualsProtocolGetsALogByItsDeclaration) {
-    std::ifstream file(LOOM_SOURCE_DIR "/resources/manual/how-to/draw-a-protocol.md");
+    std::ifstream file(test::sourcePath("resources/manual/how-to/draw-a-protocol.md"));
     std::string source(std::istreambuf_iterator<char>(file), {});
     source.erase(0, source.find("program {"));
     source.erase(source.find("```"));

@@ -104,7 +104,7 @@ private:
         for (std::size_t node = 0; node < panels_[panel].instance.count; ++node) {
             const std::string name = nameOf(out, panel, node);
             if (out.widthOf(name) + line > room.w) return;
-            out.box(Rect::around(room.takeLeft(line).centre(), 0.7 * line, 0.7 * line), {seriesInk(node), 0.4}, {seriesInk(node)},
+            out.box(Rect::around(room.takeLeft(line).centre(), 0.7 * line, 0.7 * line), {seriesInk(node), 0.3}, {seriesInk(node)},
                     2);
             out.text(room.takeLeft(out.widthOf(name) + 0.6 * line), name);
         }
@@ -151,7 +151,7 @@ private:
                 out.line({block.height > first ? centreOf(block.parent) + side : Point{room.x, centre.y}, centre - side},
                          {stroke.ink, stroke.width});
             const Rect box = Rect::around(centre, width, height);
-            out.box(box, block.height == 0 ? Fill{Ink::ground} : Fill{seriesInk(block.maker), 0.4}, stroke, 0.25 * line);
+            out.box(box, block.height == 0 ? Fill{Ink::ground} : Fill{seriesInk(block.maker), 0.3}, stroke, 0.25 * line);
             const std::string label = block.shown.label.empty() ? "" : wordOf(out, panel, block.shown.label);
             if (out.text(box, label, {Ink::text, 0.5, true})) continue;
             out.text(box, std::to_string(block.height), {Ink::text, 0.5});
