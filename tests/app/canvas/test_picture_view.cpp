@@ -36,6 +36,7 @@ public:
 
 constexpr picture::PictureKind kGrowingBar{
     "bar", Text("Time"), [](const Run& run) { return run.scenario->graph->taskCount() > 1; },
+    // NOLINTNEXTLINE(performance-unnecessary-value-param): PictureKind::make hands the run over
     [](RunPtr) -> std::unique_ptr<picture::RunPicture> { return std::make_unique<GrowingBar>(); }};
 
 }  // namespace

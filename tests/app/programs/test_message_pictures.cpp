@@ -101,7 +101,7 @@ private slots:
         const RunPtr run = simulated(protocolScenario("paxos").value());
         QSet<int> inks;
         for (const char* type : {"prepare", "promise", "reject", "accept", "accepted", "decide"})
-            for (const std::uint16_t kind : {0, 3})
+            for (const std::uint16_t kind : {std::uint16_t{0}, std::uint16_t{3}})
                 inks << static_cast<int>(
                     inkOfMessage(*run->scenario->population, {0, ProcessId(0), ProcessId(1), kind, {}, {}}, {type}));
         QCOMPARE(inks.size(), 6);

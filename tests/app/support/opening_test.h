@@ -3,12 +3,13 @@
 
 #include <memory>
 
+#include <QDialog>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include "app/window/main_window.h"
 #include "app/text/language.h"
+#include "app/window/main_window.h"
 
 namespace loom::test {
 
@@ -74,7 +75,9 @@ protected:
     }
     // The report of the workload being opened does not come by itself: the message bar offers it.
     bool openImportReport() {
-        const auto offered = [&] { return child<QPushButton>("messageImportReport") != nullptr && child<QPushButton>("messageImportReport")->isVisible(); };
+        const auto offered = [&] {
+            return child<QPushButton>("messageImportReport") != nullptr && child<QPushButton>("messageImportReport")->isVisible();
+        };
         if (!QTest::qWaitFor(offered, 10'000) || child<QDialog>("importDialog") != nullptr) return false;
         click("messageImportReport");
         return dialog("importDialog") != nullptr;

@@ -97,6 +97,7 @@ TEST(Federated, OnlyTheDefaultTimeoutAllowsForEnclaves) {
 TEST(Federated, AbandonedRoundsAndUnusedAcceleratorsAreNamed) {
     std::string text = federationText("mode=fedavg");
     text.insert(text.find("nodes=5"), "gpus=1,");
+    text.erase(text.find("width=8,"), 8);  // nothing is learnt here, so it would get a warning of its own
     const ScenarioPtr scenario = resolveScenario(parseScenario(text, "").value()).value();
     ASSERT_EQ(scenario->warnings.size(), 1U);
     EXPECT_THAT(scenario->warnings[0].english(), HasSubstr("ignores accelerators"));
