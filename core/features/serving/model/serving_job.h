@@ -24,6 +24,8 @@ struct ModelPrecision {
     double embeddingBytes = 2;      // the embedding and the output layer
     double kvBytes = 2;             // the KV cache, unless the system sets its type
     bool eightBitProducts = false;  // activations are quantised too, so the layers' products can run at the GPU's 8-bit peak
+    // Weights that share a scale cannot be split, so a GPU's slice of a matrix, or of an expert, is a multiple of these widths.
+    std::uint32_t block = 1, expertBlock = 1;
 };
 
 // In a hybrid model, recurrent layers such as Mamba or linear attention replace most layers of attention. They keep a state of

@@ -1,5 +1,7 @@
 #include "core/features/serving/workload/quantization.h"
 
+#include <algorithm>
+
 #include "core/base/typed_text.h"
 #include "core/features/jobs/import/column_matcher.h"
 
@@ -70,6 +72,22 @@ void quantiseModule(const std::string& pattern, const WeightFormat& format, std:
     }
 }
 
+// vLLM halves the groups of AWQ's and GPTQ's experts down to 32 weights (layers/quantization/moe_wna16.py).
+constexpr std::uint32_t kLeastExpertGroup = 32;
+
+// `config` is as for weightFormatOf.
+void readScaleBlocks(const JsonValue& config, ModelPrecision& precision) {
+    const auto take = [&](const JsonValue& value, std::uint32_t ofExperts) {
+        const auto width = static_cast<std::uint32_t>(std::clamp(value.number().value_or(1), 1.0, 65536.0));
+        precision.block = std::max(precision.block, width);
+        precision.expertBlock = std::max(precision.expertBlock, std::min(width, ofExperts));
+    };
+    for (const JsonValue& sides : {config["weight_block_size"], config["weights"]["block_structure"]})
+        sides.each([&](const JsonValue& side) { take(side, UINT32_MAX); });
+    take(config["weights"]["group_size"], UINT32_MAX);
+    for (const char* key : {"group_size", "q_group_size"}) take(config[key], kLeastExpertGroup);
+}
+
 }  // namespace
 
 std::vector<std::string> quantizationNames() {
@@ -83,12 +101,17 @@ ModelPrecision precisionOfScheme(std::string_view name) {
     ModelPrecision precision;
     if (format.bits < 16) precision.name = format.name;
     quantiseModule("Linear", format, 0, precision);
+    if (format.bits == kGroupedInt4Bits) {
+        precision.block = 128;
+        precision.expertBlock = kLeastExpertGroup;
+    }
     return precision;
 }
 
 std::optional<ModelPrecision> precisionOfConfig(const JsonValue& config, std::uint32_t layers) {
     ModelPrecision precision;
     const auto quantise = [&](const std::string& modules, const JsonValue& scheme) {
+        readScaleBlocks(scheme, precision);
         if (const std::optional<WeightFormat> format = weightFormatOf(scheme))
             quantiseModule(modules, *format, layers, precision);
     };

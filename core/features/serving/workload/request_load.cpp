@@ -8,6 +8,7 @@
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/features/jobs/workload/unit_distribution.h"
+#include "core/io/archive/run_schema.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/workloads/generator.h"
@@ -43,9 +44,11 @@ public:
         if (!params_.text("requests").empty())
             made = read(params_.text("requests"));
         else if (isListOnly)
-            warnOfUnused({"burstiness", "swing", "period", "from", "result", "prompt", "output", "lengths", "spread"});
+            warnOfUnused(
+                {"burstiness", "swing", "period", "from", "result", "minCount", "prompt", "output", "lengths", "spread"});
         else
             made = draw();
+        if (made) made = repeatSample();
         if (made && hasList) made = addListed();
         if (!made) return made.error();
         if (job_.requests.empty()) return failure("no request arrives in the chosen time");
@@ -81,14 +84,14 @@ private:
     [[nodiscard]] double usualRate() const { return params_.numberOr("concurrency", 0) > 0 ? 0 : kDefaultRequestRate; }
 
     // Sets the arrivals of up to `count` requests, and adds those that are missing. A swing thins out arrivals at the peak rate.
-    void drawArrivals(double rate, std::size_t count, double until) {
+    void drawArrivals(double rate, std::size_t count, double until, std::size_t least = 0) {
         const double shape = params_.numberOr("burstiness", file_.burstiness), swing = rate > 0 ? params_.number("swing") : 0;
         if (rate == 0) warnOfUnused({"burstiness", "swing"});
         if (swing == 0) warnOfUnused({"period"});
         const double period = swing > 0 ? params_.numberOr("period", std::min(until, static_cast<double>(count) / rate)) : 0;
         if (rate > 0 && shape == 1 && swing == 0) job_.poissonRate = rate;
         double now = 0;
-        for (std::size_t i = 0; i < count && now < until; ++i) {
+        for (std::size_t i = 0; i < least || (i < count && now < until); ++i) {
             if (i == job_.requests.size()) job_.requests.emplace_back();
             job_.requests[i].arrival = now;
             if (rate == 0) continue;
@@ -109,7 +112,7 @@ private:
         const std::uint32_t usual =
             std::clamp(10 * params_.optionalCount("concurrency").value_or(0), kDefaultRequestCount, kMaxServingRequests);
         drawArrivals(rate, params_.optionalCount("count").value_or(params_.has("duration") ? kMaxServingRequests : usual),
-                     duration);
+                     duration, params_.count("minCount"));
         if (!hasTokens_) return Done{};
         const double prefix = params_.number("prefix"), own = params_.number("prompt") - prefix,
                      output = params_.number("output");
@@ -186,6 +189,43 @@ private:
         return hasMore;
     }
 
+    // Each repetition keeps the sample's bursts. Its length varies as that of so many Poisson arrivals does, because a strictly
+    // periodic load would queue too little. It has prefixes of its own, so the hit rate stays that of the sample.
+    Status repeatSample() {
+        constexpr std::size_t kMaxRepeatedPrefixIds = 1 << 27;
+        std::vector<ServingRequest>& requests = job_.requests;
+        const std::size_t size = requests.size();
+        if (size == 0 || size >= params_.count("minCount")) return Done{};
+        const std::size_t rounds = (params_.count("minCount") + size - 1) / size;
+        std::size_t ids = 0;  // those of requests that were cut off are not repeated
+        for (const ServingRequest& request : requests)
+            ids = std::max<std::size_t>(ids, request.firstPrefixId + request.prefixIdCount);
+        job_.prefixIds.resize(ids);
+        job_.distinctPrefixIds = ids > 0 ? std::ranges::max(job_.prefixIds) + 1 : 0;
+        if (rounds * std::max<std::size_t>(ids, job_.distinctPrefixIds) > kMaxRepeatedPrefixIds)
+            return failure("the requests have too many prefix blocks to be repeated %1 times", {rounds});
+        const double ownRate = job_.meanRate(), rate = params_.numberOr("rate", job_.poissonRate.value_or(ownRate));
+        const std::vector<ServingRequest> sample = std::exchange(requests, {});
+        double begin = 0;  // in mean gaps
+        for (std::size_t round = 0; round < rounds; ++round) {
+            RandomStream stream(0, Purpose::workload, round);  // a trace is the same under every seed
+            const double stretch = drawUnitGamma(static_cast<double>(size), stream);
+            for (ServingRequest request : sample) {
+                request.arrival = begin + stretch * ownRate * (request.arrival - sample.front().arrival);
+                request.firstPrefixId += round * ids;
+                requests.push_back(request);
+            }
+            begin += stretch * static_cast<double>(size);
+        }
+        for (std::size_t i = ids; i < rounds * ids; ++i)
+            job_.prefixIds.push_back(job_.prefixIds[i - ids] + job_.distinctPrefixIds);
+        job_.distinctPrefixIds *= rounds;
+        const double gap = rate > 0 ? job_.meanRate() / rate : 0;
+        for (ServingRequest& request : requests) request.arrival *= gap;
+        job_.recorded.clear();
+        return Done{};
+    }
+
     Status addListed() {
         const std::string list = plainTyped(params_.text("list"));
         std::vector<std::string_view> parts;
@@ -239,6 +279,8 @@ std::vector<ParamDef> requestLoadParams(bool hasTokens) {
                     "shape of the gamma distribution of the gaps; empty = 1, a Poisson process; less is burstier"),
         numberParam("swing", "0", 0, 0.99, "the rate rises and falls by this share of its mean, and is lowest at time 0"),
         quantityParam("period", "", Dimension::time, 1e-3, kLatestRequestArrival, "period of the swing; empty = the whole run"),
+        integerParam("minCount", "0", 0, 2e6, "a file is repeated, or more are drawn, until there are so many requests")
+            .since(kWithSlotSharing),
         timeParam("from", "0", "time after a trace's first request from which it is used"),
         integerParam("result", "", 1, 1e6, "which of several benchmark results in the file; empty = the last")};
     if (hasTokens)
