@@ -287,7 +287,7 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
     if (!history) return history.error();
     Result<loom::PlanRequest> request = planRequestOf(options, *history);
     if (!request) return request.error();
-    if (loom::asksAboutServing(history->file) || !request->serving.empty())
+    if (loom::asksForSizing(*request, history->file))
         return answerForServing(*request, history->file, host);
     if (loom::asksAboutTraining(history->file)) return answerForTraining(*request, history->file, host);
     loom::PlanInput input = request->input;

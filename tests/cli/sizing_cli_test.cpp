@@ -32,9 +32,55 @@ TEST(SizingCommand, AConfigIsServedWithRequestsAndTrainedWithout) {
     EXPECT_EQ(sizingJsonOf("plan chosen.json --goal 'ttft < 300 ms'", folder.path())["sentence"], plan["sentence"]);
     const nlohmann::json run = sizingJsonOf("run chosen.json", folder.path());
     EXPECT_NE(run.dump().find(plan["answer"]["system.p99Ttft"].dump()), std::string::npos);
-    EXPECT_NEAR(run["metrics"]["costPerMillionTokens"].get<double>() / plan["answer"]["costPerMillionTokens"].get<double>(), 1,
-                1e-3);
+    // The plan prices a lasting load, whereas a run also pays for the time after its minute of arrivals.
+    EXPECT_NEAR(run["metrics"]["costPerMillionTokens"].get<double>() / plan["answer"]["costPerMillionTokens"].get<double>(),
+                run["makespan"].get<double>() / 60, 1e-3);
     EXPECT_TRUE(sizingJsonOf("plan model/config.json", folder.path()).contains("frontier"));
+}
+
+TEST(SizingCommand, ARepeatedSampleKeepsItsRateAndItsHitRate) {
+    const ScratchFolder folder;
+    folder.write("two.jsonl", R"({"timestamp": 0, "input_length": 1024, "output_length": 2, "hash_ids": [0, 1]}
+{"timestamp": 9000, "input_length": 1024, "output_length": 2, "hash_ids": [0, 2]})");
+    const std::string said = clusterloom("run 'llm[requests=two.jsonl,minCount=100,rate=0.5]' --json", folder.path()).output;
+    EXPECT_NEAR(nlohmann::json::parse(said)["makespan"].get<double>(), 99 / 0.5, 0.5);
+    EXPECT_THAT(said, testing::ContainsRegex("prefixHitRate\": ?0.25"));
+}
+
+TEST(SizingCommand, TheCommandStartsASplitThatLoads) {
+    const ScratchFolder folder;
+    std::filesystem::create_directories(folder.path() / "a $(b)");
+    const auto commandFor = [&](const std::string& keys, const std::string& words) {
+        folder.write("a $(b)/config.json", R"({"model_type": "qwen3_moe", "hidden_size": 5120, "intermediate_size": 8192,
+            "num_attention_heads": 40, "num_key_value_heads": 8, "num_hidden_layers": 48, "vocab_size": 128000, "num_experts": 64,
+            "num_experts_per_tok": 2, "max_position_embeddings": 9000000, )" +
+                                               keys + "}");
+        const nlohmann::json plan = sizingJsonOf(
+            "plan 'a $(b)/config.json' --rate 0.2 --set workload.count=20 --goal 'ttft < 9 s' --price h100=3 " + words,
+            folder.path());
+        EXPECT_LT(plan["vllm"]["maxModelLen"], 9'000'000);
+        return plan["vllm"]["command"].get<std::string>();
+    };
+    // Slices of 192 would cut the blocks, so the experts stay whole.
+    EXPECT_THAT(
+        commandFor(
+            R"("moe_intermediate_size": 768, "quantization_config": {"quant_method": "fp8", "weight_block_size": [128, 128]})",
+            "--vary tensor=4 --system 'serving[maxNumBatchedTokens=512,kvCacheDtype=fp8]'"),
+        testing::AllOf(testing::HasSubstr("/a $(b)' --tensor-parallel-size 4 "),
+                       testing::ContainsRegex("--enable-expert-parallel --max-num-seqs 512 .* --kv-cache-dtype fp8")));
+    // The weights need 16 GPUs, and 40 heads can be divided among only 8.
+    EXPECT_THAT(commandFor(R"("moe_intermediate_size": 8192)", "--vary tensor=8"),
+                testing::HasSubstr("--data-parallel-size 2 --data-parallel-backend ray --data-parallel-size-local 1"));
+}
+
+TEST(SizingCommand, TheHighestLoadOfSomeGpusNeedsThoseGpus) {
+    const ScratchFolder folder;
+    const std::string words = "plan 'llm[output=8]' --price l40s=1 --vary tensor=1 --goal 'ttft < 1 s' --runs 1 ";
+    const nlohmann::json plan = sizingJsonOf(words + "--gpus 2 --keep-as kept.json", folder.path());
+    EXPECT_EQ(sizingJsonOf("plan kept.json --goal 'ttft < 1 s'", folder.path()), plan);
+    const double rate = plan["answer"]["rate"];
+    EXPECT_EQ(sizingJsonOf(words + "--rate " + std::to_string(rate), folder.path())["answer"]["gpus"], 2);
+    EXPECT_EQ(sizingJsonOf(words + "--rate " + std::to_string(1.05 * rate), folder.path())["answer"]["gpus"], 3);
 }
 
 // The expected values are those of an independent program.
@@ -88,9 +134,9 @@ TEST(SizingCommand, ProgramsGetNoMetricsOfWorkersThatLookLikeThoseOfRequests) {
 TEST(SizingCommand, ExitStatusTellsUnmetGoalsFromBadInput) {
     EXPECT_EQ(clusterloom("plan 'llm[count=20]' --goal 'tpot < 1 us'").status, 1);
     for (const char* words :
-         {"llm --rate x", "chain --rate 3", "chain --write x.json", "llm --gpus 8", "llm --vary replicas=1..4",
-          "llm --vary gpu=h101", "llm --price 'h100=1 EUR, l4=1 USD'", "llm --goal 'p95(wait) < 1 s'", "llm --fit",
-          "llm --benchmark missing.json", "inference --prompt-tokens 5"}) {
+         {"llm --rate x", "chain --rate 3", "chain --write x.json", "llm --spares 8", "llm --gpus 1.5",
+          "llm --gpus 8 --deadline 1h", "llm --vary replicas=1..4", "llm --vary gpu=h101", "llm --price 'h100=1 EUR, l4=1 USD'",
+          "llm --goal 'p95(wait) < 1 s'", "llm --fit", "llm --benchmark missing.json", "inference --prompt-tokens 5"}) {
         const CommandResult refused = clusterloom(std::string("plan ") + words);
         EXPECT_EQ(refused.status, 2) << words;
         EXPECT_TRUE(refused.errors.starts_with("error: --")) << refused.errors;

@@ -186,6 +186,7 @@ Feature servingFeature() {
                      .manual = kServingManual},
                     {figureRow("sizing-chart", QT_TRANSLATE_NOOP("Views", "Latency of the cheapest fleet")),
                      panelRow("sizing-fit", QT_TRANSLATE_NOOP("Views", "Calibration")),
+                     panelRow("sizing-vllm", QT_TRANSLATE_NOOP("Views", "vLLM command")),
                      panelRow("sizing-command", QT_TRANSLATE_NOOP("Views", "Command line"))});
     feature.questions = {{.key = "sizing",
                           .english = QT_TRANSLATE_NOOP("Views", "How many GPUs to serve?"),

@@ -90,6 +90,8 @@ void ServingPlanStudy::type(const QString& key, const QString& text) {
 }
 
 QString ServingPlanStudy::wrongIn(const QString& key, const QString& text) const {
+    if (key == u"plan.gpus" && !text.trimmed().isEmpty() && text.toInt() < 1)
+        return messageText(Message("give a whole number of GPUs from 1 to %1", {kMaxPlannedGpus}));
     const ParamDef* param = paramOf(key);
     if (param == nullptr || text.trimmed().isEmpty()) return {};
     // Beside a placeholder in milliseconds, a bare number must not be taken for seconds.
@@ -111,7 +113,8 @@ QString ServingPlanStudy::command() const {
     for (const auto& [flag, key] : {std::pair{"--platform", "platform."}, {"--system", "system."}})
         if (const Spec* spec = specOfSizingKey(own, key); !spec->arguments.empty())
             words.insert(words.end(), {flag, spec->text()});
-    for (const auto& [flag, key] : {std::pair{"--goal", "goals"}, {"--price", "gpuPrices"}, {"--benchmark", "benchmark"}})
+    for (const auto& [flag, key] :
+         {std::pair{"--goal", "goals"}, {"--price", "gpuPrices"}, {"--benchmark", "benchmark"}, {"--gpus", "gpus"}})
         if (own.plan.contains(key)) words.insert(words.end(), {flag, own.plan.at(key)});
     return toQString(shellLine(words));
 }

@@ -1,7 +1,11 @@
 #include "app/features/serving/sizing_page.h"
 
 #include <QAction>
+#include <QBoxLayout>
+#include <QClipboard>
+#include <QGuiApplication>
 #include <QLabel>
+#include <QPushButton>
 #include <QTextBrowser>
 
 #include "app/features/serving/load_chart.h"
@@ -17,6 +21,7 @@
 #include "core/model/platform/gpu_catalogue.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/sizing_messages.h"
+#include "sim/features/serving/plan/vllm_launch.h"
 
 namespace loom {
 
@@ -43,6 +48,7 @@ SizingPage::SizingPage(Studio* studio)
     connect(fleets, &CellTableView::doubleClicked, watch_, &QAction::trigger);
     setColumns(form_, {{chart_, 3}, {fleets, 2}});
     addPanel("sizing-fit", [this] { return makeFitPanel(); });
+    addPanel("sizing-vllm", [this] { return makeVllmPanel(); });
     addCommandFold([this] { return study_->command(); });
 }
 
@@ -60,6 +66,38 @@ QWidget* SizingPage::makeFitPanel() {
     return panel;
 }
 
+QWidget* SizingPage::makeVllmPanel() {
+    auto* text = new QTextBrowser;
+    text->setObjectName("sizingVllm");
+    text->setAccessibleName(tr("vLLM command"));
+    text->setPlaceholderText(tr("The command appears when a language model meets the goals."));
+    text->document()->setDefaultStyleSheet(QStringLiteral("p, pre { margin: 2px 0; white-space: pre-wrap }"));
+    auto* copy = new QPushButton(tr("Copy"));
+    copy->setObjectName("copyVllm");
+    const auto launch = [study = study_] {
+        const bool isFound = study->hasAnswer() && !study->isStale() && study->sizing()->hasRange();
+        return isFound ? vllmLaunchSection(*study->sizing()->fleet) : ReportSection();
+    };
+    connect(copy, &QPushButton::clicked, text, [launch] {
+        const ReportSection section = launch();
+        for (const ReportBlock& block : section.blocks)
+            if (block.kind == ReportBlock::Kind::command) QGuiApplication::clipboard()->setText(toQString(block.text.english()));
+    });
+    const auto showLaunch = [launch, text, copy] {
+        ReportSection section = launch();
+        section.title = {};
+        text->setHtml(toQString(writeHtml(section, windowLanguage())));
+        copy->setEnabled(!section.blocks.empty());
+    };
+    connect(study_, &BackgroundStudy::changed, text, showLaunch);
+    showLaunch();
+    auto* panel = new QWidget;
+    auto* row = new QHBoxLayout(panel);
+    row->addWidget(text);
+    row->addWidget(copy, 0, Qt::AlignTop);
+    return panel;
+}
+
 void SizingPage::fillForm() {
     QStringList schemes{"auto"}, gpus{ServingPlanStudy::anyGpu()};
     for (const std::string& name : quantizationNames()) schemes << toQString(name);
@@ -70,6 +108,7 @@ void SizingPage::fillForm() {
     form_->addChoice("workload.quantization", tr("Quantisation"), schemes, schemes.front());
     form_->addFile("workload.requests", tr("Request file"), tr("optional"));
     form_->addField("workload.rate", tr("Requests/s"));
+    form_->addField("workload.concurrency", tr("Or users"), tr("optional"));
     form_->addField("workload.prompt", tr("Prompt tokens"));
     form_->addField("workload.output", tr("Output tokens"));
     form_->addRow(headingLabel(tr("Goals for the 99th percentile")));
@@ -79,6 +118,7 @@ void SizingPage::fillForm() {
     form_->addField("plan.goals", tr("Or other goals"), tr("such as %1").arg("p95(ttft) < 2 s"));
     form_->addRow(headingLabel(tr("Hardware")));
     form_->addChoice("platform.gpu", tr("GPU"), gpus, tr("another"));
+    form_->addField("plan.gpus", tr("GPUs you have"), tr("finds their highest load"));
     form_->addField("plan.gpuPrices", tr("Hourly prices"), tr("such as %1").arg("h100=2.5, l4=0.8"));
     form_->addFile("plan.benchmark", tr("Benchmark"), tr("to calibrate on"));
 }

@@ -20,6 +20,7 @@ private:
     [[nodiscard]] Report report() const override;
     [[nodiscard]] Headline obstacle() const override;
     QWidget* makeFitPanel();
+    QWidget* makeVllmPanel();
     void fillForm();
     void showSizing();
 

@@ -107,7 +107,8 @@ def plan(scenario: ScenarioLike, goals: Texts = None, *, deadline: Union[Duratio
 
     For a model server, it finds the cheapest GPU, split and number of replicas. The load is a `rate` per second or a
     `concurrency` of users, with mean `prompt_tokens` and `output_tokens`, or a file of `requests`. `quantization` is the format
-    of the weights, and `benchmark` a result to calibrate on. The plan's json["curve"] has latency against load.
+    of the weights, and `benchmark` a result to calibrate on. The plan's json["curve"] has latency against load, and
+    json["vllm"]["command"] starts a replica. With `gpus`, it finds the highest rate or concurrency that so many GPUs take.
     """
     for other, name in (("goal", "goals"), ("minimize", "minimise"), ("repeat", "runs")):
         if other in changes:

@@ -24,7 +24,7 @@ struct TrainingPlanOption {
 inline constexpr TrainingPlanOption kTrainingPlanOptions[]{
     {"--budget", "budget",
      "the most that it may cost, such as '10M USD'; for a crowd without --accuracy: the best accuracy for it"},
-    {"--gpus", "gpus", "predict the time on this number of GPUs"},
+    {"--gpus", "gpus", "predict the time on this number of GPUs; for serving: find their highest load"},
     {"--interruptions", "stops", "interruptions per 1000 server-days (default: 3.79, as Llama 3 had)", "--stops"},
     {"--checkpoint-time", "save", "time for which a checkpoint blocks training (default: 30 s)", "--save-time"},
     {"--checkpoint-every", "interval", "work between checkpoints (default: Daly's optimum)", "--save-every"},

@@ -1,5 +1,7 @@
 // The views of a served model, and the way from a config.json to the size of its fleet.
+#include <QClipboard>
 #include <QComboBox>
+#include <QGuiApplication>
 #include <QPainter>
 #include <QTextBrowser>
 #include <QToolButton>
@@ -209,6 +211,16 @@ private slots:
         QCOMPARE(study.sizing()->answer().hourlyCost(), 2 * 3.0);
         QVERIFY(study.command().contains(config) && study.command().contains("h100=3"));
         QVERIFY(!document().modified() && window_->size() == QSize(1280, 720));
+
+        press("fold/sizing-vllm");
+        press("copyVllm");
+        const QString launch = QGuiApplication::clipboard()->text();
+        QVERIFY2(launch.startsWith("vllm serve ") && launch.contains("--tensor-parallel-size 2"), qPrintable(launch));
+        QVERIFY(child<QTextBrowser>("sizingVllm")->toPlainText().contains(launch));
+        enter("sizing-plan.gpus", "2");
+        QVERIFY2(answer().text.contains("your 2 GPUs take up to"), qPrintable(answer().text));
+        QVERIFY(study.command().contains("--gpus 2"));
+        enter("sizing-plan.gpus", " ");
 
         const QString sentence = answer().text;
         press("watchFleet");

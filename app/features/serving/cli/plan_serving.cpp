@@ -11,7 +11,6 @@
 #include "app/cli/scenario_options.h"
 #include "app/cli/usage.h"
 #include "core/base/ranges.h"
-#include "sim/features/serving/plan/serving_goal.h"
 #include "sim/features/serving/plan/sizing_messages.h"
 #include "sim/features/serving/plan/sizing_study.h"
 #include "sim/features/training/plan/training_question.h"
@@ -56,12 +55,10 @@ int runServingPlan(const PlanCommandOptions& options, ScenarioFile given) {
 
 // Of a question that is not about serving, it refuses the options and goals that are.
 std::optional<int> planOrRefuseServing(const PlanCommandOptions& options, const ScenarioFile& file) {
-    if (asksAboutServing(file) || !options.serving.empty()) return runServingPlan(options, file);
+    if (asksForSizing(options, file)) return runServingPlan(options, file);
     if (!options.write.empty()) return reportError(failure("--write: is for serving a model; see --keep-as"));
-    if (!asksAboutTraining(file) || !checkSuitsTraining(options)) return std::nullopt;
-    for (const std::string& text : options.goals)
-        if (const Result<PlanGoal> goal = parseServingGoal(text, true); goal && !goal->measure.isEnd())
-            return reportError(failure("--goal: this is a goal for serving, which needs --rate or --requests"));
+    if (asksAboutTraining(file) && checkSuitsTraining(options) && hasServingGoal(options))
+        return reportError(failure("--goal: this is a goal for serving, which needs --rate or --requests"));
     return std::nullopt;
 }
 

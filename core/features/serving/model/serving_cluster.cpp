@@ -6,7 +6,7 @@
 
 namespace loom {
 
-Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster) {
+Result<Params> replicaParamsFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster) {
     const RegistryEntry entry{system.name, "", "", replicaParams()};
     Spec recorded = job.engine.appliesTo(cluster.gpu.name) ? job.engine.settings : Spec();
     // The recorded size of the cache holds only for the settings that led to it.
@@ -19,7 +19,11 @@ Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, 
         if (const std::string* text = recorded.find(param.name)) merged.set(param.name, *text);
         if (const std::string* text = system.find(param.name)) merged.set(param.name, *text);
     }
-    const Result<Params> params = checkParams(merged, entry);
+    return checkParams(merged, entry);
+}
+
+Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster) {
+    const Result<Params> params = replicaParamsFor(system, job, cluster);
     if (!params) return params.error();
     return replicaSetupOf(*params, job, cluster);
 }

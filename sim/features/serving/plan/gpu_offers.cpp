@@ -14,8 +14,9 @@ namespace {
 
 // Assumed: round rents in USD an hour. Only the first kUsualGpuCount are tried unless others are asked for.
 constexpr std::pair<const char*, double> kAssumedGpuPrices[]{
-    {"h100", 3},      {"h200", 4},        {"b200", 6}, {"a100", 1.8}, {"l40s", 1.5},       {"l4", 0.7},      {"mi300x", 3},
-    {"a100-40", 1.4}, {"h100-pcie", 2.5}, {"a10", 1},  {"t4", 0.4},   {"rtx-pro-6000", 2}, {"rtx5090", 0.9}, {"rtx4090", 0.6}};
+    {"h100", 3}, {"h200", 4},   {"b200", 6},         {"a100", 1.8},      {"l40s", 1.5},
+    {"l4", 0.7}, {"mi300x", 3}, {"a100-40", 1.4},    {"h100-pcie", 2.5}, {"a10", 1},
+    {"a10g", 1}, {"t4", 0.4},   {"rtx-pro-6000", 2}, {"rtx5090", 0.9},   {"rtx4090", 0.6}};
 constexpr std::size_t kUsualGpuCount = 6;
 
 // "h100=2.5 USD, l4=0.8 USD", or one price for every GPU, whose offer has no name.

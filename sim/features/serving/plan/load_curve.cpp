@@ -44,8 +44,7 @@ std::vector<double> loadFactorsOf(double headroom) {
 // The formula's rate of one replica if the requests are too few to keep its batch full, and otherwise 0.
 double capacityBeyondRequests(const PlanSubject& subject, const PlanPoint& point) {
     constexpr double kLeastFullBatches = 4;
-    const Result<ScenarioFile> file = scenarioOfRun(subject, point, 0);
-    const Result<ScenarioPtr> scenario = file ? resolveScenario(*file, *subject.scenario) : file.error();
+    const Result<ScenarioPtr> scenario = servingScenarioAt(subject, point);
     if (!scenario) return 0;
     const auto& plan = static_cast<const ServingPlan&>(*(*scenario)->system);
     const ServingEstimate estimate = estimateServing(plan.setup, *plan.job, 1);
@@ -75,6 +74,11 @@ PlanSubjectPtr servingSubjectOf(ScenarioFile file, ScenarioPtr scenario) {
     return std::make_shared<const PlanSubject>(std::move(subject));
 }
 
+Result<ScenarioPtr> servingScenarioAt(const PlanSubject& subject, const PlanPoint& point) {
+    const Result<ScenarioFile> file = scenarioOfRun(subject, point, 0);
+    return file ? resolveScenario(*file, *subject.scenario) : file.error();
+}
+
 std::vector<PlanMeasure> loadCurveMeasures() {
     std::vector<PlanMeasure> measures;
     for (const LoadColumn& column : kLoadColumns) measures.push_back({std::string("system.") + column.key, MeasureUnit::seconds});
@@ -99,11 +103,11 @@ double servingCapacityOf(PlanPoint point, std::size_t replicas, bool prefillsApa
     return static_cast<double>(replicas) * std::max(rate, capacityBeyondRequests(*runner.question().subject, point));
 }
 
-LoadCurve loadCurveOf(const PlanPoint& point, double capacity, PlanRunner& runner) {
+LoadCurve loadCurveOf(const PlanPoint& point, const ServingJob& job, double capacity, PlanRunner& runner) {
     const PlanSubject& subject = *runner.question().subject;
     const auto& plan = static_cast<const ServingPlan&>(*subject.scenario->system);
     LoadCurve curve{.capacity = capacity, .hasTokens = plan.hasTokens(), .hasGoals = !runner.question().goals.empty()};
-    const double rate = offeredRateOf(*plan.job), users = plan.job->concurrency;
+    const double rate = offeredRateOf(job), users = job.concurrency;
     if (rate == 0 && users == 0) return curve;
     const double load = quantityAt({{"load", *subject.variation->valueAt("workload.load")}}, "load", Dimension::number, 1);
     std::vector<double> factors = loadFactorsOf(rate > 0 ? curve.capacity / rate : 0);
@@ -135,7 +139,8 @@ Result<LoadCurve> loadCurveOf(const ScenarioFile& file, Progress& progress) {
     cache.openFor(question);
     PlanRunner runner(question, cache, progress);
     const auto& plan = static_cast<const ServingPlan&>(*(*scenario)->system);
-    LoadCurve curve = loadCurveOf({}, servingCapacityOf({}, plan.replicas.size(), plan.onlyPrefills(0), runner), runner);
+    LoadCurve curve =
+        loadCurveOf({}, *plan.job, servingCapacityOf({}, plan.replicas.size(), plan.onlyPrefills(0), runner), runner);
     if (runner.stopped()) return runner.status() ? failure("interrupted") : runner.status().error();
     return curve;
 }

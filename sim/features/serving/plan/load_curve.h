@@ -33,14 +33,15 @@ struct LoadCurve {
 double offeredRateOf(const ServingJob& job);
 // The subject of runs that vary `file`. The scenario, under the system `serving`, has the same requests.
 PlanSubjectPtr servingSubjectOf(ScenarioFile file, ScenarioPtr scenario);
+Result<ScenarioPtr> servingScenarioAt(const PlanSubject& subject, const PlanPoint& point);
 // The metrics that the question of a runner must observe for the functions below.
 std::vector<PlanMeasure> loadCurveMeasures();
 LoadPoint loadPointOf(const PlanOutcome& outcome);
 // Requests/s of the configuration, which has so many replicas, if it gets all requests at once; 0 if it cannot run. Unless
 // prefill and decode are apart, one replica stands for all, because the end of its longer run weighs less.
 double servingCapacityOf(PlanPoint point, std::size_t replicas, bool prefillsApart, PlanRunner& runner);
-// Simulates the configuration at about a dozen loads.
-LoadCurve loadCurveOf(const PlanPoint& point, double capacity, PlanRunner& runner);
+// Simulates the configuration at about a dozen loads. `job` has its own requests.
+LoadCurve loadCurveOf(const PlanPoint& point, const ServingJob& job, double capacity, PlanRunner& runner);
 // The same for any scenario under the system `serving`. Blocks, and fails if it is cancelled.
 Result<LoadCurve> loadCurveOf(const ScenarioFile& file, Progress& progress);
 

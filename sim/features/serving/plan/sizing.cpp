@@ -7,7 +7,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/serving/model/serving_job.h"
+#include "core/features/serving/system/serving_plan.h"
+#include "sim/features/planning/round_values.h"
 #include "sim/features/serving/plan/serving_fit.h"
 
 namespace loom {
@@ -18,9 +19,9 @@ namespace {
 class ReplicaBracket {
 public:
     ReplicaBracket(SizingOption& option, std::size_t requests) : option_(&option), tooFew_(option.leastReplicas - 1) {
-        constexpr double kMaxPlannedGpus = 16'384, kLeastLimit = 256;
-        const double limit = std::min(
-            {std::max(kLeastLimit, 16 * option.estimate), kMaxPlannedGpus / option.gpusOfReplica, static_cast<double>(requests)});
+        constexpr double kLeastLimit = 256;
+        const double limit = std::min({std::max(kLeastLimit, 16 * option.estimate), 1.0 * kMaxPlannedGpus / option.gpusOfReplica,
+                                       static_cast<double>(requests)});
         limit_ = tooFew_ + static_cast<std::uint32_t>(limit);
         next_ = std::min<double>(std::max<double>(std::ceil(option.estimate), option.leastReplicas), limit_);
         stride_ = std::ceil(next_ / 8);
@@ -95,6 +96,8 @@ void searchReplicas(const SizingQuestion& question, std::vector<SizingOption>& o
     for (SizingOption& option : options)
         if (option.verdict == SizingVerdict::dearer) brackets.emplace_back(option, question.job->requests.size());
     for (double budget = HUGE_VAL; !runner.stopped();) {
+        for (const SizingOption& option : options)
+            if (compete && option.verdict == SizingVerdict::enough) budget = std::min(budget, option.hourlyCost());
         // The number of options in a round is fixed, so that the answer does not depend on the number of threads.
         const std::size_t width = std::isfinite(budget) ? 4 : 2;
         std::vector<ReplicaBracket*> open;
@@ -102,9 +105,66 @@ void searchReplicas(const SizingQuestion& question, std::vector<SizingOption>& o
             if (open.size() < width && bracket.next(budget) > 0) open.push_back(&bracket);
         if (open.empty()) return;
         tryFleets(question, open, budget, runner);
-        for (const SizingOption& option : options)
-            if (compete && option.verdict == SizingVerdict::enough) budget = std::min(budget, option.hourlyCost());
     }
+}
+
+// Finds the highest load of the option's fleet to within 2 %, or gives up as soon as it misses at the load `toBeat`. A rate stays
+// below the capacity, and users within the places of the batches.
+void searchLoad(const SizingQuestion& question, SizingOption& option, double toBeat, PlanRunner& runner) {
+    constexpr double kResolution = 1.02, kLeastUtilisation = 1e-3;
+    const bool countsUsers = question.job->concurrency > 0;
+    SizingOption tried = option;
+    tried.replicas = question.gpus / option.gpusOfReplica;
+    const double most =
+        countsUsers ? tried.replicas * option.places : capacityOfFleet(question, tried, tried.replicas, runner) / kResolution;
+    if (most <= 0) {
+        option.verdict = runner.stopped() ? SizingVerdict::dearer : SizingVerdict::overloaded;
+        return;
+    }
+    const double least = std::min(most, std::max(toBeat, countsUsers ? 1 : kLeastUtilisation * most));
+    double met = 0, missed = HUGE_VAL, next = toBeat > 0 ? least : option.load, stride = 1.25;
+    while (missed > kResolution * met) {
+        next = std::clamp(next, least, most);
+        tried.load = countsUsers ? std::max(std::floor(next), std::min(met + 1, most)) : settingNumber(formatNumber(next, 3));
+        if (tried.load <= met || tried.load >= missed) return;
+        const std::size_t runs = question.plan.maxRuns;
+        std::optional<PlanOutcome> outcome = runner.outcome({pointOfFleet(question, tried, tried.replicas)});
+        if (outcome && reachesShare(outcome->met + runs - 1, runs, question.plan.share))
+            outcome = runner.outcome({outcome->point, 0, runs});
+        if (!outcome) return;
+        tried.outcome = std::move(*outcome);
+        tried.verdict = tried.outcome.enough ? SizingVerdict::enough : SizingVerdict::misses;
+        (tried.outcome.enough ? met : missed) = tried.load;
+        if (tried.outcome.enough || met == 0) option = tried;
+        next = met == 0 ? missed / stride : std::isinf(missed) ? met * stride : std::sqrt(met * missed);
+        stride = std::min(4.0, stride * stride);
+    }
+}
+
+// Decides on the options that are still open, the most promising first.
+void searchOptions(const SizingQuestion& question, std::vector<SizingOption>& options, bool compete, PlanRunner& runner) {
+    if (compete)
+        stableSort(options, {}, [](const SizingOption& option) {
+            return option.load > 0 ? -option.load : std::max(1.0, option.estimate) * option.replicaPrice();
+        });
+    if (question.gpus == 0) return searchReplicas(question, options, compete, runner);
+    double best = 0;
+    for (SizingOption& option : options) {
+        if (option.verdict == SizingVerdict::dearer) searchLoad(question, option, best, runner);
+        if (compete && option.verdict == SizingVerdict::enough) best = std::max(best, option.load);
+    }
+}
+
+// Wider replicas are tried on the GPUs that cannot hold the model otherwise, and on all if nothing meets the goals.
+void searchWiderOptions(Sizing& sizing, const Progress& progress, PlanRunner& runner) {
+    std::vector<SizingOption>& options = sizing.options;
+    std::vector<GpuOffer> offers = sizing.question.market.offers;
+    if (ranges::count(options, SizingVerdict::enough, &SizingOption::verdict) > 0)
+        for (const SizingOption& option : options)
+            if (option.verdict != SizingVerdict::cannotRun)
+                ranges::erase_if(offers, [&](const GpuOffer& offer) { return offer.gpu == option.offer.gpu; });
+    for (SizingOption& wider : widerOptionsOf(sizing.question, offers, progress)) options.push_back(std::move(wider));
+    searchOptions(sizing.question, options, true, runner);
 }
 
 void rankSizingOptions(const PlanQuestion& question, std::vector<SizingOption>& options) {
@@ -122,28 +182,31 @@ void rankSizingOptions(const PlanQuestion& question, std::vector<SizingOption>& 
         const double cost = option.verdict == SizingVerdict::enough   ? option.hourlyCost()
                             : option.verdict == SizingVerdict::dearer ? option.replicaPrice()
                                                                       : 0;
-        return std::array{static_cast<double>(option.verdict), cost, option.excess, -option.replicaPrice()};
+        const double load = option.verdict == SizingVerdict::enough ? option.load : 0;
+        return std::array{static_cast<double>(option.verdict), -load, cost, option.excess, -option.replicaPrice()};
     });
 }
 
 // Near the knee a small error of a step's time is a large one of the latency, so the search is repeated with other steps.
-void findReplicaRange(Sizing& sizing, PlanRunner& runner) {
+void findSizingRange(Sizing& sizing, PlanRunner& runner) {
     const SizingQuestion& question = sizing.question;
     const SizingOption& answer = sizing.answer();
-    sizing.speedError = question.isFittedOn(answer.offer) ? question.fit->speedError : 1;
-    if (!sizing.isCalibrated()) sizing.speedError = std::max(sizing.speedError, kUnfittedServingError);
     std::vector<SizingOption> ends;
-    for (const double factor : {1 / sizing.speedError, sizing.speedError}) {
+    for (const double factor : {sizing.steps.fastest, sizing.steps.slowest}) {
         SizingOption& end = ends.emplace_back(answer);
         end.verdict = SizingVerdict::dearer;
         end.slowdown *= factor;
         end.estimate = std::round(answer.replicas * factor);
+        end.load /= factor;
     }
-    searchReplicas(question, ends, false, runner);
+    searchOptions(question, ends, false, runner);
+    sizing.highestLoad = std::max(answer.load, ends[0].load);
+    sizing.lowestLoad = ends[1].verdict == SizingVerdict::enough ? std::min(answer.load, ends[1].load) : 0;
+    ends[1].load = answer.load;
     sizing.fewestReplicas = std::min(answer.replicas, ends[0].replicas);
     sizing.mostReplicas = ends[1].verdict == SizingVerdict::enough ? std::max(answer.replicas, ends[1].replicas) : 0;
     std::vector<RunRequest> requests{{pointOfFleet(question, ends[1], answer.replicas), 0, question.plan.maxRuns}};
-    if (answer.replicas > answer.leastReplicas)
+    if (question.gpus == 0 && answer.replicas > answer.leastReplicas)
         requests.push_back({pointOfFleet(question, answer, answer.replicas - 1), 0, question.plan.maxRuns});
     std::vector<PlanOutcome> outcomes = runner.outcomes(requests);
     outcomes.resize(2);
@@ -159,8 +222,8 @@ bool Sizing::isNearSaturation() const {
     constexpr double kHighUtilisation = 0.9, kLargeAmplification = 1.5;
     if (!hasRange()) return false;
     const auto tail = curve.hasTokens ? &LoadPoint::p99Ttft : &LoadPoint::p99Latency;
-    return utilisation() * speedError >= kHighUtilisation ||
-           loadPointOf(slower).*tail >= kLargeAmplification * speedError * loadPointOf(answer().outcome).*tail;
+    return utilisation() * steps.slowest >= kHighUtilisation ||
+           loadPointOf(slower).*tail >= kLargeAmplification * steps.slowest * loadPointOf(answer().outcome).*tail;
 }
 
 Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& progress) {
@@ -168,15 +231,20 @@ Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& p
     cache.openFor(sizing.question.plan);
     PlanRunner runner(sizing.question.plan, cache, progress);
     sizing.options = sizingOptionsOf(sizing.question, progress);
-    stableSort(sizing.options, {},
-               [](const SizingOption& option) { return std::max(1.0, option.estimate) * option.replicaPrice(); });
-    searchReplicas(sizing.question, sizing.options, true, runner);
+    searchOptions(sizing.question, sizing.options, true, runner);
+    searchWiderOptions(sizing, progress, runner);
     rankSizingOptions(sizing.question.plan, sizing.options);
     if (!runner.stopped() && sizing.meetsGoals()) {
-        findReplicaRange(sizing, runner);
         const SizingOption& answer = sizing.answer();
-        sizing.curve =
-            loadCurveOf(answer.outcome.point, capacityOfFleet(sizing.question, answer, answer.replicas, runner), runner);
+        const Result<ScenarioPtr> fleet = servingScenarioAt(*sizing.question.plan.subject, answer.outcome.point);
+        if (!fleet) return fleet.error();
+        const auto& plan = static_cast<const ServingPlan&>(*(*fleet)->system);
+        sizing.fleet = *fleet;
+        sizing.question.job = plan.job;
+        sizing.steps = servingRangeOf(plan, sizing.question.fit.get());
+        findSizingRange(sizing, runner);
+        sizing.curve = loadCurveOf(answer.outcome.point, *plan.job,
+                                   capacityOfFleet(sizing.question, answer, answer.replicas, runner), runner);
     }
     if (!runner.status()) return runner.status().error();
     if (!runner.stopped()) return sizing;

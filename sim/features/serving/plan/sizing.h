@@ -1,34 +1,34 @@
-// The search for the cheapest GPU, split and number of replicas that meet the latency goals of a model server.
+// The search for the cheapest GPU, split and number of replicas that meet the latency goals of a model server, and
+// for the highest load at which given GPUs meet them.
 #pragma once
 
 #include <cstdint>
 #include <vector>
 
+#include "core/features/serving/model/step_range.h"
 #include "sim/features/serving/plan/load_curve.h"
 #include "sim/features/serving/plan/sizing_option.h"
 
 namespace loom {
 
 struct Sizing {
-    SizingQuestion question{};
+    SizingQuestion question{};  // if hasRange(), its job is that of the answer
     // The answer, or what comes nearest, is the first. The others follow by verdict and by how far they miss the goals.
     std::vector<SizingOption> options{};
     bool interrupted = false;  // the options are those tried so far
 
     // The other members are set only if hasRange().
     PlanOutcome oneFewer{};  // of the answer with one replica less; it has no runs if there is no such fleet
-    double speedError = 1;   // real steps may be slower or faster by this factor
+    ScenarioPtr fleet{};     // of the answer
+    StepRange steps{};
     std::uint32_t fewestReplicas = 0, mostReplicas = 0;  // with the faster and the slower steps; 0: no number is enough
+    double lowestLoad = 0, highestLoad = 0;              // the range of the reverse question
     PlanOutcome slower{};                                // of the answer with the slower steps
     LoadCurve curve{};
 
     [[nodiscard]] const SizingOption& answer() const { return options.front(); }
     [[nodiscard]] bool meetsGoals() const { return answer().verdict == SizingVerdict::enough; }
     [[nodiscard]] bool hasRange() const { return meetsGoals() && !interrupted; }
-    // Whether the benchmark ran on the GPU and the split of the answer.
-    [[nodiscard]] bool isCalibrated() const {
-        return question.isFittedOn(answer().offer) && answer().tensor == question.fittedTensor;
-    }
     // The mean load as a share of the answer's capacity; 0 if the requests have no rate.
     [[nodiscard]] double utilisation() const;
     [[nodiscard]] bool isNearSaturation() const;

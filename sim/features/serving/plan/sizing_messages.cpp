@@ -12,6 +12,7 @@
 #include "sim/features/planning/sentence.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"
+#include "sim/features/serving/plan/vllm_launch.h"
 
 namespace loom {
 
@@ -64,7 +65,7 @@ constexpr Text kFleetFallsBehind("requests arrive faster than they are answered"
 Message sizingVerdictClause(const Sizing& sizing, const SizingOption& option) {
     switch (option.verdict) {
         case SizingVerdict::enough:
-            if (sizing.interrupted) return Message("meets the goals");
+            if (sizing.interrupted || sizing.question.gpus > 0) return Message("meets the goals");
             return &option == &sizing.answer() ? Message("meets the goals at the lowest cost")
                                                : Message("meets the goals, but is no cheaper");
         case SizingVerdict::misses:
@@ -84,20 +85,60 @@ void addSizingWarnings(const Sizing& sizing, ReportSection& section) {
     const double utilisation = sizing.utilisation(), forMean = std::ceil(utilisation * answer.replicas);
     const bool hasTokens = sizing.curve.hasTokens;
     const LoadPoint slower = loadPointOf(sizing.slower);
-    if (sizing.isNearSaturation())
+    const SizingQuestion& question = sizing.question;
+    // The highest load is near saturation by its nature, which its range allows for.
+    if (question.gpus == 0 && sizing.isNearSaturation())
         section.line(
             Message("%select{The load is|Bursts of requests come}4 so near saturation that the %select{latency|time to first "
                     "token}1 cannot be trusted: if steps take %2 longer, its p99 is %3.",
-                    {hasTokens, percentOf(sizing.speedError - 1), durationPhrase(hasTokens ? slower.p99Ttft : slower.p99Latency),
-                     utilisation < kLowUtilisation}));
+                    {hasTokens, percentOf(sizing.steps.slowest - 1),
+                     durationPhrase(hasTokens ? slower.p99Ttft : slower.p99Latency), utilisation < kLowUtilisation}));
     if (utilisation > 1)
         section.line(
             Message("The requests arrive faster than they are answered, so the goals would not hold if this load lasted."));
-    if (utilisation > 0 && forMean <= kLowUtilisation * answer.replicas)
+    if (const double span = question.job->requests.back().arrival; question.isSteady && span < question.leastSeconds / 2)
+        section.line(
+            Message("The requests arrive for only %1. The replicas keep up with their rate, but latencies may be higher if it "
+                    "lasts; the workload's `minCount` simulates more.",
+                    {durationPhrase(span)}));
+    if (question.gpus == 0 && utilisation > 0 && forMean <= kLowUtilisation * answer.replicas)
         section.line(
             Message("The mean load alone would need only %1 %plural{replica|replicas}1; the others keep the latency low, above "
                     "all in bursts.",
                     {std::lround(forMean)}));
+}
+
+Message sizingLoadPhrase(const SizingQuestion& question, double load) {
+    return question.job->concurrency > 0 ? Message("%1 concurrent %plural{user|users}1", {std::lround(load)})
+                                         : Message("%1 requests a second", {formatNumber(load, 7)});
+}
+
+Message highestLoadSentence(const Sizing& sizing, const Message& fleet, const Message& goals) {
+    const SizingQuestion& question = sizing.question;
+    const Message found("As %1, your %plural{GPU takes|%2 GPUs take}2 up to %3 with %4",
+                        {fleet, question.gpus, sizingLoadPhrase(question, sizing.answer().load), goals});
+    if (sizing.interrupted) return Message("%1. This answer is preliminary.", {found});
+    return Message("%1; allowing for the simulation's error, the limit lies between %2 and %3.",
+                   {found, formatNumber(sizing.lowestLoad, 7), formatNumber(sizing.highestLoad, 7)});
+}
+
+void addHighestLoad(const Sizing& sizing, ReportSection& section) {
+    const SizingQuestion& question = sizing.question;
+    const SizingOption& answer = sizing.answer();
+    const LoadPoint point = loadPointOf(answer.outcome);
+    const bool countsUsers = question.job->concurrency > 0;
+    const double rate = countsUsers ? point.rate : answer.load, users = countsUsers ? answer.load : rate * point.meanLatency;
+    section.line(countsUsers
+                     ? Message("They get %1 answers a second.", {formatNumber(rate, 3)})
+                     : Message("On average, %1 requests are then in progress%hint{; --concurrency asks for the most users}.",
+                               {formatNumber(users, users < 1000 ? 3 : 6)}));
+    if (countsUsers && users >= answer.replicas * answer.places)
+        section.line(Message("More users were not tried, because they would wait for a place in a batch."));
+    if (question.statedLoad > 0)
+        section.line(Message("Your load of %1 is %select{within|above}2 that limit.",
+                             {sizingLoadPhrase(question, question.statedLoad), question.statedLoad > answer.load}));
+    section.data["answer"].merge(ReportValue::object({{"rate", rate}, {"users", users}}));
+    section.data["range"].merge(ReportValue::object({{"lowestLoad", sizing.lowestLoad}, {"highestLoad", sizing.highestLoad}}));
 }
 
 // Returns the same numbers for programs.
@@ -147,24 +188,20 @@ Messages sizingAssumptions(const Sizing& sizing) {
     if (const auto* model = std::get_if<LanguageModel>(&question.job->model))
         sentences.push_back(
             Message("The model is %1, with %2 of weights.", {question.job->name, bytesText(model->weightBytes())}));
+    if (!sizing.meetsGoals() && !sizing.interrupted && !question.widenedPath.empty())
+        sentences.push_back(
+            Message("More %select{tensor|data}1 parallelism, up to %2 GPUs for a replica, does not help. Pipeline "
+                    "parallelism is not simulated; it or a quantised model may fit where these do not.",
+                    {question.widenedPath == kSizingDataPath,
+                     question.gpus > 0 ? std::min<int>(question.gpus, kWidestReplica) : kWidestReplica}));
     if (!sizing.hasRange()) return sentences;
+    if (question.sampleSize > 0 && question.sampleSize < question.job->requests.size())
+        sentences.push_back(Message("To reach the steady state, the sample was extended from %1 to %2 requests.",
+                                    {question.sampleSize, question.job->requests.size()}));
     if (sizing.answer().gpusOfReplica > 1)
         sentences.push_back(
             Message("Up to %1 GPUs of a replica share a server, whatever the platform states.", {GpuCluster{}.gpus}));
-    const std::string error = percentOf(sizing.speedError - 1);
-    if (question.fit == nullptr)
-        sentences.push_back(
-            Message("Nothing was fitted to your engine, so the range allows for steps that are %1 faster or slower%hint{; "
-                    "--benchmark narrows it}.",
-                    {error}));
-    else if (sizing.isCalibrated())
-        sentences.push_back(
-            Message("The model was fitted to your benchmark; by the error that remains, the range allows for steps that are %1 "
-                    "faster or slower.",
-                    {error}));
-    else
-        sentences.push_back(Message(
-            "Your benchmark ran on another GPU or split, so the range allows for steps that are %1 faster or slower.", {error}));
+    sentences.push_back(sizing.steps.basis);
     if (const PlanOutcome& outcome = sizing.answer().outcome; !outcome.fixed)
         sentences.push_back(
             Message("The goals held in %1 of %2 random runs of %3 requests, and had to in %4; the stated latencies are those of "
@@ -185,6 +222,7 @@ Message sizingSentence(const Sizing& sizing) {
     if (!sizing.meetsGoals())
         return Message("Nothing that was tried keeps %1; with %2, %3.",
                        {goals, answer.replicas > 0 ? fleet : kind, sizingVerdictClause(sizing, answer)});
+    if (question.gpus > 0) return highestLoadSentence(sizing, fleet, goals);
     const ServingJob& job = *question.job;
     const Message load = offeredRateOf(job) > 0 && job.concurrency > 0
                              ? Message("With at most %1 requests a second and %2 at a time",
@@ -215,9 +253,14 @@ ReportTable sizingOptionsTable(const Sizing& sizing) {
                        countsMoney ? ReportColumn{"gpus"} : ReportColumn{"gpus", Text("GPUs")},
                        countsMoney ? ReportColumn{"costPerHour", Message("%1 an hour", {question.market.currency})}
                                    : ReportColumn{"costPerHour"},
+                       question.gpus == 0              ? ReportColumn{}
+                       : question.job->concurrency > 0 ? ReportColumn{"users", Message("concurrent users")}
+                                                       : ReportColumn{"rate", Message("requests/s"), nullptr, "1/s"},
                        {"verdict"},
                        {"reason", Message("result")}});
     for (const Axis& axis : question.plan.axes) table.columns.push_back({axis.path});
+    const bool addsRanks = question.widenedPath == kSizingDataPath;
+    if (addsRanks) table.columns.push_back({kSizingDataPath});
     std::vector<std::size_t> goals;  // the first of each metric
     for (std::size_t i = 0; i < question.plan.goals.size(); ++i)
         if (const std::string& name = question.plan.goals[i].measure.name;
@@ -232,10 +275,13 @@ ReportTable sizingOptionsTable(const Sizing& sizing) {
                       ifAny(replicas),
                       ifAny(replicas * option.gpusOfReplica),
                       ifAny(replicas * option.replicaPrice()),
+                      ifAny(option.load),
                       kVerdictKeys[static_cast<std::size_t>(option.verdict)],
                       sizingVerdictClause(sizing, option)};
         for (const Setting& setting : option.varied)
             row.emplace_back(setting.path == kSizingTensorPath ? ReportValue(option.tensor) : ReportValue(setting.value));
+        if (addsRanks && option.varied.back().path != kSizingDataPath)
+            row.emplace_back(std::to_string(option.gpusOfReplica / std::max(1U, option.tensor)));
         for (const std::size_t i : goals)
             row.emplace_back(option.replicas > 0 ? worstValueOf(question.plan.goals[i], option.outcome.goals[i]) : std::nan(""));
         table.add(std::move(row));
@@ -256,6 +302,7 @@ Report sizingReport(const Sizing& sizing) {
                                      {"answer", table.data(0)}});
     if (question.fit != nullptr && !doubtAboutFit(*question.fit).empty()) head.line(doubtAboutFit(*question.fit));
     if (sizing.hasRange()) {
+        if (question.gpus > 0) addHighestLoad(sizing, head);
         addSizingWarnings(sizing, head);
         const std::uint32_t replicas = sizing.answer().replicas;
         constexpr Text kWithReplicas("With %1 %plural{replica|replicas}1, %2.");
@@ -264,9 +311,12 @@ Report sizingReport(const Sizing& sizing) {
             head.details({{kWithReplicas,
                            {replicas - 1, fewer.enough ? Message(kFleetFallsBehind) : goalValuesClause(question.plan, fewer)}}});
         head.data["answer"].merge(addSizingCosts(sizing, head));
-        head.data["range"] = ReportValue::object({{"fewestReplicas", sizing.fewestReplicas},
-                                                  {"mostReplicas", sizing.mostReplicas > 0 ? sizing.mostReplicas : ReportValue()},
-                                                  {"speedError", sizing.speedError}});
+        head.data["range"].merge(
+            ReportValue::object({{"fewestReplicas", sizing.fewestReplicas},
+                                 {"mostReplicas", sizing.mostReplicas > 0 ? sizing.mostReplicas : ReportValue()},
+                                 {"speedError", sizing.steps.slowest},
+                                 {"fastestSteps", sizing.steps.fastest},
+                                 {"slowestSteps", sizing.steps.slowest}}));
         head.data["utilisation"] = sizing.utilisation();
         head.data["nearSaturation"] = sizing.isNearSaturation();
     }
@@ -277,6 +327,7 @@ Report sizingReport(const Sizing& sizing) {
     Report report{head, options};
     if (sizing.hasRange()) report.push_back(loadCurveSection(sizing.curve));
     if (question.fit != nullptr) report.push_back(servingFitSection(*question.fit));
+    if (sizing.hasRange()) report.push_back(vllmLaunchSection(*sizing.fleet));
     return report;
 }
 

@@ -13,6 +13,7 @@
 #include "sim/features/serving/plan/load_curve.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"
+#include "sim/features/serving/plan/vllm_launch.h"
 
 namespace loom {
 
@@ -53,6 +54,7 @@ double latencyOfIdleReplica(const std::string& metric, const ReplicaSetup& setup
 Status examineSizingOption(const SizingQuestion& question, const ServingPlan& varied, const Spec& variedSystem,
                            SizingOption& option) {
     const ServingJob& job = *varied.job;
+    option.gpusOfReplica = varied.setup.gpus();
     Spec system = variedSystem, platform = std::get<Spec>(question.plan.subject->file->platform);
     platform.set("gpu", option.offer.gpu);
     for (const ServingFit::Constant& constant : fittedConstantsFor(question, option.offer))
@@ -65,8 +67,11 @@ Status examineSizingOption(const SizingQuestion& question, const ServingPlan& va
         job.requests, {}, [](const ServingRequest& request) { return request.promptTokens + request.outputTokens; });
     if (!Replica(setup->settings).canServe({.prompt = longest.promptTokens, .output = longest.outputTokens}))
         return failure("the KV cache is too small for a request of %1 tokens", {longest.promptTokens + longest.outputTokens});
-    option.gpusOfReplica = setup->gpus();
+    if (const std::optional<RooflineStep>& step = setup->step.roofline)
+        if (Status loads = checkVllmSplit(*step); !loads) return loads;
     option.leastReplicas = varied.settings.prefillReplicas + 1;
+    if (question.gpus > 0 && option.leastReplicas * option.gpusOfReplica > question.gpus)
+        return failure("it needs %1 GPUs", {option.leastReplicas * option.gpusOfReplica});
     option.slowdown = setup->step.slowdown;
     for (const PlanGoal& goal : question.plan.goals) {
         const double least = latencyOfIdleReplica(goal.measure.name, *setup, job);
@@ -81,31 +86,64 @@ Status examineSizingOption(const SizingQuestion& question, const ServingPlan& va
     const ServingEstimate alone = estimateServing(*setup, job, 1);
     const double rate = offeredRateOf(job);
     option.estimate = (rate > 0 ? rate / alone.capacity : job.concurrency / alone.fullBatch) / std::max(0.05, 1 - option.excess);
+    const std::uint32_t replicas = question.gpus / option.gpusOfReplica;
+    option.places = static_cast<double>(setup->settings.maxNumSeqs) * setup->settings.ranks;
+    option.load = replicas * (job.concurrency > 0 ? alone.fullBatch / 4 : alone.capacity) * std::max(0.05, 1 - option.excess);
     return Done{};
+}
+
+// One for each offer.
+std::vector<SizingOption> sizingOptionsAt(const SizingQuestion& question, const PlanPoint& varied,
+                                          const std::vector<GpuOffer>& offers) {
+    const Scenario& roomy = *question.plan.subject->scenario;
+    const Result<ScenarioFile> file = ScenarioVariation(roomy.file).with(varied);
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(*file, roomy) : file.error();
+    const auto* plan = scenario ? static_cast<const ServingPlan*>((*scenario)->system.get()) : nullptr;
+    const auto tensor = static_cast<std::uint32_t>(quantityAt(varied, kSizingTensorPath, Dimension::number, 1));
+    std::vector<SizingOption> options;
+    for (const GpuOffer& offer : offers) {
+        SizingOption& option = options.emplace_back(SizingOption{offer, varied, tensor, tensor});
+        const Status fits = plan != nullptr ? examineSizingOption(question, *plan, *file->system, option) : scenario.error();
+        if (fits) continue;
+        option.verdict = SizingVerdict::cannotRun;
+        option.obstacle = fits.error().cause;
+    }
+    return options;
 }
 
 }  // namespace
 
 std::vector<SizingOption> sizingOptionsOf(const SizingQuestion& question, const Progress& progress) {
-    const Scenario& roomy = *question.plan.subject->scenario;
-    const ScenarioVariation variation(roomy.file);
     std::vector<SizingOption> options;
     for (std::size_t cell = 0; cell < question.plan.cellCount() && !progress.cancelled(); ++cell) {
         const PlanPoint varied = question.plan.varied(cell);
-        const Result<ScenarioFile> file = variation.with(varied);
-        const Result<ScenarioPtr> scenario = file ? resolveScenario(*file, roomy) : file.error();
-        const auto* plan = scenario ? static_cast<const ServingPlan*>((*scenario)->system.get()) : nullptr;
+        const bool addsExperts =
+            cell % 2 == 1 && varied.back().path == kSizingExpertPath && question.plan.axes.back().values.size() == 2;
         // On one GPU, expert parallelism changes nothing.
-        if (cell % 2 == 1 && varied.back().path == kSizingExpertPath && question.plan.axes.back().values.size() == 2 &&
-            plan != nullptr && plan->setup.gpus() == 1)
-            continue;
-        const auto tensor = static_cast<std::uint32_t>(quantityAt(varied, kSizingTensorPath, Dimension::number, 1));
-        for (const GpuOffer& offer : question.market.offers) {
-            SizingOption& option = options.emplace_back(SizingOption{offer, varied, tensor, tensor});
-            const Status fits = plan != nullptr ? examineSizingOption(question, *plan, *file->system, option) : scenario.error();
-            if (fits) continue;
-            option.verdict = SizingVerdict::cannotRun;
-            option.obstacle = fits.error().cause;
+        for (SizingOption& option : sizingOptionsAt(question, varied, question.market.offers))
+            if (!addsExperts || option.gpusOfReplica > 1) options.push_back(std::move(option));
+    }
+    return options;
+}
+
+std::vector<SizingOption> widerOptionsOf(const SizingQuestion& question, const std::vector<GpuOffer>& offers,
+                                         const Progress& progress) {
+    const std::string& path = question.widenedPath;
+    const auto sizeAt = [](const PlanPoint& point, std::string_view of) {
+        return std::lround(quantityAt(point, of, Dimension::number, 1));
+    };
+    const auto widest = sizeAt(question.plan.varied(question.plan.cellCount() - 1), path);
+    std::vector<SizingOption> options;
+    for (std::size_t cell = 0; !path.empty() && !offers.empty() && cell < question.plan.cellCount(); ++cell) {
+        PlanPoint varied = question.plan.varied(cell);
+        if (sizeAt(varied, path) != widest) continue;
+        std::vector<int> found(offers.size());
+        while (!progress.cancelled() &&
+               2 * sizeAt(varied, kSizingTensorPath) * sizeAt(varied, kSizingDataPath) <= kWidestReplica) {
+            varied = changedPoint(varied, {{path, std::to_string(2 * sizeAt(varied, path))}});
+            std::vector<SizingOption> wider = sizingOptionsAt(question, varied, offers);
+            for (std::size_t i = 0; i < wider.size(); ++i)
+                if (wider[i].verdict == SizingVerdict::dearer && found[i]++ < 2) options.push_back(std::move(wider[i]));
         }
     }
     return options;
@@ -121,6 +159,12 @@ PlanPoint pointOfFleet(const SizingQuestion& question, const SizingOption& optio
     PlanPoint point = changedPoint({{"platform", platform.text()}, {"system.replicas", std::to_string(replicas)}}, option.varied);
     for (const ServingFit::Constant& constant : fittedConstantsFor(question, option.offer))
         point.push_back({"system." + constant.name, settingText(constant.value)});
+    if (option.load > 0) {
+        const bool countsUsers = question.job->concurrency > 0;
+        point.push_back({"workload.rate", settingText(countsUsers ? 0 : option.load)});
+        point.push_back({"workload.concurrency", settingText(countsUsers ? std::ceil(option.load) : 0)});
+        point.push_back({"workload.minCount", std::to_string(question.requestsFor(option.load))});
+    }
     return option.slowdown == 1 ? point : changedPoint(point, {{"system.slowdown", settingText(option.slowdown)}});
 }
 

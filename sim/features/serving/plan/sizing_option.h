@@ -9,6 +9,8 @@
 
 namespace loom {
 
+inline constexpr int kWidestReplica = 64;  // GPUs, unless the question asks for more
+
 enum class SizingVerdict : std::uint8_t {
     enough,      // `replicas` meet the goals
     misses,      // `replicas` miss them, and are the most that cost less than the answer, or that were tried
@@ -24,6 +26,8 @@ struct SizingOption {
     std::uint32_t tensor = 1, gpusOfReplica = 1, leastReplicas = 1;
     double slowdown = 1;  // the system's parameter
     double estimate = 1;  // replicas by a formula, which only guides the search
+    // Of the reverse question: the load of `outcome`, or the first to try, and the places in the batches of one replica.
+    double load = 0, places = 0;
 
     SizingVerdict verdict = SizingVerdict::dearer;
     std::uint32_t replicas = 0;  // 0: it was not simulated
@@ -38,6 +42,10 @@ struct SizingOption {
 
 // One for each offer and each combination of the varied values.
 std::vector<SizingOption> sizingOptionsOf(const SizingQuestion& question, const Progress& progress);
+// For each of those combinations, the two smallest replicas along the question's `widenedPath` that may meet the goals on each
+// offer.
+std::vector<SizingOption> widerOptionsOf(const SizingQuestion& question, const std::vector<GpuOffer>& offers,
+                                         const Progress& progress);
 // The settings of a fleet on exactly the GPUs that it needs.
 PlanPoint pointOfFleet(const SizingQuestion& question, const SizingOption& option, std::uint32_t replicas);
 // The scenario of the option's fleet, with its price.

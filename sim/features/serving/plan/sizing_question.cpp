@@ -49,8 +49,8 @@ public:
 
     Result<SizingQuestion> read() {
         using Reader = SizingQuestionReader;
-        for (const auto part : {&Reader::readFleet, &Reader::readRequests, &Reader::fitBenchmark, &Reader::readAxes,
-                                &Reader::readGoals, &Reader::readOffers})
+        for (const auto part : {&Reader::readFleet, &Reader::readGpus, &Reader::readRequests, &Reader::fitBenchmark,
+                                &Reader::readAxes, &Reader::readGoals, &Reader::readOffers})
             if (const Status status = (this->*part)(); !status) return status.error();
         return std::move(question_);
     }
@@ -76,32 +76,73 @@ private:
         return Done{};
     }
 
-    // Drawn requests must last much longer than one of them takes, and be enough for a 99th percentile.
+    Status readGpus() {
+        if (text("gpus").empty()) return Done{};
+        const double gpus = settingNumber(text("gpus"));
+        if (!(gpus >= 1 && gpus <= kMaxPlannedGpus) || gpus != std::floor(gpus))
+            return failureAt("gpus", "give a whole number of GPUs from 1 to %1", {kMaxPlannedGpus});
+        if (statesAnyOf(workload(), {"list", "load"}))
+            return failureAt("gpus", "the plan varies the load itself, so the workload cannot have 'list' or 'load'");
+        question_.gpus = static_cast<std::uint32_t>(gpus);
+        return Done{};
+    }
+
+    [[nodiscard]] bool limitsEnd() const {
+        return !text("deadline").empty() || ranges::any_of(splitAtSemicolons(text("goals")), [](const std::string& each) {
+            const Result<PlanGoal> goal = parseServingGoal(each, true);
+            return goal && goal->measure.isEnd();
+        });
+    }
+
+    // Requests must last much longer than one of them takes. Unless the user has counted or recorded them at this rate, they
+    // must also be enough for a 99th percentile. A job with an end stays as it is, and more requests would dilute failures.
+    void lengthenRequests() {
+        constexpr double kLeastRequests = 2000, kLeastSeconds = 60, kSecondsPerOutputToken = 0.25;
+        const ServingJob& job = *question_.job;
+        const double rate = workloadRate(), size = static_cast<double>(job.requests.size());
+        double output = 0;
+        for (const ServingRequest& request : job.requests) output += request.outputTokens / size;
+        const bool isSample = statesAnyOf(workload(), {"count", "duration", "requests", "list"});
+        const bool setsRate =
+            question_.gpus > 0 || statesAnyOf(workload(), {"rate", "load"}) || !statesAnyOf(workload(), {"requests"});
+        question_.sampleSize = isSample ? job.requests.size() : 0;
+        question_.leastSeconds = std::max(kLeastSeconds, kSecondsPerOutputToken * output);
+        question_.leastRequests = setsRate && !statesAnyOf(workload(), {"count", "duration"}) ? kLeastRequests : 0;
+        if (question_.gpus > 0) {
+            question_.isSteady = job.concurrency == 0;
+            if (statesAnyOf(workload(), {"rate", "concurrency"}))
+                question_.statedLoad = job.concurrency > 0 ? job.concurrency : rate;
+            return;
+        }
+        if ((rate > 0) == (job.concurrency > 0) || statesAnyOf(workload(), {"list"}) || (isSample && limitsEnd())) return;
+        const std::uint32_t count = question_.requestsFor(rate > 0 ? rate : job.concurrency);
+        question_.isSteady = rate > 0 && (setsRate || count > size);
+        if (count > size && (!isSample || file_.failures.empty()))
+            workload().set(isSample ? "minCount" : "count", std::to_string(count));
+    }
+
+    // Few drawn requests do not show their rate.
+    [[nodiscard]] double workloadRate() {
+        const std::string* stated = statesAnyOf(workload(), {"load"}) ? nullptr : workload().find("rate");
+        return stated != nullptr && settingNumber(*stated) > 0 ? settingNumber(*stated) : offeredRateOf(*question_.job);
+    }
+
     Status readRequests() {
-        constexpr double kLeastRequests = 2000, kMaxRequests = 100'000, kLeastSeconds = 60, kSecondsPerOutputToken = 0.25;
         // A recorded limit on concurrency would throttle the rate that is asked for.
         if (statesAnyOf(workload(), {"rate"}) && statesAnyOf(workload(), {"requests"}) &&
             !statesAnyOf(workload(), {"concurrency"}))
             workload().set("concurrency", "0");
-        // Users who all start at once would decide the percentiles by that one burst.
-        if (statesAnyOf(workload(), {"concurrency"}) && !statesAnyOf(workload(), {"rate", "requests", "list"}) &&
-            !statesAnyOf(*file_.system, {"warmUp"}))
-            file_.system->set("warmUp", "2");
         Result<ScenarioPtr> scenario = resolvedWithRoom(file_);
         if (!scenario) return scenario.error();
-        const std::shared_ptr<const ServingJob> job = servingPlanIn(**scenario).job;
-        question_.isSteady = job->meanRate() > 0 && job->concurrency == 0 && !statesAnyOf(workload(), {"requests", "list"});
-        if (question_.isSteady && !statesAnyOf(workload(), {"count", "duration"})) {
-            double output = 0;
-            for (const ServingRequest& request : job->requests) output += request.outputTokens;
-            output /= static_cast<double>(job->requests.size());
-            const double count = offeredRateOf(*job) * std::max(kLeastSeconds, kSecondsPerOutputToken * output);
-            workload().set("count", std::to_string(100 * std::lround(std::clamp(count, kLeastRequests, kMaxRequests) / 100)));
-            scenario = resolvedWithRoom(file_);
-            if (!scenario) return scenario.error();
-        } else if (job->requests.back().arrival < kLeastSeconds) {
-            question_.isSteady = false;
-        }
+        question_.job = servingPlanIn(**scenario).job;
+        // Users who all start at once would decide the percentiles by that one burst.
+        if (question_.job->concurrency > 0 && (question_.gpus > 0 || workloadRate() == 0) && !statesAnyOf(workload(), {"list"}) &&
+            !statesAnyOf(*file_.system, {"warmUp"}))
+            file_.system->set("warmUp", "2");
+        const Spec sample = workload();
+        lengthenRequests();
+        if (workload() != sample) scenario = resolvedWithRoom(file_);
+        if (!scenario) return scenario.error();
         scenario_ = *scenario;
         question_.job = serving().job;
         for (const Message& warning : scenario_->warnings) question_.warnings.push_back(warning);
@@ -144,6 +185,11 @@ private:
         if (isOpen && model->shape.experts > 1 && ranges::count(paths, kSizingExpertPath) == 0 &&
             !statesAnyOf(*file_.system, {"enableExpertParallel"}))
             axes.push_back(axisText(kSizingExpertPath, {"false", "true"}));
+        if (isOpen) {
+            const std::string path = model->shape.experts > 1 ? kSizingDataPath : kSizingTensorPath;
+            if (ranges::count(paths, path) == 0 && !statesAnyOf(*file_.system, {path.substr(path.find('.') + 1)}))
+                question_.widenedPath = path;
+        }
         PlanKeys terms{{"vary", joinTexts(axes, ";")}, {"nights", "3"}};
         for (const char* key : {"share", "nights", "deadline"})
             if (keys_.contains(key)) terms[key] = text(key);
@@ -176,6 +222,9 @@ private:
             if (!goal) return failureAt("goals", "'%1': %2", {each.substr(0, 200), goal.error().cause});
             goals.push_back(*goal);
         }
+        for (const PlanGoal& goal : goals)
+            if (question_.gpus > 0 && (goal.measure.isEnd() || goal.measure.unit == MeasureUnit::perSecond))
+                return failureAt("gpus", "the highest load is found for goals on latency, not for a deadline or a throughput");
         const ServingSettings& own = serving().settings;
         if (goals.empty())
             for (const auto& [name, limit] : {std::pair("system.p99Ttft", own.ttftGoal),
@@ -221,9 +270,6 @@ private:
             question_.warnings.push_back(
                 Message("the benchmark does not state its tensorParallelSize, so %1 is assumed%hint{; --system gives another}",
                         {plan.setup.tensor}));
-        if (plan.setup.settings.ranks == 1 || statesAnyOf(*file_.system, {"dataParallelSize"}) ||
-            statesAnyOf(question_.job->engine.settings, {"dataParallelSize"}))
-            question_.fittedTensor = plan.setup.tensor;
         for (const char* name : {"maxNumSeqs", "maxNumBatchedTokens", "enableChunkedPrefill", "enablePrefixCaching",
                                  "gpuMemoryUtilization", "kvCacheDtype"})
             if (statesAnyOf(recorded, {name}) && !statesAnyOf(*file_.system, {name}))
@@ -240,7 +286,7 @@ private:
         benchmark.failures = {};
         Spec& requests = std::get<Spec>(benchmark.workload);
         dropArgumentsOf(requests, {"rate", "count", "duration", "concurrency", "load", "burstiness", "swing", "period", "from",
-                                   "prefix", "prefixes", "list", "prompt", "output", "lengths", "spread"});
+                                   "prefix", "prefixes", "list", "prompt", "output", "lengths", "spread", "minCount"});
         requests.set("requests", text("benchmark"));
         const Result<ScenarioPtr> read = resolvedWithRoom(benchmark);
         if (!read) return failureAt("benchmark", read.error().message());
@@ -281,6 +327,11 @@ private:
                     Message("the scenario fixes the GPU, so the other prices are not used%hint{; see --vary gpu=a,b}"));
         } else if (question_.fit != nullptr && text("gpuPrices").find('=') == std::string::npos) {
             gpus = {question_.fittedGpu};
+        } else if (question_.gpus > 0 && text("gpuPrices").find('=') == std::string::npos) {
+            const std::string& recorded = question_.job->engine.gpu;
+            gpus = {recorded.empty() ? gpuClusterOf(*scenario_->platform).gpu.name : recorded};
+            question_.warnings.push_back(
+                Message("the GPUs are taken to be %1%hint{; --vary gpu=NAME names yours}", {gpus.front()}));
         }
         Result<GpuOffers> market = gpuOffersOf(std::move(gpus), keys_, *scenario_);
         if (!market) return market.error();
@@ -299,6 +350,14 @@ private:
 };
 
 }  // namespace
+
+std::uint32_t SizingQuestion::requestsFor(double load) const {
+    constexpr double kMaxRequests = 100'000, kRequestsOfUser = 10, kLeastRequestsOfUser = 2;
+    if (job->concurrency > 0)
+        return std::lround(std::max(kLeastRequestsOfUser * load, std::min(kRequestsOfUser * load, kMaxRequests)));
+    const double count = std::clamp(load * leastSeconds, leastRequests, kMaxRequests);
+    return count < 1000 ? std::lround(count) : 100 * std::lround(count / 100);
+}
 
 bool asksAboutServing(const ScenarioFile& file) {
     const char* own = file.workloads.empty() ? ownSystemOf(file.workload) : nullptr;

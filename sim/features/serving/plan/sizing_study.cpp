@@ -6,6 +6,7 @@
 #include "core/scenario/scenario_paths.h"
 #include "core/workloads/registry.h"
 #include "sim/features/planning/plan_data.h"
+#include "sim/features/serving/plan/serving_goal.h"
 #include "sim/features/serving/plan/sizing_messages.h"
 #include "sim/features/training/plan/training_question.h"
 
@@ -21,7 +22,7 @@ Status checkSuitsServing(const PlanRequest& request) {
                                       {"--scheduler", !request.input.overrides.scheduler.empty()}})
         if (given)
             return Error{name, {}, Message("does not apply to a model server, whose plan finds the lowest cost for its goals")};
-    return checkAsksNoTraining(request);
+    return checkAsksNoTraining(request, "gpus");
 }
 
 // A path from the current folder, as the file names it. A bare word would not be taken for a path.
@@ -34,7 +35,10 @@ std::string typedPathIn(const ScenarioFile& file, const std::string& typed) {
 Result<PlanKeys> sizingKeysOf(const PlanRequest& request, const ScenarioFile& file) {
     PlanRequest others = request;
     others.price.clear();
+    others.training.clear();
     PlanKeys keys = keysOfRequest(others, file);
+    for (const PlanKeys* given : {&file.plan, &request.training})
+        if (given->contains("gpus")) keys["gpus"] = given->at("gpus");
     keys.erase("minimise");
     if (!request.price.empty()) {
         keys.erase("price");
@@ -52,8 +56,20 @@ Result<PlanKeys> sizingKeysOf(const PlanRequest& request, const ScenarioFile& fi
 
 }  // namespace
 
+bool hasServingGoal(const PlanRequest& request) {
+    for (const std::string& goals : request.goals)
+        for (const std::string& text : splitAtSemicolons(goals))
+            if (const Result<PlanGoal> goal = parseServingGoal(text, true); goal && !goal->measure.isEnd()) return true;
+    return false;
+}
+
+bool asksForSizing(const PlanRequest& request, const ScenarioFile& file) {
+    return asksAboutServing(file) || !request.serving.empty() ||
+           (asksAboutTraining(file) && request.training.contains("gpus") && hasServingGoal(request));
+}
+
 Status applyServingOptions(const PlanRequest& request, ScenarioFile& file) {
-    if (request.serving.empty()) return Done{};
+    if (request.serving.empty() && asksAboutServing(file)) return Done{};
     const ScenarioFile before = file;
     if (asksAboutTraining(file))
         for (const char* name : {"model", "config"})

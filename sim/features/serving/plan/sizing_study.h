@@ -26,6 +26,9 @@ struct SizingStudy {
     bool holds = true;  // no check contradicts the answer
 };
 
+bool hasServingGoal(const PlanRequest& request);
+// A transformer is served if the request has an option for serving, or a number of GPUs and a goal for serving.
+bool asksForSizing(const PlanRequest& request, const ScenarioFile& file);
 // Puts the request's options for serving into the workload. They turn a transformer's training into requests to that model.
 Status applyServingOptions(const PlanRequest& request, ScenarioFile& file);
 // `file` need not resolve. Its key "plan" gets the question.

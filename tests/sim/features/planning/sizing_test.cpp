@@ -53,6 +53,7 @@ TEST(Sizing, NoFleetOfAnExhaustiveSearchIsCheaper) {
             sizedFor(file, {{"goals", goals[i % 5]}, {"nights", "1"}, {"gpuPrices", "h100=3.7, a100=1.3, l40s=1.1"}});
         ASSERT_TRUE(sizing && sizing->meetsGoals()) << i;
         const SizingOption& answer = sizing->answer();
+        file.workload = sizing->question.plan.subject->file->workload;
         EXPECT_TRUE(fleetMeets(file, answer.offer.gpu, answer.tensor, answer.replicas, sizing->question.plan.goals)) << i;
         for (const GpuOffer& offer : sizing->question.market.offers)
             for (const int tensor : {1, 2, 4, 8})
@@ -74,6 +75,32 @@ TEST(Sizing, AFleetMustKeepUpWithALastingLoad) {
     EXPECT_NEAR(sizing->utilisation(), 35.0 / 40, 1e-3);
     EXPECT_TRUE(sizing->isNearSaturation());
     EXPECT_NE(writeHtml(sizingReport(*sizing)[2], Language::english).find("your load"), std::string::npos);
+}
+
+// Each request takes 1 s and 10 fit into a batch, so 3 replicas would absorb these few as a burst.
+TEST(Sizing, FewRequestsStandForALastingLoad) {
+    const std::string system = "serving[stepTime=250ms,maxNumSeqs=10]", lengths = ",output=4,prompt=1,lengths=fixed]";
+    const PlanKeys keys{{"goals", "latency < 2 s"}, {"nights", "1"}};
+    for (const std::string load : {"rate=50", "concurrency=100"}) {
+        const Result<Sizing> few = sizedFor(fileToSize("llm[count=30," + load + lengths, system), keys);
+        ASSERT_TRUE(few && few->meetsGoals());
+        EXPECT_GE(few->answer().replicas, 6U);
+        EXPECT_EQ(few->answer().replicas, sizedFor(fileToSize("llm[" + load + lengths, system), keys)->answer().replicas);
+    }
+    EXPECT_EQ(sizedFor(fileToSize("llm[count=30,rate=50" + lengths, system), {{"deadline", "10 s"}})->answer().replicas, 1U);
+}
+
+// M/D/1 has a mean latency of 1.5 S at half its capacity, and each of n users of one server waits n S.
+TEST(Sizing, GivenGpusTakeTheLoadOfTheirQueue) {
+    const auto highest = [](const std::string& load, const char* system, const char* gpus, const char* goal) {
+        return *sizedFor(fileToSize("inference[time=10ms,batchTime=0" + load + "]", system),
+                         {{"goals", goal}, {"gpus", gpus}, {"nights", "1"}});
+    };
+    const Sizing one = highest("", "serving[maxNumSeqs=1]", "1", "mean(latency) < 15 ms");
+    EXPECT_NEAR(one.answer().load, 50, 3);
+    EXPECT_LT(one.lowestLoad, one.answer().load);
+    EXPECT_NEAR(highest("", "serving", "2", "latency < 1 h").answer().load, 196, 4);
+    EXPECT_EQ(highest(",concurrency=1", "serving", "1", "mean(latency) < 75 ms").answer().load, 7);
 }
 
 // By Pollaczek and Khinchine, M/D/1 has the latency S (2 - u) / (2 - 2u), so its power peaks at the utilisation 2 - sqrt(2).

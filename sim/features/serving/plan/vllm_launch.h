@@ -1,0 +1,16 @@
+// What vLLM loads, and the command with which it starts a planned replica.
+#pragma once
+
+#include "core/io/report/report.h"
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+struct RooflineStep;
+
+// Fails if vLLM refuses this split of the weights. The heads and the memory are checked when a replica is set up.
+Status checkVllmSplit(const RooflineStep& step);
+// The command, and what it needs. `fleet` is under the system `serving`; the section is empty for a model without tokens.
+ReportSection vllmLaunchSection(const Scenario& fleet);
+
+}  // namespace loom
