@@ -5,7 +5,7 @@
 
 namespace loom {
 
-// A replica with the parameters of `system`. Where the requests come from a benchmark on the cluster's kind of GPU, its engine's
+// The replica that `system` describes. Where the requests come from a benchmark on the cluster's kind of GPU, its engine's
 // settings take the place of the defaults. Parameters that are not a replica's are ignored.
 Result<Params> replicaParamsFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster);
 Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster);

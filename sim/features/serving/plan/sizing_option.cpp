@@ -70,8 +70,10 @@ Status examineSizingOption(const SizingQuestion& question, const ServingPlan& va
     if (const std::optional<RooflineStep>& step = setup->step.roofline)
         if (Status loads = checkVllmSplit(*step); !loads) return loads;
     option.leastReplicas = varied.settings.prefillReplicas + 1;
-    if (question.gpus > 0 && option.leastReplicas * option.gpusOfReplica > question.gpus)
-        return failure("it needs %1 GPUs", {option.leastReplicas * option.gpusOfReplica});
+    if (const std::uint32_t needed = option.leastReplicas * option.gpusOfReplica; question.gpus > 0 && needed > question.gpus) {
+        option.excess = static_cast<double>(needed) / question.gpus;
+        return failure("it needs %1 GPUs", {needed});
+    }
     option.slowdown = setup->step.slowdown;
     for (const PlanGoal& goal : question.plan.goals) {
         const double least = latencyOfIdleReplica(goal.measure.name, *setup, job);

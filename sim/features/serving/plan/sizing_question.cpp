@@ -108,6 +108,7 @@ private:
         question_.sampleSize = isSample ? job.requests.size() : 0;
         question_.leastSeconds = std::max(kLeastSeconds, kSecondsPerOutputToken * output);
         question_.leastRequests = setsRate && !statesAnyOf(workload(), {"count", "duration"}) ? kLeastRequests : 0;
+        if (statesAnyOf(workload(), {"minCount"})) question_.leastRequests = std::max(question_.leastRequests, size);
         if (question_.gpus > 0) {
             question_.isSteady = job.concurrency == 0;
             if (statesAnyOf(workload(), {"rate", "concurrency"}))
@@ -355,7 +356,7 @@ std::uint32_t SizingQuestion::requestsFor(double load) const {
     constexpr double kMaxRequests = 100'000, kRequestsOfUser = 10, kLeastRequestsOfUser = 2;
     if (job->concurrency > 0)
         return std::lround(std::max(kLeastRequestsOfUser * load, std::min(kRequestsOfUser * load, kMaxRequests)));
-    const double count = std::clamp(load * leastSeconds, leastRequests, kMaxRequests);
+    const double count = std::max(leastRequests, std::min(load * leastSeconds, kMaxRequests));
     return count < 1000 ? std::lround(count) : 100 * std::lround(count / 100);
 }
 
