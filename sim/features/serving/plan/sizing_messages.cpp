@@ -192,7 +192,7 @@ Messages sizingAssumptions(const Sizing& sizing) {
             Message("The model is %1, with %2 of weights.", {question.job->name, bytesText(model->weightBytes())}));
     if (!sizing.meetsGoals() && !sizing.interrupted && !question.widenedPath.empty())
         sentences.push_back(
-            Message("More %select{tensor|data}1 parallelism, up to %2 GPUs for a replica, does not help. Pipeline "
+            Message("More %select{tensor|data}1 parallelism, up to %2 %plural{GPU|GPUs}2 for a replica, does not help. Pipeline "
                     "parallelism is not simulated; it or a quantised model may fit where these do not.",
                     {question.widenedPath == kSizingDataPath,
                      question.gpus > 0 ? std::min<int>(question.gpus, kWidestReplica) : kWidestReplica}));
