@@ -1,11 +1,13 @@
 #include <cmath>
 
 #include "core/extension/core_feature.h"
+#include "core/features/serving/model/step_range.h"
 #include "core/features/serving/system/serving_plan.h"
 #include "core/features/serving/token_measures.h"
 #include "core/features/serving/workload/serving_jobs.h"
 #include "core/io/archive/run_schema.h"
 #include "core/results/prediction/three_answers.h"
+#include "core/results/sections/run_sections.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -37,6 +39,21 @@ const AnswerModel* requestAnswerModel(const Scenario& scenario) {
     return isOfRequests(scenario) ? &kModel : nullptr;
 }
 
+// The errors were measured for today's roofline only.
+bool hasStepRange(const RunSectionInput& in) {
+    const auto* plan = dynamic_cast<const ServingPlan*>(in.scenario().system.get());
+    return plan != nullptr && plan->setup.step.roofline && in.scenario().file.modelRevision > ModelRevision::version18;
+}
+
+ReportSection stepRangeSection(const RunSectionInput& in) {
+    const StepRange range = stepRangeOf(static_cast<const ServingPlan&>(*in.scenario().system).setup.step);
+    ReportSection section;
+    section.paragraph(range.basis);
+    section.data["range"] =
+        ReportValue::object({{"fastestSteps", range.fastest}, {"slowestSteps", range.slowest}, {"sentence", range.basis}});
+    return section;
+}
+
 }  // namespace
 
 CoreFeature servingCoreFeature() {
@@ -44,6 +61,7 @@ CoreFeature servingCoreFeature() {
     feature.addSystems = [](Listing<System>& list) { list.add(kAtEnd, {servingSystem()}); };
     feature.addGenerators = [](Listing<Generator>& list) { list.add(kAtEnd, savedSince(kWithServing, servingGenerators())); };
     feature.addMetrics = addTokenMetrics;
+    feature.addSections = [](Listing<RunSection>& list) { list.add("system", {{"stepRange", hasStepRange, stepRangeSection}}); };
     feature.answerModel = requestAnswerModel;
     return feature;
 }

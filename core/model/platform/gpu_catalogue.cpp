@@ -79,6 +79,7 @@ const std::vector<Gpu>& gpuCatalogue() {
         gpuOfSheet({"rtx5090", 104.8, 209.5, 419, 32, 1792, 575, 63, 10, 32607}, kGeForceLosses),
         gpuOfSheet({"rtx4090", 82.6, 165.2, 330.3, 24, 1008, 450, 31.5, 10, 24564}, kGeForceLosses),
         gpuOfSheet({"rtx3090", 35.6, 71, 0, 24, 936, 350, 31.5, 10, 24576}, kAmpereLosses),
+        gpuOfSheet({"a10g", 35, 70, 0, 24, 600, 300, 31.5, 25, 23028}, kAmpereLosses),
     };
     return gpus;
 }

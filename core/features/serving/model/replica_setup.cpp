@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "core/base/param_defs.h"
 #include "core/base/units.h"
 #include "core/features/serving/model/kv_cache.h"
+#include "core/io/archive/run_schema.h"
 
 namespace loom {
 
@@ -14,9 +16,8 @@ namespace {
 // These three are from the times of single kernels in profiler/perf of casys-kaist/LLMServingSim. Attention reaches these shares
 // of the efficiencies of a matrix product, and the small kernels of a layer take so many seconds however few the tokens are.
 constexpr double kAttentionOfProduct = 0.7, kCacheOfProduct = 0.9, kSmallKernelsOfLayer = 20e-6;
-// These two are calibrated on TensorRT-LLM's throughput for Llama 3 8B on an H100 (its docs/source/performance/perf-overview.md):
-// the efficiency of 8-bit products over that of 16-bit ones, and the host's seconds in a step.
-constexpr double kEightBitEfficiency = 0.75, kHostTimeOfStep = 0.3e-3;
+// The host's seconds in a step, calibrated together with kEightBitEfficiency.
+constexpr double kHostTimeOfStep = 0.3e-3;
 // Assumed: the bytes of the GPU's runtime, and those of each logit while the largest batch is sorted for sampling.
 constexpr double kGpuRuntimeBytes = 0.5e9, kSamplerBytesOfLogit = 36;
 constexpr std::uint32_t kPlainModelBatch = 32, kMaxTensorParallel = 64, kMaxStepTokens = 1U << 30;
@@ -64,16 +65,28 @@ ReplicaSettings replicaSettingsOf(const Params& params, const ServingJob& job, c
 RooflineStep rooflineStepOf(const Params& params, const LanguageModel& model, const GpuCluster& cluster) {
     RooflineStep step{model, cluster, params.optionalCount("tensorParallelSize").value_or(1), params.count("dataParallelSize"),
                       params.boolean("enableExpertParallel")};
+    if (params.text("kvCacheDtype") == "fp8") step.model.precision.kvBytes = 1;
+    return step;
+}
+
+// The step must have its final split.
+void setRooflineTimes(const Params& params, ModelRevision revision, RooflineStep step, ReplicaSetup& setup) {
+    if (revision > ModelRevision::version18) applyEngineCosts(step);
     ModelPrecision& precision = step.model.precision;
     Gpu& gpu = step.cluster.gpu;
-    if (params.text("kvCacheDtype") == "fp8") precision.kvBytes = 1;
     if (gpu.peak8 == 0) precision.eightBitProducts = false;
     const double ofPrecision = precision.eightBitProducts ? kEightBitEfficiency : 1;
     gpu.computeEfficiency = params.numberOr("computeEfficiency", ofPrecision * gpu.computeEfficiency);
     gpu.attentionEfficiency = kAttentionOfProduct * gpu.computeEfficiency / ofPrecision;
     gpu.memoryEfficiency = params.numberOr("memoryEfficiency", gpu.memoryEfficiency);
     step.cacheEfficiency = params.numberOr("cacheEfficiency", kCacheOfProduct * gpu.memoryEfficiency);
-    return step;
+    step.costs.launches = params.numberOr("launchOverhead", step.costs.launches);
+    // Engines send a small all-reduce to all GPUs of a server at once, in two rounds (vLLM: csrc/custom_all_reduce.cuh).
+    step.cluster.insideLatency /= std::max(2U, std::min(step.tensor, step.cluster.gpus)) - 1;
+    const double smallKernels = step.model.shape.layers * (kSmallKernelsOfLayer + step.costs.smallKernels);
+    setup.step.linear.base = params.numberOr("stepOverhead", kHostTimeOfStep + smallKernels);
+    setup.requestOverhead = params.numberOr("requestOverhead", step.costs.request);
+    setup.step.roofline = std::move(step);
 }
 
 bool dividesHeads(const Transformer& shape, std::uint32_t tensor) {
@@ -120,7 +133,8 @@ Status sizeKvCache(const Params& params, std::uint32_t longest, RooflineStep& st
     return Done{};
 }
 
-Status setUpLanguageModel(const Params& params, RooflineStep step, std::uint32_t longest, ReplicaSetup& setup) {
+Status setUpLanguageModel(const Params& params, ModelRevision revision, RooflineStep step, std::uint32_t longest,
+                          ReplicaSetup& setup) {
     const Transformer& shape = step.model.shape;
     if (!dividesHeads(shape, step.tensor))
         return failure("tensorParallelSize=%1 does not divide the model's %2 heads with their %3 heads of keys and values",
@@ -128,10 +142,7 @@ Status setUpLanguageModel(const Params& params, RooflineStep step, std::uint32_t
     fitBlocksToState(params, step, setup.settings.cache);
     if (!hasMeasuredStep(params)) {
         if (Status sized = sizeKvCache(params, longest, step, setup.settings); !sized) return sized;
-        setup.step.linear.base = params.numberOr("stepOverhead", kHostTimeOfStep + shape.layers * kSmallKernelsOfLayer);
-        // Engines send a small all-reduce to all GPUs of a server at once, in two rounds (vLLM: csrc/custom_all_reduce.cuh).
-        step.cluster.insideLatency /= std::max(2U, std::min(step.tensor, step.cluster.gpus)) - 1;
-        setup.step.roofline = step;
+        setRooflineTimes(params, revision, step, setup);
     }
     setup.tensor = step.tensor;
     setup.weightBytesOnGpu = step.weightBytesOnGpu();
@@ -146,7 +157,7 @@ Status checkReplicaParams(const Params& params, const LanguageModel* model) {
     if ((model == nullptr || model->shape.experts == 1) &&
         (params.count("dataParallelSize") > 1 || params.boolean("enableExpertParallel")))
         return failure("dataParallelSize and enableExpertParallel need a mixture of experts; give any other model more replicas");
-    for (const char* name : {"computeEfficiency", "memoryEfficiency", "cacheEfficiency", "stepOverhead"})
+    for (const char* name : {"computeEfficiency", "memoryEfficiency", "cacheEfficiency", "stepOverhead", "launchOverhead"})
         if (params.has(name) && (model == nullptr || hasMeasuredStep(params)))
             return failure("%1 has no effect where the time of a step is given", {name});
     return Done{};
@@ -185,8 +196,11 @@ std::vector<ParamDef> replicaParams() {
         numberParam("cacheEfficiency", "", 1e-3, 2,
                     "share of the memory bandwidth at which the KV cache is read; empty = 0.9 of memoryEfficiency"),
         replicaTimeParam("stepOverhead", "",
-                         "time of the host and of small kernels in every step, s; empty = 0.3 ms and 20 us a layer"),
-        replicaTimeParam("requestOverhead", "0", "time of a request outside the scheduler, such as for HTTP and tokenising, s"),
+                         "time of the host and of small kernels in every step, s; empty = by the model's layers"),
+        replicaTimeParam("launchOverhead", "", "least time of a step outside CUDA graphs, s; empty = by the model's layers")
+            .since(kWithSlotSharing),
+        replicaTimeParam("requestOverhead", "",
+                         "time of a request outside the scheduler, s; empty = 6 ms, or 0 with a measured step or a plain model"),
         replicaTimeParam("stepTime", "", "a measured step, in place of the GPU's roofline: its fixed time, s"),
         replicaTimeParam("prefillTokenTime", "",
                          "a measured step: its time for each prompt token, or each request to a plain model, s"),
@@ -197,7 +211,8 @@ std::vector<ParamDef> replicaParams() {
     };
 }
 
-Result<ReplicaSetup> replicaSetupOf(const Params& params, const ServingJob& job, const GpuCluster& cluster) {
+Result<ReplicaSetup> replicaSetupOf(const Params& params, const ServingJob& job, const GpuCluster& cluster,
+                                    ModelRevision revision) {
     const auto* language = std::get_if<LanguageModel>(&job.model);
     if (const Status checked = checkReplicaParams(params, language); !checked) return checked.error();
     std::uint32_t longest = 1;
@@ -206,7 +221,7 @@ Result<ReplicaSetup> replicaSetupOf(const Params& params, const ServingJob& job,
 
     ReplicaSetup setup{.settings = replicaSettingsOf(params, job, cluster.gpu, longest),
                        .step = {.slowdown = params.number("slowdown")},
-                       .requestOverhead = params.number("requestOverhead")};
+                       .requestOverhead = params.numberOr("requestOverhead", 0)};
     LinearStep& linear = setup.step.linear;
     if (const auto* plain = std::get_if<BatchedModel>(&job.model)) {
         linear = {plain->batchTime, plain->secondsFor(1, cluster.gpu.computeEfficiency * cluster.gpu.peak16) - plain->batchTime};
@@ -215,7 +230,8 @@ Result<ReplicaSetup> replicaSetupOf(const Params& params, const ServingJob& job,
     linear = {params.numberOr("stepTime", linear.base), params.numberOr("prefillTokenTime", linear.prefillToken),
               params.numberOr("decodeTokenTime", 0), params.numberOr("contextTokenTime", 0)};
     if (language == nullptr) return setup;
-    if (const Status done = setUpLanguageModel(params, rooflineStepOf(params, *language, cluster), longest, setup); !done)
+    if (const Status done = setUpLanguageModel(params, revision, rooflineStepOf(params, *language, cluster), longest, setup);
+        !done)
         return done.error();
     return setup;
 }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "core/base/model_revision.h"
 #include "core/base/spec.h"
 #include "core/features/serving/model/replica_settings.h"
 #include "core/features/serving/model/step_time.h"
@@ -25,6 +26,7 @@ struct ReplicaSetup {
 std::vector<ParamDef> replicaParams();
 // Fails if the split does not divide the model, or the weights leave no room for a KV cache. Where the tensor parallelism is
 // left open, it is the smallest that has room for the longest request. The cluster's number of servers does not matter.
-Result<ReplicaSetup> replicaSetupOf(const Params& params, const ServingJob& job, const GpuCluster& cluster);
+Result<ReplicaSetup> replicaSetupOf(const Params& params, const ServingJob& job, const GpuCluster& cluster,
+                                    ModelRevision revision = ModelRevision::current);
 
 }  // namespace loom

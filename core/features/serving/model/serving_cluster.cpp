@@ -22,10 +22,11 @@ Result<Params> replicaParamsFor(const Spec& system, const ServingJob& job, const
     return checkParams(merged, entry);
 }
 
-Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster) {
+Result<ReplicaSetup> replicaSetupFor(const Spec& system, const ServingJob& job, const GpuCluster& cluster,
+                                     ModelRevision revision) {
     const Result<Params> params = replicaParamsFor(system, job, cluster);
     if (!params) return params.error();
-    return replicaSetupOf(*params, job, cluster);
+    return replicaSetupOf(*params, job, cluster, revision);
 }
 
 Spec clusterForServing(const ServingJob& job, const Spec& system) {

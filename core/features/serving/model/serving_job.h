@@ -24,6 +24,7 @@ struct ModelPrecision {
     double embeddingBytes = 2;      // the embedding and the output layer
     double kvBytes = 2;             // the KV cache, unless the system sets its type
     bool eightBitProducts = false;  // activations are quantised too, so the layers' products can run at the GPU's 8-bit peak
+    bool integerWeights = false;    // and not floating-point numbers
     // Weights that share a scale cannot be split, so a GPU's slice of a matrix, or of an expert, is a multiple of these widths.
     std::uint32_t block = 1, expertBlock = 1;
 };

@@ -1,12 +1,62 @@
 #include "core/features/serving/model/step_range.h"
 
+#include <algorithm>
+#include <array>
+#include <cassert>
+#include <cmath>
+
+#include "core/features/jobs/import/column_matcher.h"
+#include "core/io/report/number_formats.h"
+
 namespace loom {
 
-StepRange stepRangeOf(const StepTime& /*step*/) {
-    return {1 / 1.2, 1.2,
-            Message("Nothing was fitted to your engine, so the range allows for steps that are %1 faster or slower%hint{; "
-                    "--benchmark narrows it}.",
-                    {"20 %"})};
+namespace {
+
+// Measured over predicted times, with each source left out of the fit in turn: about the 5th and the 95th percentile, rounded
+// outwards where sources are few. The kinds are in the order of the sentence below; see resources/manual/accuracy.md.
+constexpr std::array<double, 2> kStepRangeOfKind[]{{0.85, 1.3}, {0.8, 1.4}, {0.75, 1.5}, {0.65, 2}, {0.58, 2.6}};
+// Dense models on the H20 took up to this many times as long as predicted, in its only source.
+constexpr double kSlowestH20 = 2.2;
+// Assumed: the factor by which the slow end moves on hardware with few or no measurements, and the error of a stated step.
+constexpr double kUncertainHardware = 1.3, kErrorOfStatedStep = 1.2;
+
+int kindOfServedModel(const RooflineStep& step) {
+    if (step.model.shape.keyValueRank > 0) return 4;
+    if (step.model.shape.experts > 1) return 3;
+    if (step.model.hybrid.recurrent > 0) return 2;
+    return step.tensor > 1 ? 1 : 0;
+}
+
+bool isUncertainHardware(const RooflineStep& step) {
+    const std::uint32_t gpus = step.tensor * step.data;
+    return gpus > step.cluster.gpus || (gpus > 1 && isLinkedByPcie(step.cluster.gpu)) ||
+           !isListedWord(step.cluster.gpu.name, " h100 h200 h20 b200 a100 a10g l4 l40s rtx3090 rtx4090 rtx5090 rtx-pro-6000 ");
+}
+
+}  // namespace
+
+StepRange stepRangeBetween(double fastest, double slowest, const Message& reason) {
+    assert(0 < fastest && fastest <= 1 && 1 <= slowest);
+    const Message range("Real steps may take %1 to %2 times as long as the simulated ones.",
+                        {figure(fastest, 3), figure(slowest, 3)});
+    return {fastest, slowest, joinSentences({range, reason})};
+}
+
+StepRange stepRangeOf(const StepTime& step) {
+    if (!step.roofline)
+        return stepRangeBetween(1 / kErrorOfStatedStep, kErrorOfStatedStep,
+                                Message("This range is assumed%hint{; a plan with --benchmark measures it}."));
+    const int kind = kindOfServedModel(*step.roofline);
+    const auto [fastest, usual] = kStepRangeOfKind[kind];
+    double slowest = isUncertainHardware(*step.roofline) ? std::round(10 * usual * kUncertainHardware) / 10 : usual;
+    if (step.roofline->cluster.gpu.name == "h20") slowest = std::max(slowest, kSlowestH20);
+    return stepRangeBetween(
+        fastest, slowest,
+        Message(
+            "This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid "
+            "models|mixtures of experts|models with latent attention}1%select{|, and is widened for this hardware}2%hint{; a "
+            "plan with --benchmark narrows it}.",
+            {kind, slowest > usual}));
 }
 
 }  // namespace loom

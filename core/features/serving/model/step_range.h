@@ -12,6 +12,7 @@ struct StepRange {
     Message basis = {};  // sentences that state the range and what it rests on
 };
 
+StepRange stepRangeBetween(double fastest, double slowest, const Message& reason);
 // The range without a calibration.
 StepRange stepRangeOf(const StepTime& step);
 

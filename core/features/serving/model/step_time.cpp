@@ -12,24 +12,30 @@ namespace loom {
 
 namespace {
 
-// These three are from the times of single kernels in profiler/perf of casys-kaist/LLMServingSim, on an RTX 4090 and an RTX PRO
+// These two are from the times of single kernels in profiler/perf of casys-kaist/LLMServingSim, on an RTX 4090 and an RTX PRO
 // 6000. A padded decoding request costs the attention of so many queries.
 constexpr double kPaddedDecodeQueries = 88;
 // B through memory for each logit that is sampled.
 constexpr double kBytesOfSampledLogit = 8;
-// s in a layer with experts, for the kernels that route, sort and sum its tokens.
-constexpr double kExpertKernelsTime = 30e-6;
-// s to start a collective of NCCL. nccl-tests show 14 to 24 us on two GPUs (github.com/NVIDIA/nccl/issues/340).
-constexpr double kCollectiveStart = 20e-6;
+// The largest step for which vLLM captures CUDA graphs: _set_cudagraph_sizes in config/vllm.py.
+constexpr double kMaxCapturedTokens = 512;
 
 // The tensor ranks among which keys and values are divided. Every rank holds the whole latent vector.
 double kvShards(const RooflineStep& step) {
     return step.model.shape.keyValueRank > 0 ? 1 : std::min(step.tensor, step.model.shape.keyHeads);
 }
 
-double servedProductTime(const RooflineStep& step, double tokens, double inner, double outer, double weightBytes) {
+// `speed` is a factor on the rate of its arithmetic.
+double servedProductTime(const RooflineStep& step, double tokens, double inner, double outer, double weightBytes,
+                         double speed = 1) {
     const Gpu& gpu = step.cluster.gpu;
-    return productTime(gpu, {tokens, inner, outer, step.model.precision.eightBitProducts, weightBytes}, gpu.computeEfficiency);
+    double efficiency = speed * gpu.computeEfficiency;
+    if (weightBytes < step.costs.quantisedBytes && tokens > 0) {
+        efficiency *= step.costs.quantisedSpeed;
+        // A weight is unpacked once, and then takes 2 flop for each token.
+        efficiency /= 1 + step.costs.unpacking * efficiency * gpu.peak16 / (2 * tokens);
+    }
+    return productTime(gpu, {tokens, inner, outer, step.model.precision.eightBitProducts, weightBytes}, efficiency);
 }
 
 double projectionsTime(const RooflineStep& step, double tokens) {
@@ -47,30 +53,37 @@ double projectionsTime(const RooflineStep& step, double tokens) {
 }
 
 // The time of `blocks` feed-forward blocks with `tokens` each, which share their two kernels, and of the activation function.
-double feedForwardTime(const RooflineStep& step, double tokens, double inner, double blocks = 1) {
+double feedForwardTime(const RooflineStep& step, double tokens, double inner, double blocks = 1, double speed = 1) {
     const Transformer& shape = step.model.shape;
     const double bytes = step.model.precision.feedForwardBytes, up = (shape.gated ? 2 : 1) * inner;
-    const double one = servedProductTime(step, tokens, shape.width, up, bytes) +
-                       servedProductTime(step, tokens, inner, shape.width, bytes) +
+    const double one = servedProductTime(step, tokens, shape.width, up, bytes, speed) +
+                       servedProductTime(step, tokens, inner, shape.width, bytes, speed) +
                        memoryPassTime(step.cluster.gpu, 2 * tokens * (up + inner));
     return blocks * one - (blocks - 1) * 2 * step.cluster.gpu.launch;
 }
 
-// Every token chooses its experts at random, and only the chosen experts are read. `tokens` are those of all ranks.
+// Only the experts that a token has chosen are read. `tokens` are those of all ranks.
 double expertsTime(const RooflineStep& step, double tokens) {
     const Transformer& shape = step.model.shape;
     const double gpus = static_cast<double>(step.tensor) * step.data,
                  share = static_cast<double>(shape.expertsPerToken) / shape.experts;
-    const double chosen = share < 1 ? 1 - portablePow(1 - share, tokens) : 1, tokensOfExpert = tokens * share / chosen;
-    if (!step.expertParallel) return feedForwardTime(step, tokensOfExpert, shape.feedForward / gpus, chosen * shape.experts);
-    // All wait for the GPU with the most chosen experts. The largest of n normal values lies about sqrt(ln n) deviations above
-    // their mean, for the few GPUs of a replica.
+    const EngineCosts& costs = step.costs;
+    const double draws = tokens - (1 - costs.independentTokens) * (tokens - 1);
+    const double chosen = share < 1 ? 1 - portablePow(1 - share, draws) : 1, tokensOfExpert = tokens * share / chosen;
+    const auto timeOf = [&](double experts, double rows, double inner) {
+        return feedForwardTime(step, rows, inner, experts, costs.expertSpeed * rows / (rows + costs.expertPadding)) +
+               memoryPassTime(step.cluster.gpu, costs.dispatchBytes * tokens * shape.expertsPerToken * shape.width);
+    };
+    if (!step.expertParallel) return timeOf(chosen * shape.experts, tokensOfExpert, shape.feedForward / gpus);
+    // All wait for the GPU with the most chosen experts and tokens. The largest of n normal values lies about sqrt(ln n)
+    // deviations above their mean, for the few GPUs of a replica.
     const double held = std::ceil(shape.experts / gpus);
     const double busiest = held * chosen + std::sqrt(held * chosen * (1 - chosen) * portableLog(gpus));
-    return feedForwardTime(step, tokensOfExpert, shape.feedForward, std::clamp(busiest, 1.0, held));
+    const double excess = costs.expertImbalance * std::sqrt(portableLog(gpus) / held);
+    return timeOf(std::clamp(busiest, 1.0, held), tokensOfExpert * (1 + excess), shape.feedForward);
 }
 
-// The attention of all layers. Recurrent states are read and written once.
+// The attention of all layers. Recurrent states are read and written.
 double servedAttentionTime(const RooflineStep& step, const StepLoad& load) {
     const Transformer& shape = step.model.shape;
     const Gpu& gpu = step.cluster.gpu;
@@ -84,7 +97,8 @@ double servedAttentionTime(const RooflineStep& step, const StepLoad& load) {
     // In a decode, each head of latent attention takes the whole latent vector as its key and its value.
     if (shape.keyValueRank > 0)
         pairs = shape.heads * (step.model.kvNumbersPerLayer() + shape.keyValueRank) / (2 * shape.attentionWidth());
-    const double states = readTime(2 * (load.decodes + load.prefills) * step.model.hybrid.stateBytes / step.tensor);
+    const double updates = load.decodes + load.prefills + step.costs.statesOfPromptToken * load.prefillTokens;
+    const double states = readTime(2 * updates * step.model.hybrid.stateBytes / step.tensor);
     return load.attentionPairs * ofPair + load.contextTokens * std::max(read, pairs * ofPair) + states;
 }
 
@@ -118,7 +132,7 @@ double RooflineStep::seconds(const StepLoad& load) const {
     const double projections = 1 + model.extraWeights() / (shape.layers * attentionWeights(shape));
     // Each of a layer's two norms reads and writes the activations and the residual.
     double layer = projections * projectionsTime(*this, tokens) + memoryPassTime(gpu, 8 * activations);
-    if (tensor > 1) layer += 2 * groupAllReduceTime(cluster, {shards, 1}, activations);
+    if (tensor > 1) layer += 2 * (costs.allReduce + groupAllReduceTime(cluster, {shards, 1}, activations));
     if (shape.sharedFeedForward() > 0) layer += feedForwardTime(*this, tokens, shape.sharedFeedForward() / shards);
     if (shape.experts == 1) {
         layer += shape.expertShare() * feedForwardTime(*this, tokens, shape.feedForward / shards);
@@ -129,7 +143,7 @@ double RooflineStep::seconds(const StepLoad& load) const {
                 ? 0
                 : 2 * kCollectiveStart + groupAllReduceTime(cluster, {static_cast<double>(data), shards}, data * activations);
         layer += shape.expertShare() *
-                 (expertsTime(*this, std::max(1.0, load.decodes + load.prefillTokens)) + kExpertKernelsTime + exchange);
+                 (expertsTime(*this, std::max(1.0, load.decodes + load.prefillTokens)) + costs.expertKernels + exchange);
     }
 
     const double sampled = rank.decodes + rank.prefills, bytes = model.precision.embeddingBytes;
@@ -138,9 +152,17 @@ double RooflineStep::seconds(const StepLoad& load) const {
     return shape.layers * layer + servedAttentionTime(*this, rank) + output;
 }
 
+// One graph holds a whole step that only decodes. With a prompt, the graphs are piecewise.
+double RooflineStep::launchSeconds(const StepLoad& load) const {
+    const StepLoad rank = loadOfBusiestRank(load, data);
+    if (rank.decodes + rank.prefillTokens > kMaxCapturedTokens) return costs.launches;
+    return load.prefills > 0 ? costs.uncaptured * costs.launches : 0;
+}
+
 double StepTime::seconds(const StepLoad& load) const {
-    return slowdown * (linear.base + linear.prefillToken * load.prefillTokens + linear.decodeToken * load.decodes +
-                       linear.contextToken * load.contextTokens + (roofline ? roofline->seconds(load) : 0));
+    const double time = linear.base + linear.prefillToken * load.prefillTokens + linear.decodeToken * load.decodes +
+                        linear.contextToken * load.contextTokens;
+    return slowdown * (roofline ? std::max(time + roofline->seconds(load), roofline->launchSeconds(load)) : time);
 }
 
 }  // namespace loom

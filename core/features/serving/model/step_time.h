@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "core/features/serving/model/engine_costs.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/model/platform/gpu_cluster.h"
 
@@ -30,14 +31,17 @@ struct RooflineStep {
     std::uint32_t tensor = 1, data = 1;
     bool expertParallel = false;  // each GPU holds whole experts, and not a slice of each
     double cacheEfficiency = 1;   // share of the memory bandwidth at which attention reads the KV cache
+    EngineCosts costs = {};
 
     // A GPU holds at least one head of keys and values.
     [[nodiscard]] double kvBytesPerTokenOnGpu() const;
     [[nodiscard]] double weightBytesOnGpu() const;
     [[nodiscard]] double seconds(const StepLoad& load) const;
+    // What the host needs to launch the step's kernels, while the GPU runs them.
+    [[nodiscard]] double launchSeconds(const StepLoad& load) const;
 };
 
-// The sum of both parts. Beside a roofline, the linear part is the engine's overhead.
+// The sum of both parts, or the launches if they take longer. Beside a roofline, the linear part is the engine's overhead.
 struct StepTime {
     LinearStep linear = {};
     std::optional<RooflineStep> roofline = {};

@@ -133,9 +133,10 @@ Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     for (const ParamDef& param : replicaParams())
         if (input.params.isGiven(param.name)) given.set(param.name, input.params.text(param.name));
     const GpuCluster cluster = gpuClusterOf(input.platform);
-    Result<ReplicaSetup> setup = replicaSetupFor(given, *plan->job, cluster);
+    Result<ReplicaSetup> setup = replicaSetupFor(given, *plan->job, cluster, input.setting.modelRevision);
     if (!setup) return setup.error();
     plan->setup = std::move(*setup);
+    if (plan->setup.step.roofline) plan->savedFormat = kWithSlotSharing;
     warnOfUnusedEngineSettings(*plan, given, cluster);
     if (const Status placed = placeServingReplicas(*plan, input, cluster); !placed) return placed.error();
     if (const Status added = addServingWorkers(*plan, input.platform); !added) return added.error();

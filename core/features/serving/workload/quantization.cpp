@@ -13,19 +13,19 @@ struct WeightFormat {
     std::string_view name = "none";
     double bits = 16;  // per weight, with its share of the scales
     bool quantisesActivations = false;
+    bool isInteger = true;
 };
 
 // A group of 128 integers has a 16-bit scale and a zero point. MX formats have an 8-bit scale for 32 weights, and NVFP4 for 16.
-// Products of 4-bit activations count as 8-bit ones, because the catalogue of GPUs has no 4-bit peaks.
 constexpr double kGroupedInt4Bits = 4 + 20.0 / 128;
 constexpr WeightFormat kWeightFormats[]{{},
-                                        {"fp8", 8, true},
+                                        {"fp8", 8, true, false},
                                         {"int8", 8, true},
                                         {"int4", kGroupedInt4Bits},
                                         {"awq", kGroupedInt4Bits},
                                         {"gptq", kGroupedInt4Bits},
-                                        {"mxfp4", 4.25},
-                                        {"nvfp4", 4.5, true}};
+                                        {"mxfp4", 4.25, false, false},
+                                        {"nvfp4", 4.5, true, false}};
 
 // Also knows names such as "fbgemm_fp8" and "W4A16_NVFP4".
 std::optional<WeightFormat> weightFormatNamed(std::string_view written) {
@@ -48,7 +48,8 @@ std::optional<WeightFormat> weightFormatOf(const JsonValue& config) {
         if (bits < 1 || bits > 16) continue;
         const double perGroup = weights["type"].text() == "float" ? 8 : weights["symmetric"].isTrue() ? 16 : 16 + bits;
         return WeightFormat{.bits = bits + (group >= 1 ? perGroup / group : 0),
-                            .quantisesActivations = config["input_activations"]["num_bits"].number().value_or(16) <= 8};
+                            .quantisesActivations = config["input_activations"]["num_bits"].number().value_or(16) <= 8,
+                            .isInteger = weights["type"].text() != "float"};
     }
     return weightFormatNamed(config[config["quant_algo"] ? "quant_algo" : "quant_method"].text());
 }
@@ -69,6 +70,7 @@ void quantiseModule(const std::string& pattern, const WeightFormat& format, std:
                         (name.find("experts") != std::string::npos && name.find("shared") == std::string::npos))) {
         precision.feedForwardBytes = format.bits / 8;
         precision.eightBitProducts = format.quantisesActivations;
+        precision.integerWeights = format.isInteger;
     }
 }
 

@@ -71,12 +71,14 @@ PlatformBuilder gpuClusterBuilder() {
     std::vector<std::string> names, newer;
     for (const Gpu& gpu : gpuCatalogue()) {
         names.push_back(gpu.name);
-        if (!isGpuOfVersion17(gpu)) newer.push_back(gpu.name);
+        if (!isGpuOfVersion17(gpu) && gpu.name != "a10g") newer.push_back(gpu.name);
     }
     const ParamDefs params{
         integerParam("servers", "2", 1, kMaxGpus, "servers"),
         integerParam("gpus", "8", 1, 1024, "GPUs of a server; each is a node"),
-        choiceParam("gpu", names, "the GPU; it decides all values that are left empty").choicesSince(kWithServing, newer),
+        choiceParam("gpu", names, "the GPU; it decides all values that are left empty")
+            .choicesSince(kWithServing, newer)
+            .choicesSince(kWithSlotSharing, {"a10g"}),
         bandwidthParam("inside", "", "bandwidth from a GPU to the others in its server, each direction, B/s"),
         latencyParam("insideLatency", "4us", "latency between two GPUs of a server, s"),
         bandwidthParam("port", "", "bandwidth of a port to other servers, each way, B/s"),

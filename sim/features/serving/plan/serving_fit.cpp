@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "core/base/portable.h"
+#include "core/features/serving/model/serving_formulas.h"
 #include "core/features/serving/system/serving_history.h"
 #include "core/features/serving/system/serving_plan.h"
 #include "core/systems/system_figures.h"
@@ -24,11 +25,32 @@ constexpr double kOutlierError = 0.03;
 constexpr double kRidgeWeight = 0.05;
 // Assumed: the least error of a step at another load, with and without held-out requests.
 constexpr double kLeastFittedError = 1.04, kLeastUnjudgedError = 1.1;
+// Assumed: a load within the first factor of the benchmark's has the fit's error, and one beyond the second the unfitted range.
+constexpr double kNearLoad = 2, kFarLoad = 4;
+// Up to this batch, a benchmark cannot tell a fixed cost from a slow memory.
+constexpr double kLightBatch = 8;
+
+ServingFit::Conditions servingConditionsOf(const ServingPlan& plan) {
+    double prompts = 0, outputs = 0;
+    for (const ServingRequest& request : plan.job->requests) {
+        prompts += request.promptTokens;
+        outputs += request.outputTokens;
+    }
+    const auto count = static_cast<double>(plan.job->requests.size());
+    const ReplicaSetup& setup = plan.setup;
+    return {.gpu = setup.step.roofline ? setup.step.roofline->cluster.gpu.name : "",
+            .tensor = setup.tensor,
+            .gpus = setup.gpus(),
+            .batch = std::fmax(1, estimateServing(setup, *plan.job, plan.replicas.size() - plan.settings.prefillReplicas).batch),
+            .promptTokens = prompts / count,
+            .requestTokens = (prompts + outputs) / count};
+}
 
 // Its value is start * exp(withStep * point[0] + freedom * point[own]); point[0] slows all parts of a step together.
 struct FreeConstant {
     const char* name;
-    double given, start, withStep, freedom, most = 3600;
+    double given, start, withStep, freedom, least = 0, most = 3600;
+    double lightFreedom = 8;  // replaces `freedom` for a light load on a roofline
 };
 
 std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const ServingLatencies& recorded) {
@@ -40,11 +62,15 @@ std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const Serving
     const double alone = std::max(1e-6, step.seconds({.decodes = 1, .prefills = 1, .prefillTokens = 1}));
     if (step.roofline) {
         const Gpu& gpu = step.roofline->cluster.gpu;
-        for (const auto& [name, value] : {std::pair("computeEfficiency", gpu.computeEfficiency),
-                                          {"memoryEfficiency", gpu.memoryEfficiency},
-                                          {"cacheEfficiency", step.roofline->cacheEfficiency}})
-            constants.push_back({name, value, value, -1, 1, 2});
+        const auto addEfficiency = [&](const char* name, double value, double lightFreedom) {
+            constants.push_back({name, value, value, -1, 1, 1e-3, 2, lightFreedom});
+        };
+        addEfficiency("computeEfficiency", gpu.computeEfficiency, 0.5);
+        addEfficiency("memoryEfficiency", gpu.memoryEfficiency, 0.25);
+        addEfficiency("cacheEfficiency", step.roofline->cacheEfficiency, 0.25);
         addTime("stepOverhead", step.linear.base, alone / 100, 1, 4);
+        const double launches = step.roofline->costs.launches;
+        constants.push_back({"launchOverhead", launches, launches, 1, 1, 0, 3600, 0.5});
     } else {
         addTime("stepTime", step.linear.base, alone / 2, 1, 8);
         addTime("prefillTokenTime", step.linear.prefillToken, alone / 100, 1, 8);
@@ -66,20 +92,30 @@ public:
         for (std::size_t i = 0; i < job_.requests.size(); ++i)
             recorded_.push_back(latenciesOf(job_.recorded[i].firstToken, job_.recorded[i].endToEnd, i));
         constants_ = freeConstantsOf(plan, meanOf(recorded_, 0, fitted));
+        isLight_ = plan.setup.step.roofline && servingConditionsOf(plan).batch <= kLightBatch;
     }
 
-    [[nodiscard]] Result<ServingFit> fit() const {
+    [[nodiscard]] Result<ServingFit> fit() {
         const Result<Table> before = simulateWith(*scenario_.file.system);
         if (!before) return before.error();
         // The common factor goes first, since a queue that should not be there hides all finer differences.
         const Residuals residuals = [this](const std::vector<double>& at) { return residualsAt(at); };
         Result<std::vector<double>> point = minimiseSquares(residuals, {0.0});
         if (!point) return point.error();
+        const double slowdown = portableExp(point->front());
+        // A wrong fixed cost matters less as the batch grows, and a wrong efficiency more. So a light load blames the overheads.
+        if (isLight_) {
+            for (FreeConstant& each : constants_) {
+                each.withStep = 0;
+                each.freedom = each.lightFreedom;
+            }
+        }
         point->resize(1 + constants_.size());
         point = minimiseSquares(residuals, *point);
         if (!point) return point.error();
 
         ServingFit result = constantsAt(*point);
+        result.slowdown = slowdown;
         const Result<Table> after = simulateWith(result.system);
         if (!after) return after.error();
         const auto part = [&](std::size_t first, std::size_t end) {
@@ -115,11 +151,11 @@ private:
     // Coordinates that the point lacks are 0.
     [[nodiscard]] ServingFit constantsAt(std::vector<double> point) const {
         point.resize(1 + constants_.size());
-        ServingFit result{.system = *scenario_.file.system, .slowdown = portableExp(point[0])};
+        ServingFit result{.system = *scenario_.file.system};
         for (std::size_t i = 0; i < constants_.size(); ++i) {
             const FreeConstant& each = constants_[i];
             const double value = each.start * portableExp(each.withStep * point[0] + each.freedom * point[i + 1]);
-            const std::string text = formatNumber(std::clamp(value, each.withStep < 0 ? 1e-3 : 0, each.most), 4);
+            const std::string text = formatNumber(std::clamp(value, each.least, each.most), 4);
             result.system.set(each.name, text);
             result.constants.push_back({each.name, each.given, *parseQuantity(text, Dimension::number)});
         }
@@ -173,6 +209,7 @@ private:
     std::size_t fitted_;
     const Progress& progress_;
     double meanOutput_ = 0;
+    bool isLight_ = false;
     Table recorded_;
     std::vector<FreeConstant> constants_;
 };
@@ -205,12 +242,38 @@ Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const
         return failure("a fit needs at least %1 requests and one more to hold out, but its share is %2 of %3",
                        {kFewestFittedRequests, fitted, count});
     Result<ServingFit> fit = ServingFitter(**scenario, *plan, fitted, progress).fit();
-    if (fit) fit->speedError = speedErrorOf(*fit);
+    if (!fit) return fit;
+    fit->speedError = speedErrorOf(*fit);
+    ScenarioFile file = benchmark;
+    file.system = fit->system;
+    const Result<ScenarioPtr> calibrated = resolveScenario(std::move(file), **scenario);
+    if (!calibrated) return calibrated.error();
+    fit->conditions = servingConditionsOf(static_cast<const ServingPlan&>(*(*calibrated)->system));
     return fit;
 }
 
 StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit) {
-    return fit != nullptr ? StepRange{1 / fit->speedError, fit->speedError} : stepRangeOf(fleet.setup.step);
+    StepRange unfitted = stepRangeOf(fleet.setup.step);
+    if (fit == nullptr) return unfitted;
+    const ServingFit::Conditions &then = fit->conditions, now = servingConditionsOf(fleet);
+    const auto widenedBy = [&](double share, const Message& reason) {
+        const double slowest = fit->speedError, fastest = 1 / slowest;
+        return stepRangeBetween(std::lerp(fastest, std::min(fastest, unfitted.fastest), share),
+                                std::lerp(slowest, std::max(slowest, unfitted.slowest), share), reason);
+    };
+    if (now.gpu != then.gpu || now.tensor != then.tensor || now.gpus != then.gpus)
+        return widenedBy(1, Message("Your benchmark ran on another GPU or split, so it does not narrow this range."));
+    double distance = 1;
+    for (const double ratio :
+         {now.batch / then.batch, now.promptTokens / then.promptTokens, now.requestTokens / then.requestTokens})
+        distance = std::max({distance, ratio, 1 / ratio});
+    if (distance <= kNearLoad) return widenedBy(0, Message("This is the error that remains after the fit to your benchmark."));
+    return widenedBy(
+        std::min(1.0, (distance - kNearLoad) / (kFarLoad - kNearLoad)),
+        Message("Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3, and this load has %4, %5 and %6. "
+                "A benchmark nearer to it would narrow the range.",
+                {std::lround(then.batch), std::lround(then.promptTokens), std::lround(then.requestTokens - then.promptTokens),
+                 std::lround(now.batch), std::lround(now.promptTokens), std::lround(now.requestTokens - now.promptTokens)}));
 }
 
 }  // namespace loom

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -31,12 +32,19 @@ struct ServingFit {
         std::size_t requests = 0;
         ServingLatencies recorded = {}, before = {}, after = {};
     };
+    // What the time of a step depends on, apart from the model. The counts are means.
+    struct Conditions {
+        std::string gpu = {};
+        std::uint32_t tensor = 1, gpus = 1;
+        double batch = 1, promptTokens = 1, requestTokens = 1;
+    };
 
     Spec system;  // the benchmark's, with the constants
     std::vector<Constant> constants = {};
     Part fitted = {}, heldOut = {}, all = {};  // nothing is held out of a benchmark that has only means
-    double slowdown = 1;                       // the factor that the fit has put on all parts of a step
-    double speedError = 1;                     // the factor within which real steps are expected to lie
+    double slowdown = 1;                       // the one factor on all parts of a step that fits best
+    double speedError = 1;                     // the factor within which real steps are expected to lie at this load
+    Conditions conditions = {};
 };
 
 // The benchmark's workload must have recorded latencies. `share` of its requests are fitted.
