@@ -102,8 +102,15 @@ Result<std::string> unpackContent(std::string packed, const ImportLimits& limits
     return content;
 }
 
+std::string configOfFolder(const std::string& folder) {
+    std::error_code unknown;
+    const std::filesystem::path config = std::filesystem::path(folder) / "config.json";
+    return std::filesystem::is_regular_file(config, unknown) && !partsOfRolledLog(folder) ? config.string() : std::string();
+}
+
 Result<std::string> readContent(const std::string& path, const ImportLimits& limits) {
     std::error_code unknown;
+    if (const std::string config = configOfFolder(path); !config.empty()) return readContent(config, limits);
     if (std::filesystem::is_directory(path, unknown)) return readRolledLog(path, limits);
     Result<std::string> packed = readInputFile(path, limits.bytes);
     if (!packed) return packed.error().in(path);

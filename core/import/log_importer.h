@@ -17,6 +17,8 @@ struct RolledLogParts {
 };
 // Fails for a folder that is no such log. Errors name the folder.
 Result<RolledLogParts> partsOfRolledLog(const std::string& folder);
+// A folder that is no rolled log stands for its config.json. Returns that path, or an empty one.
+std::string configOfFolder(const std::string& folder);
 
 // Streams a large log from disk. Returns nothing for any other file.
 std::optional<Result<ImportedWorkload>> importLog(const std::string& path, const Assumptions& assume, const ImportLimits& limits);

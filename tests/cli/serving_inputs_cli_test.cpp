@@ -33,5 +33,21 @@ TEST(ServingInputsCli, ASavedRunKeepsTheModelTheRequestsAndTheFilesBesideThem) {
     EXPECT_EQ(json("run saved/run.loom").at("fingerprint"), first);
 }
 
+TEST(ServingInputsCli, AModelsFolderIsReadAndSavedWithItsQuantisation) {
+    const ScratchFolder folder;
+    folder.write("model/config.json", R"({"model_type": "llama", "hidden_size": 1024, "num_hidden_layers": 8,
+        "num_attention_heads": 8, "vocab_size": 32000})");
+    const auto fingerprint = [&](const std::string& words) {
+        return nlohmann::json::parse(clusterloom("run " + words + " --json", folder.path()).output).at("fingerprint");
+    };
+    const nlohmann::json plain = fingerprint("'llm[count=5,model=model/config.json]'");
+    EXPECT_EQ(fingerprint("'llm[count=5,model=./model]'"), plain);
+    folder.write("model/quantize_config.json", R"({"bits": 4, "group_size": 128})");
+    const nlohmann::json quantised = fingerprint("'llm[count=5,model=model/]' --save run.loom");
+    EXPECT_NE(quantised, plain);
+    std::filesystem::remove_all(std::filesystem::path(folder.path()) / "model");
+    EXPECT_EQ(fingerprint("run.loom"), quantised);
+}
+
 }  // namespace
 }  // namespace loom::test

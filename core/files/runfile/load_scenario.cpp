@@ -56,6 +56,7 @@ void followWorkloadFile(ScenarioFile& file, std::string_view text) {
 Result<ScenarioFile> loadScenarioFile(const std::string& path) {
     std::error_code failed;
     if (fs::is_directory(path, failed)) {
+        if (const std::string config = configOfFolder(path); !config.empty()) return aroundWorkload(config);
         if (const Result<RolledLogParts> log = partsOfRolledLog(path); !log) return log.error();
         return aroundWorkload(fs::path(path).has_filename() ? path : folderOf(path));
     }

@@ -50,6 +50,7 @@ public:
 
     // Reads the file; `path` becomes the name under which it is kept. `beside`: files that go with it, from its folder.
     Status take(std::string& path, const char* role, const std::vector<std::string>& beside = {}) {
+        while (path.size() > 1 && path.ends_with('/')) path.pop_back();
         std::string& name = nameOf_[role + path];
         if (name.empty()) {
             Result<std::string> content = readWhatIsNamed((folder_ / path).string());

@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
+#include "core/features/jobs/import/column_matcher.h"
 #include "core/features/serving/workload/request_formats.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
@@ -12,6 +13,26 @@
 namespace loom {
 
 namespace {
+
+constexpr std::pair<const char*, const char*> kEngineParameters[]{{"tensor_parallel_size", "tensorParallelSize"},
+                                                                  {"tp_size", "tensorParallelSize"},
+                                                                  {"data_parallel_size", "dataParallelSize"},
+                                                                  {"enable_expert_parallel", "enableExpertParallel"},
+                                                                  {"max_num_seqs", "maxNumSeqs"},
+                                                                  {"max_running_requests", "maxNumSeqs"},
+                                                                  {"max_num_batched_tokens", "maxNumBatchedTokens"},
+                                                                  {"chunked_prefill_size", "maxNumBatchedTokens"},
+                                                                  {"enable_chunked_prefill", "enableChunkedPrefill"},
+                                                                  {"enable_prefix_caching", "enablePrefixCaching"},
+                                                                  {"gpu_memory_utilization", "gpuMemoryUtilization"},
+                                                                  {"block_size", "blockSize"},
+                                                                  {"num_gpu_blocks", "numGpuBlocks"}};
+// Settings that change the latencies and are not modelled.
+constexpr std::string_view kUnmodelledEngineKeys =
+    " pipeline_parallel_size pp_size dp_size ep_size decode_context_parallel_size enable_dp_attention speculative_config"
+    " speculative_model speculative_algorithm disaggregation_mode kv_transfer_config enforce_eager disable_cuda_graph "
+    "cpu_offload_gb"
+    " enable_lora lora_modules enable_hierarchical_cache kv_cache_memory_bytes mem_fraction_static ";
 
 std::vector<JsonValue> benchmarkList(const JsonValue& list) {
     std::vector<JsonValue> values;
@@ -48,6 +69,10 @@ Status readBenchmarkDetails(const JsonValue& result, RequestFile& file) {
         latency.endToEnd = latency.firstToken;
         lists[gaps][i].each([&](const JsonValue& gap) { latency.endToEnd += std::max(0.0, gap.number().value_or(0)); });
     }
+    result["cached_tokens"].each([&](const JsonValue& tokens) {
+        file.cachedTokens.push_back(
+            static_cast<std::uint32_t>(std::clamp<double>(tokens.number().value_or(0), 0, kMaxRequestTokens)));
+    });
     return Done{};
 }
 
@@ -89,10 +114,46 @@ Status readBenchmarkSummary(const JsonValue& result, RequestFile& file) {
     return Done{};
 }
 
-Status readOneBenchmark(const JsonValue& result, RequestFile& file) {
+void warnOfUnmodelledLoad(const JsonValue& result, RequestFile& file) {
+    for (const char* key : {"spec_decode_acceptance_length", "accept_length"})
+        if (const double tokens = result[key].number().value_or(0); tokens > 1)
+            file.warnings.push_back(
+                Message("speculative decoding gave %1 tokens a step; it is not modelled, so the recorded latencies are not those "
+                        "of the simulated engine",
+                        {formatNumber(tokens, 3)}));
+    for (const char* key : {"total_input_vision_tokens", "random_prefix_len", "usage_prompt_cache_read_tokens", "dataset_name"})
+        if (result[key].number().value_or(0) > 0 || result[key].text().find("prefix") != std::string::npos)
+            file.warnings.push_back(Message(kUnreadRequestKey, {key}));
+}
+
+// Requests that failed took a share of the rate, but hardly any of the server's time.
+void discountFailedRequests(const JsonValue& result, RequestFile& file) {
+    const auto listed = static_cast<double>(file.job.requests.size());
+    const auto answered = static_cast<double>(
+        ranges::count_if(file.job.requests, [](const ServingRequest& request) { return request.outputTokens > 0; }));
+    const double sent = std::max(
+        {1.0, listed,
+         std::min(1e9, answered + result["failed"].number().value_or(result["num_prompts"].number().value_or(0) - answered))});
+    if (file.rate) *file.rate *= answered / sent;
+    if (sent > listed) file.warnings.push_back(Message(kUnansweredRequests, {static_cast<std::size_t>(sent - listed)}));
+}
+
+// Little's law gives the mean number of outstanding requests.
+void assumeUsersOfResult(double duration, RequestFile& file) {
+    double seconds = 0;
+    for (const RecordedLatency& latency : file.job.recorded) seconds += latency.endToEnd;
+    if (duration <= 0 || seconds == 0) return;
+    file.rate = 0;
+    file.job.concurrency = static_cast<std::uint32_t>(std::clamp(std::round(seconds / duration), 1.0, 1e6));
+    file.warnings.push_back(Message(
+        "the result states neither a rate nor a concurrency, so its mean concurrency of %1 is assumed", {file.job.concurrency}));
+}
+
+Status readOneBenchmark(const JsonValue& result, bool isVersion18, RequestFile& file) {
     if (Status read = result["input_lens"] ? readBenchmarkDetails(result, file) : readBenchmarkSummary(result, file); !read)
         return read;
     const JsonValue server = result["server_info"], rate = result["request_rate"];
+    if (!isVersion18) file.kvCacheTokens = std::clamp(server["max_total_num_tokens"].number().value_or(0), 0.0, 1e10);
     for (const JsonValue& part : {server["internal_states"].firstElement(), server, result}) readEngineSettings(part, file);
     file.job.concurrency = static_cast<std::uint32_t>(std::clamp(result["max_concurrency"].number().value_or(0), 0.0, 1e6));
     file.rate = rate.text() == "inf" ? 0 : rate.number();
@@ -103,27 +164,19 @@ Status readOneBenchmark(const JsonValue& result, RequestFile& file) {
     if (file.rate == 0.0 && file.job.concurrency > 0) file.hasArrivals = false;
     if (!file.hasArrivals && !result["ramp_up_strategy"].text().empty())
         return failureAt("ramp_up_strategy", "a rising rate can be read only from a result that has 'start_times'");
+    warnOfUnmodelledLoad(result, file);
+    if (isVersion18) return Done{};
+    discountFailedRequests(result, file);
+    if (!file.hasArrivals && !file.rate && file.job.concurrency == 0)
+        assumeUsersOfResult(result["duration"].number().value_or(0), file);
     return Done{};
 }
 
 }  // namespace
 
 void readEngineSettings(const JsonValue& object, RequestFile& file) {
-    constexpr std::pair<const char*, const char*> kParameters[]{{"tensor_parallel_size", "tensorParallelSize"},
-                                                                {"tp_size", "tensorParallelSize"},
-                                                                {"data_parallel_size", "dataParallelSize"},
-                                                                {"enable_expert_parallel", "enableExpertParallel"},
-                                                                {"max_num_seqs", "maxNumSeqs"},
-                                                                {"max_running_requests", "maxNumSeqs"},
-                                                                {"max_num_batched_tokens", "maxNumBatchedTokens"},
-                                                                {"chunked_prefill_size", "maxNumBatchedTokens"},
-                                                                {"enable_chunked_prefill", "enableChunkedPrefill"},
-                                                                {"enable_prefix_caching", "enablePrefixCaching"},
-                                                                {"gpu_memory_utilization", "gpuMemoryUtilization"},
-                                                                {"block_size", "blockSize"},
-                                                                {"num_gpu_blocks", "numGpuBlocks"}};
     RecordedEngine& engine = file.job.engine;
-    for (const auto& [key, parameter] : kParameters) {
+    for (const auto& [key, parameter] : kEngineParameters) {
         const JsonValue value = object[key];
         const bool isFlag = value.isTrue() || value.kind() == JsonKind::untruth;
         if (isFlag || (isNumber(value.text()) && value.text().front() != '-'))
@@ -138,22 +191,28 @@ void readEngineSettings(const JsonValue& object, RequestFile& file) {
                                     {"device_name", &file.gpu},
                                     {"quantization", &file.quantization}})
         if (object[key].kind() == JsonKind::text && object[key].written().size() < 300) *name = object[key].text();
-    for (const char* key :
-         {"pipeline_parallel_size", "pp_size", "dp_size", "speculative_config", "speculative_algorithm", "disaggregation_mode"})
-        if (const std::string_view value = object[key].written(); !value.empty() && value != "null" && value != "1")
-            if (Message warning("the recorded engine's '%1' is not taken over", {key});
-                ranges::count(file.warnings, warning) == 0)
-                file.warnings.push_back(std::move(warning));
+    object.eachMember([&](const JsonValue& setting) {
+        const std::string_view key = setting.writtenKey();
+        if (!isListedWord(key, kUnmodelledEngineKeys) || isListedWord(setting.written(), " null false 0 0.0 1 ")) return;
+        if (key == "mem_fraction_static" && file.kvCacheTokens > 0) return;
+        if (Message warning("the recorded engine's '%1' is not taken over", {setting.key()});
+            ranges::count(file.warnings, warning) == 0)
+            file.warnings.push_back(std::move(warning));
+    });
 }
 
-bool isBenchmarkResult(std::string_view beginning) {
-    const std::string_view first = beginning.substr(std::min(beginning.find_first_not_of(" \t\r\n["), beginning.size()));
-    return first.starts_with('{') &&
-           !firstTopLevelKey(first, {"input_lens", "total_input_tokens", "sharegpt_output_len"}).empty();
+bool isEngineKey(std::string_view key) {
+    return isListedWord(key, " model quantization kv_cache_dtype disable_radix_cache ") ||
+           isListedWord(key, kUnmodelledEngineKeys) ||
+           ranges::any_of(kEngineParameters, [&](const auto& known) { return known.first == key; });
 }
 
 // Both benchmarks append their results to one file.
-Status readBenchmarkResult(std::string_view text, const RequestFileOptions& options, RequestFile& file) {
+Status readBenchmarkResult(std::string_view text, BenchmarkFormat format, const RequestFileOptions& options, RequestFile& file) {
+    if (format != BenchmarkFormat::saved) {
+        const Result<std::string> restated = restateBenchmarkReport(text, format);
+        return restated ? readBenchmarkResult(*restated, BenchmarkFormat::saved, options, file) : restated.error();
+    }
     std::uint32_t count = 0, seen = 0;
     Status read = eachJsonObject(text, [&](const JsonValue&, std::size_t) { return ++count > 0; });
     if (!read) return read;
@@ -162,7 +221,7 @@ Status readBenchmarkResult(std::string_view text, const RequestFileOptions& opti
     if (count > 1 && !options.result)
         file.warnings.push_back(Message("the file has %1 results, and the last is read; 'result' chooses another", {count}));
     (void)eachJsonObject(text, [&](const JsonValue& result, std::size_t /*line*/) {
-        if (++seen == wanted) read = readOneBenchmark(result, file);
+        if (++seen == wanted) read = readOneBenchmark(result, options.isVersion18, file);
         return seen < wanted;
     });
     return read;

@@ -15,6 +15,8 @@ Status keepAnsweredInOrder(RequestFile& file) {
     ServingJob& job = file.job;
     const std::vector<ServingRequest> requests = std::exchange(job.requests, {});
     const std::vector<RecordedLatency> recorded = std::exchange(job.recorded, {});
+    std::vector<std::uint32_t> cached = std::exchange(file.cachedTokens, {});
+    cached.resize(requests.size());
     std::vector<std::size_t> order;
     bool isMeasured = false;
     for (std::size_t i = 0; i < requests.size(); ++i) {
@@ -23,15 +25,13 @@ Status keepAnsweredInOrder(RequestFile& file) {
         isMeasured = isMeasured || recorded[i].firstToken > 0 || recorded[i].endToEnd > 0;
     }
     if (order.empty()) return failure("the file has no request that was answered");
-    if (order.size() < requests.size())
-        file.warnings.push_back(
-            Message("%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out",
-                    {requests.size() - order.size()}));
+    if (order.size() < requests.size()) file.warnings.push_back(Message(kUnansweredRequests, {requests.size() - order.size()}));
     const auto isEarlier = [&](std::size_t a, std::size_t b) { return requests[a].arrival < requests[b].arrival; };
     if (!std::is_sorted(order.begin(), order.end(), isEarlier)) stableSort(order, isEarlier);
     for (const std::size_t i : order) {
         job.requests.push_back(requests[i]);
         job.requests.back().arrival -= requests[order.front()].arrival;
+        file.cachedTokens.push_back(cached[i]);
         if (isMeasured) job.recorded.push_back(recorded[i]);
     }
     return Done{};
@@ -63,16 +63,23 @@ Status eachJsonObject(std::string_view text, FunctionRef<bool(const JsonValue&, 
 }
 
 bool isRequestFile(std::string_view beginning) {
-    return isBenchmarkResult(beginning.substr(0, 1 << 16)) || isRequestTable(beginning.substr(0, 1 << 16));
+    return benchmarkFormatOf(beginning.substr(0, 1 << 18)) != BenchmarkFormat::none ||
+           isRequestTable(beginning.substr(0, 1 << 16));
 }
 
 Result<RequestFile> parseRequestFile(std::string_view text, const RequestFileOptions& options) {
     RequestFile file;
-    const bool isBenchmark = isBenchmarkResult(text.substr(0, 1 << 16));
+    // A printed result may stand behind a long log.
+    BenchmarkFormat format = benchmarkFormatOf(text.substr(0, 1 << 24));
+    if (format != BenchmarkFormat::saved && format != BenchmarkFormat::aiPerf && isRequestTable(text.substr(0, 1 << 16)))
+        format = BenchmarkFormat::none;
+    const bool isBenchmark = format != BenchmarkFormat::none;
+    if (isBenchmark && !options.only.empty()) file.warnings.push_back(Message("'%1' has no effect on these requests", {"only"}));
     if (options.result && !isBenchmark) return failure("'result' chooses among benchmark results, and this file is a trace");
-    Status read = isBenchmark ? readBenchmarkResult(text, options, file) : readRequestTable(text, options, file);
+    Status read = isBenchmark ? readBenchmarkResult(text, format, options, file) : readRequestTable(text, options, file);
     if (read) read = keepAnsweredInOrder(file);
     if (!read) return read.error();
+    if (options.linksCachedTokens && !options.isVersion18 && file.job.prefixIds.empty()) linkCachedPrefixes(file);
     return file;
 }
 
@@ -81,6 +88,18 @@ Status readEngineFile(std::string_view text, RequestFile& file) {
         for (const char* part : {"engine_kwargs", "kv_cache", "hardware"}) readEngineSettings(meta[part], file);
         return false;
     });
+}
+
+Status readSummaryFile(std::string_view text, RequestFile& file) {
+    const Result<RequestFile> summary = parseRequestFile(text, {});
+    if (!summary) return summary.error();
+    file.job.engine.model = summary->job.engine.model;
+    file.gpu = summary->gpu;
+    if (summary->rate != 0.0) return Done{};
+    file.job.concurrency = summary->job.concurrency;
+    file.rate = 0;
+    file.hasArrivals = false;
+    return Done{};
 }
 
 }  // namespace loom

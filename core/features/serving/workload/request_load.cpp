@@ -45,7 +45,7 @@ public:
             made = read(params_.text("requests"));
         else if (isListOnly)
             warnOfUnused(
-                {"burstiness", "swing", "period", "from", "result", "minCount", "prompt", "output", "lengths", "spread"});
+                {"burstiness", "swing", "period", "from", "result", "only", "minCount", "prompt", "output", "lengths", "spread"});
         else
             made = draw();
         if (made) made = repeatSample();
@@ -108,7 +108,7 @@ private:
         if (rate == 0 && params_.has("duration")) return failure("requests without a rate need a 'count', not a 'duration'");
         if (params_.has("duration") && !params_.has("count") && rate * duration > kMaxServingRequests)
             return failure("'rate' and 'duration' make more than %1 requests", {kMaxServingRequests});
-        warnOfUnused({"from", "result"});
+        warnOfUnused({"from", "result", "only"});
         const std::uint32_t usual =
             std::clamp(10 * params_.optionalCount("concurrency").value_or(0), kDefaultRequestCount, kMaxServingRequests);
         drawArrivals(rate, params_.optionalCount("count").value_or(params_.has("duration") ? kMaxServingRequests : usual),
@@ -135,9 +135,17 @@ private:
         if (!text) return text.error();
         // The rows beyond `count` make up for requests that failed or are out of order.
         const std::uint32_t count = params_.optionalCount("count").value_or(kMaxServingRequests);
-        const std::uint32_t rows =
-            params_.number("from") > 0 ? kMaxServingRequests : std::min(2 * count + 100'000, kMaxServingRequests);
-        Result<RequestFile> parsed = parseRequestFile(*text, {hasTokens_, rows, params_.optionalCount("result")});
+        const std::uint32_t rows = params_.number("from") > 0 || !params_.text("only").empty()
+                                       ? kMaxServingRequests
+                                       : std::min(2 * count + 100'000, kMaxServingRequests);
+        Result<RequestFile> parsed =
+            parseRequestFile(*text, {.needsLengths = hasTokens_,
+                                     .maxRows = rows,
+                                     .result = params_.optionalCount("result"),
+                                     .only = params_.text("only"),
+                                     .from = params_.number("from"),
+                                     .meanPrompt = hasTokens_ && params_.isGiven("prompt") ? params_.number("prompt") : 0,
+                                     .linksCachedTokens = hasTokens_ && !params_.isGiven("prefix")});
         if (!parsed) return parsed.error().in(path);
         file_ = std::move(*parsed);
         if (const std::size_t at = path.rfind("requests.jsonl"); at != std::string::npos) {
@@ -145,14 +153,20 @@ private:
             if (const Result<std::string> meta = sources_.read(beside))
                 if (const Status engine = readEngineFile(*meta, file_); !engine) return engine.error().in(beside);
         }
-        warnOfUnused({"prompt", "output", "lengths", "spread"});
+        if (path.ends_with("profile_export.jsonl")) {
+            const std::string beside = path.substr(0, path.rfind('.')) + "_aiperf.json";
+            if (const Result<std::string> summary = sources_.read(beside))
+                if (const Status load = readSummaryFile(*summary, file_); !load) return load.error().in(beside);
+        }
+        if (!file_.usesMeanPrompt) warnOfUnused({"prompt"});
+        warnOfUnused({"output", "lengths", "spread"});
         const bool keepsArrivals =
             file_.hasArrivals && params_.numberOr("rate", 1) > 0 && (job_.meanRate() > 0 || !params_.has("rate"));
         if (keepsArrivals)
             warnOfUnused({"burstiness", "swing", "period"});
         else
             drawMissingArrivals();
-        if (!cut(count) && file_.isCutShort) file_.warnings.push_back(Message("only the first %1 rows are read", {rows}));
+        if (!cut(count) && file_.isCutShort) file_.warnings.push_back(Message("only the first %1 requests are read", {rows}));
         if (keepsArrivals && params_.has("rate") && !job_.requests.empty() && job_.meanRate() > 0)
             job_.scaleRate(params_.number("rate") / job_.meanRate());
         return Done{};
@@ -175,7 +189,7 @@ private:
     // Returns whether requests were cut off at the end.
     bool cut(std::size_t count) {
         std::vector<ServingRequest>& requests = job_.requests;
-        const double from = params_.number("from"), duration = params_.numberOr("duration", HUGE_VAL);
+        const double from = params_.number("from") - file_.skippedSeconds, duration = params_.numberOr("duration", HUGE_VAL);
         std::size_t next = 0, kept = 0;
         while (next < requests.size() && requests[next].arrival < from) ++next;
         if (next > 0) job_.recorded.clear();  // the engine was not empty then
@@ -282,6 +296,7 @@ std::vector<ParamDef> requestLoadParams(bool hasTokens) {
         integerParam("minCount", "0", 0, 2e6, "a file is repeated, or more are drawn, until there are so many requests")
             .since(kWithSlotSharing),
         timeParam("from", "0", "time after a trace's first request from which it is used"),
+        textParam("only", "", "the model in a log whose requests are used; empty = all").since(kWithSlotSharing),
         integerParam("result", "", 1, 1e6, "which of several benchmark results in the file; empty = the last")};
     if (hasTokens)
         params.insert(

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 #include <utility>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/jobs/import/column_matcher.h"
 #include "core/features/serving/workload/quantization.h"
@@ -46,6 +48,12 @@ std::string knownModelIn(const std::string& written) {
     std::string text = lowerCase(written);
     for (const char* version : {"3.1-", "3.3-"})
         if (const std::size_t at = text.find(version); at != std::string::npos) text.erase(at + 1, 2);
+    // DeepSeek-R1 has the shape of V3, and its distilled versions have those of the models that they name.
+    if (const std::size_t at = text.find("distill-llama-"); at != std::string::npos) text.replace(at, 13, "llama3");
+    if (!nameSpeltIn(text, {"deepseek-r1"}).empty() &&
+        ranges::none_of(wordsOfTitle(text.substr(text.rfind("deepseek") + 1)),
+                        [](const std::string& word) { return word == "distill" || (word.ends_with('b') && word != "671b"); }))
+        return "deepseek-v3";
     std::vector<std::string> names;
     for (const KnownServedModel& known : knownServedModels()) names.emplace_back(known.name);
     if (!text.ends_with("gpt2")) std::erase(names, "gpt2");  // gpt2-xl is another size
@@ -60,11 +68,11 @@ std::string quantizationSpeltIn(std::string_view text) {
 }
 
 Error unknownServedModel(const std::string& name) {
-    return failure("parameter 'model' must be the path of a config.json or one of %1, not '%2'",
+    return failure("parameter 'model' must be the path of a config.json or its folder, such as ./model, or one of %1, not '%2'",
                    {joinTexts(knownServedModels(), ", ", &KnownServedModel::name), name});
 }
 
-// Older checkpoints of NVIDIA's ModelOpt state their quantisation in a file beside the config.json.
+// Older checkpoints of NVIDIA's ModelOpt, AutoGPTQ and AutoAWQ state their quantisation in a file beside the config.json.
 Result<ModelPrecision> precisionOfCheckpoint(const JsonValue& whole, const std::string& path, std::uint32_t layers,
                                              const JobSources& sources) {
     JsonValue config;
@@ -72,10 +80,14 @@ Result<ModelPrecision> precisionOfCheckpoint(const JsonValue& whole, const std::
                                        whole["llm_config"]["quantization_config"], whole["quantization_config"]})
         if (candidate.kind() == JsonKind::object) config = candidate;
     JsonPicker picker(64);
-    const bool looksBeside = !config && path.ends_with("config.json");
-    const Result<std::string> beside =
-        looksBeside ? sources.read(std::string(path).insert(path.rfind("config.json"), "hf_quant_")) : std::string();
-    if (beside && picker.read(*beside, true) == JsonPicker::Outcome::whole) config = picker.value()["quantization"];
+    Result<std::string> beside = std::string();
+    const std::string stem = path.ends_with("config.json") ? path.substr(0, path.rfind("config.json")) : path + "/";
+    for (const char* name : {"hf_quant_config.json", "quantize_config.json", "quant_config.json"}) {
+        if (config) break;
+        beside = sources.read(stem + name);
+        if (beside && picker.read(*beside, true) == JsonPicker::Outcome::whole)
+            config = picker.value()["quantization"] ? picker.value()["quantization"] : picker.value();
+    }
     if (!config) return ModelPrecision();
     std::optional<ModelPrecision> precision = precisionOfConfig(config, layers);
     if (!precision)
@@ -85,7 +97,7 @@ Result<ModelPrecision> precisionOfCheckpoint(const JsonValue& whole, const std::
     return *precision;
 }
 
-Status readServedModel(const std::string& path, const JobSources& sources, bool readsPrecision, ServingJob& job,
+Status readServedModel(const std::string& path, const JobSources& sources, const std::string& scheme, ServingJob& job,
                        Messages& warnings) {
     const Result<std::string> text = sources.read ? sources.read(path) : unknownServedModel(path);
     if (!text) return path.find(".json") == std::string::npos ? unknownServedModel(path) : text.error();
@@ -98,8 +110,12 @@ Status readServedModel(const std::string& path, const JobSources& sources, bool 
     const ModelConfig& plain = config->plain;
     warnings.insert(warnings.end(), plain.warnings.begin(), plain.warnings.end());
 
-    const Result<ModelPrecision> precision =
-        readsPrecision ? precisionOfCheckpoint(picker.value(), path, plain.shape.layers, sources) : ModelPrecision();
+    Result<ModelPrecision> precision = precisionOfCheckpoint(picker.value(), path, plain.shape.layers, sources);
+    if (!scheme.empty()) {
+        const ModelPrecision own = precision ? *precision : ModelPrecision();
+        precision = precisionOfScheme(scheme);
+        if (own.name == scheme) std::tie(precision->block, precision->expertBlock) = std::pair(own.block, own.expertBlock);
+    }
     if (!precision) return precision.error();
     job.name = plain.name;
     job.model = LanguageModel{plain.shape, *precision, config->rotaryKeyWidth, config->hybrid};
@@ -128,11 +144,8 @@ Status setServedModel(const Params& params, const JobSources& sources, const std
     const std::string &given = params.text("model"), &recorded = job.engine.model;
     std::string scheme = params.text("quantization");
     if (scheme == "auto") scheme = quantizationSpeltIn(recordedQuantization);
-    if (namesJobFile(given)) {
-        if (Status read = readServedModel(given, sources, scheme.empty(), job, warnings); !read) return read;
-        if (!scheme.empty()) std::get<LanguageModel>(job.model).precision = precisionOfScheme(scheme);
-        return Done{};
-    }
+    if (namesJobFile(given))
+        return readServedModel(given.substr(0, given.find_last_not_of('/') + 1), sources, scheme, job, warnings);
     const std::string& named = given.empty() ? recorded : given;
     job.name = knownModelIn(named);
     if (job.name.empty() && !given.empty()) return unknownServedModel(given);
@@ -148,8 +161,15 @@ Status setServedModel(const Params& params, const JobSources& sources, const std
     for (const KnownServedModel& known : knownServedModels())
         if (known.name == job.name)
             job.model = LanguageModel{known.shape, precisionOfScheme(scheme.empty() ? known.quantization : scheme)};
+    // The FP8 checkpoints of DeepSeek and Qwen have a scale for each block of 128 × 128 weights.
+    if (ModelPrecision& precision = std::get<LanguageModel>(job.model).precision;
+        precision.name == "fp8" &&
+        (job.name == "deepseek-v3" || (job.name.starts_with("qwen3") && lowerCase(named).ends_with("fp8"))))
+        precision.block = precision.expertBlock = 128;
     return Done{};
 }
+
+bool namesKnownModel(const std::string& name) { return !knownModelIn(name).empty(); }
 
 bool mayBeCalled(const LanguageModel& model, const std::string& name) {
     if (!quantizationSpeltIn(name).empty() && model.precision.feedForwardBytes == 2) return false;

@@ -19,6 +19,8 @@ std::string nameSpeltIn(std::string_view text, const std::vector<std::string>& n
 Status setServedModel(const Params& params, const JobSources& sources, const std::string& recordedQuantization, ServingJob& job,
                       Messages& warnings);
 
+// Whether the name spells a model whose shape is built in.
+bool namesKnownModel(const std::string& name);
 // False if a name such as "Qwen/Qwen2.5-7B-AWQ" states another model or size, or a quantisation that the model lacks.
 bool mayBeCalled(const LanguageModel& model, const std::string& name);
 // Whether the job has the weights that its recorded engine had, as far as the engine's name for them tells.

@@ -1,10 +1,13 @@
 // The generators `llm` and `inference`.
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <memory>
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
+#include "core/features/jobs/import/column_matcher.h"
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/features/serving/workload/quantization.h"
@@ -12,6 +15,8 @@
 #include "core/features/serving/workload/served_model.h"
 #include "core/features/serving/workload/serving_jobs.h"
 #include "core/features/training/model/transformer.h"
+#include "core/io/text/lines.h"
+#include "core/io/text/recognise.h"
 #include "core/model/platform/gpu_catalogue.h"
 #include "core/workloads/generator.h"
 
@@ -90,13 +95,50 @@ void findRecordedGpu(const std::string& path, RequestFile& load) {
     std::vector<std::string> names;
     for (const Gpu& gpu : gpuCatalogue()) names.push_back(gpu.name);
     std::string& gpu = load.job.engine.gpu;
-    gpu = nameSpeltIn(load.gpu.empty() ? path.substr(path.find_last_of('/') + 1) : load.gpu, names);
-    if (gpu == "a100" && load.gpu.find("40GB") != std::string::npos) gpu = "a100-40";
-    if (gpu.empty() && load.gpu.empty() && !load.job.engine.model.empty())
+    const std::string written = load.gpu.empty() ? path.substr(path.find_last_of('/') + 1) : load.gpu;
+    std::string text = lowerCase(written);
+    for (std::size_t i = 1; i + 1 < text.size(); ++i)  // "8xh100" and "h100x8", but not "mi300x"
+        if (text[i] == 'x' && isWhole(text.substr(i - 1, 1)) && std::isalnum(static_cast<unsigned char>(text[i + 1])) != 0)
+            text[i] = ' ';
+    gpu = nameSpeltIn(text, names);
+    if (!nameSpeltIn(text, {"pro6000"}).empty()) gpu = "rtx-pro-6000";
+    if (gpu == "a100" && !nameSpeltIn(text, {"40g", "40gb", "40gib"}).empty()) gpu = "a100-40";
+    if (gpu == "h100" && !nameSpeltIn(text, {"pcie"}).empty()) gpu = "h100-pcie";
+    const auto namesVariant = [&](const std::string& word) {
+        const std::optional<double> size = word.ends_with("gb") ? finiteNumber(word.substr(0, word.size() - 2)) : std::nullopt;
+        return size ? std::abs(*size * 0x1p30 / findGpu(gpu)->memory - 1) > 0.1
+                    : isListedWord(word, " nvl ti laptop mig 3e ") || (word == "pcie" && gpu.starts_with("a100"));
+    };
+    if (!gpu.empty() && ranges::any_of(wordsOfTitle(text), namesVariant))
+        load.warnings.push_back(Message(
+            "'%1' names a variant of the GPU %2, whose data sheet is used; the parameters of gpu-cluster describe another",
+            {written, gpu}));
+    if (gpu.empty() && load.gpu.empty() && (load.rate || (!load.job.engine.model.empty() && !load.job.recorded.empty())))
         load.warnings.emplace_back(Text("the file does not name the GPU that was measured; check that the platform has it"));
     if (gpu.empty() && !load.gpu.empty())
         load.warnings.push_back(
             Message("the recorded GPU '%1' is not in the catalogue; describe it with the parameters of gpu-cluster", {load.gpu}));
+}
+
+// SGLang states its cache in tokens. That holds only on its GPU, and only if all layers keep every token.
+void adoptRecordedCache(bool hasSameWeights, RequestFile& load) {
+    constexpr double kBlockTokens = 16;  // the default of blockSize
+    const LanguageModel& model = std::get<LanguageModel>(load.job.model);
+    if (load.kvCacheTokens < kBlockTokens) return;
+    if (hasSameWeights && !load.job.engine.gpu.empty() && model.hybrid.recurrent == 0 && model.shape.slidingWindow == 0)
+        load.job.engine.settings.set("numGpuBlocks", std::to_string(std::lround(load.kvCacheTokens / kBlockTokens)));
+    else
+        load.warnings.push_back(Message("the recorded engine's '%1' is not taken over", {"max_total_num_tokens"}));
+}
+
+// The recorded model may be unknown, and data parallelism without experts is a number of replicas.
+void dropSettingsOfExperts(RequestFile& load) {
+    ranges::erase_if(load.job.engine.settings.arguments, [&](const auto& setting) {
+        if (!isListedWord(setting.first, " dataParallelSize enableExpertParallel ") || isListedWord(setting.second, " 1 false "))
+            return false;
+        load.warnings.push_back(Message("the recorded engine's '%1' is not taken over", {setting.first}));
+        return true;
+    });
 }
 
 Result<SystemJob> buildLanguageModelJob(const std::string& /*name*/, const Params& params, const JobSources& sources) {
@@ -105,7 +147,10 @@ Result<SystemJob> buildLanguageModelJob(const std::string& /*name*/, const Param
     if (const Status set = setServedModel(params, sources, load->quantization, load->job, load->warnings); !set)
         return set.error();
     findRecordedGpu(params.text("requests"), *load);
-    if (!servesRecordedModel(params, load->job))  // other weights leave another amount of memory for the cache
+    if (std::get<LanguageModel>(load->job.model).shape.experts < 2) dropSettingsOfExperts(*load);
+    const bool hasSameWeights = servesRecordedModel(params, load->job);
+    adoptRecordedCache(hasSameWeights, *load);
+    if (!hasSameWeights)  // other weights leave another amount of memory for the cache
         ranges::erase_if(load->job.engine.settings.arguments,
                          [](const auto& setting) { return setting.first == "numGpuBlocks"; });
     return jobOfRequestLoad(std::move(*load));
@@ -152,7 +197,8 @@ std::vector<Generator> servingGenerators() {
                  "Requests to a large language model, drawn or read from a file",
                  "Kwon et al., SOSP 2023",
                  {textParam("model", "",
-                            "the path of a config.json, or a name such as llama3-70b; empty = the recorded model, or llama3-8b"),
+                            "the path of a config.json or its folder, or a name such as llama3-70b; empty = the recorded model, "
+                            "or llama3-8b"),
                   choiceParam("quantization", schemes, "number format of the weights; auto = as the model states it")}},
                 true),
             servingGeneratorOf(

@@ -51,8 +51,12 @@ public:
         shape_.heads = required({"num_attention_heads", "n_head", "n_heads"});
         shape_.vocabulary = required({"vocab_size", "padded_vocab_size"});
         shape_.sequence = size({"max_position_embeddings", "n_positions", "max_seq_len", "seq_length"});
-        // The library leaves out a value that equals its general default, which is true.
-        shape_.tied = json_.value("tie_word_embeddings", whole_.value("tie_word_embeddings", nlohmann::json(true))) == true;
+        // An absent key has the default of the model's class. The general one is true, and these families override it.
+        constexpr const char* kUntied[]{"llama", "mistral", "mixtral", "qwen",     "deepseek",
+                                        "phi",   "glm",     "gpt_oss", "gpt_neox", "olmo"};
+        const bool isUsuallyTied = ranges::none_of(kUntied, [&](const char* family) { return type_.starts_with(family); });
+        shape_.tied =
+            json_.value("tie_word_embeddings", whole_.value("tie_word_embeddings", nlohmann::json(isUsuallyTied))) == true;
         readAttention();
         readFeedForward();
         readExperts();

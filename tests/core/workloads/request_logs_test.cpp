@@ -1,0 +1,115 @@
+// Gateway logs, usage exports and the reports of benchmarks as requests.
+#include <gmock/gmock.h>
+
+#include "core/features/serving/workload/request_file.h"
+#include "tests/core/workloads/serving_inputs.h"
+
+namespace loom::test {
+namespace {
+
+using testing::Contains;
+using testing::HasSubstr;
+
+class RequestLogs : public ServingInputs {};
+
+TEST_F(RequestLogs, EachApiCountsCachedTokensAndThoughtsInItsOwnWay) {
+    std::string mixed = "{\"error\": \"timeout\"}\n";
+    for (const std::string usage :
+         {R"("usage": {"prompt_tokens": 1000, "completion_tokens": 50, "prompt_tokens_details": {"cached_tokens": 320}})",
+          R"("usage": {"input_tokens": 1000, "output_tokens": 50, "cached_tokens": 320, "reasoning_tokens": 20})",
+          R"("usage": {"input_tokens": 600, "output_tokens": 50, "cache_read_input_tokens": 320, "cache_write_tokens": 80})",
+          R"("response": {"usage": {"prompt_tokens": 1000, "completion_tokens": 50, "cache_read_input_tokens": 320}})",
+          R"("prompt_tokens": 1000, "completion_tokens": 50, "metadata": "{\"usage\": {\"cached_tokens\": 320}}")",
+          R"("usageMetadata": {"promptTokenCount": 1000, "candidatesTokenCount": 30, "thoughtsTokenCount": 20,
+              "cachedContentTokenCount": 320})"}) {
+        text_ = "{\"time\": 0, " + usage + "}\n{\"time\": 1, " + usage + "}\n";
+        EXPECT_TRUE(isRequestFile(text_)) << usage;
+        EXPECT_EQ(listed("llm[requests=own.txt]"), "0:1000:50 1:1000:50 ") << usage;
+        EXPECT_EQ(fact("repeatedPrefixShare"), 0.16) << usage;
+        mixed += text_;
+    }
+    EXPECT_TRUE(isRequestFile(text_ = mixed));
+    EXPECT_TRUE(job("llm[requests=own.txt,prefix=0]").prefixIds.empty());
+    EXPECT_EQ(std::tuple(fact("requests"), fact("meanPromptTokens"), fact("meanOutputTokens")), std::tuple(12, 1000, 50));
+}
+
+TEST_F(RequestLogs, TwoConversationsDoNotShareTheirTokens) {
+    text_ = "time,prompt_tokens,cached_tokens,output_tokens\n0,16,0,1\n1,32,0,1\n2,48,16,1\n3,48,32,1\n";
+    EXPECT_THAT(job("llm[requests=own.txt]").prefixIds, testing::ElementsAre(0, 1, 2, 0, 3, 4, 1, 2, 5));
+}
+
+TEST_F(RequestLogs, OnlyServedRequestsOfTheChosenModelCount) {
+    text_ =
+        "time,model,prompt_tokens,output_tokens,status,cache_hit,image_tokens,audio_tokens\n"
+        "23:59:58,qwen3-32b,9,1,200,False,5,0\n23:59:59,b,8,1,200,,0,0\n00:00:00,qwen3-32b,7,1,429,,0,0\n"
+        "00:00:01,qwen3-32b,6,1,200,True,0,0\n00:00:02,qwen3-32b,5,1,200,,0,0\n";
+    EXPECT_EQ(listed("llm[requests=own.txt,only=qwen3-32b]"), "0:9:1 4:5:1 ");
+    EXPECT_THAT(warnings(), testing::UnorderedElementsAre(HasSubstr("'image_tokens'"), HasSubstr("midnight"), HasSubstr("'429'"),
+                                                          HasSubstr("'cache_hit'")));
+    EXPECT_THAT(build("llm[requests=own.txt,only=c]").error().text(), HasSubstr("qwen3-32b (4), b (1)"));
+}
+
+TEST_F(RequestLogs, TotalsKeepTheirSumsAndTheirIntervals) {
+    EXPECT_TRUE(isRequestFile(*read("usage.json")));
+    const ServingJob all = job("llm[requests=usage.json,only=a]");
+    ASSERT_EQ(all.requests.size(), 50U);
+    EXPECT_LT(all.requests[29].arrival, 60);
+    EXPECT_GT(all.requests[30].arrival, 480);
+    EXPECT_TRUE(all.recorded.empty());
+    EXPECT_EQ(fact("meanPromptTokens"), 1600.2);
+    EXPECT_NEAR(fact("repeatedPrefixShare"), 0.49, 0.001);
+    EXPECT_THAT(warnings(), Contains(HasSubstr("'has_more'")));
+    EXPECT_EQ(job("llm[requests=usage.json,from=9min]").requests.size(), 20U);
+    text_ = "minute,requests,input_tokens,output_tokens\n09:00,600,6000,600\n09:01,600,6000,600\n";
+    EXPECT_NEAR(job("llm[requests=own.txt]").meanRate(), 10, 0.1);
+    text_ =
+        "usage_date_utc,usage_input_tokens_no_cache,usage_input_tokens_cache_read,usage_output_tokens\n"
+        "2026-03-02 09:00,3000,1000,40\n2026-03-02 09:01,2000,0,20\n";
+    EXPECT_THAT(build("llm[requests=own.txt]").error().text(), HasSubstr("without a number of requests"));
+    EXPECT_EQ(job("llm[requests=own.txt,prompt=1000]").requests.size(), 6U);
+}
+
+TEST_F(RequestLogs, PrintedResultsShareTheirServerButNotTheirLoad) {
+    const ServingJob open = job("llm[requests=printed.txt,result=1]");
+    EXPECT_DOUBLE_EQ(open.meanRate(), 3);
+    EXPECT_EQ(fact("recordedMeanLatency"), 0.25);
+    EXPECT_THAT(warnings(), Contains(HasSubstr("'enforce_eager'")));
+    EXPECT_THAT(warnings(), Contains(HasSubstr("'dataParallelSize'")));
+    const ServingJob closed = job("llm[requests=printed.txt]");
+    EXPECT_EQ(closed.name + closed.engine.settings.text(),
+              "qwen3-8b[tensorParallelSize=2,maxNumSeqs=64,enablePrefixCaching=false]");
+    EXPECT_EQ(std::pair(closed.concurrency, closed.meanRate()), std::pair(4U, 0.0));
+    EXPECT_THAT(warnings(), Contains(HasSubstr("speculative")));
+}
+
+TEST_F(RequestLogs, AiPerfAndGuideLlmBringTheirLoadAndLatencies) {
+    const auto figures = [&] { return std::tuple(fact("requests"), fact("concurrency"), fact("meanPromptTokens")); };
+    EXPECT_EQ(job("llm[requests=profile_export.jsonl]").name, "qwen3-8b");
+    EXPECT_EQ(figures(), std::tuple(2, 2, 550));
+    EXPECT_EQ(fact("recordedMeanTtft"), 0.25);
+    EXPECT_EQ(job("llm[requests=profile_export_aiperf.json]").recorded.at(0).endToEnd, 2);
+    EXPECT_EQ(figures(), std::tuple(20, 2, 550));
+    EXPECT_TRUE(job("llm[requests=guidellm.json,result=1]").engine.hasOnlyMeans);
+    EXPECT_EQ(figures(), std::tuple(40, 4, 256.5));
+    EXPECT_EQ(job("llm[requests=guidellm.json]").recorded.at(0).endToEnd, 1);
+    text_ = "Metric,avg,min\nRequest Latency (ms),2,1\n";
+    EXPECT_THAT(build("llm[requests=own.txt]").error().text(), HasSubstr("only the JSON files"));
+}
+
+TEST_F(RequestLogs, VariantsOfModelsAndGpusAreToldApart) {
+    EXPECT_EQ(job("llm[model=DeepSeek-R1-0528]").name, "deepseek-v3");
+    EXPECT_EQ(job("llm[model=DeepSeek-R1-0528-Qwen3-8B]").name, "qwen3-8b");
+    EXPECT_EQ(job("llm[model=DeepSeek-R1-Distill-Llama-70B]").name, "llama3-70b");
+    EXPECT_FALSE(build("llm[model=DeepSeek-R1-Distill-Qwen-32B]").ok());
+    for (const auto& [written, gpu] : {std::pair("8xA100-SXM4-40GB", "a100-40"),
+                                       {"H100 80GB PCIe", "h100-pcie"},
+                                       {"MI300X", "mi300x"},
+                                       {"H100 NVL", "h100"}}) {
+        text_ = std::string(R"({"input_lens": [1], "output_lens": [1], "gpu": ")") + written + "\"}";
+        EXPECT_EQ(job("llm[requests=own.txt]").engine.gpu, gpu);
+    }
+    EXPECT_THAT(warnings(), Contains(HasSubstr("variant")));
+}
+
+}  // namespace
+}  // namespace loom::test
