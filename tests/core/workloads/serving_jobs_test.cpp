@@ -193,6 +193,7 @@ TEST_F(ServingInputs, AnErrorNamesItsPlace) {
           {"date,time,prompt,output\n2026-01-01,23:00:00,1,1\n2026-01-02,01:00:00,1,1\n", "own.txt:3: date: "},
           {"{\"prompt\": 1, \"output\": 1}\n\n{\"prompt\": \"hello\", \"output\": 1}", "own.txt:3: prompt: "},
           {"{\"prompt\": 1, \"output\": 1}\n{\"prompt\": 1, ", "own.txt:2:"},
+          {"time,requests,prompt,output\n0,2,4,4\n60,,4,4\n", "own.txt:3: requests: the row has tokens"},
           {"a,b\n1,2\n", "own.txt:1: requests need columns"},
           {R"({"input_lens": [1, 2], "output_lens": [1]})", "output_lens: must have as many"}}) {
         text_ = text;

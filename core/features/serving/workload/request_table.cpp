@@ -187,6 +187,8 @@ private:
         row.prompt = row.output = row.count;
         if (options_.needsLengths) readTokens(row);
         if (file_.usesMeanPrompt) row.count = std::ceil(row.prompt / options_.meanPrompt);
+        if (row.count == 0 && row.output > 0 && !file_.usesMeanPrompt)
+            table_.refuse(columns_[RequestColumn::count], Message("the row has tokens but no number of requests"));
         const std::string_view model = table_.cell(columns_[RequestColumn::model]).substr(0, 200);
         if (!statesNothing(model) && row.output > 0) models_[std::string(model)] += row.count;
         // The record of an error often has no time.
@@ -283,9 +285,9 @@ private:
         return seconds > 0 ? seconds : 0;  // also for NaN
     }
 
-    // An optional count; 0 for a cell that holds anything else.
+    // An optional count. Under the same title, some logs have a flag or a list.
     double amount(const LogTable::Column& column) {
-        if (table_.cell(column).substr(0, 1).find_first_of("0123456789") != 0) return 0;
+        if (!column || table_.cell(column).substr(0, 1).find_first_of("tTfF[{") == 0) return 0;
         return std::fmin(std::fmax(0, std::round(table_.quantity(column, Dimension::number))), 1e15);
     }
 
