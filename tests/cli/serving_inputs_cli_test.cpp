@@ -35,6 +35,7 @@ TEST(ServingInputsCli, ASavedRunKeepsTheModelTheRequestsAndTheFilesBesideThem) {
 
 TEST(ServingInputsCli, AModelsFolderIsReadAndSavedWithItsQuantisation) {
     const ScratchFolder folder;
+    std::filesystem::create_directory(folder.path() / "model");
     folder.write("model/config.json", R"({"model_type": "llama", "hidden_size": 1024, "num_hidden_layers": 8,
         "num_attention_heads": 8, "vocab_size": 32000})");
     const auto fingerprint = [&](const std::string& words) {
@@ -45,7 +46,7 @@ TEST(ServingInputsCli, AModelsFolderIsReadAndSavedWithItsQuantisation) {
     folder.write("model/quantize_config.json", R"({"bits": 4, "group_size": 128})");
     const nlohmann::json quantised = fingerprint("'llm[count=5,model=model/]' --save run.loom");
     EXPECT_NE(quantised, plain);
-    std::filesystem::remove_all(std::filesystem::path(folder.path()) / "model");
+    std::filesystem::remove_all(folder.path() / "model");
     EXPECT_EQ(fingerprint("run.loom"), quantised);
 }
 
