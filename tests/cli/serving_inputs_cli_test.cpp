@@ -50,5 +50,11 @@ TEST(ServingInputsCli, AModelsFolderIsReadAndSavedWithItsQuantisation) {
     EXPECT_EQ(fingerprint("run.loom"), quantised);
 }
 
+TEST(ServingInputsCli, AnUnknownModelIsNotPlannedAsTheDefaultOne) {
+    const ScratchFolder folder;
+    folder.write("result.json", R"({"model_id": "acme/Large-1T", "input_lens": [9], "output_lens": [9]})");
+    EXPECT_NE(clusterloom("plan result.json", folder.path()).errors.find("cannot be planned"), std::string::npos);
+}
+
 }  // namespace
 }  // namespace loom::test

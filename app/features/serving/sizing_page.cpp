@@ -107,6 +107,7 @@ void SizingPage::fillForm() {
     form_->addFile("workload.model", tr("Model name\nor config.json"), {});
     form_->addChoice("workload.quantization", tr("Quantisation"), schemes, schemes.front());
     form_->addFile("workload.requests", tr("Request file"), tr("optional"));
+    form_->addField("workload.only", tr("Only its model"), tr("optional"));
     form_->addField("workload.rate", tr("Requests/s"));
     form_->addField("workload.concurrency", tr("Or users"), tr("optional"));
     form_->addField("workload.prompt", tr("Prompt tokens"));
@@ -160,8 +161,11 @@ void SizingPage::showAnswer() {
     const bool hasTokens = study_->paramOf("workload.model") != nullptr;
     for (const char* key : {"workload.model", "workload.quantization", "system.ttftGoal", "system.tpotGoal"})
         form_->setRowVisible(key, hasTokens);
+    const bool hasFile = !study_->value("workload.requests").isEmpty();
+    form_->setRowVisible("workload.only", hasFile || !study_->value("workload.only").isEmpty());
+    // A usage export without numbers of requests is refused until the length of a prompt is given.
     for (const char* key : {"workload.prompt", "workload.output"}) {
-        form_->setRowVisible(key, hasTokens && (study_->value("workload.requests").isEmpty() || !study_->value(key).isEmpty()));
+        form_->setRowVisible(key, hasTokens && (!hasFile || study_->error() || !study_->value(key).isEmpty()));
         if (hasTokens) form_->setUnset(key, toQString(study_->paramOf(key)->defaultValue));
     }
     form_->showValues();

@@ -136,6 +136,12 @@ private:
         Result<ScenarioPtr> scenario = resolvedWithRoom(file_);
         if (!scenario) return scenario.error();
         question_.job = servingPlanIn(**scenario).job;
+        // A benchmark or the path of a checkpoint names the model that is to be served; a gateway's alias does not.
+        if (const RecordedEngine& engine = question_.job->engine;
+            !engine.model.empty() && !namesKnownModel(engine.model) && !statesAnyOf(workload(), {"model"}) && !isMeasured() &&
+            (engine.hasOnlyMeans || engine.model.find('/') != std::string::npos))
+            return failure("the shape of '%1' is not known, so its GPUs cannot be planned; give its config.json as the model",
+                           {engine.model});
         // Users who all start at once would decide the percentiles by that one burst.
         if (question_.job->concurrency > 0 && (question_.gpus > 0 || workloadRate() == 0) && !statesAnyOf(workload(), {"list"}) &&
             !statesAnyOf(*file_.system, {"warmUp"}))
@@ -288,6 +294,8 @@ private:
         Spec& requests = std::get<Spec>(benchmark.workload);
         dropArgumentsOf(requests, {"rate", "count", "duration", "concurrency", "load", "burstiness", "swing", "period", "from",
                                    "prefix", "prefixes", "list", "prompt", "output", "lengths", "spread", "minCount"});
+        if (const std::string* log = requests.find("requests"); log != nullptr && *log != text("benchmark"))
+            dropArgumentsOf(requests, {"only"});
         requests.set("requests", text("benchmark"));
         const Result<ScenarioPtr> read = resolvedWithRoom(benchmark);
         if (!read) return failureAt("benchmark", read.error().message());
