@@ -98,11 +98,20 @@ TEST(SizingCommand, TheBurstsOfAnHourOfAzureNeedTenReplicas) {
 
 TEST(SizingCommand, ABenchmarkChoosesTheGpuAndNarrowsTheRange) {
     LOOM_NEEDS_SHARED("cases/serving/vllm");
-    const nlohmann::json plan =
-        sizingJsonOf("plan 'llm[count=200,rate=4]' --benchmark RTX4090-Llama-3.1-8B.requests.jsonl --vary tensor=1",
-                     sharedFolder() / "cases/serving/vllm");
+    const nlohmann::json plan = sizingJsonOf(
+        "plan 'llm[count=200,rate=1,prompt=850,output=650]' --benchmark RTX4090-Llama-3.1-8B.requests.jsonl --vary tensor=1",
+        sharedFolder() / "cases/serving/vllm");
     EXPECT_EQ(plan["answer"]["gpu"], "rtx4090");
     EXPECT_LT(plan["range"]["speedError"], 1.1);
+}
+
+TEST(SizingCommand, ARunAndAPlanStateTheSameRange) {
+    const ScratchFolder folder;
+    const std::string job = " 'llm[model=qwen3-30b-a3b,count=20,rate=1,output=5]'";
+    const nlohmann::json run = sizingJsonOf("run" + job, folder.path())["range"],
+                         plan = sizingJsonOf("plan" + job + " --vary gpu=h100 --vary tensor=1", folder.path())["range"];
+    EXPECT_GT(run.at("slowestSteps"), 1.5);
+    for (const char* key : {"fastestSteps", "slowestSteps"}) EXPECT_EQ(run.at(key), plan.at(key));
 }
 
 TEST(SizingCommand, ABenchmarkMustBeOfTheModelAndPassesOnItsOptionsAndWarnings) {

@@ -85,7 +85,8 @@ void setRooflineTimes(const Params& params, ModelRevision revision, RooflineStep
     step.cluster.insideLatency /= std::max(2U, std::min(step.tensor, step.cluster.gpus)) - 1;
     const double smallKernels = step.model.shape.layers * (kSmallKernelsOfLayer + step.costs.smallKernels);
     setup.step.linear.base = params.numberOr("stepOverhead", kHostTimeOfStep + smallKernels);
-    setup.requestOverhead = params.numberOr("requestOverhead", step.costs.request);
+    // The default is that of vLLM's front end, and vLLM never reserves the output.
+    setup.requestOverhead = params.numberOr("requestOverhead", setup.settings.reservesOutput ? 0 : step.costs.request);
     setup.step.roofline = std::move(step);
 }
 
@@ -199,8 +200,9 @@ std::vector<ParamDef> replicaParams() {
                          "time of the host and of small kernels in every step, s; empty = by the model's layers"),
         replicaTimeParam("launchOverhead", "", "least time of a step outside CUDA graphs, s; empty = by the model's layers")
             .since(kWithSlotSharing),
-        replicaTimeParam("requestOverhead", "",
-                         "time of a request outside the scheduler, s; empty = 6 ms, or 0 with a measured step or a plain model"),
+        replicaTimeParam(
+            "requestOverhead", "",
+            "time of a request outside the scheduler, s; empty = 6 ms, or 0 with a stated step or admission=reserve"),
         replicaTimeParam("stepTime", "", "a measured step, in place of the GPU's roofline: its fixed time, s"),
         replicaTimeParam("prefillTokenTime", "",
                          "a measured step: its time for each prompt token, or each request to a plain model, s"),

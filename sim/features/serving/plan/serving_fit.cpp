@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <memory>
+#include <numbers>
 
 #include "core/base/portable.h"
 #include "core/features/serving/model/serving_formulas.h"
@@ -46,6 +48,25 @@ ServingFit::Conditions servingConditionsOf(const ServingPlan& plan) {
             .requestTokens = (prompts + outputs) / count};
 }
 
+// A summary does not say how lengths varied. Users with equal ones keep in step, which can triple the time to their first token.
+bool mayKeepInStep(const ServingJob& job) { return job.engine.hasOnlyMeans && job.concurrency > 1; }
+
+// Moves up to a ninth of each output to the next request, like lengths that are uniform from 0.8 of the longest.
+ScenarioPtr withVariedOutputs(const Scenario& scenario) {
+    const auto plan = std::make_shared<ServingPlan>(static_cast<const ServingPlan&>(*scenario.system));
+    const auto job = std::make_shared<ServingJob>(*plan->job);
+    for (std::size_t i = 1; i < job->requests.size(); i += 2) {
+        const double share = std::fmod(static_cast<double>(i) * std::numbers::phi, 1) / 9;
+        const auto moved = static_cast<std::uint32_t>(share * job->requests[i - 1].outputTokens);
+        job->requests[i - 1].outputTokens -= moved;
+        job->requests[i].outputTokens += moved;
+    }
+    plan->job = job;
+    const auto varied = std::make_shared<Scenario>(scenario);
+    varied->system = plan;
+    return varied;
+}
+
 // Its value is start * exp(withStep * point[0] + freedom * point[own]); point[0] slows all parts of a step together.
 struct FreeConstant {
     const char* name;
@@ -62,15 +83,18 @@ std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const Serving
     const double alone = std::max(1e-6, step.seconds({.decodes = 1, .prefills = 1, .prefillTokens = 1}));
     if (step.roofline) {
         const Gpu& gpu = step.roofline->cluster.gpu;
-        const auto addEfficiency = [&](const char* name, double value, double lightFreedom) {
-            constants.push_back({name, value, value, -1, 1, 1e-3, 2, lightFreedom});
+        const auto addEfficiency = [&](const char* name, double value, double freedom, double lightFreedom) {
+            constants.push_back({name, value, value, -1, freedom, 1e-3, 2, lightFreedom});
         };
-        addEfficiency("computeEfficiency", gpu.computeEfficiency, 0.5);
-        addEfficiency("memoryEfficiency", gpu.memoryEfficiency, 0.25);
-        addEfficiency("cacheEfficiency", step.roofline->cacheEfficiency, 0.25);
-        addTime("stepOverhead", step.linear.base, alone / 100, 1, 4);
+        // The means of a heavy load say little about the costs that a lone request has.
+        const bool hasOnlyMeans = plan.job->engine.hasOnlyMeans;
+        const double ofPrefill = mayKeepInStep(*plan.job) ? 0.1 : 1;
+        addEfficiency("computeEfficiency", gpu.computeEfficiency, ofPrefill, ofPrefill);
+        addEfficiency("memoryEfficiency", gpu.memoryEfficiency, hasOnlyMeans ? 0.25 : 1, 0.25);
+        addEfficiency("cacheEfficiency", step.roofline->cacheEfficiency, 1, 0.25);
+        addTime("stepOverhead", step.linear.base, alone / 100, 1, hasOnlyMeans ? 0.25 : 4);
         const double launches = step.roofline->costs.launches;
-        constants.push_back({"launchOverhead", launches, launches, 1, 1, 0, 3600, 0.5});
+        constants.push_back({"launchOverhead", launches, launches, 1, ofPrefill, 0, 3600, ofPrefill});
     } else {
         addTime("stepTime", step.linear.base, alone / 2, 1, 8);
         addTime("prefillTokenTime", step.linear.prefillToken, alone / 100, 1, 8);
@@ -96,7 +120,7 @@ public:
     }
 
     [[nodiscard]] Result<ServingFit> fit() {
-        const Result<Table> before = simulateWith(*scenario_.file.system);
+        const Result<Table> before = simulateUnfitted();
         if (!before) return before.error();
         // The common factor goes first, since a queue that should not be there hides all finer differences.
         const Residuals residuals = [this](const std::vector<double>& at) { return residualsAt(at); };
@@ -165,8 +189,9 @@ private:
     [[nodiscard]] Result<Table> simulateWith(const Spec& system) const {
         ScenarioFile file = scenario_.file;
         file.system = system;
-        const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), scenario_);
+        Result<ScenarioPtr> scenario = resolveScenario(std::move(file), scenario_);
         if (!scenario) return scenario.error();
+        if (variesOutputs_) *scenario = withVariedOutputs(**scenario);
         RunControl control;
         control.progress.isPartOf(progress_);
         const Result<RunPtr> run = simulate(*scenario, control);
@@ -184,6 +209,21 @@ private:
                 latenciesOf(std::min(life.firstToken, life.end) - life.arrival, life.end - life.arrival, table.size()));
         }
         return table;
+    }
+
+    // It also decides whether outputs vary, by the share of the latency that passes before the first token.
+    [[nodiscard]] Result<Table> simulateUnfitted() {
+        Result<Table> equal = simulateWith(*scenario_.file.system);
+        const ServingLatencies real = meanOf(recorded_, 0, fitted_);
+        if (!equal || !mayKeepInStep(job_) || real[1] == 0) return equal;
+        const auto errorOf = [&](const Table& table) {
+            const ServingLatencies ours = meanOf(table, 0, fitted_);
+            return std::abs(portableLog(ours[0] / ours[2] * real[2] / real[0]));
+        };
+        variesOutputs_ = true;
+        const Result<Table> varied = simulateWith(*scenario_.file.system);
+        variesOutputs_ = varied && errorOf(*varied) < errorOf(*equal);
+        return variesOutputs_ ? varied : equal;
     }
 
     [[nodiscard]] Result<std::vector<double>> residualsAt(const std::vector<double>& point) const {
@@ -209,7 +249,7 @@ private:
     std::size_t fitted_;
     const Progress& progress_;
     double meanOutput_ = 0;
-    bool isLight_ = false;
+    bool isLight_ = false, variesOutputs_ = false;
     Table recorded_;
     std::vector<FreeConstant> constants_;
 };

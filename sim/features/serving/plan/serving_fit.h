@@ -16,9 +16,6 @@ namespace loom {
 
 class ServingPlan;
 
-// The factor within which real steps are expected to lie if nothing is fitted. resources/manual/accuracy.md has the evidence.
-inline constexpr double kUnfittedServingError = 1.2;
-
 // Time to first token, time per output token and end-to-end latency, in s; 0 where one is not known.
 using ServingLatencies = std::array<double, 3>;
 

@@ -19,12 +19,12 @@ namespace loom {
 
 namespace {
 
-// The overheads belong to the engine, and the other constants to the benchmark's GPU.
+// The overhead of a request belongs to the engine, and the other constants to the benchmark's GPU.
 std::vector<ServingFit::Constant> fittedConstantsFor(const SizingQuestion& question, const GpuOffer& offer) {
     std::vector<ServingFit::Constant> constants;
     if (question.fit != nullptr)
         for (const ServingFit::Constant& constant : question.fit->constants)
-            if (question.isFittedOn(offer) || constant.name.ends_with("Overhead")) constants.push_back(constant);
+            if (question.isFittedOn(offer) || constant.name == "requestOverhead") constants.push_back(constant);
     return constants;
 }
 

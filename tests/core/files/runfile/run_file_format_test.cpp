@@ -207,12 +207,16 @@ TEST_F(SavedRun, OnlyWhatIsStatedRaisesTheFormat) {
     EXPECT_EQ(format(), 14);
 }
 
-TEST_F(SavedRun, ServingAndItsGpusNeedFormat13) {
-    for (const std::string keys : {R"("workload": "llm[count=1]")", R"("platform": "gpu-cluster[gpu=l4]")"}) {
+TEST_F(SavedRun, ServingAndItsGpusNeedFormat13AndTheRevisedRoofline14) {
+    const std::pair<std::string, int> cases[]{{R"("workload": "llm[count=1]", "system": "serving[stepTime=1ms]")", 13},
+                                              {R"("platform": "gpu-cluster[gpu=l4]")", 13},
+                                              {R"("workload": "llm[count=1]")", 14},
+                                              {R"("platform": "gpu-cluster[gpu=a10g]")", 14}};
+    for (const auto& [keys, format] : cases) {
         const ScenarioFile file = parseScenario(R"({"clusterloom": 1, )" + keys + "}", "").value();
         RunControl control;
         ASSERT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
-        EXPECT_EQ(askSql(path_, "PRAGMA user_version"), 13) << keys;
+        EXPECT_EQ(askSql(path_, "PRAGMA user_version"), format) << keys;
     }
 }
 

@@ -5,6 +5,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
+#include "core/features/serving/model/step_range.h"
+#include "core/features/serving/workload/quantization.h"
 #include "core/features/training/model/roofline.h"
 #include "tests/support/shared_data.h"
 
@@ -13,7 +15,8 @@ namespace {
 
 constexpr Transformer kServedLlama8b{32, 4096, 32, 8, 14336, 128256, 0, 1, 1, true, false},
     kServedLlama70b{80, 8192, 64, 8, 28672, 128256, 0, 1, 1, true, false},
-    kServedMixtral{32, 4096, 32, 8, 14336, 32000, 0, 8, 2, true, false};
+    kServedMixtral{32, 4096, 32, 8, 14336, 32000, 0, 8, 2, true, false},
+    kServedQwenMoe{48, 2048, 32, 4, 768, 151936, 0, 128, 8, true, false, 128};
 
 Result<ReplicaSetup> replicaOnGpu(const LanguageModel& model, const char* gpu, const std::string& arguments = "") {
     const Params params = *checkParams(*parseSpec("serving[" + arguments + "]"), {"serving", "", "", replicaParams()});
@@ -76,6 +79,54 @@ TEST(StepTime, ASmallBatchTakesTheTimeToReadTheWeightsThatItUses) {
     EXPECT_NEAR(gigabytesRead({kServedMixtral}, 1), 2 * 12.9, 0.5);
     EXPECT_NEAR(gigabytesRead({kServedMixtral}, 32), 2 * 46.7, 0.5);
     EXPECT_NEAR(gigabytesRead({kServedMixtral}, 32, ",tensorParallelSize=2,enableExpertParallel=true"), 46.7, 0.5);
+}
+
+StepLoad promptOfLength(double tokens) { return {0, 0, 1, tokens, tokens, tokens * tokens / 2}; }
+
+TEST(StepTime, OnlyAStepOutsideCudaGraphsWaitsForItsLaunches) {
+    const StepTime step = replicaOnGpu({kServedQwenMoe}, "h100", "launchOverhead=1s")->step;
+    EXPECT_EQ(step.seconds(promptOfLength(513)), 1);
+    EXPECT_EQ(step.seconds({.decodes = 513}), 1);
+    EXPECT_LT(step.seconds({.decodes = 512}), 0.1);
+    EXPECT_GT(step.seconds(promptOfLength(1)), 0.1);
+    EXPECT_LT(step.seconds(promptOfLength(512)), 0.5);
+}
+
+TEST(StepTime, AFormatSpeedsUpAPromptOnlyOnAGpuThatComputesInIt) {
+    const auto over16Bits = [](const char* scheme, const char* gpu) {
+        return replicaOnGpu({kServedLlama8b, precisionOfScheme(scheme)}, gpu)->step.seconds(promptOfLength(4000)) /
+               replicaOnGpu({kServedLlama8b}, gpu)->step.seconds(promptOfLength(4000));
+    };
+    EXPECT_LT(over16Bits("int8", "a100"), 0.8);
+    EXPECT_GT(over16Bits("fp8", "a100"), 1);
+    EXPECT_GT(over16Bits("int8", "v100"), 1);
+    EXPECT_GT(over16Bits("nvfp4", "h100"), 1);
+    EXPECT_GT(over16Bits("awq", "b200"), 1);
+    EXPECT_LT(over16Bits("nvfp4", "b200"), 0.9 * over16Bits("fp8", "b200"));
+}
+
+TEST(StepTime, StatedValuesOfTheClusterAreNotLoweredAgain) {
+    const auto applied = [](const Gpu& gpu) {
+        RooflineStep step{{kServedLlama8b}, {.gpu = gpu}, 4};
+        applyEngineCosts(step);
+        return step.cluster.gpu;
+    };
+    Gpu gpu = *findGpu("l4");
+    EXPECT_LT(applied(gpu).inside, gpu.inside);
+    EXPECT_LT(applied(gpu).computeEfficiency, gpu.computeEfficiency);
+    gpu.inside = 9e9;
+    gpu.computeEfficiency = 0.6;
+    EXPECT_EQ(applied(gpu), gpu);
+}
+
+TEST(StepRange, IsWiderForExpertsAndForHardwareWithFewMeasurements) {
+    const auto rangeOn = [](const Transformer& shape, const char* gpu) { return stepRangeOf(replicaOnGpu({shape}, gpu)->step); };
+    const StepRange dense = rangeOn(kServedLlama8b, "h100"), experts = rangeOn(kServedQwenMoe, "h100");
+    EXPECT_GT(dense.fastest * dense.slowest, 1);
+    EXPECT_GT(experts.slowest, dense.slowest);
+    EXPECT_LT(experts.fastest, dense.fastest);
+    EXPECT_GT(rangeOn(kServedLlama8b, "v100").slowest, dense.slowest);
+    EXPECT_GT(rangeOn(kServedLlama70b, "l40s").slowest, rangeOn(kServedLlama70b, "h100").slowest);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include <fstream>
 
+#include "core/features/serving/system/serving_plan.h"
 #include "tests/support/paths.h"
 #include "tests/support/shared_data.h"
 
@@ -53,6 +54,39 @@ TEST(ServingFit, FitsASummaryAndHoldsNothingOut) {
     EXPECT_NEAR(fit.all.after[1], 0.009, 0.0003);
     EXPECT_NEAR(fit.all.after[2], 0.22, 0.005);
     EXPECT_EQ(fit.speedError, 1.1);
+}
+
+TEST(ServingFit, ALightLoadFitsAFixedCostAndNarrowsTheRangeOnlyNearby) {
+    const std::string path = test::buildPath() + "/summary-of-four-users.json";
+    std::ofstream(path) << R"({"backend": "vllm", "completed": 20, "request_rate": "inf", "max_concurrency": 4,
+        "total_input_tokens": 20000, "total_output_tokens": 2000, "mean_ttft_ms": 130, "mean_tpot_ms": 12})";
+    const ServingFit fit = *fitOfWorkload("llm[requests=" + path + "]");
+    EXPECT_NEAR(fit.all.after[1], 0.012, 0.0003);
+    EXPECT_NEAR(std::stod(*fit.system.find("memoryEfficiency")), findGpu("h100")->memoryEfficiency, 0.02);
+
+    const auto slowest = [](const ServingFit* with, const std::string& load, const std::string& gpu = "h100") {
+        const std::string json = R"({"clusterloom": 1, "workload": "llm[count=400,output=100,)" + load +
+                                 R"(]", "platform": "gpu-cluster[servers=1,gpus=1,gpu=)" + gpu + "]\"}";
+        const ScenarioPtr scenario = *resolveScenario(*parseScenario(json, "fleet.json"));
+        return servingRangeOf(static_cast<const ServingPlan&>(*scenario->system), with).slowest;
+    };
+    const double unfitted = slowest(nullptr, "concurrency=4");
+    EXPECT_EQ(slowest(&fit, "concurrency=6"), 1.1);
+    EXPECT_NEAR(slowest(&fit, "concurrency=12"), (1.1 + unfitted) / 2, 1e-9);
+    EXPECT_EQ(slowest(&fit, "concurrency=100"), unfitted);
+    EXPECT_EQ(slowest(&fit, "concurrency=4,prompt=8000"), unfitted);
+    EXPECT_EQ(slowest(&fit, "concurrency=4", "h200"), unfitted);
+}
+
+TEST(ServingFit, ASummarysFirstTokenShowsWhetherItsUsersKeptInStep) {
+    const auto unfittedFirstToken = [](int recordedMs) {
+        const std::string path = test::buildPath() + "/summary-with-first-token-" + std::to_string(recordedMs) + ".json";
+        std::ofstream(path) << R"({"backend": "vllm", "completed": 64, "request_rate": "inf", "max_concurrency": 8,
+            "total_input_tokens": 64000, "total_output_tokens": 6400, "mean_tpot_ms": 8, "mean_ttft_ms": )"
+                            << recordedMs << "}";
+        return fitOfWorkload("llm[requests=" + path + "]")->all.before[0];
+    };
+    EXPECT_LT(unfittedFirstToken(60), 0.6 * unfittedFirstToken(200));
 }
 
 TEST(ServingFit, NeedsLatenciesAndRequestsToHoldOut) {
