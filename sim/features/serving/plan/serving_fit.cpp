@@ -211,14 +211,14 @@ private:
         return table;
     }
 
-    // It also decides whether outputs vary, by the share of the latency that passes before the first token.
+    // It also decides whether outputs vary, by which reading leaves less to fit.
     [[nodiscard]] Result<Table> simulateUnfitted() {
         Result<Table> equal = simulateWith(*scenario_.file.system);
         const ServingLatencies real = meanOf(recorded_, 0, fitted_);
         if (!equal || !mayKeepInStep(job_) || real[1] == 0) return equal;
         const auto errorOf = [&](const Table& table) {
             const ServingLatencies ours = meanOf(table, 0, fitted_);
-            return std::abs(portableLog(ours[0] / ours[2] * real[2] / real[0]));
+            return kLatencyWeights[0] * std::abs(portableLog(ours[0] / real[0])) + std::abs(portableLog(ours[1] / real[1]));
         };
         variesOutputs_ = true;
         const Result<Table> varied = simulateWith(*scenario_.file.system);
