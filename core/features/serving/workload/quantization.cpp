@@ -1,5 +1,7 @@
 #include "core/features/serving/workload/quantization.h"
 
+#include <algorithm>
+
 #include "core/base/typed_text.h"
 #include "core/features/jobs/import/column_matcher.h"
 
@@ -11,19 +13,19 @@ struct WeightFormat {
     std::string_view name = "none";
     double bits = 16;  // per weight, with its share of the scales
     bool quantisesActivations = false;
+    bool isInteger = true;
 };
 
 // A group of 128 integers has a 16-bit scale and a zero point. MX formats have an 8-bit scale for 32 weights, and NVFP4 for 16.
-// Products of 4-bit activations count as 8-bit ones, because the catalogue of GPUs has no 4-bit peaks.
 constexpr double kGroupedInt4Bits = 4 + 20.0 / 128;
 constexpr WeightFormat kWeightFormats[]{{},
-                                        {"fp8", 8, true},
+                                        {"fp8", 8, true, false},
                                         {"int8", 8, true},
                                         {"int4", kGroupedInt4Bits},
                                         {"awq", kGroupedInt4Bits},
                                         {"gptq", kGroupedInt4Bits},
-                                        {"mxfp4", 4.25},
-                                        {"nvfp4", 4.5, true}};
+                                        {"mxfp4", 4.25, false, false},
+                                        {"nvfp4", 4.5, true, false}};
 
 // Also knows names such as "fbgemm_fp8" and "W4A16_NVFP4".
 std::optional<WeightFormat> weightFormatNamed(std::string_view written) {
@@ -46,7 +48,8 @@ std::optional<WeightFormat> weightFormatOf(const JsonValue& config) {
         if (bits < 1 || bits > 16) continue;
         const double perGroup = weights["type"].text() == "float" ? 8 : weights["symmetric"].isTrue() ? 16 : 16 + bits;
         return WeightFormat{.bits = bits + (group >= 1 ? perGroup / group : 0),
-                            .quantisesActivations = config["input_activations"]["num_bits"].number().value_or(16) <= 8};
+                            .quantisesActivations = config["input_activations"]["num_bits"].number().value_or(16) <= 8,
+                            .isInteger = weights["type"].text() != "float"};
     }
     return weightFormatNamed(config[config["quant_algo"] ? "quant_algo" : "quant_method"].text());
 }
@@ -67,7 +70,24 @@ void quantiseModule(const std::string& pattern, const WeightFormat& format, std:
                         (name.find("experts") != std::string::npos && name.find("shared") == std::string::npos))) {
         precision.feedForwardBytes = format.bits / 8;
         precision.eightBitProducts = format.quantisesActivations;
+        precision.integerWeights = format.isInteger;
     }
+}
+
+// vLLM halves the groups of AWQ's and GPTQ's experts down to 32 weights (layers/quantization/moe_wna16.py).
+constexpr std::uint32_t kLeastExpertGroup = 32;
+
+// `config` is as for weightFormatOf.
+void readScaleBlocks(const JsonValue& config, ModelPrecision& precision) {
+    const auto take = [&](const JsonValue& value, std::uint32_t ofExperts) {
+        const auto width = static_cast<std::uint32_t>(std::clamp(value.number().value_or(1), 1.0, 65536.0));
+        precision.block = std::max(precision.block, width);
+        precision.expertBlock = std::max(precision.expertBlock, std::min(width, ofExperts));
+    };
+    for (const JsonValue& sides : {config["weight_block_size"], config["weights"]["block_structure"]})
+        sides.each([&](const JsonValue& side) { take(side, UINT32_MAX); });
+    take(config["weights"]["group_size"], UINT32_MAX);
+    for (const char* key : {"group_size", "q_group_size"}) take(config[key], kLeastExpertGroup);
 }
 
 }  // namespace
@@ -83,12 +103,17 @@ ModelPrecision precisionOfScheme(std::string_view name) {
     ModelPrecision precision;
     if (format.bits < 16) precision.name = format.name;
     quantiseModule("Linear", format, 0, precision);
+    if (format.bits == kGroupedInt4Bits) {
+        precision.block = 128;
+        precision.expertBlock = kLeastExpertGroup;
+    }
     return precision;
 }
 
 std::optional<ModelPrecision> precisionOfConfig(const JsonValue& config, std::uint32_t layers) {
     ModelPrecision precision;
     const auto quantise = [&](const std::string& modules, const JsonValue& scheme) {
+        readScaleBlocks(scheme, precision);
         if (const std::optional<WeightFormat> format = weightFormatOf(scheme))
             quantiseModule(modules, *format, layers, precision);
     };

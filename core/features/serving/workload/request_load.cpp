@@ -8,6 +8,7 @@
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/features/jobs/workload/unit_distribution.h"
+#include "core/io/archive/run_schema.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/workloads/generator.h"
@@ -43,9 +44,11 @@ public:
         if (!params_.text("requests").empty())
             made = read(params_.text("requests"));
         else if (isListOnly)
-            warnOfUnused({"burstiness", "swing", "period", "from", "result", "prompt", "output", "lengths", "spread"});
+            warnOfUnused(
+                {"burstiness", "swing", "period", "from", "result", "only", "minCount", "prompt", "output", "lengths", "spread"});
         else
             made = draw();
+        if (made) made = repeatSample();
         if (made && hasList) made = addListed();
         if (!made) return made.error();
         if (job_.requests.empty()) return failure("no request arrives in the chosen time");
@@ -81,14 +84,14 @@ private:
     [[nodiscard]] double usualRate() const { return params_.numberOr("concurrency", 0) > 0 ? 0 : kDefaultRequestRate; }
 
     // Sets the arrivals of up to `count` requests, and adds those that are missing. A swing thins out arrivals at the peak rate.
-    void drawArrivals(double rate, std::size_t count, double until) {
+    void drawArrivals(double rate, std::size_t count, double until, std::size_t least = 0) {
         const double shape = params_.numberOr("burstiness", file_.burstiness), swing = rate > 0 ? params_.number("swing") : 0;
         if (rate == 0) warnOfUnused({"burstiness", "swing"});
         if (swing == 0) warnOfUnused({"period"});
         const double period = swing > 0 ? params_.numberOr("period", std::min(until, static_cast<double>(count) / rate)) : 0;
         if (rate > 0 && shape == 1 && swing == 0) job_.poissonRate = rate;
         double now = 0;
-        for (std::size_t i = 0; i < count && now < until; ++i) {
+        for (std::size_t i = 0; i < least || (i < count && now < until); ++i) {
             if (i == job_.requests.size()) job_.requests.emplace_back();
             job_.requests[i].arrival = now;
             if (rate == 0) continue;
@@ -105,11 +108,11 @@ private:
         if (rate == 0 && params_.has("duration")) return failure("requests without a rate need a 'count', not a 'duration'");
         if (params_.has("duration") && !params_.has("count") && rate * duration > kMaxServingRequests)
             return failure("'rate' and 'duration' make more than %1 requests", {kMaxServingRequests});
-        warnOfUnused({"from", "result"});
+        warnOfUnused({"from", "result", "only"});
         const std::uint32_t usual =
             std::clamp(10 * params_.optionalCount("concurrency").value_or(0), kDefaultRequestCount, kMaxServingRequests);
         drawArrivals(rate, params_.optionalCount("count").value_or(params_.has("duration") ? kMaxServingRequests : usual),
-                     duration);
+                     duration, params_.count("minCount"));
         if (!hasTokens_) return Done{};
         const double prefix = params_.number("prefix"), own = params_.number("prompt") - prefix,
                      output = params_.number("output");
@@ -132,9 +135,17 @@ private:
         if (!text) return text.error();
         // The rows beyond `count` make up for requests that failed or are out of order.
         const std::uint32_t count = params_.optionalCount("count").value_or(kMaxServingRequests);
-        const std::uint32_t rows =
-            params_.number("from") > 0 ? kMaxServingRequests : std::min(2 * count + 100'000, kMaxServingRequests);
-        Result<RequestFile> parsed = parseRequestFile(*text, {hasTokens_, rows, params_.optionalCount("result")});
+        const std::uint32_t rows = params_.number("from") > 0 || !params_.text("only").empty()
+                                       ? kMaxServingRequests
+                                       : std::min(2 * count + 100'000, kMaxServingRequests);
+        Result<RequestFile> parsed =
+            parseRequestFile(*text, {.needsLengths = hasTokens_,
+                                     .maxRows = rows,
+                                     .result = params_.optionalCount("result"),
+                                     .only = params_.text("only"),
+                                     .from = params_.number("from"),
+                                     .meanPrompt = hasTokens_ && params_.isGiven("prompt") ? params_.number("prompt") : 0,
+                                     .linksCachedTokens = hasTokens_ && !params_.isGiven("prefix")});
         if (!parsed) return parsed.error().in(path);
         file_ = std::move(*parsed);
         if (const std::size_t at = path.rfind("requests.jsonl"); at != std::string::npos) {
@@ -142,14 +153,20 @@ private:
             if (const Result<std::string> meta = sources_.read(beside))
                 if (const Status engine = readEngineFile(*meta, file_); !engine) return engine.error().in(beside);
         }
-        warnOfUnused({"prompt", "output", "lengths", "spread"});
+        if (path.ends_with("profile_export.jsonl")) {
+            const std::string beside = path.substr(0, path.rfind('.')) + "_aiperf.json";
+            if (const Result<std::string> summary = sources_.read(beside))
+                if (const Status load = readSummaryFile(*summary, file_); !load) return load.error().in(beside);
+        }
+        if (!file_.usesMeanPrompt) warnOfUnused({"prompt"});
+        warnOfUnused({"output", "lengths", "spread"});
         const bool keepsArrivals =
             file_.hasArrivals && params_.numberOr("rate", 1) > 0 && (job_.meanRate() > 0 || !params_.has("rate"));
         if (keepsArrivals)
             warnOfUnused({"burstiness", "swing", "period"});
         else
             drawMissingArrivals();
-        if (!cut(count) && file_.isCutShort) file_.warnings.push_back(Message("only the first %1 rows are read", {rows}));
+        if (!cut(count) && file_.isCutShort) file_.warnings.push_back(Message("only the first %1 requests are read", {rows}));
         if (keepsArrivals && params_.has("rate") && !job_.requests.empty() && job_.meanRate() > 0)
             job_.scaleRate(params_.number("rate") / job_.meanRate());
         return Done{};
@@ -172,7 +189,7 @@ private:
     // Returns whether requests were cut off at the end.
     bool cut(std::size_t count) {
         std::vector<ServingRequest>& requests = job_.requests;
-        const double from = params_.number("from"), duration = params_.numberOr("duration", HUGE_VAL);
+        const double from = params_.number("from") - file_.skippedSeconds, duration = params_.numberOr("duration", HUGE_VAL);
         std::size_t next = 0, kept = 0;
         while (next < requests.size() && requests[next].arrival < from) ++next;
         if (next > 0) job_.recorded.clear();  // the engine was not empty then
@@ -184,6 +201,43 @@ private:
         requests.resize(kept);
         job_.recorded.resize(hasMore && job_.engine.hasOnlyMeans ? 0 : std::min(kept, job_.recorded.size()));
         return hasMore;
+    }
+
+    // Each repetition keeps the sample's bursts. Its length varies as that of so many Poisson arrivals does, because a strictly
+    // periodic load would queue too little. It has prefixes of its own, so the hit rate stays that of the sample.
+    Status repeatSample() {
+        constexpr std::size_t kMaxRepeatedPrefixIds = 1 << 27;
+        std::vector<ServingRequest>& requests = job_.requests;
+        const std::size_t size = requests.size();
+        if (size == 0 || size >= params_.count("minCount")) return Done{};
+        const std::size_t rounds = (params_.count("minCount") + size - 1) / size;
+        std::size_t ids = 0;  // those of requests that were cut off are not repeated
+        for (const ServingRequest& request : requests)
+            ids = std::max<std::size_t>(ids, request.firstPrefixId + request.prefixIdCount);
+        job_.prefixIds.resize(ids);
+        job_.distinctPrefixIds = ids > 0 ? std::ranges::max(job_.prefixIds) + 1 : 0;
+        if (rounds * std::max<std::size_t>(ids, job_.distinctPrefixIds) > kMaxRepeatedPrefixIds)
+            return failure("the requests have too many prefix blocks to be repeated %1 times", {rounds});
+        const double ownRate = job_.meanRate(), rate = params_.numberOr("rate", job_.poissonRate.value_or(ownRate));
+        const std::vector<ServingRequest> sample = std::exchange(requests, {});
+        double begin = 0;  // in mean gaps
+        for (std::size_t round = 0; round < rounds; ++round) {
+            RandomStream stream(0, Purpose::workload, round);  // a trace is the same under every seed
+            const double stretch = drawUnitGamma(static_cast<double>(size), stream);
+            for (ServingRequest request : sample) {
+                request.arrival = begin + stretch * ownRate * (request.arrival - sample.front().arrival);
+                request.firstPrefixId += round * ids;
+                requests.push_back(request);
+            }
+            begin += stretch * static_cast<double>(size);
+        }
+        for (std::size_t i = ids; i < rounds * ids; ++i)
+            job_.prefixIds.push_back(job_.prefixIds[i - ids] + job_.distinctPrefixIds);
+        job_.distinctPrefixIds *= rounds;
+        const double gap = rate > 0 ? job_.meanRate() / rate : 0;
+        for (ServingRequest& request : requests) request.arrival *= gap;
+        job_.recorded.clear();
+        return Done{};
     }
 
     Status addListed() {
@@ -239,7 +293,10 @@ std::vector<ParamDef> requestLoadParams(bool hasTokens) {
                     "shape of the gamma distribution of the gaps; empty = 1, a Poisson process; less is burstier"),
         numberParam("swing", "0", 0, 0.99, "the rate rises and falls by this share of its mean, and is lowest at time 0"),
         quantityParam("period", "", Dimension::time, 1e-3, kLatestRequestArrival, "period of the swing; empty = the whole run"),
+        integerParam("minCount", "0", 0, 2e6, "a file is repeated, or more are drawn, until there are so many requests")
+            .since(kWithSlotSharing),
         timeParam("from", "0", "time after a trace's first request from which it is used"),
+        textParam("only", "", "the model in a log whose requests are used; empty = all").since(kWithSlotSharing),
         integerParam("result", "", 1, 1e6, "which of several benchmark results in the file; empty = the last")};
     if (hasTokens)
         params.insert(

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <memory>
+#include <numbers>
 
 #include "core/base/portable.h"
+#include "core/features/serving/model/serving_formulas.h"
 #include "core/features/serving/system/serving_history.h"
 #include "core/features/serving/system/serving_plan.h"
 #include "core/systems/system_figures.h"
@@ -24,11 +27,51 @@ constexpr double kOutlierError = 0.03;
 constexpr double kRidgeWeight = 0.05;
 // Assumed: the least error of a step at another load, with and without held-out requests.
 constexpr double kLeastFittedError = 1.04, kLeastUnjudgedError = 1.1;
+// Assumed: a load within the first factor of the benchmark's has the fit's error, and one beyond the second the unfitted range.
+constexpr double kNearLoad = 2, kFarLoad = 4;
+// Up to this batch, a benchmark cannot tell a fixed cost from a slow memory.
+constexpr double kLightBatch = 8;
+
+ServingFit::Conditions servingConditionsOf(const ServingPlan& plan) {
+    double prompts = 0, outputs = 0;
+    for (const ServingRequest& request : plan.job->requests) {
+        prompts += request.promptTokens;
+        outputs += request.outputTokens;
+    }
+    const auto count = static_cast<double>(plan.job->requests.size());
+    const ReplicaSetup& setup = plan.setup;
+    return {.gpu = setup.step.roofline ? setup.step.roofline->cluster.gpu.name : "",
+            .tensor = setup.tensor,
+            .gpus = setup.gpus(),
+            .batch = std::fmax(1, estimateServing(setup, *plan.job, plan.replicas.size() - plan.settings.prefillReplicas).batch),
+            .promptTokens = prompts / count,
+            .requestTokens = (prompts + outputs) / count};
+}
+
+// A summary does not say how lengths varied. Users with equal ones keep in step, which can triple the time to their first token.
+bool mayKeepInStep(const ServingJob& job) { return job.engine.hasOnlyMeans && job.concurrency > 1; }
+
+// Moves up to a ninth of each output to the next request, like lengths that are uniform from 0.8 of the longest.
+ScenarioPtr withVariedOutputs(const Scenario& scenario) {
+    const auto plan = std::make_shared<ServingPlan>(static_cast<const ServingPlan&>(*scenario.system));
+    const auto job = std::make_shared<ServingJob>(*plan->job);
+    for (std::size_t i = 1; i < job->requests.size(); i += 2) {
+        const double share = std::fmod(static_cast<double>(i) * std::numbers::phi, 1) / 9;
+        const auto moved = static_cast<std::uint32_t>(share * job->requests[i - 1].outputTokens);
+        job->requests[i - 1].outputTokens -= moved;
+        job->requests[i].outputTokens += moved;
+    }
+    plan->job = job;
+    const auto varied = std::make_shared<Scenario>(scenario);
+    varied->system = plan;
+    return varied;
+}
 
 // Its value is start * exp(withStep * point[0] + freedom * point[own]); point[0] slows all parts of a step together.
 struct FreeConstant {
     const char* name;
-    double given, start, withStep, freedom, most = 3600;
+    double given, start, withStep, freedom, least = 0, most = 3600;
+    double lightFreedom = 8;  // replaces `freedom` for a light load on a roofline
 };
 
 std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const ServingLatencies& recorded) {
@@ -40,11 +83,18 @@ std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const Serving
     const double alone = std::max(1e-6, step.seconds({.decodes = 1, .prefills = 1, .prefillTokens = 1}));
     if (step.roofline) {
         const Gpu& gpu = step.roofline->cluster.gpu;
-        for (const auto& [name, value] : {std::pair("computeEfficiency", gpu.computeEfficiency),
-                                          {"memoryEfficiency", gpu.memoryEfficiency},
-                                          {"cacheEfficiency", step.roofline->cacheEfficiency}})
-            constants.push_back({name, value, value, -1, 1, 2});
-        addTime("stepOverhead", step.linear.base, alone / 100, 1, 4);
+        const auto addEfficiency = [&](const char* name, double value, double freedom, double lightFreedom) {
+            constants.push_back({name, value, value, -1, freedom, 1e-3, 2, lightFreedom});
+        };
+        // The means of a heavy load say little about the costs that a lone request has.
+        const bool hasOnlyMeans = plan.job->engine.hasOnlyMeans;
+        const double ofPrefill = mayKeepInStep(*plan.job) ? 0.1 : 1;
+        addEfficiency("computeEfficiency", gpu.computeEfficiency, ofPrefill, ofPrefill);
+        addEfficiency("memoryEfficiency", gpu.memoryEfficiency, hasOnlyMeans ? 0.25 : 1, 0.25);
+        addEfficiency("cacheEfficiency", step.roofline->cacheEfficiency, 1, 0.25);
+        addTime("stepOverhead", step.linear.base, alone / 100, 1, hasOnlyMeans ? 0.25 : 4);
+        const double launches = step.roofline->costs.launches;
+        constants.push_back({"launchOverhead", launches, launches, 1, ofPrefill, 0, 3600, ofPrefill});
     } else {
         addTime("stepTime", step.linear.base, alone / 2, 1, 8);
         addTime("prefillTokenTime", step.linear.prefillToken, alone / 100, 1, 8);
@@ -66,20 +116,30 @@ public:
         for (std::size_t i = 0; i < job_.requests.size(); ++i)
             recorded_.push_back(latenciesOf(job_.recorded[i].firstToken, job_.recorded[i].endToEnd, i));
         constants_ = freeConstantsOf(plan, meanOf(recorded_, 0, fitted));
+        isLight_ = plan.setup.step.roofline && servingConditionsOf(plan).batch <= kLightBatch;
     }
 
-    [[nodiscard]] Result<ServingFit> fit() const {
-        const Result<Table> before = simulateWith(*scenario_.file.system);
+    [[nodiscard]] Result<ServingFit> fit() {
+        const Result<Table> before = simulateUnfitted();
         if (!before) return before.error();
         // The common factor goes first, since a queue that should not be there hides all finer differences.
         const Residuals residuals = [this](const std::vector<double>& at) { return residualsAt(at); };
         Result<std::vector<double>> point = minimiseSquares(residuals, {0.0});
         if (!point) return point.error();
+        const double slowdown = portableExp(point->front());
+        // A wrong fixed cost matters less as the batch grows, and a wrong efficiency more. So a light load blames the overheads.
+        if (isLight_) {
+            for (FreeConstant& each : constants_) {
+                each.withStep = 0;
+                each.freedom = each.lightFreedom;
+            }
+        }
         point->resize(1 + constants_.size());
         point = minimiseSquares(residuals, *point);
         if (!point) return point.error();
 
         ServingFit result = constantsAt(*point);
+        result.slowdown = slowdown;
         const Result<Table> after = simulateWith(result.system);
         if (!after) return after.error();
         const auto part = [&](std::size_t first, std::size_t end) {
@@ -115,11 +175,11 @@ private:
     // Coordinates that the point lacks are 0.
     [[nodiscard]] ServingFit constantsAt(std::vector<double> point) const {
         point.resize(1 + constants_.size());
-        ServingFit result{.system = *scenario_.file.system, .slowdown = portableExp(point[0])};
+        ServingFit result{.system = *scenario_.file.system};
         for (std::size_t i = 0; i < constants_.size(); ++i) {
             const FreeConstant& each = constants_[i];
             const double value = each.start * portableExp(each.withStep * point[0] + each.freedom * point[i + 1]);
-            const std::string text = formatNumber(std::clamp(value, each.withStep < 0 ? 1e-3 : 0, each.most), 4);
+            const std::string text = formatNumber(std::clamp(value, each.least, each.most), 4);
             result.system.set(each.name, text);
             result.constants.push_back({each.name, each.given, *parseQuantity(text, Dimension::number)});
         }
@@ -129,8 +189,9 @@ private:
     [[nodiscard]] Result<Table> simulateWith(const Spec& system) const {
         ScenarioFile file = scenario_.file;
         file.system = system;
-        const Result<ScenarioPtr> scenario = resolveScenario(std::move(file), scenario_);
+        Result<ScenarioPtr> scenario = resolveScenario(std::move(file), scenario_);
         if (!scenario) return scenario.error();
+        if (variesOutputs_) *scenario = withVariedOutputs(**scenario);
         RunControl control;
         control.progress.isPartOf(progress_);
         const Result<RunPtr> run = simulate(*scenario, control);
@@ -148,6 +209,21 @@ private:
                 latenciesOf(std::min(life.firstToken, life.end) - life.arrival, life.end - life.arrival, table.size()));
         }
         return table;
+    }
+
+    // It also decides whether outputs vary, by which reading leaves less to fit.
+    [[nodiscard]] Result<Table> simulateUnfitted() {
+        Result<Table> equal = simulateWith(*scenario_.file.system);
+        const ServingLatencies real = meanOf(recorded_, 0, fitted_);
+        if (!equal || !mayKeepInStep(job_) || real[1] == 0) return equal;
+        const auto errorOf = [&](const Table& table) {
+            const ServingLatencies ours = meanOf(table, 0, fitted_);
+            return kLatencyWeights[0] * std::abs(portableLog(ours[0] / real[0])) + std::abs(portableLog(ours[1] / real[1]));
+        };
+        variesOutputs_ = true;
+        const Result<Table> varied = simulateWith(*scenario_.file.system);
+        variesOutputs_ = varied && errorOf(*varied) < errorOf(*equal);
+        return variesOutputs_ ? varied : equal;
     }
 
     [[nodiscard]] Result<std::vector<double>> residualsAt(const std::vector<double>& point) const {
@@ -173,6 +249,7 @@ private:
     std::size_t fitted_;
     const Progress& progress_;
     double meanOutput_ = 0;
+    bool isLight_ = false, variesOutputs_ = false;
     Table recorded_;
     std::vector<FreeConstant> constants_;
 };
@@ -205,8 +282,38 @@ Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const
         return failure("a fit needs at least %1 requests and one more to hold out, but its share is %2 of %3",
                        {kFewestFittedRequests, fitted, count});
     Result<ServingFit> fit = ServingFitter(**scenario, *plan, fitted, progress).fit();
-    if (fit) fit->speedError = speedErrorOf(*fit);
+    if (!fit) return fit;
+    fit->speedError = speedErrorOf(*fit);
+    ScenarioFile file = benchmark;
+    file.system = fit->system;
+    const Result<ScenarioPtr> calibrated = resolveScenario(std::move(file), **scenario);
+    if (!calibrated) return calibrated.error();
+    fit->conditions = servingConditionsOf(static_cast<const ServingPlan&>(*(*calibrated)->system));
     return fit;
+}
+
+StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit) {
+    StepRange unfitted = stepRangeOf(fleet.setup.step);
+    if (fit == nullptr) return unfitted;
+    const ServingFit::Conditions &then = fit->conditions, now = servingConditionsOf(fleet);
+    const auto widenedBy = [&](double share, const Message& reason) {
+        const double slowest = fit->speedError, fastest = 1 / slowest;
+        return stepRangeBetween(std::lerp(fastest, std::min(fastest, unfitted.fastest), share),
+                                std::lerp(slowest, std::max(slowest, unfitted.slowest), share), reason);
+    };
+    if (now.gpu != then.gpu || now.tensor != then.tensor || now.gpus != then.gpus)
+        return widenedBy(1, Message("Your benchmark ran on another GPU or split, so it does not narrow this range."));
+    double distance = 1;
+    for (const double ratio :
+         {now.batch / then.batch, now.promptTokens / then.promptTokens, now.requestTokens / then.requestTokens})
+        distance = std::max({distance, ratio, 1 / ratio});
+    if (distance <= kNearLoad) return widenedBy(0, Message("This is the error that remains after the fit to your benchmark."));
+    return widenedBy(
+        std::min(1.0, (distance - kNearLoad) / (kFarLoad - kNearLoad)),
+        Message("Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3, and this load has %4, %5 and %6. "
+                "A benchmark nearer to it would narrow the range.",
+                {std::lround(then.batch), std::lround(then.promptTokens), std::lround(then.requestTokens - then.promptTokens),
+                 std::lround(now.batch), std::lround(now.promptTokens), std::lround(now.requestTokens - now.promptTokens)}));
 }
 
 }  // namespace loom

@@ -3,17 +3,18 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <string>
 #include <vector>
 
 #include "core/base/progress.h"
+#include "core/features/serving/model/step_range.h"
 #include "core/io/report/report.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
 
-// The factor within which real steps are expected to lie if nothing is fitted. resources/manual/accuracy.md has the evidence.
-inline constexpr double kUnfittedServingError = 1.2;
+class ServingPlan;
 
 // Time to first token, time per output token and end-to-end latency, in s; 0 where one is not known.
 using ServingLatencies = std::array<double, 3>;
@@ -28,16 +29,25 @@ struct ServingFit {
         std::size_t requests = 0;
         ServingLatencies recorded = {}, before = {}, after = {};
     };
+    // What the time of a step depends on, apart from the model. The counts are means.
+    struct Conditions {
+        std::string gpu = {};
+        std::uint32_t tensor = 1, gpus = 1;
+        double batch = 1, promptTokens = 1, requestTokens = 1;
+    };
 
     Spec system;  // the benchmark's, with the constants
     std::vector<Constant> constants = {};
     Part fitted = {}, heldOut = {}, all = {};  // nothing is held out of a benchmark that has only means
-    double slowdown = 1;                       // the factor that the fit has put on all parts of a step
-    double speedError = 1;                     // the factor within which real steps are expected to lie
+    double slowdown = 1;                       // the one factor on all parts of a step that fits best
+    double speedError = 1;                     // the factor within which real steps are expected to lie at this load
+    Conditions conditions = {};
 };
 
 // The benchmark's workload must have recorded latencies. `share` of its requests are fitted.
 Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const Progress& progress);
+// `fit` may be null. It narrows the range only on the benchmark's GPU and split, and near its load.
+StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit);
 // A sentence if the fitted constants are implausible for the GPU; otherwise empty.
 Message doubtAboutFit(const ServingFit& fit);
 ReportSection servingFitSection(const ServingFit& fit);
