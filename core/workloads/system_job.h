@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/base/function.h"
+#include "core/base/model_revision.h"
 #include "core/base/result.h"
 #include "core/workloads/job_form_kind.h"
 
@@ -100,6 +101,7 @@ struct JobSources {
     // Reads and decompresses a file by the path that the job gives, from the scenario's folder or from a saved run. Call it only
     // while building the job.
     Function<Result<std::string>(const std::string& path)> read = {};
+    ModelRevision revision = ModelRevision::current;  // a saved run needs its files read as they were then
 };
 
 }  // namespace loom

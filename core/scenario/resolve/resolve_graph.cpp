@@ -163,7 +163,7 @@ private:
     }
 
     Result<SharedGraph> loadJob(const WorkloadSource& source, std::uint64_t seed, const std::string& place) {
-        Result<SystemJob> job = buildJobOf(source, file_.baseFolder, seed, place);
+        Result<SystemJob> job = buildJobOf(source, file_.baseFolder, seed, place, file_.modelRevision);
         if (!job) return job.error();
         scenario_.recordedMakespan = job->recordedMakespan;
         return tasksOfJob(std::make_shared<const SystemJob>(std::move(*job)), place);

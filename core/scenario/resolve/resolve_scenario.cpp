@@ -84,6 +84,7 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
     };
     if (file.workload != like.workload || file.additions != like.additions || file.baseFolder != like.baseFolder) return false;
     if (!std::ranges::equal(file.workloads, like.workloads, sameTasks)) return false;
+    if (file.modelRevision != like.modelRevision && isJobSource(file.workload, true)) return false;
     bool draws = false;
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) { draws = draws || drawsFromSeed(source); });
     const bool followsClock = !file.system || !isJobSource(file.workload, true);

@@ -48,13 +48,15 @@ bool isJobSource(const WorkloadSource& source, bool underSystem) {
 }
 
 Result<SystemJob> buildJobOf(const WorkloadSource& source, const std::string& baseFolder, std::uint64_t seed,
-                             const std::string& place) {
+                             const std::string& place, ModelRevision revision) {
     std::vector<std::pair<std::string, std::size_t>> files;
-    const JobSources sources{seed, [&](const std::string& path) {
+    const JobSources sources{seed,
+                             [&](const std::string& path) {
                                  Result<std::string> text = readJobFile(baseFolder, path);
                                  if (text) files.emplace_back(path, std::hash<std::string>{}(*text));
                                  return text;
-                             }};
+                             },
+                             revision};
     const auto* spec = std::get_if<Spec>(&source);
     Result<SystemJob> job = spec != nullptr ? buildJob(*spec, sources) : std::get<DescribedJob>(source).job->build(sources);
     if (job) job->files = std::move(files);

@@ -14,7 +14,7 @@ namespace loom {
 bool isJobSource(const WorkloadSource& source, bool underSystem);
 // isJobSource() must hold. Files are read from `baseFolder`; errors have places below `place`, that of the key "workload".
 Result<SystemJob> buildJobOf(const WorkloadSource& source, const std::string& baseFolder, std::uint64_t seed,
-                             const std::string& place);
+                             const std::string& place, ModelRevision revision = ModelRevision::current);
 // Turns the file of an error from a path as the scenario writes it into one that is valid in the current folder.
 Error fromFolder(Error error, const std::string& baseFolder);
 

@@ -96,6 +96,14 @@ TEST_F(RequestLogs, AiPerfAndGuideLlmBringTheirLoadAndLatencies) {
     EXPECT_THAT(build("llm[requests=own.txt]").error().text(), HasSubstr("only the JSON files"));
 }
 
+TEST_F(RequestLogs, ARunOfVersion18KeepsItsRequestsAndItsModel) {
+    revision_ = ModelRevision::version18;
+    text_ = "time,requests,input_tokens,cache_read_tokens,output_tokens\n0,5,100,900,10\n60,5,200,900,20\n";
+    EXPECT_EQ(listed("llm[requests=own.txt]"), "0:100:10 60:200:20 ");
+    text_ = R"({"model_type": "llama", "hidden_size": 64, "num_hidden_layers": 1, "num_attention_heads": 1, "vocab_size": 9})";
+    EXPECT_TRUE(std::get<LanguageModel>(job("llm[model=own.txt]").model).shape.tied);
+}
+
 TEST_F(RequestLogs, VariantsOfModelsAndGpusAreToldApart) {
     EXPECT_EQ(job("llm[model=DeepSeek-R1-0528]").name, "deepseek-v3");
     EXPECT_EQ(job("llm[model=DeepSeek-R1-0528-Qwen3-8B]").name, "qwen3-8b");

@@ -19,7 +19,7 @@ protected:
         return path == "own.txt" ? text_ : readWholeFile((folder_ / path).string(), 1 << 24);
     }
     [[nodiscard]] Result<SystemJob> build(const std::string& spec) const {
-        return buildJob(*parseSpec(spec), {1, [this](const std::string& path) { return read(path); }});
+        return buildJob(*parseSpec(spec), {1, [this](const std::string& path) { return read(path); }, revision_});
     }
     ServingJob job(const std::string& spec) {
         made_ = *build(spec);
@@ -53,6 +53,7 @@ protected:
 
     std::filesystem::path folder_ = sourceFolder() / "tests/fuzz/corpus/serving";
     std::string text_;
+    ModelRevision revision_ = ModelRevision::current;
     SystemJob made_;
 };
 

@@ -145,7 +145,8 @@ private:
                                      .only = params_.text("only"),
                                      .from = params_.number("from"),
                                      .meanPrompt = hasTokens_ && params_.isGiven("prompt") ? params_.number("prompt") : 0,
-                                     .linksCachedTokens = hasTokens_ && !params_.isGiven("prefix")});
+                                     .linksCachedTokens = hasTokens_ && !params_.isGiven("prefix"),
+                                     .isVersion18 = sources_.revision <= ModelRevision::version18});
         if (!parsed) return parsed.error().in(path);
         file_ = std::move(*parsed);
         if (const std::size_t at = path.rfind("requests.jsonl"); at != std::string::npos) {

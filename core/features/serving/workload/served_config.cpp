@@ -125,7 +125,7 @@ void restateFeedForward(nlohmann::json& keys) {
 
 }  // namespace
 
-Result<ServedConfig> parseServedConfig(std::string_view text) {
+Result<ServedConfig> parseServedConfig(std::string_view text, ModelRevision revision) {
     nlohmann::json whole = nlohmann::json::parse(text, nullptr, false);
     if (!whole.is_object()) return failure("this is not the config.json of a model");
     for (const char* name : {"llm_config", "language_config"})
@@ -134,7 +134,7 @@ Result<ServedConfig> parseServedConfig(std::string_view text) {
     const HybridLayers hybrid = takeHybridLayers(keys);
     restateFeedForward(keys);
     whole.erase("quantization_config");  // the precision is read separately
-    Result<ModelConfig> plain = parseModelConfig(whole.dump());
+    Result<ModelConfig> plain = parseModelConfig(whole.dump(), revision);
     if (!plain) return plain.error();
     if (const Status sound = checkTransformer(plain->shape); !sound) return sound.error();
     if (nlohmann::json& types = keys["attn_type_list"]; ranges::count(types, 0) == 0) types = nullptr;  // 0 is linear

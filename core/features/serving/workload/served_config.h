@@ -15,6 +15,6 @@ struct ServedConfig {
 };
 
 // The caller has limited the nesting of the JSON. The place of an error is the key.
-Result<ServedConfig> parseServedConfig(std::string_view text);
+Result<ServedConfig> parseServedConfig(std::string_view text, ModelRevision revision);
 
 }  // namespace loom

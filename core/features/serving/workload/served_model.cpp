@@ -105,7 +105,7 @@ Status readServedModel(const std::string& path, const JobSources& sources, const
     if (const std::optional<Error> fault = grammarFault(valid)) return fault->in(path);
     JsonPicker picker(64);
     if (picker.read(valid, true) != JsonPicker::Outcome::whole) return Error{path, {}, picker.cause()};
-    const Result<ServedConfig> config = parseServedConfig(valid);
+    const Result<ServedConfig> config = parseServedConfig(valid, sources.revision);
     if (!config) return config.error().in(path);
     const ModelConfig& plain = config->plain;
     warnings.insert(warnings.end(), plain.warnings.begin(), plain.warnings.end());
@@ -148,6 +148,9 @@ Status setServedModel(const Params& params, const JobSources& sources, const std
         return readServedModel(given.substr(0, given.find_last_not_of('/') + 1), sources, scheme, job, warnings);
     const std::string& named = given.empty() ? recorded : given;
     job.name = knownModelIn(named);
+    // 1.8.0 did not know DeepSeek-R1 and its distilled Llamas.
+    if (sources.revision <= ModelRevision::version18 && fitsPattern("*deepseek-r1*", lowerCase(named)) && job.name != "qwen3-8b")
+        job.name.clear();
     if (job.name.empty() && !given.empty()) return unknownServedModel(given);
     if (job.name.empty()) {
         job.name = kDefaultServedModel;

@@ -43,7 +43,7 @@ class ModelConfigReader {
 public:
     explicit ModelConfigReader(const nlohmann::json& whole) : whole_(whole), json_(keysOfLanguageModel(whole)) {}
 
-    Result<ModelConfig> read() {
+    Result<ModelConfig> read(ModelRevision revision) {
         if (isSet("is_encoder_decoder")) return failureAt("is_encoder_decoder", "only models without an encoder are modelled");
         config_.name = type_.empty() ? "transformer" : type_.substr(0, 60);
         shape_.layers = required({"num_hidden_layers", "n_layer", "n_layers", "num_layers"});
@@ -54,7 +54,8 @@ public:
         // An absent key has the default of the model's class. The general one is true, and these families override it.
         constexpr const char* kUntied[]{"llama", "mistral", "mixtral", "qwen",     "deepseek",
                                         "phi",   "glm",     "gpt_oss", "gpt_neox", "olmo"};
-        const bool isUsuallyTied = ranges::none_of(kUntied, [&](const char* family) { return type_.starts_with(family); });
+        const bool isUsuallyTied = revision <= ModelRevision::version18 ||
+                                   ranges::none_of(kUntied, [&](const char* family) { return type_.starts_with(family); });
         shape_.tied =
             json_.value("tie_word_embeddings", whole_.value("tie_word_embeddings", nlohmann::json(isUsuallyTied))) == true;
         readAttention();
@@ -193,7 +194,7 @@ bool isModelConfig(std::string_view text) {
     return !firstTopLevelKey(text, {"model_type", "architectures", "num_hidden_layers"}).empty();
 }
 
-Result<ModelConfig> parseModelConfig(std::string_view text) {
+Result<ModelConfig> parseModelConfig(std::string_view text, ModelRevision revision) {
     if (const std::optional<Error> fault = grammarFault(text)) return *fault;
     // Copying a JSON value takes a frame of the stack for each level.
     JsonPicker picker({}, 64);
@@ -201,7 +202,7 @@ Result<ModelConfig> parseModelConfig(std::string_view text) {
         return failure(picker.cause());
     const nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
     if (!json.is_object()) return failure("this is not the config.json of a model");
-    return ModelConfigReader(json).read();
+    return ModelConfigReader(json).read(revision);
 }
 
 }  // namespace loom

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/model_revision.h"
 #include "core/base/result.h"
 #include "core/features/training/model/training_job.h"
 
@@ -19,6 +20,6 @@ struct ModelConfig {
 // Decides by the beginning of the text.
 bool isModelConfig(std::string_view text);
 // The place of an error is the key.
-Result<ModelConfig> parseModelConfig(std::string_view text);
+Result<ModelConfig> parseModelConfig(std::string_view text, ModelRevision revision = ModelRevision::current);
 
 }  // namespace loom

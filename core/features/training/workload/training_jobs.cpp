@@ -65,7 +65,7 @@ Result<KnownTransformer> transformerOfConfig(const Params& params, const JobSour
     if (!sources.read || !namesJobFile(path)) return failure("parameter 'config' must be a path, such as config.json");
     const Result<std::string> text = sources.read(path);
     if (!text) return text.error();
-    Result<ModelConfig> config = parseModelConfig(*text);
+    Result<ModelConfig> config = parseModelConfig(*text, sources.revision);
     if (!config) return config.error().in(path);
     warnings = std::move(config->warnings);
     Transformer& shape = config->shape;
