@@ -11,7 +11,8 @@ enum class ModelRevision : std::uint8_t {
     dataSheetMemory = 1,  // up to 1.7.0: GPUs have decimal gigabytes, and gradients take 4 bytes
     reportedMemory = 2,   // training steps lack the costs of experts, FSDP and the loss, and attention runs at half the peak
     version18 = 3,        // stated times ignore the reference speed, subtasks share no slots, and edge devices count as servers
-    current = 4,
+    wholeCores = 4,  // fractions of cores are rounded up, serving steps lack the engine's costs, and request logs their caches
+    current = 5,
 };
 
 }  // namespace loom

@@ -186,16 +186,6 @@
     </message>
 </context>
 <context>
-    <name>JobWords</name>
-    <message numerus="yes">
-        <source>%Ln core(s)</source>
-        <translation>
-            <numerusform>%Ln core</numerusform>
-            <numerusform>%Ln cores</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>NodeRows</name>
     <message numerus="yes">
         <source>%Ln node(s)</source>

@@ -2502,11 +2502,9 @@
         <source>%1 held back for %2 until %3</source>
         <translation>为 %2 预留 %1，直到 %3</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln core(s)</source>
-        <translation>
-            <numerusform>%Ln 个核心</numerusform>
-        </translation>
+    <message>
+        <source>%1 cores</source>
+        <translation>%1 个核心</translation>
     </message>
 </context>
 <context>
@@ -3213,10 +3211,6 @@
         <translation>移除队列</translation>
     </message>
     <message>
-        <source>User %1 has a share of %2 and runs %3 jobs on %4 cores at once.</source>
-        <translation>用户 %1 的份额为 %2，同时最多运行 %3 个作业，占用 %4 个核心。</translation>
-    </message>
-    <message>
         <source>Name of the user</source>
         <translation>用户名</translation>
     </message>
@@ -3287,6 +3281,34 @@
     <message>
         <source>Write a name.</source>
         <translation>请写一个名称。</translation>
+    </message>
+    <message>
+        <source>User %1 has a share of %2 and runs %3 jobs on %4 cores and %5 GPUs at once.</source>
+        <translation>用户 %1 的份额为 %2，可同时运行 %3 个作业，使用 %4 个核心和 %5 个 GPU。</translation>
+    </message>
+    <message>
+        <source>Account %1 runs %2 jobs on %3 cores and %4 GPUs at once.</source>
+        <translation>账户 %1 可同时运行 %2 个作业，使用 %3 个核心和 %4 个 GPU。</translation>
+    </message>
+    <message>
+        <source>Name of the account</source>
+        <translation>账户名称</translation>
+    </message>
+    <message>
+        <source>account removed</source>
+        <translation>已删除账户</translation>
+    </message>
+    <message>
+        <source>In QOS %1, each user runs %2 jobs on %3 cores and %4 GPUs at once.</source>
+        <translation>在 QOS %1 中，每个用户可同时运行 %2 个作业，使用 %3 个核心和 %4 个 GPU。</translation>
+    </message>
+    <message>
+        <source>Name of the QOS</source>
+        <translation>QOS 名称</translation>
+    </message>
+    <message>
+        <source>QOS removed</source>
+        <translation>已删除 QOS</translation>
     </message>
 </context>
 <context>
@@ -5379,6 +5401,18 @@
     <message>
         <source>Draw them under Build › Workflow.</source>
         <translation>请在“搭建 › 工作流”中绘制任务。</translation>
+    </message>
+    <message>
+        <source>The mean wait is %1 in every run.</source>
+        <translation>每次运行的平均等待时间都是 %1。</translation>
+    </message>
+    <message>
+        <source>The mean wait is %1 under %2, and %3 under %4.</source>
+        <translation>%2 的平均等待时间为 %1，%4 为 %3。</translation>
+    </message>
+    <message>
+        <source>The log records %1.</source>
+        <translation>日志记录的是 %1。</translation>
     </message>
 </context>
 <context>
@@ -8628,6 +8662,14 @@
     <message>
         <source>heartbeats and replies are folded</source>
         <translation>心跳和应答已折叠</translation>
+    </message>
+    <message>
+        <source>Why jobs wait</source>
+        <translation>作业为何等待</translation>
+    </message>
+    <message>
+        <source>vLLM command</source>
+        <translation>vLLM 命令</translation>
     </message>
 </context>
 <context>
@@ -12463,6 +12505,10 @@ every %2</source>
         <source>Checkpoints</source>
         <translation>检查点</translation>
     </message>
+    <message>
+        <source>GPUs</source>
+        <translation>GPU</translation>
+    </message>
 </context>
 <context>
     <name>loom::ItemWall</name>
@@ -13410,6 +13456,10 @@ every %2</source>
         <source>free</source>
         <translation>空闲</translation>
     </message>
+    <message>
+        <source>%1 cores busy, %L2 waiting, %L3 done</source>
+        <translation>%1 个核心忙碌，%L2 个任务等待，%L3 个已完成</translation>
+    </message>
 </context>
 <context>
     <name>loom::OpenColumn</name>
@@ -13566,6 +13616,14 @@ every %2</source>
     <message>
         <source>The built-in values are examples. Put your own in a small JSON file.</source>
         <translation>自带的只是示例。你自己的数据写在一个小 JSON 文件里。</translation>
+    </message>
+    <message>
+        <source>Limits from Slurm</source>
+        <translation>从 Slurm 读取限额</translation>
+    </message>
+    <message>
+        <source>Reads the output of &apos;sacctmgr -P show qos&apos; and &apos;sacctmgr -P show assoc tree&apos;, and slurm.conf</source>
+        <translation>读取“sacctmgr -P show qos”和“sacctmgr -P show assoc tree”的输出以及 slurm.conf</translation>
     </message>
 </context>
 <context>
@@ -16325,6 +16383,34 @@ or config.json</source>
         <source>Open a benchmark result to fit the engine to it.</source>
         <translation>打开一份基准测试结果，即可据此拟合引擎参数。</translation>
     </message>
+    <message>
+        <source>vLLM command</source>
+        <translation>vLLM 命令</translation>
+    </message>
+    <message>
+        <source>The command appears when a language model meets the goals.</source>
+        <translation>语言模型满足目标后，此处会显示命令。</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Only its model</source>
+        <translation>仅限其中的模型</translation>
+    </message>
+    <message>
+        <source>Or users</source>
+        <translation>或用户数</translation>
+    </message>
+    <message>
+        <source>GPUs you have</source>
+        <translation>现有 GPU 数</translation>
+    </message>
+    <message>
+        <source>finds their highest load</source>
+        <translation>求其最大负载</translation>
+    </message>
 </context>
 <context>
     <name>loom::SourcePanel</name>
@@ -17625,6 +17711,49 @@ or config.json</source>
     </message>
 </context>
 <context>
+    <name>loom::WaitsPanel</name>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>GPU type</source>
+        <translation>GPU 型号</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>账户</translation>
+    </message>
+    <message>
+        <source>QOS</source>
+        <translation>QOS</translation>
+    </message>
+    <message>
+        <source>Job size</source>
+        <translation>作业规模</translation>
+    </message>
+    <message>
+        <source>Recorded waiting by cause</source>
+        <translation>记录的等待（按原因）</translation>
+    </message>
+    <message>
+        <source>Predicted waits by group</source>
+        <translation>各组的预测等待时间</translation>
+    </message>
+    <message>
+        <source>Mean wait by cause</source>
+        <translation>平均等待时间（按原因）</translation>
+    </message>
+    <message>
+        <source>The recorded mean wait of each group of jobs as a stacked bar</source>
+        <translation>以堆叠条形图显示各组作业记录的平均等待时间</translation>
+    </message>
+    <message>
+        <source>Open a job log with recorded waits to see why its jobs waited.</source>
+        <translation>打开记录了等待时间的作业日志，即可查看作业为何等待。</translation>
+    </message>
+</context>
+<context>
     <name>loom::WatchCommands</name>
     <message>
         <source>&amp;Fit everything</source>
@@ -17963,6 +18092,10 @@ or config.json</source>
     <message>
         <source>question.slider: the scenario has no number called %1.</source>
         <translation>question.slider：场景中没有名为 %1 的数值。</translation>
+    </message>
+    <message>
+        <source>%1; the log records %2 and %3</source>
+        <translation>%1；日志记录的分别是 %2 和 %3</translation>
     </message>
 </context>
 <context>

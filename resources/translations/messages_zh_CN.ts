@@ -82,12 +82,16 @@
   <translation>（标签 %1）</translation></message>
 <message><source> within %1</source>
   <translation>（%1 内）</translation></message>
+<message><source># resources full, L at a limit, W held back for a wide job, D down or draining, ? unexplained</source>
+  <translation># 资源已满，L 达到限额，W 为大作业让路，D 不可用或正在排空，? 原因不明</translation></message>
 <message><source>%1</source><comment>from 10,000</comment>
   <translation>%2 万</translation></message>
 <message><source>%1 %</source>
   <translation>%1%</translation></message>
 <message><source>%1 %</source><comment>percent</comment>
   <translation>%1%</translation></message>
+<message><source>%1 % of the logged prompt tokens were cached; each request is assumed to share them with a recent prompt, which several replicas exploit best with router=prefix</source>
+  <translation>日志中 %1 % 的提示词词元命中了缓存；假定每个请求与近期的某个提示词共享这些词元，有多个副本时用 router=prefix 最能利用这一点</translation></message>
 <message><source>%1 % of the operations succeeded, and %2 % must</source>
   <translation>%1% 的操作成功，而要求是 %2%</translation></message>
 <message><source>%1 % right%select{| by a model-labelled truth}2: %3</source>
@@ -112,6 +116,10 @@
   <translation>%1 %2，费用 %3。</translation></message>
 <message><source>%1 %2.</source><comment>not enough</comment>
   <translation>%1 %2。</translation></message>
+<message><source>%1 %3 %plural{GPU|GPUs}1 for %2</source>
+  <translation>%2最多使用 %1 个 %3 GPU</translation></message>
+<message><source>%1 %plural{GPU|GPUs}1 for %2</source>
+  <translation>%2最多使用 %1 个 GPU</translation></message>
 <message><source>%1 %plural{alert|alerts}1 fired in %2, with %3 %plural{notification|notifications}3; rules were evaluated every %4</source>
   <translation>%2 内触发了 %1 条告警，发出 %3 次通知；每隔 %4 对规则求值一次</translation></message>
 <message><source>%1 %plural{answer of yours is|answers of yours are}1 recorded</source>
@@ -152,6 +160,8 @@
   <translation>%1 个核心</translation></message>
 <message><source>%1 %plural{core|cores}1</source><comment>plan</comment>
   <translation>%1 个核心</translation></message>
+<message><source>%1 %plural{core|cores}1 for %2</source>
+  <translation>%2最多使用 %1 个核心</translation></message>
 <message><source>%1 %plural{day|days}1</source>
   <translation>%1 天</translation></message>
 <message><source>%1 %plural{deadline does not follow a submission and is|deadlines do not follow a submission and are}1 ignored</source>
@@ -214,8 +224,6 @@
   <translation>%1 台主机的角色是主控或存储，不接任务（第一个：%2）</translation></message>
 <message><source>%1 %plural{image|images}1</source>
   <translation>%1 张图像</translation></message>
-<message><source>%1 %plural{job asks for a part of a core or GPU and takes a whole one|jobs ask for parts of cores or GPUs and take whole ones}1</source>
-  <translation>%1 个作业申请了不足一个的核或 GPU，按整个计算</translation></message>
 <message><source>%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they are}1 spread over more nodes</source>
   <translation>%1 个作业在单个节点上申请的 GPU、核或内存放不下，改为分散到更多节点上</translation></message>
 <message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than fit</source>
@@ -230,6 +238,8 @@
   <translation>%1 个作业有通信或 I/O，这里不计其时间</translation></message>
 <message><source>%1 %plural{job did not run to an end and is no task|jobs did not run to an end and are no tasks}1</source>
   <translation>%1 个作业没有运行结束，不算任务</translation></message>
+<message><source>%1 %plural{job ends before it starts|jobs end before they start}1; the clock is taken to have gone back an hour, as when daylight saving time ends</source>
+  <translation>%1 个作业的结束时间早于开始时间；按时钟回拨一小时（如夏令时结束）处理</translation></message>
 <message><source>%1 %plural{job failed or was cancelled and counts|jobs failed or were cancelled and count}1 as any other</source>
   <translation>%1 个作业失败或已取消，与其他作业一样计入</translation></message>
 <message><source>%1 %plural{job has GPUs that do not divide among its|jobs have GPUs that do not divide among their}1 nodes and may run on any number of nodes</source>
@@ -272,12 +282,16 @@
   <translation>%1 个作业等待文件中没有的作业，现不等待任何作业</translation></message>
 <message><source>%1 %plural{job was cancelled before it began and is no task|jobs were cancelled before they began and are no tasks}1</source>
   <translation>%1 个作业在开始前被取消，不计为任务</translation></message>
+<message><source>%1 %plural{job was cancelled in the queue and runs|jobs were cancelled in the queue and run}1 like the same user's previous one</source>
+  <translation>%1 个作业在排队时被取消，现参照同一用户的上一个作业运行</translation></message>
 <message><source>%1 %plural{job was held or waited for another; it is submitted when it|jobs were held or waited for others; they are submitted when they}1 became eligible</source>
   <translation>%1 个作业曾被挂起或等待其他作业，以可调度的时刻为提交时间</translation></message>
 <message><source>%1 %plural{job was still running and counts with its time|jobs were still running and count with their times}1 so far</source>
   <translation>%1 个作业仍在运行，按已运行的时间计算</translation></message>
 <message><source>%1 %plural{job was still running and is no task|jobs were still running and are no tasks}1</source>
   <translation>%1 个作业仍在运行，不算任务</translation></message>
+<message><source>%1 %plural{job was|jobs were}1 cancelled after 10 min or more in the queue</source>
+  <translation>%1 个作业在排队至少 10 分钟后被取消</translation></message>
 <message><source>%1 %plural{key was|keys were}1 computed again; each time is a task</source>
   <translation>%1 个键重复计算过；每次算一个任务</translation></message>
 <message><source>%1 %plural{kind of task is|kinds of tasks are}1 told apart</source>
@@ -328,6 +342,8 @@
   <translation>%1 个节点已宕机或已排空，但仍参与运行，并带有标签 'down'</translation></message>
 <message><source>%1 %plural{node is in a rack or zone|nodes are in racks or zones}1</source>
   <translation>%1 个节点属于机架或区域</translation></message>
+<message><source>%1 %plural{node offers|nodes offer}1 a fraction of a core, which counts as a whole one</source>
+  <translation>%1 个节点的可用核心数不是整数，已向上取整</translation></message>
 <message><source>%1 %plural{node only stores; it becomes a host|nodes only store; they become hosts}1 of one core</source>
   <translation>%1 个节点只做存储；写成单核主机</translation></message>
 <message><source>%1 %plural{node or link changes over time by its profile|nodes and links change over time by their profiles}1</source>
@@ -342,6 +358,8 @@
   <translation>%1 个节点</translation></message>
 <message><source>%1 %plural{node|nodes}1 in %2 %plural{rack|racks}2 keep %3 in %4 %plural{block|blocks}4. A node loses its data every %5%6%7.</source>
   <translation>%2 个机架中的 %1 个节点用 %4 个数据块保存 %3。节点每 %5 丢失一次数据%6%7。</translation></message>
+<message><source>%1 %plural{node|nodes}1 like '%2'</source>
+  <translation>%1 个与“%2”相同的节点</translation></message>
 <message><source>%1 %plural{node|nodes}1, %select{on-demand|spot|reserved}2</source>
   <translation>%1 个%select{按需|竞价|预留}2节点</translation></message>
 <message><source>%1 %plural{node|nodes}1, after %2 of silence</source>
@@ -362,12 +380,16 @@
   <translation>%1 个副本</translation></message>
 <message><source>%1 %plural{replica|replicas}1 of %2</source>
   <translation>%1 个副本（每个 %2）</translation></message>
+<message><source>%1 %plural{request is|requests are}1 rounded to whole slots, of which a core has %2 and a GPU %3</source>
+  <translation>%1 个资源申请已按槽位取整；每个核心有 %2 个槽位，每个 GPU 有 %3 个</translation></message>
 <message><source>%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out</source>
   <translation>已略去 %1 个失败或没有词元的请求</translation></message>
 <message><source>%1 %plural{row has|rows have}1 a separator that may belong to either of two texts, so these and the columns between them may be misread; give sacct another --delimiter</source>
   <translation>有 %1 行的分隔符无法确定属于两段文本中的哪一段，这两列及其间的列可能被误读；请给 sacct 另设 --delimiter</translation></message>
 <message><source>%1 %plural{row has|rows have}1 no name or no time (first: line %2)</source>
   <translation>%1 行没有名称或没有时间（第一个：第 %2 行）</translation></message>
+<message><source>%1 %plural{row has|rows have}1 several types of GPU on a node; each GPU counts as any of them</source>
+  <translation>%1 行的节点上有多种型号的 GPU；每个 GPU 都可充当其中任一型号</translation></message>
 <message><source>%1 %plural{row is|rows are}1 left out: the platform has no %2%select{|, for one}3</source>
   <translation>已略去 %1 行：平台上没有 %2%select{|等}3</translation></message>
 <message><source>%1 %plural{row is|rows are}1 over before the run begins</source>
@@ -406,6 +428,8 @@
   <translation>%1 耗时 %2</translation></message>
 <message><source>%1 %plural{task asks for a part of a core, which is rounded up to a whole one|tasks ask for parts of cores, which are rounded up to whole ones}1</source>
   <translation>%1 个任务请求的核数不是整数，已向上取整</translation></message>
+<message><source>%1 %plural{task asks|tasks ask}1 for a fraction of a core</source>
+  <translation>%1 个任务申请了非整数的核心</translation></message>
 <message><source>%1 %plural{task asks|tasks ask}1 for certain nodes</source>
   <translation>%1 个任务要求特定的节点</translation></message>
 <message><source>%1 %plural{task asks|tasks ask}1 for more cores than any node has</source>
@@ -510,10 +534,14 @@
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
 <message><source>%1 %plural{year|years}1</source>
   <translation>%1 年</translation></message>
+<message><source>%1 %select{at no cost|for %3 a month}2, which gives %4</source>
+  <translation>%1，%select{不增加费用|每月增加 %3}2，结果为 %4</translation></message>
 <message><source>%1 %select{is pending|fires}2, value %3</source>
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
 <message><source>%1 %select{more |}2%plural{task runs|tasks run}1 again</source>
   <translation>%select{又有|有}2 %1 个任务重新运行</translation></message>
+<message><source>%1 '%2' %plural{node|nodes}1</source>
+  <translation>%1 个“%2”节点</translation></message>
 <message><source>%1 '%2' is not supported; known: SHARED, FATPIPE, SPLITDUPLEX</source>
   <translation>不支持 %1 '%2'；已知的有：SHARED、FATPIPE、SPLITDUPLEX</translation></message>
 <message><source>%1 '%2', %3</source>
@@ -546,6 +574,8 @@
   <translation>%1（%2，时刻 %3）</translation></message>
 <message><source>%1 (permanent error)</source>
   <translation>%1（永久性错误）</translation></message>
+<message><source>%1 (range: %2 to %3)</source>
+  <translation>%1（范围：%2 至 %3）</translation></message>
 <message><source>%1 (retry budget used up)</source>
   <translation>%1（重试预算已用完）</translation></message>
 <message><source>%1 (the battery of its device ran out)</source>
@@ -582,6 +612,8 @@
   <translation>%1 次加上 </translation></message>
 <message><source>%1 and %2</source>
   <translation>%1 和 %2</translation></message>
+<message><source>%1 and %2</source><comment>actions</comment>
+  <translation>%1 并 %2</translation></message>
 <message><source>%1 and '%2' has %3; only a shuffle changes their number</source>
   <translation>%1，而 '%2' 有 %3 个；只有混洗才能改变分区数</translation></message>
 <message><source>%1 and the times before it are not all dates or all seconds from the beginning</source>
@@ -616,6 +648,14 @@
   <translation>按程序的要求，作业 %other 结束后丢弃 %1 个缓存分区。</translation></message>
 <message><source>%1 cached partitions of %2 are lost on %node.</source>
   <translation>%node 上 %1 个缓存分区（%2）丢失。</translation></message>
+<message><source>%1 came from downtime or draining</source>
+  <translation>%1 源于停机时间或排空</translation></message>
+<message><source>%1 came from full resources</source>
+  <translation>%1 源于资源已满</translation></message>
+<message><source>%1 came from limits on what runs at once</source>
+  <translation>%1 源于同时运行的限额</translation></message>
+<message><source>%1 came from making room for wide jobs</source>
+  <translation>%1 源于为大作业预留资源</translation></message>
 <message><source>%1 cannot be read, so vertices without edges are missing</source>
   <translation>无法读取 %1，所以缺少没有边的顶点</translation></message>
 <message><source>%1 cannot go on: %2</source>
@@ -626,10 +666,14 @@
   <translation>%1 不能用于范围；请把范围放进 rate() 或 avg_over_time() 等函数中</translation></message>
 <message><source>%1 changes more than %2 times a second for ever</source>
   <translation>%1 无休止地变化，每秒超过 %2 次</translation></message>
+<message><source>%1 concurrent %plural{user|users}1</source>
+  <translation>%1 个并发用户</translation></message>
 <message><source>%1 configurations were tried in %2 runs%select{%hint{; --all prints them}|}3.</source>
   <translation>试了 %1 个配置，共运行 %2 次%select{%hint{；--all 给出全部}|}3。</translation></message>
 <message><source>%1 core-hours</source><comment>plan</comment>
   <translation>%1 核·小时</translation></message>
+<message><source>%1 cores</source>
+  <translation>%1 个核心</translation></message>
 <message><source>%1 cores work at the same time.</source>
   <translation>%1 个核心同时工作。</translation></message>
 <message><source>%1 corrupt %plural{result|results}1</source>
@@ -674,6 +718,8 @@
   <translation>重新读取 %1 个事件，而不是 %2 个</translation></message>
 <message><source>%1 events arrive a second instead of %2</source>
   <translation>每秒到达 %1 个事件，而不是 %2 个</translation></message>
+<message><source>%1 experts cannot be divided among %2 GPUs</source>
+  <translation>%1 个专家无法分配到 %2 个 GPU 上</translation></message>
 <message><source>%1 failed permanently</source>
   <translation>%1 个彻底失败</translation></message>
 <message><source>%1 fails the node over</source>
@@ -768,6 +814,8 @@
   <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation></message>
 <message><source>%1 is best on average: the next, %2, takes %3 longer.</source>
   <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation></message>
+<message><source>%1 is cut off; run sacctmgr with -P</source>
+  <translation>%1 被截断；请在运行 sacctmgr 时加上 -P</translation></message>
 <message><source>%1 is left out: %2</source>
   <translation>%1 已略去：%2</translation></message>
 <message><source>%1 is missing here</source>
@@ -848,6 +896,8 @@
   <translation>%1 按一条边处理；如果它表示顶点数和边数，请在前面加上 #</translation></message>
 <message><source>%1 is too large</source>
   <translation>%1 太大</translation></message>
+<message><source>%1 is unexplained</source>
+  <translation>%1 原因不明</translation></message>
 <message><source>%1 is varied twice</source>
   <translation>%1 被两次指定为变量</translation></message>
 <message><source>%1 is written %2</source>
@@ -874,6 +924,8 @@
   <translation>%1 分钟</translation></message>
 <message><source>%1 miss their deadline.</source>
   <translation>%1 错过截止时间。</translation></message>
+<message><source>%1 more</source>
+  <translation>另外 %1 项</translation></message>
 <message><source>%1 more %plural{answer|answers}1 per item would cost %2, and take the majority from %3 to about %4 and Dawid–Skene from %5 to about %6.</source>
   <translation>每道题再加 %1 个回答要花 %2，多数投票的正确率会从 %3 变为约 %4，Dawid–Skene 从 %5 变为约 %6。</translation></message>
 <message><source>%1 more (--json has all)</source>
@@ -888,6 +940,8 @@
   <translation>%1 必须%select{为正|为零或为正}2，写的是 '%3'</translation></message>
 <message><source>%1 must be a whole number from %2 to %3, found '%4'</source>
   <translation>%1 必须是 %2 到 %3 之间的整数，写的是 '%4'</translation></message>
+<message><source>%1 must be the folder or the Hugging Face name of a checkpoint with %2 weights.</source>
+  <translation>%1 必须是权重为 %2 的检查点所在的文件夹或其 Hugging Face 名称。</translation></message>
 <message><source>%1 must stay in %2%select{| and needs an enclave}3 (privacy.rules[%4])</source>
   <translation>%1 必须留在 %2%select{|，并且需要飞地}3（privacy.rules[%4]）</translation></message>
 <message><source>%1 must stay in %2, but starts on node '%3'; add that node to 'regions'</source>
@@ -962,6 +1016,8 @@
   <translation>%2 个任务中还剩 %1 个；%3</translation></message>
 <message><source>%1 of %2 x %3 tokens, %4 each</source>
   <translation>%1 步，每步 %2 × %3 个词元，用时 %4</translation></message>
+<message><source>%1 of the %2</source><comment>group of jobs</comment>
+  <translation>%2 的 %1</translation></message>
 <message><source>%1 of the %2 messages and faults that led there:</source>
   <translation>导致这一结果的消息和故障共 %2 项，以下是其中 %1 项：</translation></message>
 <message><source>%1 of the answers %plural{is|are}1 model-labelled.</source>
@@ -1012,6 +1068,8 @@
   <translation>%1 读取的数据不存在</translation></message>
 <message><source>%1 repeats without time passing</source>
   <translation>%1 不断重复，时间却不前进</translation></message>
+<message><source>%1 requests a second</source>
+  <translation>每秒 %1 个请求</translation></message>
 <message><source>%1 restricted</source>
   <translation>%1 受限</translation></message>
 <message><source>%1 right for %2, done %3</source>
@@ -1020,6 +1078,8 @@
   <translation>正确率 %1，费用 %2，用时 %3</translation></message>
 <message><source>%1 rounds are too many for so many sites; raise `localSteps`, or lower the workload's `steps`</source>
   <translation>对这么多站点而言，%1 轮太多；请增大 `localSteps` 或减小工作负载的 `steps`</translation></message>
+<message><source>%1 running %plural{job|jobs}1 for %2</source>
+  <translation>%2最多同时运行 %1 个作业</translation></message>
 <message><source>%1 running and %2 waiting</source>
   <translation>%1 个运行中、%2 个等待中</translation></message>
 <message><source>%1 runs %2; %3</source>
@@ -1230,6 +1290,8 @@
   <translation>%1。</translation></message>
 <message><source>%1. Here %2 % of it is missed in every pass.</source>
   <translation>%1。这里每一遍都有 %2% 未命中。</translation></message>
+<message><source>%1. This answer is preliminary.</source>
+  <translation>%1。这是初步结果。</translation></message>
 <message><source>%1. With fewer, the job is much slower.</source>
   <translation>%1。再少，作业就会慢很多。</translation></message>
 <message><source>%1: </source>
@@ -1342,6 +1404,8 @@
   <translation>%1；客户端忽略了 %2，因为回复必须在“in_reply_to”中给出请求的编号，reply() 会设置它</translation></message>
 <message><source>%1; a fault that has not healed may be the reason</source>
   <translation>%1；原因可能是某个故障尚未恢复</translation></message>
+<message><source>%1; allowing for the simulation's error, the limit lies between %2 and %3.</source>
+  <translation>%1；考虑仿真误差，上限在 %2 到 %3 之间。</translation></message>
 <message><source>%1; if it is damaged, remove it, and its runs are made again</source>
   <translation>%1；如果它已损坏，请删除它，其中的运行会重新执行</translation></message>
 <message><source>%1; it must be exactly one</source>
@@ -1352,10 +1416,16 @@
   <translation>%1；支持的格式：SimGrid XML，含 'nodes' 或 'builder' 的 JSON，人员表，Slurm 的 scontrol show node、sinfo 和 slurm.conf，Kubernetes 节点列表</translation></message>
 <message><source>%1; left out</source>
   <translation>%1；已略去</translation></message>
+<message><source>%1; nothing that was tried is sure to %2.</source>
+  <translation>%1；尝试过的方案都不能确保 %2。</translation></message>
+<message><source>%1; or %2</source>
+  <translation>%1；或者 %2</translation></message>
 <message><source>%1; or name a time on the clock, such as tomorrow 9:00</source>
   <translation>%1；也可以写一个钟点，例如 tomorrow 9:00</translation></message>
 <message><source>%1; the answers to this lesson are left out</source>
   <translation>%1；这一课的答案已略去</translation></message>
+<message><source>%1; the best chance to %2, which the log cannot confirm, is to %3.</source>
+  <translation>%1；要 %2，最有希望的做法（日志无法证实）是 %3。</translation></message>
 <message><source>%1; the deadline takes %2 %select{to %3 GPUs|GPUs at both ends}4.</source>
   <translation>%1；按时完成需要 %2 %select{至 %3 个 GPU|个 GPU，快慢两种估计相同}4。</translation></message>
 <message><source>%1; the deadline takes %2 GPUs at the low end and is missed at the high end.</source>
@@ -1394,6 +1464,8 @@
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
 <message><source>%hint{  &lt;- the answer}</source>
   <translation>%hint{（答案）}</translation></message>
+<message><source>%hint{; see --assume cancelled}</source>
+  <translation>%hint{；参见 --assume cancelled}</translation></message>
 <message><source>%hint{; see --assume cores}</source>
   <translation>%hint{；核心数参见 --assume cores}</translation></message>
 <message><source>%hint{; see --assume runtime}</source>
@@ -1560,6 +1632,8 @@
   <translation>%select{无法完成|无法运行}2：%1</translation></message>
 <message><source>%select{nodes that fail one by one|the loss of a rack|the loss of two racks|power cuts|bursts of failures}1</source>
   <translation>%select{节点相继故障|整个机架损毁|两个机架损毁|停电|连带故障}1</translation></message>
+<message><source>%select{partition|GPU type|account|QOS}1 '%2'</source>
+  <translation>%select{分区|GPU 型号|账户|QOS}1“%2”</translation></message>
 <message><source>%select{pending|firing }1  %2 %3</source>
   <translation>%select{待触发|已触发}1：%2 %3</translation></message>
 <message><source>%select{pipeline x expert|tensor x context x pipeline x data}1 needs %2 GPUs, and there are %3</source>
@@ -2108,6 +2182,8 @@
   <translation>'%1' 不是金额（如 50 EUR）</translation></message>
 <message><source>'%1' is not modelled, so the KV cache and the time of attention may be wrong</source>
   <translation>未对“%1”建模，因此 KV 缓存大小和注意力耗时可能不准</translation></message>
+<message><source>'%1' is not read, although it may change the work of the requests</source>
+  <translation>未读取“%1”，但它可能改变请求的工作量</translation></message>
 <message><source>'%1' is out of range.</source>
   <translation>'%1' 超出了范围。</translation></message>
 <message><source>'%1' is taken</source>
@@ -2126,6 +2202,8 @@
   <translation>'%1' 必须由不超过一百万的整数组成，以 ',' 和 ';' 分隔</translation></message>
 <message><source>'%1' names %select{objects|actors|placement groups}2, not %select{objects|actors|placement groups}3</source>
   <translation>'%1' 指的是%select{对象| actor 实例|放置组}2，而不是%select{对象| actor 实例|放置组}3</translation></message>
+<message><source>'%1' names a variant of the GPU %2, whose data sheet is used; the parameters of gpu-cluster describe another</source>
+  <translation>“%1”是 GPU %2 的一个变体，这里使用后者的规格；可用 gpu-cluster 的参数描述其他规格</translation></message>
 <message><source>'%1' names both a node and a group or label of other nodes; rename the node</source>
   <translation>“%1”既是节点名，又是其他节点的分组或标签；请重命名该节点</translation></message>
 <message><source>'%1' names no objects or actors of this function</source>
@@ -2150,6 +2228,8 @@
   <translation>“%1”表示位置；请改用站点自己的键</translation></message>
 <message><source>'%1' takes a whole number, not %2</source>
   <translation>'%1' 应为整数，而不是 %2</translation></message>
+<message><source>'%1' takes its stated time on a part of a CPU; calls that compute all the time would slow each other down in Ray</source>
+  <translation>“%1”在部分 CPU 上按给定的时间运行；在 Ray 中，持续计算的调用会相互拖慢</translation></message>
 <message><source>'%1' takes no key, since it is no list</source>
   <translation>“%1”不是列表，不能指定键</translation></message>
 <message><source>'%1' takes no parameters, so '%2' means nothing</source>
@@ -2462,6 +2542,8 @@
   <translation>1 / (3 rpcTime)：准备、提交、移除</translation></message>
 <message><source>16 bits</source>
   <translation>16 位</translation></message>
+<message><source>16-bit or fp8</source>
+  <translation>16 位或 fp8</translation></message>
 <message><source>2 / probe</source>
   <translation>2 / 探测周期</translation></message>
 <message><source>2 sin(π / (2 (2τ + 1))) / λ</source>
@@ -2516,6 +2598,8 @@
   <translation>；但 %1 已经结束。</translation></message>
 <message><source>; but no rank is left to send it.</source>
   <translation>；但已没有进程能发送这条消息。</translation></message>
+<message><source>; but the p95 wait of the %1 is still %2</source>
+  <translation>；但 %1 的 p95 等待时间仍为 %2</translation></message>
 <message><source>; did you mean '%1'?</source>
   <translation>；是不是 '%1'？</translation></message>
 <message><source>; if the trace has a file for each rank, open the file that lists them</source>
@@ -2624,6 +2708,8 @@
   <translation>名次区间是检验未能排除的名次。区间重叠的两个调度器，只有在一方显著领先于另一方时才算有差别。</translation></message>
 <message><source>A real run on your own computer needs the program Clusterloom.</source><comment>player</comment>
   <translation>要在你自己的计算机上实际运行，需要 Clusterloom 程序。</translation></message>
+<message><source>A replica spans %1 servers. Join them in a Ray cluster, and run the command on one of them.</source>
+  <translation>一个副本跨 %1 台服务器。请将它们组成 Ray 集群，并在其中一台上运行该命令。</translation></message>
 <message><source>A request takes %1 on average.</source>
   <translation>每个请求平均用时 %1。</translation></message>
 <message><source>A second seed gives the same result, so no further seeds were tried.</source>
@@ -2640,6 +2726,8 @@
   <translation>ANY 启动数</translation></message>
 <message><source>Accelerators</source>
   <translation>加速器</translation></message>
+<message><source>Account %1</source>
+  <translation>账户 %1</translation></message>
 <message><source>Accuracy with fewer and more answers; in brackets 90 % of %1 draws%select{| of %3 items}2</source>
   <translation>回答更少和更多时的正确率；括号内包含 %1 次抽样的 90%%select{|，每次 %3 道题}2</translation></message>
 <message><source>ActorDiedError: the actor of %1 has died</source>
@@ -2710,6 +2798,8 @@
   <translation>%1 内集群中发生丢失</translation></message>
 <message><source>Arrived at</source>
   <translation>到达时刻</translation></message>
+<message><source>As %1, your %plural{GPU takes|%2 GPUs take}2 up to %3 with %4</source>
+  <translation>部署为 %1 时，你的 %2 个 GPU 最多可承载 %3，并保持 %4</translation></message>
 <message><source>Assumed: all experts get equally many tokens.</source>
   <translation>假设：所有专家分到的词元一样多。</translation></message>
 <message><source>Assumed: all logs are of the same job on the same data.</source>
@@ -2720,6 +2810,8 @@
   <translation>假设：做混洗的任务随同时运行的任务数按 %1 次幂变慢（'contention'）。</translation></message>
 <message><source>Assumed: the cached data fits in memory. The log does not tell its size or the executors' memory.</source>
   <translation>假设：缓存的数据放得进内存。日志没有给出其大小或执行器的内存。</translation></message>
+<message><source>Assumed: the jobs that were cancelled in the queue (%1) would have run%hint{; --assume cancelled=0 leaves them out}.</source>
+  <translation>假设：排队时被取消的作业（%1 个）本来也会运行%hint{；--assume cancelled=0 可将其排除}。</translation></message>
 <message><source>Assumed: the log was recorded on these %1 nodes.</source>
   <translation>假设：日志是在这 %1 个节点上记录的。</translation></message>
 <message><source>Assumed: the partitions follow the size of the cluster (stages: %1). 'partitions=fixed' keeps their number.</source>
@@ -3142,6 +3234,8 @@
   <translation>每个作业的开始时间都与之前相同。</translation></message>
 <message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their makespans, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight.</source>
   <translation>调度器两两比较：对完工时间的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。</translation></message>
+<message><source>Expect %1 to lie between %2 and %3.</source>
+  <translation>预计 %1 在 %2 到 %3 之间。</translation></message>
 <message><source>Failure detector</source>
   <translation>故障检测器</translation></message>
 <message><source>Failures</source>
@@ -3220,6 +3314,8 @@
   <translation>方案的搜索过程</translation></message>
 <message><source>If the rest shrinks too, %1</source>
   <translation>如果其余的等待也随之缩短，%1</translation></message>
+<message><source>If you %1:</source>
+  <translation>如果 %1：</translation></message>
 <message><source>In superstep %1 no worker waited for another's computing: each took %2.</source>
   <translation>超步 %1 中没有工作进程等待别人计算：每个都用了 %2。</translation></message>
 <message><source>In the longest chain</source>
@@ -3324,6 +3420,8 @@
   <translation>它在 %1 时就绪，%2 时分配到 %3。</translation></message>
 <message><source>It was stopped before its end.</source>
   <translation>搜索被提前终止。</translation></message>
+<message><source>It would exceed the limit of %1.</source>
+  <translation>它会超出限额：%1。</translation></message>
 <message><source>It would fit, but the scheduler holds %3 back for %1 until %2, and its estimate of %4 ends later.</source>
   <translation>它放得下，但调度器为 %1 把 %3 预留到 %2，而按申请时长 %4，它结束得更晚。</translation></message>
 <message><source>It would fit, but the scheduler holds cores back for %1 until %2 (it needs %3), and the estimate of %4 ends later.</source>
@@ -3352,16 +3450,12 @@
   <translation>输入在 %1 时到齐；它等到 %2，直到 %4 让出 %3 的内存。</translation></message>
 <message><source>Its inputs were there at %1; it waited until %2 for memory of %3.</source>
   <translation>输入在 %1 时到齐；它等到 %2 才得到 %3 的内存。</translation></message>
-<message><source>Its queue %1 runs as much as its limits allow.</source>
-  <translation>它所在的队列 %1 已达到运行上限。</translation></message>
 <message><source>Its result of %1 is wrong: an input was corrupted in transit.</source>
   <translation>它在 %1 时得出的结果有误：一个输入在传输途中损坏了。</translation></message>
 <message><source>Its result of %1 is wrong: it was computed from the wrong result of %2.</source>
   <translation>它在 %1 时得出的结果有误：它是由 %2 的错误结果算出来的。</translation></message>
 <message><source>Its tasks waited %1 times for a busy core and %2 times for an input.</source>
   <translation>链上的任务有 %1 次在等待忙碌的核心，%2 次在等待输入。</translation></message>
-<message><source>Its user runs as much as their limits allow.</source>
-  <translation>它的用户已达到运行上限。</translation></message>
 <message><source>JSON with the keys %1</source>
   <translation>含有键 %1 的 JSON</translation></message>
 <message><source>JSON without a key</source>
@@ -3412,8 +3506,8 @@
   <translation>从日志学得：%1 的节点可用，新增的节点也按此比例计。</translation></message>
 <message><source>Learnt from the log: cores are given out again %1 after a job has ended.</source>
   <translation>从日志中学到：作业结束 %1 后，它的核才会再次分配。</translation></message>
-<message><source>Learnt from the log: limits on what runs at once (users: %1, queues: %2). More nodes do not raise them.</source>
-  <translation>从日志学得：同时运行量的上限（%1 个用户，%2 个队列）。增加节点不会提高这些上限。</translation></message>
+<message><source>Learnt from the log: limits on what runs at once (%1). More nodes do not raise them.</source>
+  <translation>从日志学得：同时运行量的上限（%1）。增加节点不会提高这些上限。</translation></message>
 <message><source>Learnt from the log: the policy '%1'.</source>
   <translation>从日志学得：调度策略 '%1'。</translation></message>
 <message><source>Lease one item at a time, for 2 min</source>
@@ -3510,10 +3604,16 @@
   <translation>监控</translation></message>
 <message><source>Months differ in length. Write days, such as “30 days”.</source>
   <translation>各月长短不一，请写天数，例如“30 天”。</translation></message>
+<message><source>More %select{tensor|data}1 parallelism, up to %2 %plural{GPU|GPUs}2 for a replica, does not help. Pipeline parallelism is not simulated; it or a quantised model may fit where these do not.</source>
+  <translation>提高%select{张量|数据}1并行度（每个副本最多 %2 个 GPU）也无济于事。仿真不包含流水线并行；改用它或量化模型也许能容纳得下。</translation></message>
+<message><source>More nodes %select{are unlikely to help much|would help in part|would help}1: of the recorded waiting%2, %3</source>
+  <translation>增加节点%select{多半帮助不大|有部分帮助|会有帮助}1：在记录的等待%2中，%3</translation></message>
 <message><source>More people do not make it fast enough: the slowest answers, and items that were abandoned, set the end. A shorter lease or a smaller batch may help.</source>
   <translation>增加人手也不够快：最慢的回答和被放弃的题目决定了结束时间。缩短租约或减小批量也许有用。</translation></message>
 <message><source>More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.</source>
   <translation>增加运行次数%hint{（--runs）}可以缩小区间；更大的规模更稳妥。</translation></message>
+<message><source>More users were not tried, because they would wait for a place in a batch.</source>
+  <translation>未尝试更多用户，因为他们需要等待批次中的空位。</translation></message>
 <message><source>My guess: </source>
   <translation>我猜：</translation></message>
 <message><source>N · makespan</source>
@@ -3582,6 +3682,8 @@
   <translation>还没有操作开始</translation></message>
 <message><source>No price was given%hint{; --price gives one}.</source>
   <translation>未给出价格%hint{；可用 --price 给出}。</translation></message>
+<message><source>No purchase is needed to %1%2.</source>
+  <translation>无需采购即可 %1%2。</translation></message>
 <message><source>No random failure of the scenario destroys a node's data.</source>
   <translation>场景中的随机故障都不会毁掉节点上的数据。</translation></message>
 <message><source>No request was completed.</source>
@@ -3658,8 +3760,6 @@
   <translation>没有任何任务运行。</translation></message>
 <message><source>Nothing that was tried keeps %1; with %2, %3.</source>
   <translation>尝试过的配置都无法使 %1；使用 %2 时，%3。</translation></message>
-<message><source>Nothing was fitted to your engine, so the range allows for steps that are %1 faster or slower%hint{; --benchmark narrows it}.</source>
-  <translation>没有针对你的引擎做拟合，因此范围按每步快或慢 %1 计算%hint{；可用 --benchmark 缩小范围}。</translation></message>
 <message><source>ObjectFetchTimedOutError: %1 has not reached %2 in 10 min</source>
   <translation>ObjectFetchTimedOutError：%1 在 10 min 内没有到达 %2</translation></message>
 <message><source>ObjectLostError: %1 is lost and cannot be reconstructed</source>
@@ -3672,6 +3772,8 @@
   <translation>其中 %1 道为模型标注。</translation></message>
 <message><source>Offloading</source>
   <translation>计算卸载</translation></message>
+<message><source>On average, %1 requests are then in progress%hint{; --concurrency asks for the most users}.</source>
+  <translation>此时平均有 %1 个请求正在处理%hint{；可用 --concurrency 求最大用户数}。</translation></message>
 <message><source>One answer is right %1 of the time, and more answers gain too little.</source>
   <translation>单个回答的正确率是 %1，多问带来的提高太小。</translation></message>
 <message><source>One answer is right %1 of the time, no better than the %2 of a guess, so more answers do not help; below that they make it worse. It takes better people.</source>
@@ -3788,6 +3890,10 @@
   <translation>Prometheus 返回了错误：%1</translation></message>
 <message><source>Published runs %1 took %2 to %3 times as long as predicted, which gives the range.</source>
   <translation>已发表的 %1 训练运行耗时为预测值的 %2 到 %3 倍，范围由此得出。</translation></message>
+<message><source>QOS %1</source>
+  <translation>QOS %1</translation></message>
+<message><source>QOS '%1'</source>
+  <translation>QOS“%1”</translation></message>
 <message><source>QPU time billed</source>
   <translation>QPU 计费时间</translation></message>
 <message><source>QPU time used</source>
@@ -3814,6 +3920,8 @@
   <translation>Raykar-Yu</translation></message>
 <message><source>Real run</source>
   <translation>实际运行</translation></message>
+<message><source>Real steps may take %1 to %2 times as long as the simulated ones.</source>
+  <translation>实际每步耗时可能是模拟值的 %1 到 %2 倍。</translation></message>
 <message><source>Received</source>
   <translation>接收</translation></message>
 <message><source>Receiver</source>
@@ -4030,6 +4138,8 @@
   <translation>有些节点之间无法传输，所以不是每个核心都能承担每个任务。</translation></message>
 <message><source>Some tasks are added while the run goes on.</source>
   <translation>有些任务在运行过程中才加入。</translation></message>
+<message><source>Some tasks take a fraction of a core.</source>
+  <translation>有些任务只占用核心的一部分。</translation></message>
 <message><source>Some tasks take several cores.</source>
   <translation>有些任务占用多个核心。</translation></message>
 <message><source>Some tasks wait for an accelerator, not only for a core.</source>
@@ -4068,6 +4178,8 @@
   <translation>陈旧度</translation></message>
 <message><source>Start a speculative attempt after %1 times the expected time</source>
   <translation>在预计时间的 %1 倍之后启动推测执行</translation></message>
+<message><source>Start each replica on its own GPUs with this command:</source>
+  <translation>用以下命令在各自的 GPU 上启动每个副本：</translation></message>
 <message><source>State</source><comment>player</comment>
   <translation>状态</translation></message>
 <message><source>States of the processes</source>
@@ -4154,6 +4266,8 @@
   <translation>完成的任务</translation></message>
 <message><source>Tasks in the queue</source>
   <translation>排队的任务数</translation></message>
+<message><source>Tasks keep their recorded submission times, however large or fast the cluster is.</source>
+  <translation>无论集群多大多快，任务都保持记录的提交时间。</translation></message>
 <message><source>Tasks may wait for memory.</source>
   <translation>任务可能要等待内存。</translation></message>
 <message><source>Tasks on accelerators run beside those on the cores.</source>
@@ -4164,6 +4278,8 @@
   <translation>任务会暂停以保存检查点。</translation></message>
 <message><source>Tasks share the cores of one node even while another idles.</source>
   <translation>即使另一个节点空闲，任务也会共用同一节点的核心。</translation></message>
+<message><source>Tasks that ask for a fraction of a core take a whole worker.</source>
+  <translation>申请不足一个核心的任务会占用整个工作线程。</translation></message>
 <message><source>Tasks that were dropped: %1.</source>
   <translation>被丢弃的任务：%1。</translation></message>
 <message><source>Term or ballot</source>
@@ -4256,6 +4372,8 @@
   <translation>满足目标（%1）且 %4 最小的配置，%2：%3。</translation></message>
 <message><source>The constants are fitted to the first %1 of %2 requests. Judged on the others, a step's time is uncertain by %3.</source>
   <translation>常数按 %2 个请求中的前 %1 个拟合。用其余请求检验，每步耗时的不确定度为 %3。</translation></message>
+<message><source>The context is limited from %1 to %2 tokens, because vLLM starts only if one request of that length fits, and a replica has room for about %3.</source>
+  <translation>上下文长度从 %1 限制为 %2 个词元，因为 vLLM 只有在容纳得下一个该长度的请求时才能启动，而一个副本约能容纳 %3 个。</translation></message>
 <message><source>The critical path computed for %1 and waited for %2.</source>
   <translation>关键路径上计算用时 %1，等待用时 %2。</translation></message>
 <message><source>The devices use %1 per request.</source>
@@ -4360,18 +4478,20 @@
   <translation>%node 的租约结束（重新发放 %other 道题）。</translation></message>
 <message><source>The lease of %node runs out before %task is answered (items issued again: %other).</source>
   <translation>%node 的租约在 %task 得到回答之前到期（重新发放 %other 道题）。</translation></message>
+<message><source>The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from the start. If they waited for each other, state those dependencies instead.</source>
+  <translation>瓶颈在于任务在任何集群上都保持原来的提交时间，因此最后一个任务最早在开始后 %1 结束。如果任务之间相互等待，请改为写明依赖关系。</translation></message>
 <message><source>The limit is the longest chain of tasks, %1 from the start: only shorter tasks or faster cores help.</source>
   <translation>瓶颈是最长的任务链，从开始算起需要 %1：只有缩短任务或换用更快的核心才有用。</translation></message>
 <message><source>The limit is the number of nodes: with %1%2</source>
   <translation>瓶颈是节点数：增加到 %1 个 %2</translation></message>
+<message><source>The limit that held jobs longest is %1.</source>
+  <translation>使作业等待最久的限额是 %1。</translation></message>
 <message><source>The limits on users and queues hold the jobs back: without them%1</source>
   <translation>对用户和队列的限制拖住了作业：没有这些限制 %1</translation></message>
 <message><source>The links are the limit: with ten times the bandwidth%1</source>
   <translation>瓶颈是链路：有十倍带宽 %1</translation></message>
 <message><source>The load is so near the capacity that the formulas are rough.</source>
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
-<message><source>The log was recorded on a larger cluster or at another speed, so its waits cannot confirm this answer.</source>
-  <translation>日志记录自更大的集群或另一种速度，其中的等待无法印证这个答案。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
   <translation>日志中原有的执行器只按存续时间计费，其他规模的执行器则按整个运行计费。</translation></message>
 <message><source>The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.</source>
@@ -4392,8 +4512,8 @@
   <translation>导致这一结果的消息和故障：</translation></message>
 <message><source>The model is %1, with %2 of weights.</source>
   <translation>模型为 %1，权重共 %2。</translation></message>
-<message><source>The model was fitted to your benchmark; by the error that remains, the range allows for steps that are %1 faster or slower.</source>
-  <translation>模型已按你的基准测试拟合；根据剩余的误差，范围按每步快或慢 %1 计算。</translation></message>
+<message><source>The model's context is not known, so --max-model-len is set for the longest request, of %1 tokens.</source>
+  <translation>模型的上下文长度未知，因此 --max-model-len 按最长的请求（%1 个词元）设置。</translation></message>
 <message><source>The most accurate configuration %1 gets %2: %3.</source>
   <translation>满足目标（%1）且正确率最高的配置，%2：%3。</translation></message>
 <message><source>The nanny restarts %node: its process takes %1, above %2; %3 of that is unmanaged.</source>
@@ -4434,6 +4554,8 @@
   <translation>规划不采用这些值。</translation></message>
 <message><source>The plan learns these settings again from the whole log.</source>
   <translation>规划时会用整份日志重新学习这些设置。</translation></message>
+<message><source>The plan relies on `%1`, which this command does not set up.</source>
+  <translation>该规划依赖 `%1`，但此命令不包含这项设置。</translation></message>
 <message><source>The prediction failed: %1</source>
   <translation>预测失败：%1</translation></message>
 <message><source>The prices are examples.</source>
@@ -4506,6 +4628,8 @@
   <translation>%task 的请求在等待：放置组 %other 没有能容纳它的已预留资源束。</translation></message>
 <message><source>The requests arrive faster than they are answered, so the goals would not hold if this load lasted.</source>
   <translation>请求到达的速度超过了回答的速度；如果这样的负载持续下去，就无法达到目标。</translation></message>
+<message><source>The requests arrive for only %1. The replicas keep up with their rate, but latencies may be higher if it lasts; the workload's `minCount` simulates more.</source>
+  <translation>请求只持续到达 %1。副本跟得上该速率，但负载持续时延迟可能更高；可用工作负载的 `minCount` 仿真更多请求。</translation></message>
 <message><source>The router sends request %other to the replica on %node, which has %1 already.</source>
   <translation>路由器把请求 %other 发给 %node 上的副本，那里已有 %1 个请求。</translation></message>
 <message><source>The rule '%1' broke at %2 s: %3.</source>
@@ -4582,6 +4706,8 @@
   <translation>瓶颈是节点速度：有两倍速度 %1</translation></message>
 <message><source>The speed-up compares with one worker alone on this machine: %1 for all tasks, calibrated with %2 of them.</source>
   <translation>加速比以本机单独运行的一个工作线程为基准：完成所有任务需 %1，用其中 %2 个任务校准。</translation></message>
+<message><source>The split leaves out %1 %plural{job that was|jobs that were}1 cancelled in the queue.</source>
+  <translation>此统计不含在队列中被取消的 %1 个作业。</translation></message>
 <message><source>The stage of %task fails for want of map outputs (%1 in a row; %2 would end the job). It and its parent are submitted again in %3.</source>
   <translation>%task 所在阶段因缺少 map 输出而失败（连续 %1 次，达到 %2 次则作业终止）。它和父阶段将在 %3 后重新提交。</translation></message>
 <message><source>The stage of %task has failed %1 times in a row, which is the limit: its job is aborted.</source>
@@ -4598,6 +4724,8 @@
   <translation>实际仿真的各步，到开始重复为止：</translation></message>
 <message><source>The stream over time</source>
   <translation>数据流随时间的变化</translation></message>
+<message><source>The table has the %1 of %2 groups that waited most%hint{; --json has all}.</source>
+  <translation>表中列出 %2 个分组中等待最多的 %1 个%hint{；--json 包含全部}。</translation></message>
 <message><source>The tasks do not divide evenly over the cores.</source>
   <translation>任务不能均匀分给各个核心。</translation></message>
 <message><source>The tasks of the stage of %task are offered %1 later, as in the log.</source>
@@ -4642,6 +4770,8 @@
   <translation>这些数字由公式算出。这条命令对答案做仿真%hint{，与 --check 相同}：</translation></message>
 <message><source>These prices in %1 per GPU-hour are assumed: %2%hint{; --price gives yours}.</source>
   <translation>每 GPU 小时的价格（%1）是假设值：%2%hint{；可用 --price 给出你的价格}。</translation></message>
+<message><source>They get %1 answers a second.</source>
+  <translation>这些用户每秒共得到 %1 个响应。</translation></message>
 <message><source>This answer is preliminary: nothing has been learnt from the log yet.</source>
   <translation>这是初步答案：尚未根据日志校准。</translation></message>
 <message><source>This browser is too old to play the runs.</source><comment>player</comment>
@@ -4654,6 +4784,12 @@
   <translation>这个集群没有机架。</translation></message>
 <message><source>This cluster has no regions.</source>
   <translation>这个集群没有区域。</translation></message>
+<message><source>This is the error that remains after the fit to your benchmark.</source>
+  <translation>这是按你的基准测试拟合后剩余的误差。</translation></message>
+<message><source>This range is assumed%hint{; a plan with --benchmark measures it}.</source>
+  <translation>此范围是假设的%hint{；规划时用 --benchmark 可以实测}。</translation></message>
+<message><source>This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid models|mixtures of experts|models with latent attention}1%select{|, and is widened for this hardware}2%hint{; a plan with --benchmark narrows it}.</source>
+  <translation>此范围来自%select{单 GPU 稠密模型|多 GPU 稠密模型|混合架构模型|混合专家模型|潜在注意力模型}1的公开测量结果%select{|，并针对此硬件放宽}2%hint{；规划时用 --benchmark 可以缩小范围}。</translation></message>
 <message><source>This run has no crowd. A workload such as digits or labelling has one.</source>
   <translation>这不是众包的运行。digits、labelling 等工作负载才有。</translation></message>
 <message><source>This run has no graph of vertices to draw. A job such as pagerank has one under the system pregel.</source>
@@ -4724,8 +4860,12 @@
   <translation>Tinf</translation></message>
 <message><source>To</source><comment>player</comment>
   <translation>接收方</translation></message>
+<message><source>To %1 (today: %2), %3%select{; more nodes alone are not enough|}4%5.</source>
+  <translation>要 %1（目前：%2），可以 %3%select{；仅增加节点是不够的|}4%5。</translation></message>
 <message><source>To check the privacy rules needs all records%hint{ (--record full)}.</source>
   <translation>检查隐私规则需要全部记录%hint{（--record full）}。</translation></message>
+<message><source>To reach the steady state, the sample was extended from %1 to %2 requests.</source>
+  <translation>为达到稳态，样本已从 %1 个请求扩充到 %2 个。</translation></message>
 <message><source>To see what the rules cost, compare this run with one that has "enforce": false.</source>
   <translation>要了解规则的代价，请把“enforce”设为 false 再运行一次，并与本次比较。</translation></message>
 <message><source>To the end</source><comment>player</comment>
@@ -4908,10 +5048,14 @@
   <translation>Young 间隔和 Daly 间隔要求检查点有耗时：请给出 "cost"，或给出 "bytes" 以及数据要经过的磁盘或链路</translation></message>
 <message><source>Your answers become one small file for your teacher. Nothing is sent anywhere.</source><comment>player</comment>
   <translation>答案会存成一个小文件，由你交给老师。本页不发送任何数据。</translation></message>
-<message><source>Your benchmark ran on another GPU or split, so the range allows for steps that are %1 faster or slower.</source>
-  <translation>你的基准测试用的是另一种 GPU 或切分方式，因此范围按每步快或慢 %1 计算。</translation></message>
+<message><source>Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3, and this load has %4, %5 and %6. A benchmark nearer to it would narrow the range.</source>
+  <translation>你的基准测试的平均批大小为 %1，提示词为 %2 个词元，输出为 %3 个词元；此负载则分别为 %4、%5 和 %6。更接近此负载的基准测试可以缩小范围。</translation></message>
+<message><source>Your benchmark ran on another GPU or split, so it does not narrow this range.</source>
+  <translation>你的基准测试用的是另一种 GPU 或切分方式，因此不能缩小此范围。</translation></message>
 <message><source>Your guess</source><comment>player</comment>
   <translation>你的猜测</translation></message>
+<message><source>Your load of %1 is %select{below that range|below that limit, but within its range|above that limit}2.</source>
+  <translation>你的负载（%1）%select{低于该范围|低于该上限，但处于其误差范围内|超过该上限}2。</translation></message>
 <message><source>Your name</source><comment>player</comment>
   <translation>你的姓名</translation></message>
 <message><source>ZeRO stage</source>
@@ -5160,8 +5304,8 @@
   <translation>拟合至少需要 %1 个作业的开始和结束时间，一部分用于拟合，其余用于检验；日志中有 %2 个</translation></message>
 <message><source>a fixed number</source>
   <translation>固定的数目</translation></message>
-<message><source>a folder is read only if it is a rolled Spark event log (files events_1_..., events_2_...)</source>
-  <translation>只有滚动写入的 Spark 事件日志（文件 events_1_...、events_2_...）才能按文件夹读取</translation></message>
+<message><source>a folder is read only if it holds a model's config.json or is a rolled Spark event log (files events_1_..., events_2_...)</source>
+  <translation>只有含模型 config.json 的文件夹或滚动写入的 Spark 事件日志（文件 events_1_...、events_2_...）才能按文件夹读取</translation></message>
 <message><source>a frontier needs items that people label, such as 'digits', 'labelling' or a label set</source>
   <translation>前沿曲线只适用于由人标注的题目，如 'digits'、'labelling' 或标注数据集</translation></message>
 <message><source>a frontier needs other people than you</source>
@@ -5758,6 +5902,8 @@
   <translation>接受</translation></message>
 <message><source>accepted</source><comment>protocol</comment>
   <translation>已接受</translation></message>
+<message><source>account '%1'</source>
+  <translation>账户“%1”</translation></message>
 <message><source>accuracy</source>
   <translation>正确率</translation></message>
 <message><source>accuracy</source><comment>data-parallel</comment>
@@ -5806,6 +5952,8 @@
   <translation>死亡的 actor</translation></message>
 <message><source>add</source><comment>protocol</comment>
   <translation>加</translation></message>
+<message><source>add %1</source><comment>nodes</comment>
+  <translation>增加 %1</translation></message>
 <message><source>added</source>
   <translation>加入时刻</translation></message>
 <message><source>addition</source><comment>workload</comment>
@@ -5856,6 +6004,8 @@
   <translation>其后除 %1 之外的全部</translation></message>
 <message><source>all gradients are assumed to be equally stale</source>
   <translation>假定所有梯度的陈旧程度相同</translation></message>
+<message><source>all jobs</source>
+  <translation>全部作业</translation></message>
 <message><source>all ranks of a communicator must split it</source>
   <translation>通信域中的所有进程都必须参与划分</translation></message>
 <message><source>all ranks: %1</source>
@@ -5872,6 +6022,8 @@
   <translation>全部任务在最好的单个节点上的用时</translation></message>
 <message><source>all tasks run on cores, because none names a device in 'accelerator' or 'devices'</source>
   <translation>所有任务都在核心上运行，因为没有任务在“accelerator”或“devices”中指定加速器</translation></message>
+<message><source>all times are whole minutes, and each row counts as one request at that moment; totals need the column 'requests'</source>
+  <translation>所有时间都是整分钟，每行按该时刻的一个请求计算；合计数据需要“requests”列</translation></message>
 <message><source>all workers are assumed to push at the same time</source>
   <translation>假定所有工作进程同时推送</translation></message>
 <message><source>all-gather</source>
@@ -6486,6 +6638,8 @@
   <translation>不能管理边缘设备“%1”；请指定由其他节点组成的节点池</translation></message>
 <message><source>cannot run</source><comment>verdict</comment>
   <translation>无法运行</translation></message>
+<message><source>cannot run beside tasks that ask for fractions of a core</source>
+  <translation>不能与申请非整数核心的任务同时运行</translation></message>
 <message><source>carbon</source>
   <translation>碳排放</translation></message>
 <message><source>cas</source><comment>protocol</comment>
@@ -6632,6 +6786,8 @@
   <translation>关键路径上的计算耗时 %1</translation></message>
 <message><source>computing on the devices uses %1 instead of %2</source>
   <translation>设备计算耗能 %1，而不是 %2</translation></message>
+<message><source>concurrent users</source>
+  <translation>并发用户数</translation></message>
 <message><source>conditions are joined by 'and' and 'or'</source>
   <translation>条件要用 'and' 和 'or' 连接</translation></message>
 <message><source>configuration</source>
@@ -6924,6 +7080,8 @@
   <translation>已完成，结果后来丢失</translation></message>
 <message><source>doubled</source>
   <translation>加倍</translation></message>
+<message><source>down</source><comment>cause of waiting</comment>
+  <translation>不可用</translation></message>
 <message><source>down</source><comment>player</comment>
   <translation>宕机</translation></message>
 <message><source>download</source><comment>request</comment>
@@ -6962,10 +7120,18 @@
   <translation>持续时间</translation></message>
 <message><source>dwell time</source>
   <translation>驻留时间</translation></message>
+<message><source>each QOS</source>
+  <translation>每个 QOS</translation></message>
+<message><source>each account</source>
+  <translation>每个账户</translation></message>
+<message><source>each account in %1</source>
+  <translation>%1中的每个账户</translation></message>
 <message><source>each change must come later than the one before it</source>
   <translation>每次变化都必须晚于前一次</translation></message>
 <message><source>each core has %1 of work instead of %2</source>
   <translation>每个核心要计算 %1，而不是 %2</translation></message>
+<message><source>each job needs the type of GPU that it got; the column ReqTRES of sacct tells which would take any</source>
+  <translation>假定每个作业都需要其实际分到的 GPU 型号；sacct 的 ReqTRES 列可表明哪些作业不限型号</translation></message>
 <message><source>each node has the most cores and GPUs that the log shows in use on it; the output of 'sinfo' or 'scontrol show node' states the real ones</source>
   <translation>每个节点的核数和 GPU 数取日志中它同时用到的最大值；'sinfo' 或 'scontrol show node' 的输出给出真实数值</translation></message>
 <message><source>each row is taken for an item, and each column for a worker</source>
@@ -6974,6 +7140,10 @@
   <translation>各站点单独训练（时间按公式）</translation></message>
 <message><source>each task goes to a random node as it becomes ready</source>
   <translation>等概率地随机选一个节点；按就绪次序</translation></message>
+<message><source>each user</source>
+  <translation>每个用户</translation></message>
+<message><source>each user in %1</source>
+  <translation>%1中的每个用户</translation></message>
 <message><source>earlier entries name all these nodes; put this entry before them</source>
   <translation>前面的条目已包含所有这些节点；请把本条目移到它们之前</translation></message>
 <message><source>earliest-finish device choice</source>
@@ -7240,6 +7410,8 @@
   <translation>"vertices" 中有 %1 个顶点，应为每个顶点各给出一个</translation></message>
 <message><source>expected one word, such as eu-west</source>
   <translation>应为一个词，例如 eu-west</translation></message>
+<message><source>expected slurm.conf, or the output of 'sacctmgr -P show qos' or 'sacctmgr -P show assoc tree' with its heading</source>
+  <translation>应为 slurm.conf，或“sacctmgr -P show qos”“sacctmgr -P show assoc tree”带表头的输出</translation></message>
 <message><source>expected text</source>
   <translation>应为文本</translation></message>
 <message><source>expected the names of the nodes to copy, such as 'g01*2 c01'</source>
@@ -7464,6 +7636,10 @@
   <translation>公式：计算量 / 速度</translation></message>
 <message><source>forward pass</source>
   <translation>前向传播</translation></message>
+<message><source>fractions of cores and GPUs are rounded up</source>
+  <translation>非整数的核心数和 GPU 数已向上取整</translation></message>
+<message><source>fractions of cores and GPUs are rounded up, because they cannot be combined with systems, other workloads, additions, programs, shared cores, edge devices or detailed accelerators</source>
+  <translation>非整数的核心数和 GPU 数已向上取整，因为它们不能与系统、其他工作负载、追加任务、程序、共享核心、边缘设备或详细的加速器模型同时使用</translation></message>
 <message><source>free</source><comment>player</comment>
   <translation>空闲</translation></message>
 <message><source>from</source><comment>label forecast</comment>
@@ -7476,6 +7652,8 @@
   <translation>0 到 1 之间的数</translation></message>
 <message><source>frontiers takes counts, not a graph</source>
   <translation>frontiers 接受的是计数，而不是图</translation></message>
+<message><source>full</source><comment>cause of waiting</comment>
+  <translation>资源已满</translation></message>
 <message><source>fullest object store</source>
   <translation>对象存储用量峰值</translation></message>
 <message><source>function</source>
@@ -7504,6 +7682,8 @@
   <translation>请给数据流设置 'pools'</translation></message>
 <message><source>give a dataflow several 'actions', each with its 'submit' and 'pool'</source>
   <translation>请给数据流设置多个 'actions'，各自带有 'submit' 和 'pool'</translation></message>
+<message><source>give a whole number of GPUs from 1 to %1</source>
+  <translation>GPU 数量须为 1 到 %1 的整数</translation></message>
 <message><source>give both 'denseLayers' and 'denseFeedForward'</source>
   <translation>请同时给出 'denseLayers' 和 'denseFeedForward'</translation></message>
 <message><source>give each GPU one price above 0, all in one currency, as in 'h100=2.5 USD, l4=0.8 USD'</source>
@@ -7970,6 +8150,8 @@
   <translation>它缺少一个数据对象</translation></message>
 <message><source>it lies outside the lesson's folder</source>
   <translation>它在本课的文件夹之外</translation></message>
+<message><source>it needs %1 GPUs</source>
+  <translation>需要 %1 个 GPU</translation></message>
 <message><source>it needs %1 of device memory, but the devices that it may use have at most %2</source>
   <translation>它需要 %1 的设备内存，但可用的设备最多只有 %2</translation></message>
 <message><source>it needs the size of each task, and cannot scale replicas; use hpa or queue</source>
@@ -8086,6 +8268,8 @@
   <translation>因到达时限被终止的作业</translation></message>
 <message><source>jobs of %1</source>
   <translation>占用 %1 的作业</translation></message>
+<message><source>jobs of %1 %select{cores|core}2</source>
+  <translation>%1 个%select{核心|核心}2的作业</translation></message>
 <message><source>jobs that came from %1</source>
   <translation>到达时间为 %1 的作业</translation></message>
 <message><source>jobs that do not end in the simulation are left out: %1</source>
@@ -8248,6 +8432,8 @@
   <translation>lg n + ln n + 1.1</translation></message>
 <message><source>library</source>
   <translation>通信库</translation></message>
+<message><source>limit</source><comment>cause of waiting</comment>
+  <translation>限额</translation></message>
 <message><source>limited by</source>
   <translation>受限于</translation></message>
 <message><source>line %1 counts as a task; if it is a total, call it 'Total'</source>
@@ -8418,6 +8604,8 @@
   <translation>max(计算量 / 线程数, 每个任务都与调度器往返一次的最长路径, 任务数 × perTask)</translation></message>
 <message><source>max-min is the shorter: </source>
   <translation>max-min 较短：</translation></message>
+<message><source>max. GPUs</source>
+  <translation>GPU 数上限</translation></message>
 <message><source>max. cores</source>
   <translation>核数上限</translation></message>
 <message><source>max. cores per job</source>
@@ -8508,8 +8696,12 @@
   <translation>离开前的平均时间</translation></message>
 <message><source>mean transfer</source>
   <translation>平均传输时间</translation></message>
+<message><source>mean wait</source>
+  <translation>平均等待时间</translation></message>
 <message><source>mean wait after release</source>
   <translation>释放后的平均等待时间</translation></message>
+<message><source>mean wait by cause</source>
+  <translation>平均等待时间（按原因）</translation></message>
 <message><source>mean work</source>
   <translation>平均计算</translation></message>
 <message><source>measured</source>
@@ -9130,6 +9322,8 @@
   <translation>日志中没有作业等待过，或者没有记下等待：它不能检验调度器</translation></message>
 <message><source>no job runs: the next waits for its submission or start-up</source>
   <translation>没有作业在运行：下一个作业在等待提交或启动</translation></message>
+<message><source>no job states '%1'</source>
+  <translation>没有作业给出“%1”</translation></message>
 <message><source>no job states how long it waited: the submission times are the recorded starts</source>
   <translation>没有作业写明等待了多久：以提交时间为记录的开始时间</translation></message>
 <message><source>no key names the activation function; the feed-forward block is taken to have no gate</source>
@@ -9160,6 +9354,8 @@
   <translation>没有节点带有类别为“%1”的设备%2</translation></message>
 <message><source>no node has the %1 cores that a task needs</source>
   <translation>没有节点具备一个任务所需的 %1 个核心</translation></message>
+<message><source>no node has these labels, so jobs that ask for such GPUs take any: %1</source>
+  <translation>没有节点带有以下标签，因此请求这些 GPU 的作业可使用任意型号：%1</translation></message>
 <message><source>no node is left that could run a worker</source>
   <translation>已没有能运行工作进程的节点</translation></message>
 <message><source>no node is named; '*' stands for all</source>
@@ -9216,6 +9412,8 @@
   <translation>无应答</translation></message>
 <message><source>no request arrives in the chosen time</source>
   <translation>所选时段内没有请求到达</translation></message>
+<message><source>no request is for the model '%1'; the file names %select{%3|no model}2</source>
+  <translation>没有发往模型“%1”的请求；文件中%select{的模型有 %3|未指明模型}2</translation></message>
 <message><source>no round received enough updates within its timeout of %1</source>
   <translation>没有任何一轮在 %1 的超时时间内收到足够的更新</translation></message>
 <message><source>no route leads from '%1' to '%2'</source>
@@ -9640,12 +9838,16 @@
   <translation>每个进程只回放一个线程；其他线程和设备不计入</translation></message>
 <message><source>only series have a range, not %1</source>
   <translation>只有序列才能带范围，%1 不能</translation></message>
+<message><source>only the JSON files of this benchmark are read; give AIPerf's profile_export.jsonl or profile_export_aiperf.json, or GuideLLM's benchmarks.json</source>
+  <translation>只能读取该基准测试的 JSON 文件；请提供 AIPerf 的 profile_export.jsonl 或 profile_export_aiperf.json，或 GuideLLM 的 benchmarks.json</translation></message>
 <message><source>only the complete program reads failures in words; use that, or the key 'failures'</source>
   <translation>只有完整版程序才能读取用文字描述的故障；请改用完整版，或使用键“failures”</translation></message>
+<message><source>only the complete program reads files of limits</source>
+  <translation>只有完整版程序能读取限额文件</translation></message>
 <message><source>only the digits can be divided among sites; give the workload learn=digits</source>
   <translation>只有手写数字可以划分给各站点；请为工作负载设置 learn=digits</translation></message>
-<message><source>only the first %1 rows are read</source>
-  <translation>只读取前 %1 行</translation></message>
+<message><source>only the first %1 requests are read</source>
+  <translation>只读取前 %1 个请求</translation></message>
 <message><source>only the history of '%1' is written</source>
   <translation>只写出“%1”的操作历史</translation></message>
 <message><source>only the sheet '%1' is read; left out%select{| with their tasks}2: '%3'</source>
@@ -9706,6 +9908,8 @@
   <translation>p，对所有人和题目取平均</translation></message>
 <message><source>p95 time to a label</source>
   <translation>标注用时 p95</translation></message>
+<message><source>p95 wait</source>
+  <translation>等待时间 p95</translation></message>
 <message><source>p99</source>
   <translation>p99</translation></message>
 <message><source>p99 TPOT</source>
@@ -9768,8 +9972,8 @@
   <translation>spark 的参数 'killExecutor'：平台上没有名为 '%1' 的计算节点</translation></message>
 <message><source>parameter 'master': the cluster has no node '%1'</source>
   <translation>参数 'master'：集群中没有节点 '%1'</translation></message>
-<message><source>parameter 'model' must be the path of a config.json or one of %1, not '%2'</source>
-  <translation>参数“model”必须是 config.json 的路径或 %1 之一，不能是“%2”</translation></message>
+<message><source>parameter 'model' must be the path of a config.json or its folder, such as ./model, or one of %1, not '%2'</source>
+  <translation>参数“model”必须是 config.json 或其所在文件夹的路径（如 ./model），或 %1 之一，不能是“%2”</translation></message>
 <message><source>parameter 'peak': %1</source>
   <translation>参数 'peak'：%1</translation></message>
 <message><source>parameter 'requests' must be a path, such as trace.csv; 'count' is the number of requests</source>
@@ -9892,8 +10096,12 @@
   <translation>在场人数</translation></message>
 <message><source>people: %1</source>
   <translation>人：%1</translation></message>
+<message><source>per account</source>
+  <translation>每个账户</translation></message>
 <message><source>per hour</source>
   <translation>每小时</translation></message>
+<message><source>per user</source>
+  <translation>每个用户</translation></message>
 <message><source>period of the goal</source>
   <translation>目标的周期</translation></message>
 <message><source>periodicity must be a number of seconds, found '%1'</source>
@@ -9968,6 +10176,8 @@
   <translation>矩阵乘法的精度</translation></message>
 <message><source>precision=8: the %1 has no 8-bit floating point</source>
   <translation>precision=8：%1 不支持 8 位浮点数</translation></message>
+<message><source>predicted for %1</source>
+  <translation>%1 时的预测值</translation></message>
 <message><source>preemptions</source>
   <translation>抢占次数</translation></message>
 <message><source>prefill</source>
@@ -10096,6 +10306,8 @@
   <translation>队列</translation></message>
 <message><source>queue</source><comment>request</comment>
   <translation>排队</translation></message>
+<message><source>queue '%1'</source>
+  <translation>队列“%1”</translation></message>
 <message><source>queue '%1': %2</source>
   <translation>队列 '%1'：%2</translation></message>
 <message><source>queue '%1': the limits of the queues must rise</source>
@@ -10140,6 +10352,8 @@
   <translation>无线模块只在传输任务输入时耗电，消息、检查点和写入存储均不计</translation></message>
 <message><source>raise tensor or context</source>
   <translation>请增大 tensor 或 context</translation></message>
+<message><source>raise the limit of %1 to %2%select{| (and %4 other %plural{limit|limits}4 in proportion)}3</source>
+  <translation>把限额（%1）提高到 %2%select{|（另有 %4 项限额按比例提高）}3</translation></message>
 <message><source>random failures are drawn node by node: another order would be another scenario</source>
   <translation>随机故障是逐个节点生成的：换一种次序就成了另一个场景</translation></message>
 <message><source>range</source><comment>of a prediction</comment>
@@ -10252,6 +10466,8 @@
   <translation>记录的节点数</translation></message>
 <message><source>recorded makespan</source>
   <translation>记录的完工时间</translation></message>
+<message><source>recorded p95 wait</source>
+  <translation>记录的 p95 等待时间</translation></message>
 <message><source>recorded wait</source><comment>replay</comment>
   <translation>记录的等待</translation></message>
 <message><source>recording</source><comment>protocol</comment>
@@ -10504,6 +10720,8 @@
   <translation>次</translation></message>
 <message><source>run</source><comment>the simulated</comment>
   <translation>运行</translation></message>
+<message><source>run 'scontrol -o show partition', which prints a partition on one line</source>
+  <translation>请运行“scontrol -o show partition”，它把每个分区输出为一行</translation></message>
 <message><source>run for real on this computer</source>
   <translation>在本机实际运行</translation></message>
 <message><source>run limits and requests for memory are not read from lsb.acct; estimates are exact</source>
@@ -10852,6 +11070,10 @@
   <translation>如此再经过 %1 个进程；%2</translation></message>
 <message><source>solid frame: committed; dashed: not yet</source>
   <translation>实线框：已提交；虚线框：未提交</translation></message>
+<message><source>some limits have no effect, as no job states these columns: %1</source>
+  <translation>部分限额不起作用，因为没有作业给出以下列：%1</translation></message>
+<message><source>some rows repeat the id of a request, and each counts as a request of its own</source>
+  <translation>有些行的请求 ID 重复，每行仍按一个单独的请求计算</translation></message>
 <message><source>something follows the end</source>
   <translation>结束后还有内容</translation></message>
 <message><source>something follows the end of the first value</source>
@@ -10880,6 +11102,8 @@
   <translation>推测尝试</translation></message>
 <message><source>speculative attempts that won</source>
   <translation>先完成的推测尝试</translation></message>
+<message><source>speculative decoding gave %1 tokens a step; it is not modelled, so the recorded latencies are not those of the simulated engine</source>
+  <translation>推测解码每步生成了 %1 个词元；推测解码未建模，因此所记录的延迟不代表模拟引擎的延迟</translation></message>
 <message><source>speculative execution</source>
   <translation>推测执行</translation></message>
 <message><source>speculative tasks</source>
@@ -11254,6 +11478,8 @@
   <translation>任务 / 线程</translation></message>
 <message><source>tasks added</source>
   <translation>加入任务</translation></message>
+<message><source>tasks ask for fractions; slots per core: %1, per GPU: %2</source>
+  <translation>任务申请了非整数的资源；每个核心 %1 个槽位，每个 GPU %2 个槽位</translation></message>
 <message><source>tasks committed</source>
   <translation>已完成的任务</translation></message>
 <message><source>tasks done</source>
@@ -11370,6 +11596,10 @@
   <translation>GPU %1 缺少每小时的价格%hint{；可用 --price 给出}</translation></message>
 <message><source>the GPU has a speed of its own, and takes these values from the '%1': %2</source>
   <translation>该 GPU 有自己的算力，下列数值取自 '%1'：%2</translation></message>
+<message><source>the GPU type '%1' has jobs but no node</source>
+  <translation>GPU 型号“%1”有作业，但没有节点</translation></message>
+<message><source>the GPUs are taken to be %1%hint{; --vary gpu=NAME names yours}</source>
+  <translation>假定 GPU 为 %1%hint{；可用 --vary gpu=NAME 指定}</translation></message>
 <message><source>the JOB_FINISH record is cut off</source>
   <translation>JOB_FINISH 记录不完整</translation></message>
 <message><source>the JSON parser failed: %1</source>
@@ -11392,6 +11622,8 @@
   <translation>OTF2 库无法读取它：%1</translation></message>
 <message><source>the OTF2 library cannot read it: it is damaged, of a later version, or in SION files</source>
   <translation>OTF2 库无法读取它：它已损坏、版本过新，或存放在 SION 文件中</translation></message>
+<message><source>the QOS and PriorityTier of partitions count only if slurm.conf is also read as a file of limits%hint{; see --limits}</source>
+  <translation>只有同时把 slurm.conf 作为限额文件读取，分区的 QOS 和 PriorityTier 才会生效%hint{；参见 --limits}</translation></message>
 <message><source>the acknowledged additions sum to %1%select{, and the others cannot explain the difference|}2</source>
   <translation>已确认的增量之和为 %1%select{，其余增量也无法解释这一差值|}2</translation></message>
 <message><source>the alert %1 stopped the run at %2</source>
@@ -11428,6 +11660,8 @@
   <translation>没有增长率时不使用假设的月数</translation></message>
 <message><source>the assumed runtime is not used: every task states its own</source>
   <translation>未使用假定的运行时间：每个任务都已给出</translation></message>
+<message><source>the assumed share of cancelled jobs is not used: none is known to have given up in the queue</source>
+  <translation>未使用假定的已取消作业比例：没有已知在排队时放弃的作业</translation></message>
 <message><source>the assumed size is not used: no file lacks a size</source>
   <translation>未使用假定的大小：没有缺少大小的文件</translation></message>
 <message><source>the attribute '%1' twice</source>
@@ -11632,10 +11866,14 @@
   <translation>文件中有 %1 个结果，现读取最后一个；可用“result”选择其他结果</translation></message>
 <message><source>the file has no arrival times, so they are drawn at %1 requests a second</source>
   <translation>文件中没有到达时间，因此按每秒 %1 个请求随机生成</translation></message>
+<message><source>the file has no dependencies: each task takes one core and is released when it was queued</source>
+  <translation>文件不含依赖关系：每个任务占用一个核心，并在其入队时刻释放</translation></message>
 <message><source>the file has no request that was answered</source>
   <translation>文件中没有得到应答的请求</translation></message>
 <message><source>the file has only %1 %plural{result|results}1</source>
   <translation>文件中只有 %1 个结果</translation></message>
+<message><source>the file holds %1 of %2 jobs; fetch the other pages too</source>
+  <translation>文件只包含 %2 个作业中的 %1 个；请一并获取其余分页</translation></message>
 <message><source>the file holds %1 workflows; only the first is read</source>
   <translation>文件包含 %1 个工作流，只读取第一个</translation></message>
 <message><source>the file holds no Workflow, WorkflowTemplate or CronWorkflow with a 'spec'</source>
@@ -11734,6 +11972,8 @@
   <translation>跨节点集合通信的公式不计入 sizeFactors 和节点内复制的开销</translation></message>
 <message><source>the formulas of its collectives are not exact on this cluster</source>
   <translation>其集合通信的公式在这个集群上并不精确</translation></message>
+<message><source>the free shares of a node's GPUs are added up, so tasks may start sooner than on separate GPUs</source>
+  <translation>同一节点上各 GPU 的空闲份额合并计算，因此任务可能比逐个 GPU 分配时更早开始</translation></message>
 <message><source>the function takes one name in quotes, as in %1</source>
   <translation>这个函数接受一个带引号的名称，如 %1</translation></message>
 <message><source>the goals of training are 'end within 60 d' and 'cost &lt;= 15M USD'</source>
@@ -11770,6 +12010,8 @@
   <translation>缺少 sacct 的表头；各列按 '%1' 读取</translation></message>
 <message><source>the heading of the trace is missing</source>
   <translation>缺少跟踪文件的表头</translation></message>
+<message><source>the highest load is found for goals on latency, not for a deadline or a throughput</source>
+  <translation>最大负载只能按延迟目标求出，不能按截止时间或吞吐量求出</translation></message>
 <message><source>the highest-priority job that fits goes to the node with kube-scheduler's best score</source>
   <translation>按优先级第一个放得下的作业；kube-scheduler 得分最高的节点</translation></message>
 <message><source>the highest-priority ready task goes to the idle node where it finishes first</source>
@@ -11908,6 +12150,8 @@
   <translation>本课用时太长，已在此处停止</translation></message>
 <message><source>the lesson%1; the slowest run is %2</source>
   <translation>就整课而言，%1；最慢的运行是 %2</translation></message>
+<message><source>the limits of these QOS of queues are not given; 'sacctmgr -P show qos' prints them: %1</source>
+  <translation>未给出队列的以下 QOS 的限额，可用“sacctmgr -P show qos”输出：%1</translation></message>
 <message><source>the line is not a complete record of Grid Engine's accounting</source>
   <translation>这一行不是完整的 Grid Engine 记账记录</translation></message>
 <message><source>the link '%1' is overloaded, as it carried %2 times what its bandwidth allows</source>
@@ -12100,6 +12344,10 @@
   <translation>任务“%1”的输出</translation></message>
 <message><source>the parameter server takes a rank of its own; start at least 2</source>
   <translation>参数服务器要单独占用一个进程；请至少启动 2 个</translation></message>
+<message><source>the parent '%1' is not listed</source>
+  <translation>未列出上级账户“%1”</translation></message>
+<message><source>the parents of '%1' form a cycle</source>
+  <translation>“%1”的上级账户构成环</translation></message>
 <message><source>the partition '%1' has jobs but no node</source>
   <translation>分区 '%1' 有作业，却没有节点</translation></message>
 <message><source>the partition loses %1 %plural{message|messages}1 instead of %2</source>
@@ -12144,6 +12392,8 @@
   <translation>规划不考虑场景的“power”：其能耗只计 GPU 本身，按额定功率计算</translation></message>
 <message><source>the plan leaves out the scenario's 'prices' and %select{counts GPU-hours|assumes %1}2%hint{; --price gives it a price}</source>
   <translation>规划不考虑场景的 'prices'，而是%select{按 GPU 小时计|假设为 %1}2%hint{；可用 --price 给出价格}</translation></message>
+<message><source>the plan varies the load itself, so the workload cannot have 'list' or 'load'</source>
+  <translation>规划会自行改变负载，因此工作负载不能含有“list”或“load”</translation></message>
 <message><source>the platform has %1 nodes; at most %2 are written as SimGrid XML</source>
   <translation>平台有 %1 个节点；写成 SimGrid XML 时最多 %2 个</translation></message>
 <message><source>the platform has more than %1 cores</source>
@@ -12158,6 +12408,8 @@
   <translation>平台没有区域；请给节点加上 'region-eu' 这样的标签，或改用 wan 这样的平台</translation></message>
 <message><source>the platform has no zone</source>
   <translation>平台中没有区域</translation></message>
+<message><source>the platform has too many cores to divide each into %1 slots</source>
+  <translation>平台的核心太多，无法把每个核心分成 %1 个槽位</translation></message>
 <message><source>the platform is '%1'; --platform '%2' has the size of the log's cluster</source>
   <translation>当前平台是 '%1'；--platform '%2' 与日志的集群规模相同</translation></message>
 <message><source>the platform is listed or read from a file and has no parameters; cluster.%1 fits any platform</source>
@@ -12330,10 +12582,14 @@
   <translation>数据在请求节点上的最早任务</translation></message>
 <message><source>the requesting node takes the oldest task, whose data is near no node</source>
   <translation>最早的任务，它的数据不靠近任何节点</translation></message>
+<message><source>the requests have too many prefix blocks to be repeated %1 times</source>
+  <translation>请求的前缀块过多，无法重复 %1 次</translation></message>
 <message><source>the requests span more than three years; check the rate, or state the unit in the title, as in 'arrival_ms'</source>
   <translation>请求的时间跨度超过三年；请检查速率，或在列名中注明单位，如“arrival_ms”</translation></message>
 <message><source>the requests span several days; put the date and the time into one column</source>
   <translation>请求跨越多天；请把日期和时间放在同一列</translation></message>
+<message><source>the requests to %1 models are taken together; the parameter 'only' chooses one, such as %2</source>
+  <translation>发往 %1 个模型的请求被合并处理；可用参数“only”选择其中一个，例如 %2</translation></message>
 <message><source>the rest is not needed</source>
   <translation>不需要其余部分</translation></message>
 <message><source>the result has no sensible unit</source>
@@ -12348,6 +12604,8 @@
   <translation>运行 %1 的结果送达时已损坏</translation></message>
 <message><source>the result of task %1 was made and lost %2 times</source>
   <translation>任务 %1 的结果已 %2 次生成后又丢失</translation></message>
+<message><source>the result states neither a rate nor a concurrency, so its mean concurrency of %1 is assumed</source>
+  <translation>该结果既未给出速率也未给出并发数，因此假定并发数为其平均值 %1</translation></message>
 <message><source>the root element is not &lt;adag&gt;</source>
   <translation>根元素不是 &lt;adag&gt;</translation></message>
 <message><source>the root element is not &lt;platform&gt;</source>
@@ -12362,10 +12620,26 @@
   <translation>从 '%1' 到 '%2' 的路由或其反向路由声明了两次（除非写明 symmetrical="NO"，否则路由是对称的）</translation></message>
 <message><source>the routes of its data are invalid</source>
   <translation>其数据的传输路径不正确</translation></message>
+<message><source>the row has %1 words, but the heading %2; separate the columns by commas or tabs</source>
+  <translation>该行有 %1 项，而表头有 %2 项；请用逗号或制表符分隔各列</translation></message>
+<message><source>the row has fewer columns than the heading</source>
+  <translation>该行的列数少于表头</translation></message>
 <message><source>the row has fewer columns than the heading; run sinfo -N -o '%N|%P|%c|%m|%G|%f|%T'</source>
   <translation>该行的列数少于表头；请运行 sinfo -N -o '%N|%P|%c|%m|%G|%f|%T'</translation></message>
 <message><source>the row has more cells than the heading; put a cell with separators in quotation marks</source>
   <translation>这一行的单元格比表头多；含分隔符的单元格请加引号</translation></message>
+<message><source>the row has tokens but no number of requests</source>
+  <translation>该行有词元数，但没有请求数</translation></message>
+<message><source>the row names no account or QOS</source>
+  <translation>该行没有给出账户或 QOS 的名称</translation></message>
+<message><source>the rows are totals of a single interval, whose length is not known; add the column 'end_time'</source>
+  <translation>各行是同一个时间段的合计，但不知道该时间段的长度；请添加“end_time”列</translation></message>
+<message><source>the rows are totals of intervals without a number of requests; add the column 'requests', or give the mean tokens of a prompt as the parameter 'prompt'</source>
+  <translation>各行是时间段的合计，但没有请求数；请添加“requests”列，或用参数“prompt”给出提示词的平均词元数</translation></message>
+<message><source>the rows are totals%select{| of %2}1, so their requests get the mean lengths and arrive at random; shorter bursts and long prompts are not known, and would need more GPUs</source>
+  <translation>各行是%select{|每 %2 的}1合计，因此其中的请求取平均长度并随机到达；更短的突发和长提示词无从得知，它们会需要更多 GPU</translation></message>
+<message><source>the rows in which '%1' is '%2' are left out</source>
+  <translation>已略去“%1”为“%2”的行</translation></message>
 <message><source>the rule compares nothing with a number</source>
   <translation>这条规则没有与数字作比较</translation></message>
 <message><source>the run %1 fails: %2</source>
@@ -12474,6 +12748,8 @@
   <translation>服务器在等待第 %1 次更新，但没有工作进程送来</translation></message>
 <message><source>the service '%1' is not running; declare it under 'services', or list it among the scenario's programs</source>
   <translation>服务“%1”没有运行；请在“services”中声明它，或把它列入场景的程序</translation></message>
+<message><source>the shape of '%1' is not known, so its GPUs cannot be planned; give its config.json as the model</source>
+  <translation>不知道“%1”的结构，因此无法规划所需的 GPU；请把它的 config.json 作为模型给出</translation></message>
 <message><source>the share of the log to fit on must lie between 0 and 1</source>
   <translation>日志中用于拟合的比例必须在 0 和 1 之间</translation></message>
 <message><source>the shared object along a perfect chain</source>
@@ -12568,6 +12844,8 @@
   <translation>表 '%1' 缺失，或不符合此格式</translation></message>
 <message><source>the table has no answers</source>
   <translation>表中没有回答</translation></message>
+<message><source>the table has several clusters; give sacctmgr 'where cluster=NAME'</source>
+  <translation>表中有多个集群；请给 sacctmgr 加上“where cluster=NAME”</translation></message>
 <message><source>the table of people has a heading and nobody under it</source>
   <translation>人员表只有表头，下面没有人</translation></message>
 <message><source>the task %1 does not finish in %2</source>
@@ -12668,6 +12946,8 @@
   <translation>平均请求在“%1”上的用时</translation></message>
 <message><source>the times count as milliseconds, as in Mooncake's traces; the title 'timestamp_s' means seconds</source>
   <translation>时间按毫秒计，与 Mooncake 的请求记录一致；列名“timestamp_s”表示秒</translation></message>
+<message><source>the times have no date, and are taken to pass midnight</source>
+  <translation>时间没有日期，按跨越午夜处理</translation></message>
 <message><source>the times look like a spreadsheet's numbers of days but count as seconds; format those cells as dates</source>
   <translation>这些时间像是电子表格的日期序号，但按秒计；请把这些单元格设为日期格式</translation></message>
 <message><source>the times look like a spreadsheet's numbers of days; format those cells as dates, or put '(s)' into the heading</source>
@@ -12880,6 +13160,8 @@
   <translation>以下键未建模，已忽略：%1</translation></message>
 <message><source>these programs never finish, so the run needs a time limit: "until": "10 s", say</source>
   <translation>这些程序不会自行结束，所以运行需要时间上限，如 "until": "10 s"</translation></message>
+<message><source>these settings of the cluster are not modelled: %1</source>
+  <translation>集群的以下设置未建模：%1</translation></message>
 <message><source>these tasks read no workflow input; name them under 'tasks'</source>
   <translation>这些任务不读取工作流输入；请把它们写在“tasks”下</translation></message>
 <message><source>these: %1</source>
@@ -13220,6 +13502,8 @@
   <translation>真值</translation></message>
 <message><source>truths of items that have no answers are left out: %1</source>
   <translation>没有回答的题目，其真值已略去：%1</translation></message>
+<message><source>turn on backfilling</source>
+  <translation>启用回填</translation></message>
 <message><source>twice</source><comment>factor</comment>
   <translation>加倍</translation></message>
 <message><source>two %1 are called '%2'</source>
@@ -13296,6 +13580,8 @@
   <translation>全部 %1 个任务后面有多余的文本</translation></message>
 <message><source>unexpected text after the number of tasks</source>
   <translation>任务数后面有多余的文本</translation></message>
+<message><source>unexplained</source><comment>cause of waiting</comment>
+  <translation>原因不明</translation></message>
 <message><source>unit cost</source>
   <translation>单位成本</translation></message>
 <message><source>unknown %1 %2: %3</source>
@@ -13366,6 +13652,10 @@
   <translation>有效计算</translation></message>
 <message><source>user</source>
   <translation>用户</translation></message>
+<message><source>user '%1'</source>
+  <translation>用户“%1”</translation></message>
+<message><source>user '%1' in %2</source>
+  <translation>%2中的用户“%1”</translation></message>
 <message><source>users / throughput</source>
   <translation>用户数 / 吞吐量</translation></message>
 <message><source>utilisation</source>
@@ -13374,6 +13664,12 @@
   <translation>利用率为 %1%，目标为 %2%</translation></message>
 <message><source>v m</source>
   <translation>v m</translation></message>
+<message><source>vLLM cannot divide a matrix of width %1 among %2 GPUs%select{| in quantisation blocks of %4}3</source>
+  <translation>vLLM 无法将宽度为 %1 的矩阵%select{|按大小为 %4 的量化块}3切分到 %2 个 GPU 上</translation></message>
+<message><source>vLLM command</source>
+  <translation>vLLM 命令</translation></message>
+<message><source>vLLM rejects the requests that are longer than the model's context of %1 tokens.</source>
+  <translation>vLLM 会拒绝超过模型上下文长度（%1 个词元）的请求。</translation></message>
 <message><source>value</source>
   <translation>数值</translation></message>
 <message><source>value</source><comment>pregel</comment>
@@ -13510,6 +13806,8 @@
   <translation>但该通信域未知，或是组间通信域</translation></message>
 <message><source>whole requests</source>
   <translation>完整请求</translation></message>
+<message><source>wide job</source><comment>cause of waiting</comment>
+  <translation>大作业</translation></message>
 <message><source>width must lie between min-width and max-width</source>
   <translation>width 必须在 min-width 和 max-width 之间</translation></message>
 <message><source>widths=%1 goes from min-width to max-width and takes no width</source>
@@ -13622,6 +13920,8 @@
   <translation>请写成“p95(wait) &lt; 10 min”、“end before 06:00”或“cost &lt;= 50 EUR”</translation></message>
 <message><source>write quorum</source><comment>protocol</comment>
   <translation>写法定人数</translation></message>
+<message><source>write the metric of a group as 'p95(wait)[partition=NAME]'; gpu, account, qos and size also name groups</source>
+  <translation>分组的指标应写成“p95(wait)[partition=NAME]”；也可以用 gpu、account、qos 和 size 指定分组</translation></message>
 <message><source>writes, at least</source>
   <translation>写出速率下限</translation></message>
 <message><source>writes, at most</source>
@@ -14172,6 +14472,8 @@
   <translation>中位数为 1 的倍数</translation></message>
 <message><source>a feed-forward block has three matrices, not two</source>
   <translation>前馈块有三个矩阵而不是两个</translation></message>
+<message><source>a file is repeated, or more are drawn, until there are so many requests</source>
+  <translation>重复文件或继续随机生成，直到请求达到此数量</translation></message>
 <message><source>a file system on the nodes' disks: replicated or erasure-coded blocks, repaired after failures</source>
   <translation>节点磁盘上的文件系统：数据块以副本或纠删码保存，故障后自动修复</translation></message>
 <message><source>a full KV cache preempts the newest request, or each request reserves room for its whole output</source>
@@ -16052,6 +16354,8 @@
   <translation>最迟开始时间</translation></message>
 <message><source>launch</source><comment>parameter</comment>
   <translation>启动开销</translation></message>
+<message><source>launch overhead</source><comment>parameter</comment>
+  <translation>启动开销</translation></message>
 <message><source>layers</source><comment>parameter</comment>
   <translation>层数</translation></message>
 <message><source>layers of attention and feed-forward block</source>
@@ -16094,6 +16398,8 @@
   <translation>租约超时时间</translation></message>
 <message><source>least size of a merged partition (spark.sql.adaptive.coalescePartitions.minPartitionSize); unset: 1 MiB since 3.2</source>
   <translation>合并后分区的最小大小（spark.sql.adaptive.coalescePartitions.minPartitionSize）；不设：3.2 起为 1 MiB</translation></message>
+<message><source>least time of a step outside CUDA graphs, s; empty = by the model's layers</source>
+  <translation>不使用 CUDA 图时每步的最短耗时，秒；留空 = 按模型的各层估算</translation></message>
 <message><source>least work of a task, flop</source>
   <translation>任务的最小计算量，flop</translation></message>
 <message><source>leave at once</source><comment>parameter</comment>
@@ -16496,6 +16802,8 @@
   <translation>最少节点数</translation></message>
 <message><source>min bytes</source><comment>parameter</comment>
   <translation>最小数据量</translation></message>
+<message><source>min count</source><comment>parameter</comment>
+  <translation>最少请求数</translation></message>
 <message><source>min partition size</source><comment>parameter</comment>
   <translation>最小分区大小</translation></message>
 <message><source>min remote reads</source><comment>parameter</comment>
@@ -16828,6 +17136,8 @@
   <translation>在线：选择能满足任务截止时间的最近服务器</translation></message>
 <message><source>online: the ready task of lowest index to the lowest-numbered idle node</source>
   <translation>在线：编号最小的就绪任务放到编号最小的空闲节点</translation></message>
+<message><source>only</source><comment>parameter</comment>
+  <translation>仅限模型</translation></message>
 <message><source>open clients do not wait for replies; Maelstrom's do, and are the default for an external program</source>
   <translation>开环客户端不等待回复；Maelstrom 的客户端会等待，是外部程序的默认选择</translation></message>
 <message><source>open: </source>
@@ -18324,6 +18634,8 @@
   <translation>每段计算随机变长的平均比例</translation></message>
 <message><source>the mean time between blocks</source>
   <translation>平均出块间隔</translation></message>
+<message><source>the model in a log whose requests are used; empty = all</source>
+  <translation>只使用日志中发往该模型的请求；留空则使用全部</translation></message>
 <message><source>the monitor's series as OpenMetrics, for backfilling</source>
   <translation>监控的时间序列，OpenMetrics 格式，用于回填</translation></message>
 <message><source>the monitor's series in Prometheus's text format</source>
@@ -18360,6 +18672,8 @@
   <translation>编号在环上的排列次序</translation></message>
 <message><source>the other tables, the scenario</source>
   <translation>其他表格、场景</translation></message>
+<message><source>the path of a config.json or its folder, or a name such as llama3-70b; empty = the recorded model, or llama3-8b</source>
+  <translation>config.json 或其所在文件夹的路径，或 llama3-70b 这样的名称；留空则为所记录的模型，或 llama3-8b</translation></message>
 <message><source>the path of a config.json, or a name such as llama3-70b; empty = the recorded model, or llama3-8b</source>
   <translation>config.json 的路径，或 llama3-70b 这样的名称；留空则为所记录的模型，或 llama3-8b</translation></message>
 <message><source>the path of a trace or of a benchmark result; empty = the requests are drawn</source>
@@ -18546,6 +18860,8 @@
   <translation>时限</translation></message>
 <message><source>time of a barrier with its aggregators; unset: 5 ms, with 2010 221 ms</source>
   <translation>一次屏障同步（含聚合器）的时间；未设置：5 ms，2010 为 221 ms</translation></message>
+<message><source>time of a request outside the scheduler, s; empty = 6 ms, or 0 with a stated step or admission=reserve</source>
+  <translation>请求在调度器之外的耗时，秒；留空 = 6 ms，给定每步耗时或 admission=reserve 时为 0</translation></message>
 <message><source>time of a request outside the scheduler, such as for HTTP and tokenising, s</source>
   <translation>请求在调度器之外的耗时，如 HTTP 和分词，秒</translation></message>
 <message><source>time of a task beside its run: launch, unpacking and report</source>
@@ -18564,6 +18880,8 @@
   <translation>前向传播的用时，s</translation></message>
 <message><source>time of the host and of small kernels in every step, s; empty = 0.3 ms and 20 us a layer</source>
   <translation>每步中主机和小型计算程序的耗时，秒；留空 = 0.3 ms 加每层 20 us</translation></message>
+<message><source>time of the host and of small kernels in every step, s; empty = by the model's layers</source>
+  <translation>每步中主机和小型计算程序的耗时，秒；留空 = 按模型的各层估算</translation></message>
 <message><source>time of the optimiser in a step, s</source>
   <translation>每步中优化器的用时，s</translation></message>
 <message><source>time of the optimiser's step on one core of 1 Gflop/s</source>

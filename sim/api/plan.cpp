@@ -287,8 +287,7 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
     if (!history) return history.error();
     Result<loom::PlanRequest> request = planRequestOf(options, *history);
     if (!request) return request.error();
-    if (loom::asksForSizing(*request, history->file))
-        return answerForServing(*request, history->file, host);
+    if (loom::asksForSizing(*request, history->file)) return answerForServing(*request, history->file, host);
     if (loom::asksAboutTraining(history->file)) return answerForTraining(*request, history->file, host);
     loom::PlanInput input = request->input;
     Scenario scenario = given;

@@ -205,13 +205,13 @@ private:
         if (!imported) return imported.error();
         if (file_.system && imported->makeJob) return loadRecordedJob(*imported, path);
         if (!imported->withoutSystem.empty()) imported->warnings.push_back(imported->withoutSystem);
-        if (imported->inSlots != nullptr && file_.modelRevision > ModelRevision::version18) {
+        if (imported->inSlots != nullptr && file_.modelRevision > ModelRevision::wholeCores) {
             const bool keeps = keepsFractions(*imported->inSlots);
             if (keeps) imported->graph = imported->inSlots;
             const Messages said = keeps ? imported->slotWarnings : Messages{Message(kFractionsRounded)};
             imported->warnings.insert(imported->warnings.end(), said.begin(), said.end());
         }
-        const bool isLog = imported->cluster && file_.modelRevision > ModelRevision::version18;
+        const bool isLog = imported->cluster && file_.modelRevision > ModelRevision::wholeCores;
         const TaskOrigin origin = imported->spansNodes ? TaskOrigin::wideJobs
                                   : isLog              ? TaskOrigin::narrowJobs
                                                        : TaskOrigin::workflow;

@@ -63,8 +63,9 @@ public:
         if (name == "memory_utilisation")
             return ofCluster([](const Counters& node) { return node.memory; }, [](const NodeInfo& info) { return info.memory; });
         if (name == "node_utilisation")
-            return ofNodes(
-                [](const Counters& node, const NodeInfo& info, Time) { return static_cast<double>(node.busy) / info.slotCount(); });
+            return ofNodes([](const Counters& node, const NodeInfo& info, Time) {
+                return static_cast<double>(node.busy) / info.slotCount();
+            });
         if (name == "node_cores")
             return ofNodes([](const Counters&, const NodeInfo& info, Time) { return static_cast<double>(info.cores); });
         if (name == "node_cpu_seconds_total")

@@ -10,8 +10,8 @@ namespace {
 // Logs round their times, so a job may seem to begin just before the one whose cores it takes has ended.
 constexpr double kRoundingOfLogs = 1e-3;  // s
 constexpr double kRoundingOfFloats = 1e-7;
-constexpr double kMaxOfLoggedJob = 1e6;   // cores, nodes or GPUs
-constexpr double kMaxGpusOfNode = 1e4;    // the limit of the builder `star`
+constexpr double kMaxOfLoggedJob = 1e6;  // cores, nodes or GPUs
+constexpr double kMaxGpusOfNode = 1e4;   // the limit of the builder `star`
 
 }  // namespace
 

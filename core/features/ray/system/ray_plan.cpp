@@ -141,7 +141,7 @@ Status divideRayCpus(RayPlan& plan, const SystemInput& input) {
         name = holderOf(task).name;
     }
     if (requests.empty()) return Done{};
-    if (input.setting.modelRevision <= ModelRevision::version18 || !mayDivide(input.platform, *plan.graph)) {
+    if (input.setting.modelRevision <= ModelRevision::wholeCores || !mayDivide(input.platform, *plan.graph)) {
         plan.warnings.push_back(
             Message("'%1' reserves a part of a CPU, but computes on a whole core; calls that mostly wait would end sooner in "
                     "Ray, so give the nodes more cores to model them",

@@ -88,7 +88,8 @@ private:
         for (const NodeId node : estimate.workers()) {
             std::vector<ProcessorQueue>& queues = queues_[node.index()];
             for (const AcceleratorInfo& device : estimate.platform().node(node).accelerators)
-                queues.push_back({node, queues.size(), device.slotCount(), device.streams, device.setupSeconds(), startsEmpty(device)});
+                queues.push_back(
+                    {node, queues.size(), device.slotCount(), device.streams, device.setupSeconds(), startsEmpty(device)});
             queues.push_back({node, kOnCores, estimate.platform().lanes(node)});  // last, so that devices get free cores first
         }
     }

@@ -12,7 +12,7 @@ inline constexpr double kCollectiveStart = 20e-6;
 // H100 (its docs/source/performance/perf-overview.md).
 inline constexpr double kEightBitEfficiency = 0.75;
 
-// Times are in s. The default values are those under which the saved runs of ModelRevision::version18 open.
+// Times are in s. The default values are those under which the saved runs of ModelRevision::wholeCores open.
 struct EngineCosts {
     double request = 0;              // outside the scheduler, for HTTP and tokenising
     double smallKernels = 0;         // in a mean layer, beyond those of a dense layer in 16 bits

@@ -71,7 +71,7 @@ RooflineStep rooflineStepOf(const Params& params, const LanguageModel& model, co
 
 // The step must have its final split.
 void setRooflineTimes(const Params& params, ModelRevision revision, RooflineStep step, ReplicaSetup& setup) {
-    if (revision > ModelRevision::version18) applyEngineCosts(step);
+    if (revision > ModelRevision::wholeCores) applyEngineCosts(step);
     ModelPrecision& precision = step.model.precision;
     Gpu& gpu = step.cluster.gpu;
     if (gpu.peak8 == 0) precision.eightBitProducts = false;
@@ -199,7 +199,7 @@ std::vector<ParamDef> replicaParams() {
         replicaTimeParam("stepOverhead", "",
                          "time of the host and of small kernels in every step, s; empty = by the model's layers"),
         replicaTimeParam("launchOverhead", "", "least time of a step outside CUDA graphs, s; empty = by the model's layers")
-            .since(kWithSlotSharing),
+            .since(kWithLimits),
         replicaTimeParam(
             "requestOverhead", "",
             "time of a request outside the scheduler, s; empty = 6 ms, or 0 with a stated step or admission=reserve"),

@@ -136,7 +136,7 @@ Result<std::shared_ptr<SystemPlan>> planServing(const SystemInput& input) {
     Result<ReplicaSetup> setup = replicaSetupFor(given, *plan->job, cluster, input.setting.modelRevision);
     if (!setup) return setup.error();
     plan->setup = std::move(*setup);
-    if (plan->setup.step.roofline) plan->savedFormat = kWithSlotSharing;
+    if (plan->setup.step.roofline) plan->savedFormat = kWithLimits;
     warnOfUnusedEngineSettings(*plan, given, cluster);
     if (const Status placed = placeServingReplicas(*plan, input, cluster); !placed) return placed.error();
     if (const Status added = addServingWorkers(*plan, input.platform); !added) return added.error();

@@ -146,7 +146,7 @@ private:
                                      .from = params_.number("from"),
                                      .meanPrompt = hasTokens_ && params_.isGiven("prompt") ? params_.number("prompt") : 0,
                                      .linksCachedTokens = hasTokens_ && !params_.isGiven("prefix"),
-                                     .isVersion18 = sources_.revision <= ModelRevision::version18});
+                                     .isVersion18 = sources_.revision <= ModelRevision::wholeCores});
         if (!parsed) return parsed.error().in(path);
         file_ = std::move(*parsed);
         if (const std::size_t at = path.rfind("requests.jsonl"); at != std::string::npos) {
@@ -295,9 +295,9 @@ std::vector<ParamDef> requestLoadParams(bool hasTokens) {
         numberParam("swing", "0", 0, 0.99, "the rate rises and falls by this share of its mean, and is lowest at time 0"),
         quantityParam("period", "", Dimension::time, 1e-3, kLatestRequestArrival, "period of the swing; empty = the whole run"),
         integerParam("minCount", "0", 0, 2e6, "a file is repeated, or more are drawn, until there are so many requests")
-            .since(kWithSlotSharing),
+            .since(kWithLimits),
         timeParam("from", "0", "time after a trace's first request from which it is used"),
-        textParam("only", "", "the model in a log whose requests are used; empty = all").since(kWithSlotSharing),
+        textParam("only", "", "the model in a log whose requests are used; empty = all").since(kWithLimits),
         integerParam("result", "", 1, 1e6, "which of several benchmark results in the file; empty = the last")};
     if (hasTokens)
         params.insert(

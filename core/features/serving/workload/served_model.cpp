@@ -149,7 +149,7 @@ Status setServedModel(const Params& params, const JobSources& sources, const std
     const std::string& named = given.empty() ? recorded : given;
     job.name = knownModelIn(named);
     // 1.8.0 did not know DeepSeek-R1 and its distilled Llamas.
-    if (sources.revision <= ModelRevision::version18 && fitsPattern("*deepseek-r1*", lowerCase(named)) && job.name != "qwen3-8b")
+    if (sources.revision <= ModelRevision::wholeCores && fitsPattern("*deepseek-r1*", lowerCase(named)) && job.name != "qwen3-8b")
         job.name.clear();
     if (job.name.empty() && !given.empty()) return unknownServedModel(given);
     if (job.name.empty()) {

@@ -54,7 +54,7 @@ public:
         // An absent key has the default of the model's class. The general one is true, and these families override it.
         constexpr const char* kUntied[]{"llama", "mistral", "mixtral", "qwen",     "deepseek",
                                         "phi",   "glm",     "gpt_oss", "gpt_neox", "olmo"};
-        const bool isUsuallyTied = revision <= ModelRevision::version18 ||
+        const bool isUsuallyTied = revision <= ModelRevision::wholeCores ||
                                    ranges::none_of(kUntied, [&](const char* family) { return type_.starts_with(family); });
         shape_.tied =
             json_.value("tie_word_embeddings", whole_.value("tie_word_embeddings", nlohmann::json(isUsuallyTied))) == true;

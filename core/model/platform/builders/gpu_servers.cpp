@@ -78,7 +78,7 @@ PlatformBuilder gpuClusterBuilder() {
         integerParam("gpus", "8", 1, 1024, "GPUs of a server; each is a node"),
         choiceParam("gpu", names, "the GPU; it decides all values that are left empty")
             .choicesSince(kWithServing, newer)
-            .choicesSince(kWithSlotSharing, {"a10g"}),
+            .choicesSince(kWithLimits, {"a10g"}),
         bandwidthParam("inside", "", "bandwidth from a GPU to the others in its server, each direction, B/s"),
         latencyParam("insideLatency", "4us", "latency between two GPUs of a server, s"),
         bandwidthParam("port", "", "bandwidth of a port to other servers, each way, B/s"),

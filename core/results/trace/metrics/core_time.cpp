@@ -74,8 +74,7 @@ CoreTime coreTimeOf(const Run& run) {
         changes[bar.node.index()].push_back({bar.end.seconds(), lanes, coreUseOf(bar)});
         changes[bar.node.index()].push_back({bar.begin.seconds(), -lanes, coreUseOf(bar)});
     }
-    for (std::size_t node = 0; node < changes.size(); ++node)
-        addNodeTime(total, changes[node], platform.node(NodeId(node)));
+    for (std::size_t node = 0; node < changes.size(); ++node) addNodeTime(total, changes[node], platform.node(NodeId(node)));
     if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores) {
         const double held = std::max(0.0, total.work - metrics.busySeconds - metrics.wastedSeconds);
         total.inputs += held;
