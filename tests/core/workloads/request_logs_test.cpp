@@ -100,6 +100,10 @@ TEST_F(RequestLogs, ARunOfVersion18KeepsItsRequestsAndItsModel) {
     revision_ = ModelRevision::version18;
     text_ = "time,requests,input_tokens,cache_read_tokens,output_tokens\n0,5,100,900,10\n60,5,200,900,20\n";
     EXPECT_EQ(listed("llm[requests=own.txt]"), "0:100:10 60:200:20 ");
+    text_ = "started_at,prompt_tokens,output_tokens\n0,100,10\n500,200,20\n";
+    EXPECT_LT(job("llm[requests=own.txt]").requests.back().arrival, 10);
+    text_ = R"({"input_lens": [1], "output_lens": [1], "gpu": "a100-40gb"})";
+    EXPECT_EQ(job("llm[requests=own.txt]").engine.gpu, "a100");
     text_ = R"({"model_type": "llama", "hidden_size": 64, "num_hidden_layers": 1, "num_attention_heads": 1, "vocab_size": 9})";
     EXPECT_TRUE(std::get<LanguageModel>(job("llm[model=own.txt]").model).shape.tied);
 }

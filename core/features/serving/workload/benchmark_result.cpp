@@ -149,11 +149,11 @@ void assumeUsersOfResult(double duration, RequestFile& file) {
         "the result states neither a rate nor a concurrency, so its mean concurrency of %1 is assumed", {file.job.concurrency}));
 }
 
-Status readOneBenchmark(const JsonValue& result, bool isVersion18, RequestFile& file) {
+Status readOneBenchmark(const JsonValue& result, bool usesFormerRules, RequestFile& file) {
     if (Status read = result["input_lens"] ? readBenchmarkDetails(result, file) : readBenchmarkSummary(result, file); !read)
         return read;
     const JsonValue server = result["server_info"], rate = result["request_rate"];
-    if (!isVersion18) file.kvCacheTokens = std::clamp(server["max_total_num_tokens"].number().value_or(0), 0.0, 1e10);
+    if (!usesFormerRules) file.kvCacheTokens = std::clamp(server["max_total_num_tokens"].number().value_or(0), 0.0, 1e10);
     for (const JsonValue& part : {server["internal_states"].firstElement(), server, result}) readEngineSettings(part, file);
     file.job.concurrency = static_cast<std::uint32_t>(std::clamp(result["max_concurrency"].number().value_or(0), 0.0, 1e6));
     file.rate = rate.text() == "inf" ? 0 : rate.number();
@@ -165,7 +165,7 @@ Status readOneBenchmark(const JsonValue& result, bool isVersion18, RequestFile& 
     if (!file.hasArrivals && !result["ramp_up_strategy"].text().empty())
         return failureAt("ramp_up_strategy", "a rising rate can be read only from a result that has 'start_times'");
     warnOfUnmodelledLoad(result, file);
-    if (isVersion18) return Done{};
+    if (usesFormerRules) return Done{};
     discountFailedRequests(result, file);
     if (!file.hasArrivals && !file.rate && file.job.concurrency == 0)
         assumeUsersOfResult(result["duration"].number().value_or(0), file);
@@ -221,7 +221,7 @@ Status readBenchmarkResult(std::string_view text, BenchmarkFormat format, const 
     if (count > 1 && !options.result)
         file.warnings.push_back(Message("the file has %1 results, and the last is read; 'result' chooses another", {count}));
     (void)eachJsonObject(text, [&](const JsonValue& result, std::size_t /*line*/) {
-        if (++seen == wanted) read = readOneBenchmark(result, options.isVersion18, file);
+        if (++seen == wanted) read = readOneBenchmark(result, options.usesFormerRules, file);
         return seen < wanted;
     });
     return read;

@@ -79,7 +79,7 @@ Result<RequestFile> parseRequestFile(std::string_view text, const RequestFileOpt
     Status read = isBenchmark ? readBenchmarkResult(text, format, options, file) : readRequestTable(text, options, file);
     if (read) read = keepAnsweredInOrder(file);
     if (!read) return read.error();
-    if (options.linksCachedTokens && !options.isVersion18 && file.job.prefixIds.empty()) linkCachedPrefixes(file);
+    if (options.linksCachedTokens && !options.usesFormerRules && file.job.prefixIds.empty()) linkCachedPrefixes(file);
     return file;
 }
 

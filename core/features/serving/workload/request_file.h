@@ -20,7 +20,7 @@ struct RequestFileOptions {
     double from = 0;                              // s; totals that end earlier may be skipped
     double meanPrompt = 0;                        // tokens; if positive, it gives the number of requests where totals lack it
     bool linksCachedTokens = true;
-    bool isVersion18 = false;  // a run that 1.8.0 saved needs the requests that 1.8.0 read
+    bool usesFormerRules = false;  // those up to ModelRevision::wholeCores, so that a saved run gets the requests that it had
 };
 
 struct RequestFile {

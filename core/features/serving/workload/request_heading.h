@@ -1,6 +1,8 @@
 // The titles under which tables and JSON records state requests to a model.
 #pragma once
 
+#include <array>
+
 #include "core/features/jobs/import/column_matcher.h"
 
 namespace loom {
@@ -76,6 +78,17 @@ inline constexpr ColumnDef kRequestColumns[RequestColumn::kCount]{
     {" wascancelled cachehit "},
     {" usage metadata "},
     {" requestid "}};
+
+// The columns of RequestFileOptions::usesFormerRules. Later titles of times stand at the ends of their lists.
+inline constexpr auto kFormerRequestColumns = [] {
+    std::array<ColumnDef, RequestColumn::cached> defs{};
+    for (std::size_t i = 0; i < defs.size(); ++i) {
+        defs[i] = kRequestColumns[i];
+        for (const char* firstLater : {"requeststart", "firsttokentime", "requestend", "requestduration"})
+            defs[i].synonyms = defs[i].synonyms.substr(0, defs[i].synonyms.find(firstLater));
+    }
+    return defs;
+}();
 
 // Other tables have these titles too.
 inline constexpr std::string_view kAmbiguousPromptTitles = " input in context prefill 输入 ";

@@ -146,7 +146,7 @@ private:
                                      .from = params_.number("from"),
                                      .meanPrompt = hasTokens_ && params_.isGiven("prompt") ? params_.number("prompt") : 0,
                                      .linksCachedTokens = hasTokens_ && !params_.isGiven("prefix"),
-                                     .isVersion18 = sources_.revision <= ModelRevision::wholeCores});
+                                     .usesFormerRules = sources_.revision <= ModelRevision::wholeCores});
         if (!parsed) return parsed.error().in(path);
         file_ = std::move(*parsed);
         if (const std::size_t at = path.rfind("requests.jsonl"); at != std::string::npos) {

@@ -71,7 +71,7 @@ private:
         });
         object.eachMember([&](const JsonValue& part) {
             const std::string_view key = part.writtenKey();
-            if (part.kind() == JsonKind::object && isListedWord(key, options_.isVersion18 ? " usage " : kRequestParts))
+            if (part.kind() == JsonKind::object && isListedWord(key, options_.usesFormerRules ? " usage " : kRequestParts))
                 take(part, key.starts_with("usage"), cells);
         });
     }

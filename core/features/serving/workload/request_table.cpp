@@ -64,7 +64,7 @@ public:
     RequestTableReader(const SheetRows& heading, RequestTableDraft& draft, const RequestFileOptions& options, RequestFile& file)
         : table_(heading, draft), options_(options), file_(file) {
         const std::vector<std::string> titles = withoutTitlePaths(table_.titles());
-        const auto defs = std::span(kRequestColumns).first(options.isVersion18 ? RequestColumn::cached : RequestColumn::kCount);
+        const auto defs = options.usesFormerRules ? kFormerRequestColumns : std::span<const ColumnDef>(kRequestColumns);
         const MatchedColumns matched = matchColumns(titles, defs);
         for (std::size_t i = 0; i < defs.size(); ++i) {
             columns_[i].index = matched.columns[i].index;
@@ -75,7 +75,7 @@ public:
             const ColumnTitle title(titles[i]);
             const std::optional<TitleMatch> match = title.match(defs);
             keys_.push_back(title.key());
-            if (match && fitsPattern("*tok*", title.key()) && !options.isVersion18) synonyms_[match->def].push_back({i});
+            if (match && fitsPattern("*tok*", title.key()) && !options.usesFormerRules) synonyms_[match->def].push_back({i});
             if (!match && mayChangeRequestLoad(titles[i])) unread_.push_back({i});
         }
         file_.hasArrivals = static_cast<bool>(columns_[RequestColumn::arrival]);
@@ -92,7 +92,7 @@ public:
             isListedWord(keyOf(time), " minute hour ") && table_.next() && finiteNumber(table_.cell(time)).value_or(1e9) >= 1e9)
             time = {time.index};
         table_.rewind();
-        hasTotals_ = !options_.isVersion18 && statesTotals();
+        hasTotals_ = !options_.usesFormerRules && statesTotals();
         table_.rewind();
         if (hasTotals_ && !columns_[RequestColumn::count] && options_.meanPrompt == 0)
             return failure(
@@ -174,7 +174,7 @@ private:
         if (std::isnan(step)) firstDate_ = table_.cell(date_);
         if (table_.hasTimesOfDay() && table_.cell(date_) != firstDate_)
             table_.refuse(date_, Message("the requests span several days; put the date and the time into one column"));
-        if (table_.hasTimesOfDay() && !date_ && !options_.isVersion18 && (step < -kDay / 2 || step > kDay - 3600)) {
+        if (table_.hasTimesOfDay() && !date_ && !options_.usesFormerRules && (step < -kDay / 2 || step > kDay - 3600)) {
             dayBegin_ += step < 0 ? kDay : -kDay;
             warnOnce(Message("the times have no date, and are taken to pass midnight"));
         }

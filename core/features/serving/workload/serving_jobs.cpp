@@ -91,11 +91,18 @@ SystemJob jobOfRequestLoad(RequestFile&& load) {
 }
 
 // Few results state their GPU, but many are named after it.
-void findRecordedGpu(const std::string& path, RequestFile& load) {
+void findRecordedGpu(const std::string& path, ModelRevision revision, RequestFile& load) {
     std::vector<std::string> names;
     for (const Gpu& gpu : gpuCatalogue()) names.push_back(gpu.name);
     std::string& gpu = load.job.engine.gpu;
     const std::string written = load.gpu.empty() ? path.substr(path.find_last_of('/') + 1) : load.gpu;
+    // The GPU decides whether the recorded settings apply, so a saved run must find the one that it had.
+    if (revision <= ModelRevision::wholeCores) {
+        std::erase(names, "a10g");
+        gpu = nameSpeltIn(written, names);
+        if (gpu == "a100" && load.gpu.find("40GB") != std::string::npos) gpu = "a100-40";
+        return;
+    }
     std::string text = lowerCase(written);
     for (std::size_t i = 1; i + 1 < text.size(); ++i)  // "8xh100" and "h100x8", but not "mi300x"
         if (text[i] == 'x' && isWhole(text.substr(i - 1, 1)) && std::isalnum(static_cast<unsigned char>(text[i + 1])) != 0)
@@ -146,7 +153,7 @@ Result<SystemJob> buildLanguageModelJob(const std::string& /*name*/, const Param
     if (!load) return load.error();
     if (const Status set = setServedModel(params, sources, load->quantization, load->job, load->warnings); !set)
         return set.error();
-    findRecordedGpu(params.text("requests"), *load);
+    findRecordedGpu(params.text("requests"), sources.revision, *load);
     if (std::get<LanguageModel>(load->job.model).shape.experts < 2) dropSettingsOfExperts(*load);
     const bool hasSameWeights = servesRecordedModel(params, load->job);
     adoptRecordedCache(hasSameWeights, *load);
