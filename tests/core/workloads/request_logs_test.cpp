@@ -20,6 +20,10 @@ TEST_F(RequestLogs, EachApiCountsCachedTokensAndThoughtsInItsOwnWay) {
           R"("usage": {"input_tokens": 600, "output_tokens": 50, "cache_read_input_tokens": 320, "cache_write_tokens": 80})",
           R"("response": {"usage": {"prompt_tokens": 1000, "completion_tokens": 50, "cache_read_input_tokens": 320}})",
           R"("prompt_tokens": 1000, "completion_tokens": 50, "metadata": "{\"usage\": {\"cached_tokens\": 320}}")",
+          R"("input": {"inputTokenCount": 600, "cacheReadInputTokenCount": 320, "cacheWriteInputTokenCount": 80},
+              "output": {"outputTokenCount": 50})",
+          R"("usage_metadata": {"input_tokens": 1000, "output_tokens": 50, "total_tokens": 1050,
+              "input_token_details": {"cache_read": 320}})",
           R"("usageMetadata": {"promptTokenCount": 1000, "candidatesTokenCount": 30, "thoughtsTokenCount": 20,
               "cachedContentTokenCount": 320})"}) {
         text_ = "{\"time\": 0, " + usage + "}\n{\"time\": 1, " + usage + "}\n";
@@ -30,7 +34,7 @@ TEST_F(RequestLogs, EachApiCountsCachedTokensAndThoughtsInItsOwnWay) {
     }
     EXPECT_TRUE(isRequestFile(text_ = mixed));
     EXPECT_TRUE(job("llm[requests=own.txt,prefix=0]").prefixIds.empty());
-    EXPECT_EQ(std::tuple(fact("requests"), fact("meanPromptTokens"), fact("meanOutputTokens")), std::tuple(12, 1000, 50));
+    EXPECT_EQ(std::tuple(fact("requests"), fact("meanPromptTokens"), fact("meanOutputTokens")), std::tuple(16, 1000, 50));
 }
 
 TEST_F(RequestLogs, TwoConversationsDoNotShareTheirTokens) {
@@ -94,6 +98,32 @@ TEST_F(RequestLogs, AiPerfAndGuideLlmBringTheirLoadAndLatencies) {
     EXPECT_EQ(job("llm[requests=guidellm.json]").recorded.at(0).endToEnd, 1);
     text_ = "Metric,avg,min\nRequest Latency (ms),2,1\n";
     EXPECT_THAT(build("llm[requests=own.txt]").error().text(), HasSubstr("only the JSON files"));
+}
+
+TEST_F(RequestLogs, WhatIsMissingOrUnreadIsNamed) {
+    EXPECT_TRUE(isRequestFile(text_ = "start_time,end_time,num_model_requests,input_tokens\n0,60,5,900\n"));
+    EXPECT_THAT(build("llm[requests=own.txt]").error().text(), HasSubstr("'output_tokens'"));
+    EXPECT_FALSE(isRequestFile("task,start,end,input_tokens\na,0,60,900\n"));
+    text_ = R"({"usageMetadata": {"promptTokenCount": 9, "candidatesTokenCount": 3, "toolUsePromptTokenCount": 5000}})";
+    job("llm[requests=own.txt]");
+    EXPECT_THAT(warnings(), Contains(HasSubstr("'toolUsePromptTokenCount'")));
+    text_ =
+        "vllm serve m --speculative-config.method mtp\nSuccessful requests: 1\nTotal input tokens: 9\nTotal generated tokens: "
+        "9\n";
+    job("llm[requests=own.txt]");
+    EXPECT_THAT(warnings(), Contains(HasSubstr("'speculative_config'")));
+}
+
+TEST_F(RequestLogs, GenAiPerfWithoutStreamingHasNoFirstToken) {
+    text_ = R"({"request_latency": {"unit": "ms", "avg": 2000}, "time_to_first_token": {"unit": "ms", "avg": 2000},
+        "input_sequence_length": {"avg": 200}, "output_sequence_length": {"avg": 50}, "request_throughput": {"avg": 2},
+        "input_config": {"model": ["Qwen/Qwen3-8B"], "concurrency": 4, "request_rate": null, "num_prefix_prompts": 2}})";
+    EXPECT_THAT(build("llm[requests=own.txt]").error().text(), HasSubstr("request_count"));
+    text_.insert(1, R"("request_count": {"avg": 8}, )");
+    const ServingJob summary = job("llm[requests=own.txt]");
+    EXPECT_EQ(summary.name, "qwen3-8b");
+    EXPECT_EQ(std::pair(summary.recorded.at(0).firstToken, summary.recorded.at(0).endToEnd), std::pair(0.0, 2.0));
+    EXPECT_THAT(warnings(), Contains(HasSubstr("'num_prefix_prompts'")));
 }
 
 TEST_F(RequestLogs, ARunOfVersion18KeepsItsRequestsAndItsModel) {

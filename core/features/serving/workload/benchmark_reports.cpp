@@ -45,6 +45,7 @@ void readPrintedOptions(std::string line, ResultMembers& engine, ResultMembers& 
         if (!startsVllm && !hasArguments && !all[i].starts_with('-')) continue;
         std::string key(all[i].substr(std::min(all[i].find_first_not_of('-'), all[i].size())));
         std::replace(key.begin(), key.end(), '-', '_');
+        if (key.starts_with("speculative_config.")) key = "speculative_config";
         if (startsVllm || key == "model_path") key = "model";
         if (isListedWord(key, " tp pp dp ep ")) key += "_size";
         if (key.starts_with("no_enable_")) {
@@ -142,7 +143,8 @@ std::string restateGuideLlm(const JsonValue& benchmark) {
     return objectOfMembers(result);
 }
 
-// profile_export_aiperf.json, by docs/reference/json-export-schema.md of AIPerf. GenAI-Perf has the same metrics.
+// profile_export_aiperf.json, by docs/reference/json-export-schema.md of AIPerf. GenAI-Perf has the same metrics
+// (genai-perf/tests/test_exporters/test_json_exporter.py of perf_analyzer).
 std::string restateAiPerf(const JsonValue& report) {
     const auto mean = [&](const char* name) { return report[name]["avg"].number().value_or(0); };
     const JsonValue config = report["input_config"];
@@ -158,9 +160,11 @@ std::string restateAiPerf(const JsonValue& report) {
         {"request_rate", rate || users > 0 ? finiteNumber(rate.value_or(0)) : "null"},
         {"duration", finiteNumber(mean("request_count") / mean("request_throughput"))},
         {"burstiness", load["type"].text() == "constant" || load["request_rate_mode"].text() == "constant" ? "1e6" : "1"},
+        {"num_prefix_prompts", finiteNumber(config["num_prefix_prompts"].number().value_or(0))},
         {"usage_prompt_cache_read_tokens", finiteNumber(mean("usage_prompt_cache_read_tokens"))}};
-    for (const JsonValue& name : {config["model_names"].firstElement(), config["endpoint"]["model_names"].firstElement(),
-                                  config["models"]["items"].firstElement()["name"]})
+    for (const JsonValue& name :
+         {config["model"].firstElement(), config["model_names"].firstElement(), config["endpoint"]["model_names"].firstElement(),
+          config["models"]["items"].firstElement()["name"]})
         if (name) result["model"] = jsonText(name.text());
     report["telemetry_data"]["endpoints"].eachMember([&](const JsonValue& endpoint) {
         endpoint["gpus"].eachMember([&](const JsonValue& gpu) { result["gpu"] = jsonText(gpu["gpu_name"].text()); });
@@ -169,6 +173,9 @@ std::string restateAiPerf(const JsonValue& report) {
          {std::pair("ttft", "mean_ttft_ms"), {"time_to_first_token", "mean_ttft_ms"}, {"request_latency", "mean_e2el_ms"}})
         if (const Result<double> unit = parseQuantity("1 " + report[name]["unit"].text(), Dimension::time); unit && report[name])
             result[key] = finiteNumber(1000 * *unit * mean(name));
+    // Without streaming, GenAI-Perf states the whole latency as that of the first token.
+    if (mean("time_to_first_token") == mean("request_latency") && mean("output_sequence_length") > 1)
+        result.erase("mean_ttft_ms");
     setResultMeans(mean("request_count"), mean("input_sequence_length"), mean("output_sequence_length"), result);
     return objectOfMembers(result);
 }
@@ -197,12 +204,18 @@ Result<std::string> restateBenchmarkReport(std::string_view text, BenchmarkForma
             "only the JSON files of this benchmark are read; give AIPerf's profile_export.jsonl or "
             "profile_export_aiperf.json, or GuideLLM's benchmarks.json");
     std::string results;
+    bool isCounted = true;
     const Status read = eachJsonObject(text, [&](const JsonValue& report, std::size_t /*line*/) {
-        if (format == BenchmarkFormat::aiPerf) results += restateAiPerf(report);
+        if (format == BenchmarkFormat::aiPerf) {
+            results += restateAiPerf(report);
+            if (!report["request_count"]) isCounted = false;
+        }
         report["benchmarks"].each([&](const JsonValue& benchmark) { results += restateGuideLlm(benchmark); });
         return true;
     });
     if (!read) return read.error();
+    if (!isCounted)
+        return failure("the summary lacks the number of requests; add it in the form %1", {R"("request_count": {"avg": 500})"});
     return results;
 }
 

@@ -13,11 +13,12 @@ namespace loom {
 
 namespace {
 
-// The objects in which the APIs of OpenAI, Anthropic, Gemini and Bedrock, and LiteLLM, Langfuse and AIPerf describe a request.
+// The objects in which the APIs of OpenAI, Anthropic, Gemini and Bedrock, and LiteLLM, Langfuse, LangChain and AIPerf describe
+// a request.
 constexpr std::string_view kRequestParts =
     " usage usageMetadata usage_metadata usageDetails usage_object additional_usage_values prompt_tokens_details "
     "input_tokens_details completion_tokens_details output_tokens_details cache_creation metadata metrics response body message "
-    "input output ";
+    "input output input_token_details ";
 // A page of an API lists records, and a bucket of a usage report lists the totals of its interval.
 constexpr const char* kRequestLists[]{"data", "results"};
 

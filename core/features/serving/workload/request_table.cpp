@@ -42,12 +42,15 @@ bool isHeadingWithArrivals(const std::vector<std::string>& titles) {
 
 // Tables of tasks have an "input" and an "output" too, and a row may name the tasks "prefill" and "decode".
 bool isHeadingOfRequestsOnly(const std::vector<std::string>& titles) {
-    if (!isHeadingWithLengths(titles)) return false;
     const MatchedColumns matched = matchColumns(withoutTitlePaths(titles), kRequestColumns);
+    const auto has = [&](std::size_t column) { return hasRequestColumn(matched, column); };
+    if (!has(RequestColumn::prompt) || has(RequestColumn::ofTasks)) return false;
     const std::string title = lowerCase(titles[matched.columns[RequestColumn::prompt].index]);
-    if (hasRequestColumn(matched, RequestColumn::ofTasks)) return false;
+    if (!has(RequestColumn::output))  // such a usage export is refused with its reason
+        return fitsPattern("*tok*", title) && has(RequestColumn::arrival) &&
+               (has(RequestColumn::count) || has(RequestColumn::cached));
     return fitsPattern("*tok*", title) || fitsPattern("*len*", title) ||
-           (hasRequestColumn(matched, RequestColumn::arrival) && !isListedWord(ColumnTitle(title).key(), kAmbiguousPromptTitles));
+           (has(RequestColumn::arrival) && !isListedWord(ColumnTitle(title).key(), kAmbiguousPromptTitles));
 }
 
 bool beginsAsJsonRecords(std::string_view text) { return withoutLeadingBlanks(text).substr(0, 1).find_first_of("{[") == 0; }
@@ -336,7 +339,8 @@ bool mayChangeRequestLoad(std::string_view title) {
         return ranges::any_of(parts, [&](const std::string& word) { return isListedWord(word, list); });
     };
     return isListedWord(lowerCase(title), " n best_of count has_more ") ||
-           (has(" tokens cache cached prefix image images audio video lora adapter requests ") &&
+           ((has(" tokens cache cached prefix image images audio video lora adapter requests ") ||
+             (has(" token ") && has(" count "))) &&
             !has(" total max cost price per text uncached miss key details diff latency time "));
 }
 
