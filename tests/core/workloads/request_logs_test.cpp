@@ -1,6 +1,7 @@
 // Gateway logs, usage exports and the reports of benchmarks as requests.
 #include <gmock/gmock.h>
 
+#include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/workload/request_file.h"
 #include "tests/core/workloads/serving_inputs.h"
 
@@ -136,6 +137,14 @@ TEST_F(RequestLogs, ARunOfVersion18KeepsItsRequestsAndItsModel) {
     EXPECT_EQ(job("llm[requests=own.txt]").engine.gpu, "a100");
     text_ = R"({"model_type": "llama", "hidden_size": 64, "num_hidden_layers": 1, "num_attention_heads": 1, "vocab_size": 9})";
     EXPECT_TRUE(std::get<LanguageModel>(job("llm[model=own.txt]").model).shape.tied);
+}
+
+TEST_F(RequestLogs, NamedModelsGetTheirBlocksAndAGpuThatHoldsTheirRecordedSplit) {
+    EXPECT_EQ(std::get<LanguageModel>(job("llm[model=qwen3-235b-a22b,quantization=fp8]").model).precision.expertBlock, 128U);
+    text_ = R"({"input_lens": [1], "output_lens": [1], "model": "deepseek-ai/DeepSeek-R1", "tp_size": 8})";
+    const Spec system{"serving", {}};
+    EXPECT_EQ(clusterForServing(job("llm[requests=own.txt]"), system).text(), "gpu-cluster[gpu=h200,servers=1,gpus=8]");
+    EXPECT_EQ(clusterForServing(job("llm[requests=own.txt,model=llama3-70b]"), system).text(), "gpu-cluster[servers=1,gpus=8]");
 }
 
 TEST_F(RequestLogs, VariantsOfModelsAndGpusAreToldApart) {

@@ -37,6 +37,10 @@ Spec clusterForServing(const ServingJob& job, const Spec& system) {
     };
     Spec platform{kGpuClusterName, {}};
     if (!job.engine.gpu.empty()) platform.set("gpu", job.engine.gpu);
+    // A recorded split ran on some GPU, so an unnamed one is taken to be large enough for it.
+    if (job.engine.gpu.empty() && job.engine.settings.find("tensorParallelSize") != nullptr)
+        for (const char* larger : {"h200", "b200"})
+            if (!replicaSetupFor(system, job, *gpuClusterOf(platform))) platform.set("gpu", larger);
     const GpuCluster usual = *gpuClusterOf(platform);
     const Result<ReplicaSetup> setup = replicaSetupFor(system, job, usual);
     const std::uint32_t gpus = setup ? setup->gpus() : 1, inServer = gpus <= usual.gpus ? gpus : std::gcd(gpus, usual.gpus);

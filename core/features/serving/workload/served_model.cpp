@@ -166,8 +166,7 @@ Status setServedModel(const Params& params, const JobSources& sources, const std
             job.model = LanguageModel{known.shape, precisionOfScheme(scheme.empty() ? known.quantization : scheme)};
     // The FP8 checkpoints of DeepSeek and Qwen have a scale for each block of 128 × 128 weights.
     if (ModelPrecision& precision = std::get<LanguageModel>(job.model).precision;
-        precision.name == "fp8" &&
-        (job.name == "deepseek-v3" || (job.name.starts_with("qwen3") && lowerCase(named).ends_with("fp8"))))
+        precision.name == "fp8" && (job.name == "deepseek-v3" || job.name.starts_with("qwen3")))
         precision.block = precision.expertBlock = 128;
     return Done{};
 }

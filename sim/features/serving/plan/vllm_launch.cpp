@@ -71,9 +71,12 @@ private:
                              ranges::none_of(name, [](unsigned char c) { return c < ' ' || c == 0x7f; });
         words_ = {"vllm", "serve", isKnown ? name : kUnnamedCheckpoint};
         if (scheme == "fp8") add("--quantization", scheme);
+        // An fp8 checkpoint may have blocks, against which the split was checked only if they are known.
+        const Message weights = scheme != "fp8"              ? Message::verbatim(model_.precision.name)
+                                : model_.precision.block > 1 ? Message("16-bit or fp8")
+                                                             : Message::verbatim(ModelPrecision().name);
         notes_.push_back(
-            Message("%1 must be the folder or the Hugging Face name of a checkpoint with %2 weights.",
-                    {words_[2], scheme == "fp8" ? Message("16-bit or fp8") : Message::verbatim(model_.precision.name)}));
+            Message("%1 must be the folder or the Hugging Face name of a checkpoint with %2 weights.", {words_[2], weights}));
     }
 
     // docs/serving/data_parallel_deployment.md
