@@ -105,6 +105,24 @@ TEST(SizingCommand, ABenchmarkChoosesTheGpuAndNarrowsTheRange) {
     EXPECT_LT(plan["range"]["speedError"], 1.1);
 }
 
+TEST(SizingCommand, ACalibrationFadesFarFromItsLoad) {
+    const ScratchFolder folder;
+    const std::string words =
+        "plan 'llm[count=100,output=20]' --vary gpu=h100 --vary tensor=1 --runs 1 --goal 'mean(tpot) < 1 s' --concurrency ";
+    const auto fitted = [&](const std::string& tpotMs, const std::string& users) {
+        folder.write("h100.json", R"({"completed": 10, "request_rate": "inf", "max_concurrency": 1, "total_input_tokens": 10000,
+            "total_output_tokens": 200, "mean_ttft_ms": 40, "mean_tpot_ms": )" +
+                                      tpotMs + "}");
+        return sizingJsonOf(words + users + " --benchmark h100.json", folder.path());
+    };
+    EXPECT_EQ(fitted("7.5", "2")["fit"]["weight"], 1);
+    EXPECT_EQ(fitted("7.5", "6")["fit"]["weight"], 0.5);
+    const nlohmann::json unfitted = sizingJsonOf(words + "16", folder.path())["answer"];
+    EXPECT_EQ(fitted("7.5", "16")["answer"], unfitted);
+    // An engine that is far slower than any measured one stays slow.
+    EXPECT_GT(fitted("30", "16")["answer"]["system.meanTpot"], 1.2 * unfitted["system.meanTpot"].get<double>());
+}
+
 TEST(SizingCommand, ARunAndAPlanStateTheSameRange) {
     const ScratchFolder folder;
     const std::string job = " 'llm[model=qwen3-30b-a3b,count=20,rate=1,output=5]'";

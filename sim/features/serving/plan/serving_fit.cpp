@@ -28,7 +28,8 @@ constexpr double kRidgeWeight = 0.05;
 // Assumed: the least error of a step at another load, with and without held-out requests.
 constexpr double kLeastFittedError = 1.04, kLeastUnjudgedError = 1.1;
 // Assumed: a load within the first factor of the benchmark's has the fit's error, and one beyond the second the unfitted range.
-constexpr double kNearLoad = 2, kFarLoad = 4;
+// From there to the third, the fitted constants fade.
+constexpr double kNearLoad = 2, kFarLoad = 4, kUnrelatedLoad = 8;
 // Up to this batch, a benchmark cannot tell a fixed cost from a slow memory.
 constexpr double kLightBatch = 8;
 
@@ -46,6 +47,14 @@ ServingFit::Conditions servingConditionsOf(const ServingPlan& plan) {
             .batch = std::fmax(1, estimateServing(setup, *plan.job, plan.replicas.size() - plan.settings.prefillReplicas).batch),
             .promptTokens = prompts / count,
             .requestTokens = (prompts + outputs) / count};
+}
+
+double distanceOfLoads(const ServingFit::Conditions& now, const ServingFit::Conditions& then) {
+    double distance = 1;
+    for (const double ratio :
+         {now.batch / then.batch, now.promptTokens / then.promptTokens, now.requestTokens / then.requestTokens})
+        distance = std::max({distance, ratio, 1 / ratio});
+    return distance;
 }
 
 // A summary does not say how lengths varied. Users with equal ones keep in step, which can triple the time to their first token.
@@ -292,6 +301,16 @@ Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const
     return fit;
 }
 
+// A stated step has no defaults to return to. What the roofline's usual error cannot explain is taken to hold at any load.
+double weightOfServingFit(const ServingPlan& fleet, const ServingFit& fit) {
+    if (!fleet.setup.step.roofline) return 1;
+    const StepRange usual = stepRangeOf(fleet.setup.step);
+    const double explained = std::clamp(fit.slowdown, usual.fastest, usual.slowest);
+    const double least = explained == fit.slowdown ? 0 : 1 - portableLog(explained) / portableLog(fit.slowdown);
+    const double distance = distanceOfLoads(servingConditionsOf(fleet), fit.conditions);
+    return std::clamp((kUnrelatedLoad - distance) / (kUnrelatedLoad - kFarLoad), least, 1.0);
+}
+
 StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit) {
     StepRange unfitted = stepRangeOf(fleet.setup.step);
     if (fit == nullptr) return unfitted;
@@ -301,12 +320,14 @@ StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit) {
         return stepRangeBetween(std::lerp(fastest, std::min(fastest, unfitted.fastest), share),
                                 std::lerp(slowest, std::max(slowest, unfitted.slowest), share), reason);
     };
+    if (fit->weight < 1)
+        return widenedBy(1, Message("Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3. That is far "
+                                    "from this load, so the plan applies %4 of its calibration. Measure nearer to this load.",
+                                    {std::lround(then.batch), std::lround(then.promptTokens),
+                                     std::lround(then.requestTokens - then.promptTokens), percentOf(fit->weight)}));
     if (now.gpu != then.gpu || now.tensor != then.tensor || now.gpus != then.gpus)
         return widenedBy(1, Message("Your benchmark ran on another GPU or split, so it does not narrow this range."));
-    double distance = 1;
-    for (const double ratio :
-         {now.batch / then.batch, now.promptTokens / then.promptTokens, now.requestTokens / then.requestTokens})
-        distance = std::max({distance, ratio, 1 / ratio});
+    const double distance = distanceOfLoads(now, then);
     if (distance <= kNearLoad) return widenedBy(0, Message("This is the error that remains after the fit to your benchmark."));
     return widenedBy(
         std::min(1.0, (distance - kNearLoad) / (kFarLoad - kNearLoad)),

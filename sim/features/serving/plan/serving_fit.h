@@ -42,10 +42,13 @@ struct ServingFit {
     double slowdown = 1;                       // the one factor on all parts of a step that fits best
     double speedError = 1;                     // the factor within which real steps are expected to lie at this load
     Conditions conditions = {};
+    double weight = 1;  // a plan moves each constant by this share of the way from `before` to `value`
 };
 
 // The benchmark's workload must have recorded latencies. `share` of its requests are fitted.
 Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const Progress& progress);
+// The weight that suits the fleet's load.
+double weightOfServingFit(const ServingPlan& fleet, const ServingFit& fit);
 // `fit` may be null. It narrows the range only on the benchmark's GPU and split, and near its load.
 StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit);
 // A sentence if the fitted constants are implausible for the GPU; otherwise empty.

@@ -70,6 +70,7 @@ ReportSection servingFitSection(const ServingFit& fit) {
                                                {"heldOutRequests", fit.heldOut.requests},
                                                {"heldOut", heldOut.data()},
                                                {"all", all.data()},
+                                               {"weight", fit.weight},
                                                {"speedError", fit.speedError}});
     section.paragraph(verdict);
     section.table(std::move(constants));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <memory>
 #include <utility>
 
 #include "core/base/ranges.h"
@@ -239,6 +240,13 @@ Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& p
         const Result<ScenarioPtr> fleet = servingScenarioAt(*sizing.question.plan.subject, answer.outcome.point);
         if (!fleet) return fleet.error();
         const auto& plan = static_cast<const ServingPlan&>(*(*fleet)->system);
+        // Only the answer shows its batch. All fleets get one weight, or the search would prefer those that escape the fit.
+        if (const ServingFit* fit = sizing.question.fit.get(); fit != nullptr && fit->weight == 1) {
+            const auto faded = std::make_shared<ServingFit>(*fit);
+            faded->weight = weightOfServingFit(plan, *fit);
+            sizing.question.fit = faded;
+            if (faded->weight < 1) return sizeServing(sizing.question, cache, progress);
+        }
         sizing.fleet = *fleet;
         sizing.question.job = plan.job;
         sizing.steps = servingRangeOf(plan, sizing.question.fit.get());

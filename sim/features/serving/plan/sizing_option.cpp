@@ -22,9 +22,10 @@ namespace {
 // The overhead of a request belongs to the engine, and the other constants to the benchmark's GPU.
 std::vector<ServingFit::Constant> fittedConstantsFor(const SizingQuestion& question, const GpuOffer& offer) {
     std::vector<ServingFit::Constant> constants;
-    if (question.fit != nullptr)
-        for (const ServingFit::Constant& constant : question.fit->constants)
-            if (question.isFittedOn(offer) || constant.name == "requestOverhead") constants.push_back(constant);
+    if (question.fit == nullptr || question.fit->weight == 0) return constants;
+    for (const auto& [name, before, value] : question.fit->constants)
+        if (question.isFittedOn(offer) || name == "requestOverhead")
+            constants.push_back({name, before, std::lerp(before, value, question.fit->weight)});
     return constants;
 }
 
