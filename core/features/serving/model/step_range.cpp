@@ -14,7 +14,7 @@ namespace {
 
 // Measured over predicted times, with each source left out of the fit in turn: about the 5th and the 95th percentile, set
 // further out where sources are few. The kinds are in the order of the sentence below; see resources/manual/accuracy.md.
-constexpr std::array<double, 2> kStepRangeOfKind[]{{0.85, 1.3}, {0.8, 1.4}, {0.75, 1.5}, {0.65, 2}, {0.45, 2.6}};
+constexpr std::array<double, 2> kStepRangeOfKind[]{{0.85, 1.3}, {0.8, 1.4}, {0.75, 1.5}, {0.65, 2}, {0.45, 2}};
 // Dense models on the H20 took up to this many times as long as predicted, in its only source.
 constexpr double kSlowestH20 = 2.2;
 // Assumed: the factor by which the slow end moves on hardware with few or no measurements, and the error of a stated step.
@@ -54,7 +54,8 @@ StepRange stepRangeOf(const StepTime& step) {
         fastest, slowest,
         Message(
             "This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid "
-            "models|mixtures of experts|models with latent attention}1%select{|, and is widened for this hardware}2%hint{; a "
+            "models|mixtures of experts|models with latent attention on engines since mid-2025}1%select{|, and is widened for "
+            "this hardware}2%hint{; a "
             "plan with --benchmark narrows it}.",
             {kind, slowest > usual}));
 }
