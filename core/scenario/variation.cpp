@@ -119,8 +119,8 @@ const Result<MeasuredCluster>& ScenarioVariation::cluster(ImportCache* imports) 
     const std::lock_guard lock(tree_->measuring);
     if (tree_->cluster) return *tree_->cluster;
     Bystanders bystanders;
-    return tree_->cluster.emplace(
-        MeasuredCluster::of(base_, makePlatform(base_.platform, base_.baseFolder, base_.seed, bystanders, imports)));
+    return tree_->cluster.emplace(MeasuredCluster::of(
+        base_, makePlatform(base_.platform, base_.baseFolder, base_.seed, bystanders, imports, base_.modelRevision)));
 }
 
 Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) const {

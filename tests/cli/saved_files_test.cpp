@@ -148,6 +148,14 @@ TEST(SavedJobLog, KeepsItsLimits) {
         EXPECT_EQ(savedJson(command + " format-15-limits.loom --json")["fingerprint"], "68af770a7372eec2");
 }
 
+// The files hold three jobs for two types of GPU, on the nodes of a slurm.conf and on those of the log itself.
+TEST(SavedJobLog, FromBeforeGpuTypesOpensWhole) {
+    for (const std::string file : {"former-gpu-conf.loom", "former-gpu-log.loom"}) {
+        EXPECT_EQ(clusterloom("replay " + file, saved()).errors, "") << file;
+        EXPECT_EQ(savedJson("replay " + file + " --check --json")["recorded"]["timedTasks"], 3) << file;
+    }
+}
+
 TEST(SavedScenario, WithEveryKeyGivesTheSameRun) {
     const json every = savedJson("run every-key.json --json");
     EXPECT_EQ(every["scenario"], "every key, 完整");

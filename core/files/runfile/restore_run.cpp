@@ -143,6 +143,7 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
     if (const ScenarioPtr same = sameGraphs(run, scenario.platform)) {
         scenario.graph = same->graph;
         scenario.members = same->members;
+        scenario.recorded = same->recorded;
         auto divided = std::make_shared<Platform>(*scenario.platform);
         if (const Status fine = divided->divide(same->graph->slotScale()); !fine) return fine.error();
         if (same->graph->slotScale().divides() || scenario.platform->slotsPerCore() > 1) scenario.platform = std::move(divided);

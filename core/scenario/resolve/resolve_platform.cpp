@@ -42,8 +42,8 @@ std::span<const PlatformFormat> platformFormats() {
 }
 
 Result<Platform> platformOf(std::string_view text, const std::string& path, std::uint64_t seed, Bystanders& bystanders,
-                            ImportCache* imports = nullptr) {
-    const PlatformText input{text, path, seed, bystanders, imports};
+                            ImportCache* imports = nullptr, ModelRevision revision = ModelRevision::current) {
+    const PlatformText input{text, path, seed, bystanders, imports, revision};
     if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::read, input))
         return std::move(*read);
     if (!meansJson(text)) {
@@ -62,22 +62,23 @@ Result<Platform> platformOf(std::string_view text, const std::string& path, std:
     return built;
 }
 
-Result<Platform> loadPlatform(const std::string& path, std::uint64_t seed, Bystanders& bystanders, ImportCache* imports) {
+Result<Platform> loadPlatform(const std::string& path, std::uint64_t seed, Bystanders& bystanders, ImportCache* imports,
+                              ModelRevision revision) {
     if (std::optional<Result<Platform>> read = firstAnswer(platformFormats(), &PlatformFormat::readLong, path, imports))
         return std::move(*read);
     const Result<std::string> text = readContent(path, kPlatformLimits);
     if (!text) return text.error();
     std::error_code failed;
     const bool canReadAgain = std::filesystem::is_regular_file(path, failed);
-    return platformOf(*text, path, seed, bystanders, canReadAgain ? imports : nullptr);
+    return platformOf(*text, path, seed, bystanders, canReadAgain ? imports : nullptr, revision);
 }
 
 }  // namespace
 
 Result<Platform> makePlatform(const PlatformSource& source, const std::string& baseFolder, std::uint64_t seed,
-                              Bystanders& bystanders, ImportCache* imports) {
+                              Bystanders& bystanders, ImportCache* imports, ModelRevision revision) {
     if (const auto* reference = std::get_if<FileReference>(&source))
-        return loadPlatform(pathFrom(baseFolder, reference->path), seed, bystanders, imports);
+        return loadPlatform(pathFrom(baseFolder, reference->path), seed, bystanders, imports, revision);
     if (const auto* platform = std::get_if<InlinePlatform>(&source)) {
         Result<Platform> built = buildInlinePlatform(*platform);
         if (built) bystanders = findBystanders(*platform, *built);

@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/model_revision.h"
 #include "core/import/importer.h"
 #include "core/model/platform/bystanders.h"
 #include "core/scenario/scenario.h"
@@ -22,6 +23,7 @@ struct PlatformText {
     std::uint64_t seed;
     Bystanders& bystanders;
     ImportCache* imports = nullptr;  // null if the file cannot be read again
+    ModelRevision revision = ModelRevision::current;
 };
 
 // One format of platform files. Each function gives an empty value for a file of another format, and only `read` is required.
@@ -35,6 +37,7 @@ struct PlatformFormat {
 
 // As resolvePlatform(); `bystanders` gets the nodes that are to take no tasks. A log is imported through `imports`, if given.
 Result<Platform> makePlatform(const PlatformSource& source, const std::string& baseFolder, std::uint64_t seed,
-                              Bystanders& bystanders, ImportCache* imports = nullptr);
+                              Bystanders& bystanders, ImportCache* imports = nullptr,
+                              ModelRevision revision = ModelRevision::current);
 
 }  // namespace loom

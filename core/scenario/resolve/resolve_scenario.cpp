@@ -136,7 +136,8 @@ struct WholePlatform {
 
 Result<WholePlatform> wholePlatform(const ScenarioFile& file, ImportCache* imports) {
     WholePlatform whole;
-    Result<Platform> platform = makePlatform(file.platform, file.baseFolder, file.seed, whole.bystanders, imports);
+    Result<Platform> platform =
+        makePlatform(file.platform, file.baseFolder, file.seed, whole.bystanders, imports, file.modelRevision);
     if (platform && file.modelRevision == ModelRevision::dataSheetMemory) platform = withFormerGpuMemory(file, std::move(*platform));
     if (!platform) return platform.error();
     if (const Status deployed = reserveUndeployed(file.deployment, *platform, whole.bystanders); !deployed) return deployed.error();

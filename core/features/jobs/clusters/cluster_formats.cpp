@@ -1,5 +1,6 @@
 #include "core/features/jobs/clusters/cluster_formats.h"
 
+#include "core/features/jobs/clusters/logged_nodes.h"
 #include "core/features/jobs/clusters/recorded_platform.h"
 #include "core/features/jobs/clusters/slurm_cluster.h"
 #include "core/import/log_importer.h"
@@ -23,8 +24,11 @@ Result<Platform> platformOfTrace(const Result<ImportedWorkload>& workload, const
 std::optional<Result<Platform>> readRecordedPlatform(const PlatformText& input) {
     const WorkloadImporter* importer = hasTopLevelKey(input.text, "nodes") ? nullptr : importerOf(input.text);
     if (importer == nullptr) return {};
-    return platformOfTrace(
-        input.imports != nullptr ? input.imports->read(input.path, {}) : importer->read(input.text, kPlatformLimits), input.path);
+    Result<ImportedWorkload> workload =
+        input.imports != nullptr ? input.imports->read(input.path, {}) : importer->read(input.text, kPlatformLimits);
+    if (workload && input.revision <= ModelRevision::wholeCores)
+        if (std::optional<LoggedCluster>& cluster = workload->cluster) forgetGpuTypes(*cluster);
+    return platformOfTrace(workload, input.path);
 }
 
 std::optional<Result<Platform>> readLongLogAsPlatform(const std::string& path, ImportCache* imports) {
@@ -35,7 +39,7 @@ std::optional<Result<Platform>> readLongLogAsPlatform(const std::string& path, I
 
 std::optional<Result<Platform>> readSlurmPlatform(const PlatformText& input) {
     if (slurmClusterKind(input.text).empty()) return {};
-    Result<Platform> platform = readSlurmCluster(input.text);
+    Result<Platform> platform = readSlurmCluster(input.text, input.revision);
     if (!platform) return platform.error().in(input.path);
     return platform;
 }

@@ -17,7 +17,19 @@ constexpr double kMaxOfLoggedNode = 1e4;
 // "gpu017" and "gpu018" are of one series.
 std::string seriesOf(const std::string& name) { return name.substr(0, name.find_last_not_of("0123456789") + 1); }
 
+bool loggedNodesDiffer(const std::vector<LoggedNode>& all) {
+    return ranges::any_of(all, [&](const LoggedNode& node) {
+        return node.cores != all.front().cores || node.gpus != all.front().gpus || node.partitions != all.front().partitions ||
+               node.gpuTypes != all.front().gpuTypes;
+    });
+}
+
 }  // namespace
+
+void forgetGpuTypes(LoggedCluster& cluster) {
+    for (LoggedNode& node : cluster.mixed) node.gpuTypes.clear();
+    if (!loggedNodesDiffer(cluster.mixed)) cluster.mixed.clear();
+}
 
 std::uint32_t LoggedNodeUse::number(std::string_view name) {
     const std::uint32_t number = names_.number(name);
@@ -81,11 +93,7 @@ void LoggedNodeUse::refine(LoggedCluster& cluster, double peakCores) {
     for (const LoggedNode& node : all) gpuTypes.insert(node.gpuTypes.begin(), node.gpuTypes.end());
     for (LoggedNode& node : all)
         if (gpuTypes.size() == 1) node.gpuTypes.clear();  // it restricts no job
-    const auto differs = [&](const LoggedNode& node) {
-        return node.cores != all.front().cores || node.gpus != all.front().gpus || node.partitions != all.front().partitions ||
-               node.gpuTypes != all.front().gpuTypes;
-    };
-    if (ranges::any_of(all, differs)) {
+    if (loggedNodesDiffer(all)) {
         cluster.mixed = std::move(all);
     } else if (!all.empty()) {
         cluster.cores = std::max(cluster.cores, all.front().cores);

@@ -48,4 +48,7 @@ private:
     std::size_t changes_ = 0;
 };
 
+// For saved runs of versions that did not tell the types apart.
+void forgetGpuTypes(LoggedCluster& cluster);
+
 }  // namespace loom

@@ -107,7 +107,8 @@ std::optional<SinfoHeading> findSinfoHeading(std::string_view content) {
 
 class SlurmClusterReader {
 public:
-    explicit SlurmClusterReader(std::string_view content) : lines_(content) {}
+    SlurmClusterReader(std::string_view content, ModelRevision revision)
+        : lines_(content), readsGpuTypes_(revision > ModelRevision::wholeCores) {}
 
     Status readRecords() {
         SlurmNodes record;
@@ -298,7 +299,7 @@ private:
         const double gpus =
             std::min(std::max(slurmGpus(row.fields[SlurmNodes::gres]), slurmGpus(row.fields[SlurmNodes::tres])), kMaxSlurmGpus);
         std::vector<std::string> labels = labelsOf(row);
-        const std::vector<std::string> types = slurmGpuTypes(row.fields[SlurmNodes::gres]);
+        const std::vector<std::string> types = slurmGpuTypes(readsGpuTypes_ ? row.fields[SlurmNodes::gres] : "");
         for (const std::string& type : types) labels.push_back(*gpuTypes_.insert(std::string(kGpuTypeLabel) + type).first);
         if (gpus >= 1 && types.empty()) gpuTypes_.emplace();
         if (types.size() > 1) mixedGpus_.add(row.fields[SlurmNodes::hosts]);
@@ -321,6 +322,7 @@ private:
     }
 
     Lines lines_;
+    bool readsGpuTypes_;
     TextTable names_;
     std::vector<NodeInfo> nodes_;     // by number in `names_`; 0 cores: not stated yet
     std::set<std::string> gpuTypes_;  // as labels; the empty one stands for GPUs without a type
@@ -343,18 +345,18 @@ std::string slurmClusterKind(std::string_view content) {
     return findSinfoHeading(content) ? "Slurm sinfo" : "";
 }
 
-Result<Platform> readSlurmCluster(std::string_view content) {
+Result<Platform> readSlurmCluster(std::string_view content, ModelRevision revision) {
     if (const NodeListFormat* format = nodeListFormatOf(content)) {
         Result<NodeTable> table = format->read(content);
         if (!table) return table.error();
-        SlurmClusterReader reader(table->text);
+        SlurmClusterReader reader(table->text, revision);
         SinfoHeading heading{kNodeTableHeading, '|'};
         splitFields(heading.line, heading.separator, heading.titles);
         // The error's place refers to the converted table and not to the file, so it is dropped.
         if (const Status read = reader.readRows(heading); !read) return failure(read.error().cause);
         return reader.finish(format->system, std::move(table->warnings));
     }
-    SlurmClusterReader reader(content);
+    SlurmClusterReader reader(content, revision);
     const std::optional<SinfoHeading> heading = findSinfoHeading(content);
     if (const Status read = heading ? reader.readRows(*heading) : reader.readRecords(); !read) return read.error();
     return reader.finish();

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/model_revision.h"
 #include "core/base/result.h"
 #include "core/model/platform/platform.h"
 
@@ -14,6 +15,6 @@ namespace loom {
 std::string slurmClusterKind(std::string_view content);
 // A star of the nodes with their cores, memory and GPUs. Partitions, features and GPU types become labels, the first partition
 // also the group. Nodes that are down are left out, unless none that is up is as large. Warnings say what was assumed.
-Result<Platform> readSlurmCluster(std::string_view content);
+Result<Platform> readSlurmCluster(std::string_view content, ModelRevision revision = ModelRevision::current);
 
 }  // namespace loom
