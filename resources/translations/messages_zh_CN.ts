@@ -16276,8 +16276,8 @@
   <translation>核函数的类别数，各类别交替出现</translation></message>
 <message><source>kinds of processor that may run a kernel, separated by ';'</source>
   <translation>可以运行核函数的处理器类别，用“;”分隔</translation></message>
-<message><source>kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues</source>
-  <translation>类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
+<message><source>kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues, accounts, QOS, GPU types</source>
+  <translation>类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列、账户、QOS、GPU 型号</translation></message>
 <message><source>known</source>
   <translation>已知的有</translation></message>
 <message><source>known already</source>
@@ -16908,8 +16908,8 @@
   <translation>真实系统的调度器</translation></message>
 <message><source>names, data, all dependencies of a task but one, places, priorities, deadlines</source>
   <translation>名称、数据、每个任务除一个以外的依赖、位置、优先级、截止时间</translation></message>
-<message><source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues</source>
-  <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
+<message><source>names, kinds, cores, scaling, memory, accelerators, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues, accounts, QOS, GPU types</source>
+  <translation>名称、类别、核心数、扩展性、内存、加速器、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列、账户、QOS、GPU 型号</translation></message>
 <message><source>neighbours</source><comment>parameter</comment>
   <translation>邻近方案数</translation></message>
 <message><source>never told</source>
@@ -17824,10 +17824,10 @@
   <translation>缩容稳定窗口：采用窗口内最高的建议值</translation></message>
 <message><source>scale-up stabilisation window: its lowest recommendation applies</source>
   <translation>扩容稳定窗口：采用窗口内最低的建议值</translation></message>
-<message><source>scaling, accelerators, items, runtimes by node, fractions of bytes, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues</source>
-  <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
-<message><source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues</source>
-  <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列</translation></message>
+<message><source>scaling, accelerators, items, runtimes by node, fractions of bytes, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues, accounts, QOS, GPU types</source>
+  <translation>扩展性、加速器、条目、各节点的运行时间、不足一字节的部分、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列、账户、QOS、GPU 型号</translation></message>
+<message><source>scaling, items, runtimes by node, files with several readers, workflow inputs, files nobody reads, release times, priorities, parts and places, operations, additions, estimates, deadlines, users, queues, accounts, QOS, GPU types</source>
+  <translation>扩展性、条目、各节点的运行时间、由多个任务读取的文件、工作流输入、没有任务读取的文件、释放时间、优先级、份数与位置、运算类别、运行中加入的任务、申请时长、截止时间、用户、队列、账户、QOS、GPU 型号</translation></message>
 <message><source>scan</source><comment>parameter</comment>
   <translation>扫描</translation></message>
 <message><source>scarcity</source><comment>parameter</comment>

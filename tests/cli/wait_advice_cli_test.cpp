@@ -128,6 +128,14 @@ TEST_F(WaitAdviceCli, ANodeThatRunsNothingForDaysWhileJobsWaitIsDown) {
     EXPECT_EQ(plan()["waiting"]["shares"]["down"], 0.95);  // before the first end, the log may lack jobs
 }
 
+TEST_F(WaitAdviceCli, AnExportSaysThatItLosesTheGroups) {
+    job(0, 0, 60, "cpu=1,node=1", "v1");
+    folder_.write("log.txt", log_);
+    for (const std::string file : {"log.swf", "log.dot"})
+        EXPECT_THAT(clusterloom("convert log.txt " + file, folder_.path()).errors,
+                    testing::HasSubstr("1 job states an account, a QOS or a GPU type"));
+}
+
 TEST_F(WaitAdviceCli, ALongLogTakesFewRuns) {
     for (; jobs_ <= 10'000; now_ += 10) {
         for (const char* node : {"v1", "a1"}) job(0, 0, 4, "cpu=8,node=1", node);

@@ -91,6 +91,12 @@ constexpr Row kRows[] = {
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.user(t) > 0; }); }},
     {WorkloadFeature::queues, "queues", Text("%1 %plural{job belongs to a queue|jobs belong to queues}1"),
      [](const TaskGraph& g) { return countTasks(g, [&](TaskId t) { return g.queue(t) > 0; }); }},
+    {WorkloadFeature::jobTags, "accounts, QOS, GPU types", Text("%1 %plural{job states|jobs state}1 an account, a QOS or a GPU type"),
+     [](const TaskGraph& g) {
+         return countTasks(g, [&](TaskId t) {
+             return g.tag(JobTag::account, t) > 0 || g.tag(JobTag::qos, t) > 0 || g.tag(JobTag::gpuType, t) > 0;
+         });
+     }},
 };
 
 struct PlatformRow {

@@ -33,6 +33,7 @@ enum class WorkloadFeature : std::uint32_t {
     deadlines = 1u << 17,
     users = 1u << 18,
     queues = 1u << 19,
+    jobTags = 1u << 20,  // accounts, QOS and GPU types
 };
 using WorkloadFeatures = std::uint32_t;
 constexpr WorkloadFeatures operator|(WorkloadFeature a, WorkloadFeature b) {
