@@ -9,6 +9,7 @@
 #include "core/features/jobs/schedule/job_limits.h"
 #include "core/model/platform/computing_nodes.h"
 #include "sim/extension/sim_feature.h"
+#include "sim/features/planning/calibrate/log_limits.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/run_cache.h"
 #include "sim/features/planning/sentence.h"
@@ -46,9 +47,14 @@ Message backtestSentence(const PastFigures& unseen) {
          roughDuration(unseen.recordedP95Wait)});
 }
 
-Message learntLimitsSentence(const Scenario& scenario) {
+Message learntLimitsSentence(const Scenario& scenario, const BatchRules& stated) {
     constexpr std::size_t kMaxNamedLimits = 3;
-    const JobLimits limits(*scenario.graph, scenario.file.batch);
+    BatchRules learnt = scenario.file.batch;
+    if (!stated.queues.empty()) learnt.queues.clear();
+    if (!stated.users.empty()) learnt.users.clear();
+    if (!stated.accounts.empty()) learnt.accounts.clear();
+    if (!stated.qos.empty()) learnt.qos.clear();
+    const JobLimits limits(*scenario.graph, std::move(learnt));
     std::set<const JobLimit*> seen;
     Messages named;
     for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task)
@@ -58,15 +64,15 @@ Message learntLimitsSentence(const Scenario& scenario) {
     return Message("Learnt from the log: limits on what runs at once (%1). More nodes do not raise them.", {joinAsList(named)});
 }
 
-Messages assumptionsOfModel(const BatchModel& model, const ScenarioFile& given, bool fits) {
-    const ScenarioFile& file = model.scenario->file;
+Messages assumptionsOfModel(const BatchModel& model, const Scenario& past, bool fits) {
+    const ScenarioFile &file = model.scenario->file, &given = past.file;
     Messages all;
     if (file.batch.usable != given.batch.usable)
         all.push_back(Message("Learnt from the log: %1 of the nodes are usable, and so of any that are added.",
                               {formatNumber(100 * file.batch.usable, 3) + " %"}));
     BatchRules limits = file.batch;
     limits.usable = given.batch.usable;
-    if (limits != given.batch) all.push_back(learntLimitsSentence(*model.scenario));
+    if (limits != given.batch) all.push_back(learntLimitsSentence(*model.scenario, given.batch));
     if (file.scheduler != given.scheduler)
         all.push_back(Message("Learnt from the log: the policy '%1'.", {file.scheduler.text()}));
     if (file.schedulerHost.hear != given.schedulerHost.hear)
@@ -79,6 +85,8 @@ Messages assumptionsOfModel(const BatchModel& model, const ScenarioFile& given, 
             {formatNumber(std::round(100 * mean.explainedShare())) + " %"}));
     if (!fits)
         all.emplace_back("The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.");
+    else if (const Message exceeded = exceededLimitSentence(past); !exceeded.empty())
+        all.push_back(exceeded);
     else if (mean.replayed > kFarAboveRecord * mean.recorded)
         all.push_back(
             Message("The simulated mean wait of %1 is far above the record, so predictions are scaled down. Check that the "
@@ -151,7 +159,7 @@ Result<BatchModel> modelOfReplay(const RunPtr& replay, bool fits, const LogSubje
         if (model->run != nullptr) terms.run = model->run;
         model = learnBatchModel(past, terms, progress);
     }
-    if (model && !isReproduced(all)) evidence.assumptions = assumptionsOfModel(*model, past->file, fits);
+    if (model && !isReproduced(all)) evidence.assumptions = assumptionsOfModel(*model, *past, fits);
     return model;
 }
 
@@ -201,7 +209,7 @@ Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubje
                                                          : planSubjectOf(file, progress, plain.imports);
     if (!subject) return subject;
     subject->learnt = model->settings;
-    correctByRecord(*subject, *model->run, fits);
+    correctByRecord(*subject, *model->run, fits && exceededLimitSentence(past).empty());
     evidence.assumptions.push_back(Message("Assumed: the same jobs come, whatever their waits."));
     subject->evidence = std::move(evidence);
     return subject;

@@ -5,11 +5,13 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/jobs/schedule/job_limits.h"
 #include "sim/features/planning/calibrate/recorded_load.h"
 
 namespace loom {
@@ -24,18 +26,21 @@ constexpr std::size_t kMaxLimitedQueues = 1000;  // that a scenario may list
 constexpr std::array kLimitOfAmount{&RunningLimit::gpus, &RunningLimit::cores, &RunningLimit::jobs};
 
 // Of limits that explain as much, the first is taken.
-enum class LimitScope : std::uint8_t { qosUser, user, account, qosAccount, qos, queue };
+enum class LimitScope : std::uint8_t { qosUser, user, account, qosAccount, qos, queue, typeUser, typeAccount };
 
-// The graph's numbers of the QOS, if the scope lies within one, and of the user, account, QOS or queue.
+bool isOfGpuType(LimitScope scope) { return scope >= LimitScope::typeUser; }
+bool isOfUsers(LimitScope scope) { return scope == LimitScope::user || scope == LimitScope::typeUser; }
+
+// The graph's numbers of the QOS or GPU type, if the scope lies within one, and of the user, account, QOS or queue.
 using LimitHolder = std::pair<std::uint32_t, std::uint32_t>;
 
 LimitHolder holderInScope(LimitScope scope, const TaskGraph& graph, TaskId task) {
-    const std::uint32_t qos = graph.tag(JobTag::qos, task);
+    const std::uint32_t within = graph.tag(isOfGpuType(scope) ? JobTag::gpuType : JobTag::qos, task);
     if (scope == LimitScope::user) return {0, graph.user(task)};
     if (scope == LimitScope::account) return {0, graph.tag(JobTag::account, task)};
     if (scope == LimitScope::queue) return {0, graph.queue(task)};
-    if (scope == LimitScope::qos || qos == 0) return {0, qos};
-    return {qos, scope == LimitScope::qosUser ? graph.user(task) : graph.tag(JobTag::account, task)};
+    if (scope == LimitScope::qos || within == 0) return {0, within};
+    return {within, scope == LimitScope::qosUser || isOfUsers(scope) ? graph.user(task) : graph.tag(JobTag::account, task)};
 }
 
 // The peak of one resource in one group of jobs, which may be a limit.
@@ -44,7 +49,7 @@ struct PeakAsLimit {
     LimitHolder holder{};
     std::size_t resource = 0;
     std::int64_t level = 0;
-    bool isHighest = false;             // no other holder in its scope and QOS exceeds it
+    bool isHighest = false;             // no other holder in its scope and QOS or GPU type exceeds it
     double waited = 0, explained = 0;   // s in which the group's jobs fitted, and those of them in which it held
     std::vector<std::uint32_t> held{};  // the samples of `explained`
     std::size_t starts = 0;
@@ -96,21 +101,34 @@ void addPeaksOfScope(const RecordedLoad& load, LimitScope scope, std::vector<Pea
             // Of jobs with one core each, a limit on their number says the same and assumes less.
             if (resource != kCoreAmount || peak.level > running.peak[group][kJobAmount]) all.push_back(std::move(peak));
         }
+        if (isOfGpuType(scope)) return;  // only GPUs have a type
     }
 }
 
-// The peaks that explain most of their group's wait come first, and no moment counts for two of them.
-std::vector<PeakAsLimit> peaksThatLimit(const RecordedLoad& load) {
-    std::vector<LimitScope> scopes{LimitScope::user, LimitScope::account};
-    if (load.scenario().graph->tagCount(JobTag::qos) > 1)
+std::vector<LimitScope> unstatedScopes(const BatchRules& stated, const TaskGraph& graph) {
+    std::vector<LimitScope> scopes;
+    if (stated.users.empty()) scopes = {LimitScope::user, LimitScope::typeUser};
+    if (stated.accounts.empty()) scopes.insert(scopes.end(), {LimitScope::account, LimitScope::typeAccount});
+    if (graph.tagCount(JobTag::gpuType) < 2) ranges::erase_if(scopes, isOfGpuType);
+    if (stated.qos.empty() && graph.tagCount(JobTag::qos) > 1)
         scopes.insert(scopes.end(), {LimitScope::qosUser, LimitScope::qosAccount, LimitScope::qos});
-    if (load.scenario().file.batch.queues.empty() && load.scenario().graph->queueCount() <= kMaxLimitedQueues)
-        scopes.push_back(LimitScope::queue);
+    if (stated.queues.empty() && graph.queueCount() <= kMaxLimitedQueues) scopes.push_back(LimitScope::queue);
+    return scopes;
+}
+
+// No moment counts for two limits. The stated ones come first, then the peaks that explain most of their group's wait, and last
+// those of GPU types.
+std::vector<PeakAsLimit> peaksThatLimit(const RecordedLoad& load) {
+    const ScenarioFile& file = load.scenario().file;
     std::vector<PeakAsLimit> peaks, kept;
-    for (const LimitScope scope : scopes) addPeaksOfScope(load, scope, peaks);
-    stableSort(peaks, {}, [](const PeakAsLimit& peak) { return std::pair(-peak.explained / peak.waited, peak.scope); });
+    for (const LimitScope scope : unstatedScopes(file.batch, *load.scenario().graph)) addPeaksOfScope(load, scope, peaks);
+    // A rule that names a user can change the pseudonyms, so only limits that may be for all are left.
+    if (file.anonymise) ranges::erase_if(peaks, [](const PeakAsLimit& peak) { return isOfUsers(peak.scope) && !peak.isHighest; });
+    stableSort(peaks, {}, [](const PeakAsLimit& peak) {
+        return std::tuple(isOfGpuType(peak.scope), -peak.explained / peak.waited, peak.scope);
+    });
     const double least = std::min(kLeastExplainedSeconds, kLeastShareOfLog * load.length());
-    std::vector<bool> isExplained(load.samples().size());
+    std::vector<bool> isExplained = load.heldSamples(file.batch);
     for (PeakAsLimit& peak : peaks) {
         double seconds = 0;
         for (const std::uint32_t sample : peak.held) seconds += isExplained[sample] ? 0 : load.samples()[sample].seconds;
@@ -129,8 +147,8 @@ Rule& ruleCalled(std::vector<Rule>& rules, std::string_view name) {
 
 RunningLimit& limitOfHolder(BatchRules& rules, const PeakAsLimit& peak, bool isForAll, const TaskGraph& graph) {
     const auto [qos, number] = peak.holder;
-    if (peak.scope == LimitScope::user) return ruleCalled(rules.users, isForAll ? "*" : graph.userName(number)).most;
-    if (peak.scope == LimitScope::account)
+    if (isOfUsers(peak.scope)) return ruleCalled(rules.users, isForAll ? "*" : graph.userName(number)).most;
+    if (peak.scope == LimitScope::account || peak.scope == LimitScope::typeAccount)
         return ruleCalled(rules.accounts, isForAll ? "*" : graph.tagName(JobTag::account, number)).most;
     if (peak.scope == LimitScope::queue) return ruleCalled(rules.queues, graph.queueName(number)).most;
     if (peak.scope == LimitScope::qos) return ruleCalled(rules.qos, graph.tagName(JobTag::qos, number)).most;
@@ -138,33 +156,46 @@ RunningLimit& limitOfHolder(BatchRules& rules, const PeakAsLimit& peak, bool isF
     return peak.scope == LimitScope::qosUser ? rule.perUser : rule.perAccount;
 }
 
+void addLimitOfType(RunningLimit& limit, std::string_view type, std::uint32_t gpus) {
+    if (ranges::none_of(limit.gpuTypes, [&](const auto& each) { return each.first == type; }))
+        limit.gpuTypes.emplace_back(type, gpus);
+}
+
 // The rule "*" does not apply to those who are listed.
 template <class Rule>
 void copyLimitsForAll(std::vector<Rule>& rules) {
     const auto all = ranges::find(rules, "*", &Rule::name);
     if (all == rules.end()) return;
-    for (Rule& rule : rules)
+    for (Rule& rule : rules) {
         for (const auto member : kLimitOfAmount)
             if (rule.most.*member == 0) rule.most.*member = all->most.*member;
+        for (const auto& [type, gpus] : all->most.gpuTypes) addLimitOfType(rule.most, type, gpus);
+    }
 }
 
 bool isLimitedQueue(const QueueRule& queue) { return queue.most != RunningLimit{}; }
 
 void addLimitsOfLoad(const RecordedLoad& load, BatchRules& rules) {
     const TaskGraph& graph = *load.scenario().graph;
+    const ScenarioFile& file = load.scenario().file;
     const LoadAmounts units{graph.slotScale().perDevice, graph.slotScale().perCore, 1};
     const std::vector<PeakAsLimit> peaks = peaksThatLimit(load);
     for (const PeakAsLimit& peak : peaks) {
-        const bool isForAll =
-            peak.isHighest && ranges::any_of(peaks, [&](const PeakAsLimit& other) {
-                return &other != &peak && other.isHighest && other.scope == peak.scope && other.resource == peak.resource;
-            });
-        limitOfHolder(rules, peak, isForAll, graph).*kLimitOfAmount[peak.resource] =
-            static_cast<std::uint32_t>((peak.level - 1) / units[peak.resource] + 1);
+        const auto isSame = [&](const PeakAsLimit& other) {
+            return &other != &peak && other.isHighest && other.scope == peak.scope && other.resource == peak.resource &&
+                   other.holder.first == peak.holder.first;
+        };
+        const bool isForAll = peak.isHighest && (ranges::any_of(peaks, isSame) || (file.anonymise && isOfUsers(peak.scope)));
+        RunningLimit& limit = limitOfHolder(rules, peak, isForAll, graph);
+        const auto most = static_cast<std::uint32_t>((peak.level - 1) / units[peak.resource] + 1);
+        if (isOfGpuType(peak.scope))
+            addLimitOfType(limit, graph.tagName(JobTag::gpuType, peak.holder.first), most);
+        else
+            limit.*kLimitOfAmount[peak.resource] = most;
     }
-    copyLimitsForAll(rules.users);
-    copyLimitsForAll(rules.accounts);
-    if (ranges::none_of(rules.queues, isLimitedQueue)) return;
+    if (file.batch.users.empty()) copyLimitsForAll(rules.users);
+    if (file.batch.accounts.empty()) copyLimitsForAll(rules.accounts);
+    if (rules.queues == file.batch.queues) return;
     // A job whose queue is not listed would go to the first that is. So all are listed, those without a limit first.
     for (std::uint32_t queue = 1; queue <= graph.queueCount(); ++queue) ruleCalled(rules.queues, graph.queueName(queue));
     stableSort(rules.queues, {}, isLimitedQueue);
@@ -173,11 +204,8 @@ void addLimitsOfLoad(const RecordedLoad& load, BatchRules& rules) {
 }  // namespace
 
 BatchRules limitsOfLoad(const RecordedLoad& load) {
-    const ScenarioFile& file = load.scenario().file;
-    BatchRules rules = file.batch;
-    if (rules.users.empty() && rules.accounts.empty() && rules.qos.empty() && ranges::none_of(rules.queues, isLimitedQueue) &&
-        !file.anonymise)
-        addLimitsOfLoad(load, rules);
+    BatchRules rules = load.scenario().file.batch;
+    addLimitsOfLoad(load, rules);
     if (rules.usable == 1) rules.usable = load.usableShare(rules);
     return rules;
 }
@@ -185,6 +213,31 @@ BatchRules limitsOfLoad(const RecordedLoad& load) {
 BatchRules limitsOfLog(const Scenario& scenario) {
     const std::vector<PastJob> jobs = recordedJobs(scenario);
     return jobs.empty() ? scenario.file.batch : limitsOfLoad(RecordedLoad(jobs, scenario));
+}
+
+Message exceededLimitSentence(const Scenario& scenario) {
+    constexpr std::size_t kFewestBreaches = 3, kStartsPerBreach = 20;  // fewer may be exceptions, or come from rounded times
+    JobLimits limits(*scenario.graph, scenario.file.batch);
+    if (limits.counterCount() == 0) return {};
+    std::vector<PastJob> jobs = recordedJobs(scenario);
+    stableSort(jobs, {}, [](const PastJob& job) { return job.recorded.start; });
+    std::multimap<double, const PastJob*> running;  // by end
+    std::map<const JobLimit*, std::size_t> starts, breaches;
+    for (const PastJob& job : jobs)
+        for (const LimitCounter& each : limits.countersOf(job.task)) ++starts[each.limit];
+    for (const PastJob& job : jobs) {
+        if (job.recorded.run() <= 0) continue;
+        for (auto first = running.begin(); first != running.end() && first->first <= job.recorded.start;
+             first = running.erase(first))
+            limits.add(first->second->task, first->second->cores, -1);
+        const JobLimit* limit = limits.reachedBy(job.task, job.cores);
+        if (limit != nullptr && ++breaches[limit] >= std::max(kFewestBreaches, starts[limit] / kStartsPerBreach))
+            return Message("The log often exceeds the limit of %1, so it was recorded under other limits than those given.",
+                           {limit->text});
+        limits.add(job.task, job.cores, 1);
+        running.emplace(job.recorded.finish, &job);
+    }
+    return {};
 }
 
 }  // namespace loom

@@ -8,9 +8,12 @@ namespace loom {
 
 class RecordedLoad;
 
-// The scenario's rules, with the usable share of its nodes and the limits that its log shows. A scenario that states limits
-// gets no others. Takes no simulation.
+// The scenario's rules, with the usable share of its nodes and the limits that its log shows. A list of rules that the
+// scenario states stays as it is. Takes no simulation.
 BatchRules limitsOfLog(const Scenario& scenario);
 BatchRules limitsOfLoad(const RecordedLoad& load);
+
+// Names a stated limit beyond which the recorded jobs often started. Empty if there is none.
+Message exceededLimitSentence(const Scenario& scenario);
 
 }  // namespace loom

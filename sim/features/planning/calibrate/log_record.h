@@ -17,7 +17,7 @@ struct LogRecord {
     std::vector<PastJob> jobs;  // whose waits count from their release
     double nodes = 0;           // of that cluster
     double misfit = 0;          // see misfitOf()
-    bool mayShorten = true;     // false if the simulated cluster is smaller than the log's, so that longer waits are no error
+    bool mayShorten = true;     // false if the cluster or its limits are tighter than the log's: longer waits are no error
     bool isFloor = true;        // false if the plan is for less demand or another speed than was recorded
     double unobserved = 0;      // s of the plan's runs before startOfWindow()
 

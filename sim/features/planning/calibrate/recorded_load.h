@@ -48,6 +48,8 @@ public:
 
     // `groups` has a number for each job.
     [[nodiscard]] LoadByGroup loadOf(std::span<const std::uint32_t> groups) const;
+    // For each sample, whether one of these limits held its job.
+    [[nodiscard]] std::vector<bool> heldSamples(const BatchRules& rules) const;
     // For each job, the s that it waited although it fitted and none of these limits held.
     [[nodiscard]] std::vector<double> residualWaits(const BatchRules& rules) const;
 
@@ -59,7 +61,6 @@ private:
     };
     void takeSamples();
     LoadByGroup restrictTo(const std::vector<LoadAmounts>& pools, const Function<std::uint32_t(TaskId)>& poolOf);
-    [[nodiscard]] std::vector<bool> heldSamples(const BatchRules& rules) const;
 
     std::span<const PastJob> jobs_;
     const Scenario& scenario_;

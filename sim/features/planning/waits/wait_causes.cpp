@@ -10,6 +10,7 @@
 #include "core/base/statistics.h"
 #include "core/model/graph/job_cores.h"
 #include "sim/features/planning/calibrate/batch_model.h"
+#include "sim/features/planning/calibrate/log_limits.h"
 
 namespace loom {
 namespace {
@@ -77,7 +78,7 @@ WaitSplitPtr waitSplitOf(const ScenarioPtr& given, ImportCache& imports) {
     const auto [causes, limits] = causesOfWaits(scenario, jobs);
     WaitTally all;
     for (std::size_t i = 0; i < jobs.size(); ++i) all.add(jobs[i], causes[i], graph);
-    WaitSplit split{all.summary({}, all), {}, limits, scenario.recorded->cancelledJobs};
+    WaitSplit split{all.summary({}, all), {}, limits, scenario.recorded->cancelledJobs, exceededLimitSentence(scenario)};
     for (const JobAspect aspect : kJobAspects) {
         const JobDivision division(graph, aspect);
         std::vector<WaitTally> tallies(division.names.size());

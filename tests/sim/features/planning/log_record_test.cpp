@@ -39,7 +39,9 @@ protected:
         EXPECT_LT(result.status, 2) << result.errors;
         return nlohmann::json::parse(result.output);
     }
-    std::string learnt() { return plan("--goal 'mean(wait) < 1 d' --vary nodes=8")["evidence"].dump(); }
+    std::string learnt(const std::string& options = {}) {
+        return plan("--goal 'mean(wait) < 1 d' --vary nodes=8 " + options)["evidence"].dump();
+    }
 
     ScratchFolder folder_;
     std::string log_ = "JobID|User|Account|QOS|Submit|Start|End|AllocTRES\n";
@@ -63,6 +65,41 @@ TEST_F(LogRecordPlan, ALimitWithinAQosLeavesTheUsersOtherJobsFree) {
     addRoundsOfFourGpus("ann|a|low", "ann|a|low", 0);
     for (int job = 0; job < 3; ++job) add("ann|a|high", 10, 0, "cpu=4,gres/gpu=4");
     EXPECT_THAT(learnt(), HasSubstr("(4 GPUs for each user in QOS 'low')"));
+}
+
+TEST_F(LogRecordPlan, NeitherOtherLimitsNorPseudonymsHideALimit) {
+    addRoundsOfFourGpus("ann|a|normal", "ann|a|normal", 0);
+    addRoundsOfFourGpus("bob|a|normal", "bob|a|normal", 30);
+    folder_.write("qos.txt", "Name|MaxJobsPU\nnormal|500\n");
+    for (const char* options : {"--limits qos.txt", "--anonymise"})
+        EXPECT_THAT(learnt(options), HasSubstr("(4 GPUs for each user)")) << options;
+}
+
+TEST_F(LogRecordPlan, TheWaitsOfALimitThatTheLogExceedsAreNotScaledAway) {
+    addRoundsOfFourGpus("ann|a|normal", "ann|a|normal", 0);
+    folder_.write("qos.txt", "Name|MaxTRESPU\nnormal|gres/gpu=4\n");
+    EXPECT_THAT(learnt("--limits qos.txt"), Not(HasSubstr("limit")));
+    folder_.write("qos.txt", "Name|MaxTRESPU\nnormal|gres/gpu=2\n");
+    const nlohmann::json answer = plan("--goal 'mean(wait) < 1 d' --vary nodes=8 --limits qos.txt");
+    EXPECT_THAT(answer["evidence"].dump(), HasSubstr("often exceeds the limit of 2 GPUs"));
+    EXPECT_GT(answer["cells"][0]["mean(wait)"], 2 * 3600);
+}
+
+TEST_F(LogRecordPlan, ALimitOnOneTypeOfGpuLeavesTheOthersFree) {
+    for (const char* who : {"ann|a|normal", "bob|a|normal"}) {
+        for (int job = 0; job < 36; ++job) add(who, job / 3 * 600, job % 3 * 60, "cpu=2,gres/gpu=2,gres/gpu:a100=2");
+        for (int job = 0; job < 3; ++job) add(who, 300, 0, "cpu=4,gres/gpu=4,gres/gpu:v100=4");
+    }
+    EXPECT_THAT(learnt(), HasSubstr("(2 a100 GPUs for each user)"));
+}
+
+// Policies are tried on the first 15,000 jobs, which never compete. Later, small jobs pass one that needs the whole cluster.
+TEST_F(LogRecordPlan, ALongLogLosesReservationsThatItsLaterJobsContradict) {
+    while (jobs_ < 15'000) add("ann|a|normal", 10 * jobs_, jobs_ == 0 ? 100 : 0);
+    add("ann|a|normal", 160'000, 0);
+    add("ann|a|normal", 160'001, 61, "cpu=64");
+    for (int job = 0; job < 50; ++job) add("ann|a|normal", 160'002, 0);
+    EXPECT_THAT(learnt(), HasSubstr("easy-count[overrun=allow,order=expansion,reserve=false]"));
 }
 
 TEST_F(LogRecordPlan, AUserWhoFillsAllGpusHasNoLimit) {
