@@ -136,6 +136,17 @@ TEST_F(WaitAdviceCli, AnExportSaysThatItLosesTheGroups) {
                     testing::HasSubstr("1 job states an account, a QOS or a GPU type"));
 }
 
+TEST_F(WaitAdviceCli, TheFiguresAreThoseOfTheGoalThatIsMissed) {
+    queueForA100();
+    EXPECT_THAT(plan("--goal 'p95(wait)[gpu=v100] < 10 min' --goal 'p95(wait)[gpu=a100] < 10 min'")["sentence"],
+                testing::HasSubstr("(today, for p95(wait) of the GPU type 'a100': 60 min), add 1 'a100' node"));
+}
+
+TEST_F(WaitAdviceCli, AWaitUnderMoreDemandIsNotCalledTodays) {
+    queueForA100();
+    EXPECT_THAT(plan("--assume demand=2")["sentence"], testing::HasSubstr("(predicted without a change: "));
+}
+
 TEST_F(WaitAdviceCli, ALongLogTakesFewRuns) {
     for (; jobs_ <= 10'000; now_ += 10) {
         for (const char* node : {"v1", "a1"}) job(0, 0, 4, "cpu=8,node=1", node);

@@ -73,7 +73,7 @@ TEST_F(WhatIfCli, AWaitThatNothingExplainsIsNotPromisedAway) {
     const nlohmann::json plan = json("plan held.txt --goal 'p95(wait) < 10 min' --no-assumptions");
     EXPECT_EQ(plan["met"], false);
     EXPECT_EQ(json("plan held.txt --goal 'p95(slowdown) < 2' --no-assumptions")["met"], false);
-    EXPECT_THAT(plan["sentence"], testing::StartsWith("More nodes are unlikely to help much"));
+    EXPECT_THAT(plan["sentence"], testing::StartsWith("The log does not show whether more nodes would help"));
     EXPECT_THAT(plan["sentence"], HasSubstr(". Nothing can be promised: the log records 7 h"));
     EXPECT_EQ(json("run held.txt --scheduler easy-count")["recorded"]["meanWait"],
               (nlohmann::json{{"recorded", 25200}, {"simulated", 0}}));

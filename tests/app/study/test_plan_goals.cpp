@@ -233,7 +233,8 @@ private slots:
         file.scheduler = {"fcfs", {}};
         file.platform = *parseSpec("star[nodes=4,speed=0.5Gf]");
         open(std::make_shared<const ScenarioFile>(file));
-        QVERIFY2(said().startsWith("To keep p95 wait below 12 min (today: 24 min), add "), qPrintable(said()));
+        QVERIFY2(said().startsWith("To keep p95 wait below 12 min (predicted without a change: 24 min), add "),
+                 qPrintable(said()));
         const QString detail = page_->sentence().detail;
         QVERIFY2(detail.contains("nodes keep p95 wait below") && !detail.contains("night"), qPrintable(detail));
         QVERIFY2(page_->sentence().detail.contains("No goal was given, so this assumes 'p95(wait) < 12 min'. With today's 4 "

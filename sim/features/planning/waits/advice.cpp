@@ -29,9 +29,29 @@ const PlanOutcome* todayIn(const PlanResult& result) {
     return found == result.outcomes.end() || !std::isfinite(found->median()) ? nullptr : &*found;
 }
 
-const GroupWaits& waitsOfGoal(const PlanQuestion& question) {
+// The goal that the advice gives figures for: the first on a time that is missed today, or else the first on a time.
+std::size_t goalToAdviseOn(const PlanQuestion& question, const PlanOutcome& today) {
+    for (std::size_t i = 0; i < question.goals.size(); ++i)
+        if (const PlanGoal& goal = question.goals[i];
+            goal.measure.isTime() && goal.wantsLess() && !goal.isMetBy(today.goals[i].median()))
+            return i;
+    return static_cast<std::size_t>(question.timeGoal() - question.goals.data());
+}
+
+// With cancelled jobs, more demand or other limits, today's nodes give a time that nobody has seen.
+Message presentTimePhrase(const PlanQuestion& question, const PlanOutcome& today) {
+    constexpr double kMaxDifference = 0.05;
+    const std::size_t goal = goalToAdviseOn(question, today);
+    const PlanMeasure& measure = question.goals[goal].measure;
+    const double time = today.goals[goal].median();
+    return Message("%select{predicted without a change|today}1%select{|, for %3}2: %4",
+                   {std::abs(time - measure.error.recorded) <= kMaxDifference * time, question.goals.size() > 1,
+                    question.titleOf(measure), roughDuration(time)});
+}
+
+const GroupWaits& waitsOfGoal(const PlanQuestion& question, std::size_t goal) {
     const WaitSplit& split = *question.subject->waits;
-    const std::optional<GroupMetric> metric = parseGroupMetric(question.timeMeasure().name);
+    const std::optional<GroupMetric> metric = parseGroupMetric(question.goals[goal].measure.name);
     const auto found = metric ? ranges::find(split.groups, metric->group, &GroupWaits::group) : split.groups.end();
     return found == split.groups.end() || found->total() == 0 ? split.all : *found;
 }
@@ -127,7 +147,8 @@ Message hiddenGroupClause(const PlanQuestion& question, const PlanOutcome& cell)
 
 Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, RunCache& cache, Progress& progress) {
     std::vector<PolicyChange> changes;
-    if (const PlanOutcome* today = todayIn(result); today == nullptr || today->enough) return changes;
+    const PlanOutcome* today = todayIn(result);
+    if (today == nullptr || today->enough) return changes;
     const PlanSubject& subject = *result.question.subject;
     Status status = Done{};
     const auto suffices = [&](const Message& action, const PlanPoint& policy) {
@@ -137,7 +158,7 @@ Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, Ru
         if (least && least->enough) changes.push_back({action, *least});
         return least && least->enough;
     };
-    const GroupWaits& waits = waitsOfGoal(result.question);
+    const GroupWaits& waits = waitsOfGoal(result.question, goalToAdviseOn(result.question, *today));
     const std::vector<JobLimit> limits =
         waits.share(WaitCause::limit) >= kLeastShareOfRemedy ? limitsToRaise(subject) : std::vector<JobLimit>();
     for (const std::uint64_t factor : {2, 8}) {
@@ -164,8 +185,8 @@ std::vector<PlanOption> optionsOf(const PlanResult& result) {
         const bool buys = cell.nodes > today->nodes;
         options.push_back(
             {joinMessages({policy, buys ? purchasePhrase(*question.subject, cell) : Message()}, Text("%1 and %2", "actions")),
-             &cell, buys ? cell.comparedCost - today->comparedCost : 0,
-             alone.predicted(0, static_cast<std::size_t>(question.timeGoal() - question.goals.data())), alone.promises()});
+             &cell, buys ? cell.comparedCost - today->comparedCost : 0, alone.predicted(0, goalToAdviseOn(question, *today)),
+             alone.promises()});
     };
     if (result.answer().enough && result.answer().nodes > today->nodes) add({}, result.answer());
     for (const PolicyChange& change : result.policies) add(change.action, change.outcome);
@@ -176,19 +197,20 @@ Message adviceSentence(const PlanResult& result) {
     const PlanQuestion& question = result.question;
     const PlanOutcome* today = todayIn(result);
     if (today == nullptr) {
-        const bool refuses = result.settled && question.subject->waits && result.contradictedGoal();
-        return refuses ? Message("%1.", {waitVerdict(waitsOfGoal(question))}) : Message();
+        const std::optional<std::size_t> refused =
+            result.settled && question.subject->waits ? result.contradictedGoal() : std::nullopt;
+        return refused ? Message("%1.", {waitVerdict(waitsOfGoal(question, *refused))}) : Message();
     }
     if (today->enough && result.promises())
         return Message("No purchase is needed to %1%2.", {goalsPhrase(question), hiddenGroupClause(question, *today)});
     const std::vector<PlanOption> options = optionsOf(result);
     if (const auto first = ranges::find_if(options, &PlanOption::isPromised); first != options.end())
-        return Message("To %1 (today: %2), %3%select{; more nodes alone are not enough|}4%5.",
-                       {goalsPhrase(question), roughDuration(today->median()), optionsPhrase(options, true, result),
+        return Message("To %1 (%2), %3%select{; more nodes alone are not enough|}4%5.",
+                       {goalsPhrase(question), presentTimePhrase(question, *today), optionsPhrase(options, true, result),
                         result.answer().enough, hiddenGroupClause(question, *first->outcome)});
-    const Message verdict = waitVerdict(waitsOfGoal(question));
-    if (options.empty()) return Message("%1; nothing that was tried is sure to %2.", {verdict, goalsPhrase(question)});
-    return Message("%1; the best chance to %2, which the log cannot confirm, is to %3.",
+    const Message verdict = waitVerdict(waitsOfGoal(question, goalToAdviseOn(question, *today)));
+    if (options.empty()) return Message("%1. Nothing that was tried is sure to %2.", {verdict, goalsPhrase(question)});
+    return Message("%1. The best chance to %2 is to %3. The log cannot confirm that.",
                    {verdict, goalsPhrase(question), optionsPhrase(options, false, result)});
 }
 

@@ -17,7 +17,7 @@ struct PlanOption {
     Message action;
     const PlanOutcome* outcome;  // into the result
     double addedCost;            // a month
-    Prediction time;             // of PlanQuestion::timeGoal()
+    Prediction time;             // of the first goal on a time that today's cluster misses
     bool isPromised;
 };
 std::vector<PlanOption> optionsOf(const PlanResult& result);

@@ -14,6 +14,7 @@ namespace loom {
 namespace {
 
 constexpr double kLeastNamedShare = 0.05;
+constexpr std::size_t kMaxNamedCauses = 2;  // in a sentence; the table has all
 
 struct CauseWords {
     WaitCause cause;
@@ -62,13 +63,17 @@ Message waitVerdict(const GroupWaits& waits) {
     stableSort(causes, {}, [&](const CauseWords& words) { return -waits.share(words.cause); });
     Messages clauses;
     for (const CauseWords& words : causes)
-        if (waits.share(words.cause) >= kLeastNamedShare)
+        if (waits.share(words.cause) >= kLeastNamedShare && clauses.size() < kMaxNamedCauses)
             clauses.push_back({words.clause, {wholePercent(waits.share(words.cause))}});
     const double ofSize = waits.share(WaitCause::full) + waits.share(WaitCause::wideJob);
+    const int thirds = std::min(2, static_cast<int>(3 * ofSize));
+    const bool isOpen =
+        thirds == 0 && waits.share(WaitCause::unexplained) > waits.share(WaitCause::limit) + waits.share(WaitCause::down);
     return Message(
-        "More nodes %select{are unlikely to help much|would help in part|would help}1: of the recorded waiting%2, %3",
-        {std::min(2, static_cast<int>(3 * ofSize)),
-         waits.group.name.empty() ? Message() : Message(Text(" (%1)", "plan"), {waits.group.title()}), joinAsList(clauses)});
+        "%select{More nodes are unlikely to help much|More nodes would help in part|More nodes would help|The log does not show "
+        "whether more nodes would help}1: of the recorded waiting%2, %3",
+        {isOpen ? 3 : thirds, waits.group.name.empty() ? Message() : Message(Text(" (%1)", "plan"), {waits.group.title()}),
+         joinAsList(clauses)});
 }
 
 Messages waitSentences(const WaitSplit& split) {

@@ -10,7 +10,7 @@ Text titleOf(WaitCause cause);
 // "all jobs", or the title of the group.
 Message titleOf(const GroupWaits& waits);
 
-// Whether more nodes would help, and the shares of the causes. It has no full stop.
+// Whether more nodes would help, and the shares of the main causes. It has no full stop.
 Message waitVerdict(const GroupWaits& waits);
 // The verdict on all jobs, the limits that they met, and what the table leaves out.
 Messages waitSentences(const WaitSplit& split);
