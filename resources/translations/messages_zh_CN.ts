@@ -272,6 +272,8 @@
   <translation>%1 个作业的 profile 被转换目录中的值覆盖，与 Pegasus 一致</translation></message>
 <message><source>%1 %plural{job states no cores and takes|jobs state no cores and take}1 one for each node or GPU</source>
   <translation>%1 个作业没有给出核数，按每个节点或 GPU 一个核计</translation></message>
+<message><source>%1 %plural{job states|jobs state}1 an account, a QOS or a GPU type</source>
+  <translation>%1 个作业指定了账户、QOS 或 GPU 型号</translation></message>
 <message><source>%1 %plural{job states|jobs state}1 no allocated processors; the requested ones count</source>
   <translation>%1 个作业没有写明分配的处理器；以申请的计</translation></message>
 <message><source>%1 %plural{job takes longer than its walltime; only batch policies end it|jobs take longer than their walltimes; only batch policies end them}1 there</source>
@@ -1290,6 +1292,10 @@
   <translation>%1。</translation></message>
 <message><source>%1. Here %2 % of it is missed in every pass.</source>
   <translation>%1。这里每一遍都有 %2% 未命中。</translation></message>
+<message><source>%1. Nothing that was tried is sure to %2.</source>
+  <translation>%1。尝试过的方案都不能确保 %2。</translation></message>
+<message><source>%1. The best chance to %2 is to %3. The log cannot confirm that.</source>
+  <translation>%1。要 %2，最有希望的做法是 %3。日志无法证实这一点。</translation></message>
 <message><source>%1. This answer is preliminary.</source>
   <translation>%1。这是初步结果。</translation></message>
 <message><source>%1. With fewer, the job is much slower.</source>
@@ -1416,16 +1422,12 @@
   <translation>%1；支持的格式：SimGrid XML，含 'nodes' 或 'builder' 的 JSON，人员表，Slurm 的 scontrol show node、sinfo 和 slurm.conf，Kubernetes 节点列表</translation></message>
 <message><source>%1; left out</source>
   <translation>%1；已略去</translation></message>
-<message><source>%1; nothing that was tried is sure to %2.</source>
-  <translation>%1；尝试过的方案都不能确保 %2。</translation></message>
 <message><source>%1; or %2</source>
   <translation>%1；或者 %2</translation></message>
 <message><source>%1; or name a time on the clock, such as tomorrow 9:00</source>
   <translation>%1；也可以写一个钟点，例如 tomorrow 9:00</translation></message>
 <message><source>%1; the answers to this lesson are left out</source>
   <translation>%1；这一课的答案已略去</translation></message>
-<message><source>%1; the best chance to %2, which the log cannot confirm, is to %3.</source>
-  <translation>%1；要 %2，最有希望的做法（日志无法证实）是 %3。</translation></message>
 <message><source>%1; the deadline takes %2 %select{to %3 GPUs|GPUs at both ends}4.</source>
   <translation>%1；按时完成需要 %2 %select{至 %3 个 GPU|个 GPU，快慢两种估计相同}4。</translation></message>
 <message><source>%1; the deadline takes %2 GPUs at the low end and is missed at the high end.</source>
@@ -1598,6 +1600,8 @@
   <translation>%select{联邦|集中}1训练用时 %2，传输 %3。准确率为 %4，%select{集中数据时为 %5，|}1站点单独训练时为 %6。</translation></message>
 <message><source>%select{Majority|Weighted votes|Dawid–Skene}1</source>
   <translation>%select{多数投票|加权投票|Dawid–Skene}1</translation></message>
+<message><source>%select{More nodes are unlikely to help much|More nodes would help in part|More nodes would help|The log does not show whether more nodes would help}1: of the recorded waiting%2, %3</source>
+  <translation>%select{增加节点多半帮助不大|增加节点有部分帮助|增加节点会有帮助|从日志看不出增加节点是否有帮助}1：在记录的等待%2中，%3</translation></message>
 <message><source>%select{Nothing that was tried|No size up to %2}1 %select{can|was seen to}3 %4%5; at best, %6 %7.</source>
   <translation>%select{试过的方案|不超过 %2 的规模}1%select{都无法|都未见能}3 %5%4；最好的情况是 %6 %7。</translation></message>
 <message><source>%select{The load is|Bursts of requests come}4 so near saturation that the %select{latency|time to first token}1 cannot be trusted: if steps take %2 longer, its p99 is %3.</source>
@@ -1638,6 +1642,8 @@
   <translation>%select{待触发|已触发}1：%2 %3</translation></message>
 <message><source>%select{pipeline x expert|tensor x context x pipeline x data}1 needs %2 GPUs, and there are %3</source>
   <translation>%select{pipeline x expert|tensor x context x pipeline x data}1 需要 %2 个 GPU，而现在只有 %3 个</translation></message>
+<message><source>%select{predicted without a change|today}1%select{|, for %3}2: %4</source>
+  <translation>%select{不作改变时的预测值|目前}1%select{|，%3}2：%4</translation></message>
 <message><source>%select{send of |synchronous send of }1%2 to %3%4%5</source>
   <translation>%select{发送操作|同步发送操作}1（%2，发往 %3%4）%5</translation></message>
 <message><source>%select{the file must return|'invariants' must be}1 a table of functions by name</source>
@@ -3606,8 +3612,6 @@
   <translation>各月长短不一，请写天数，例如“30 天”。</translation></message>
 <message><source>More %select{tensor|data}1 parallelism, up to %2 %plural{GPU|GPUs}2 for a replica, does not help. Pipeline parallelism is not simulated; it or a quantised model may fit where these do not.</source>
   <translation>提高%select{张量|数据}1并行度（每个副本最多 %2 个 GPU）也无济于事。仿真不包含流水线并行；改用它或量化模型也许能容纳得下。</translation></message>
-<message><source>More nodes %select{are unlikely to help much|would help in part|would help}1: of the recorded waiting%2, %3</source>
-  <translation>增加节点%select{多半帮助不大|有部分帮助|会有帮助}1：在记录的等待%2中，%3</translation></message>
 <message><source>More people do not make it fast enough: the slowest answers, and items that were abandoned, set the end. A shorter lease or a smaller batch may help.</source>
   <translation>增加人手也不够快：最慢的回答和被放弃的题目决定了结束时间。缩短租约或减小批量也许有用。</translation></message>
 <message><source>More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.</source>
@@ -4492,6 +4496,8 @@
   <translation>瓶颈是链路：有十倍带宽 %1</translation></message>
 <message><source>The load is so near the capacity that the formulas are rough.</source>
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
+<message><source>The log often exceeds the limit of %1, so it was recorded under other limits than those given.</source>
+  <translation>日志经常超出限额（%1），可见记录日志时的限额与给定的不同。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
   <translation>日志中原有的执行器只按存续时间计费，其他规模的执行器则按整个运行计费。</translation></message>
 <message><source>The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.</source>
@@ -4788,8 +4794,8 @@
   <translation>这是按你的基准测试拟合后剩余的误差。</translation></message>
 <message><source>This range is assumed%hint{; a plan with --benchmark measures it}.</source>
   <translation>此范围是假设的%hint{；规划时用 --benchmark 可以实测}。</translation></message>
-<message><source>This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid models|mixtures of experts|models with latent attention}1%select{|, and is widened for this hardware}2%hint{; a plan with --benchmark narrows it}.</source>
-  <translation>此范围来自%select{单 GPU 稠密模型|多 GPU 稠密模型|混合架构模型|混合专家模型|潜在注意力模型}1的公开测量结果%select{|，并针对此硬件放宽}2%hint{；规划时用 --benchmark 可以缩小范围}。</translation></message>
+<message><source>This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid models|mixtures of experts|models with latent attention on engines since mid-2025}1%select{|, and is widened for this hardware}2%hint{; a plan with --benchmark narrows it}.</source>
+  <translation>此范围来自%select{单 GPU 稠密模型|多 GPU 稠密模型|混合架构模型|混合专家模型|潜在注意力模型（使用 2025 年年中以来的引擎）}1的公开测量结果%select{|，并针对此硬件放宽}2%hint{；规划时用 --benchmark 可以缩小范围}。</translation></message>
 <message><source>This run has no crowd. A workload such as digits or labelling has one.</source>
   <translation>这不是众包的运行。digits、labelling 等工作负载才有。</translation></message>
 <message><source>This run has no graph of vertices to draw. A job such as pagerank has one under the system pregel.</source>
@@ -4860,8 +4866,8 @@
   <translation>Tinf</translation></message>
 <message><source>To</source><comment>player</comment>
   <translation>接收方</translation></message>
-<message><source>To %1 (today: %2), %3%select{; more nodes alone are not enough|}4%5.</source>
-  <translation>要 %1（目前：%2），可以 %3%select{；仅增加节点是不够的|}4%5。</translation></message>
+<message><source>To %1 (%2), %3%select{; more nodes alone are not enough|}4%5.</source>
+  <translation>要 %1（%2），可以 %3%select{；仅增加节点是不够的|}4%5。</translation></message>
 <message><source>To check the privacy rules needs all records%hint{ (--record full)}.</source>
   <translation>检查隐私规则需要全部记录%hint{（--record full）}。</translation></message>
 <message><source>To reach the steady state, the sample was extended from %1 to %2 requests.</source>
@@ -5050,6 +5056,8 @@
   <translation>答案会存成一个小文件，由你交给老师。本页不发送任何数据。</translation></message>
 <message><source>Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3, and this load has %4, %5 and %6. A benchmark nearer to it would narrow the range.</source>
   <translation>你的基准测试的平均批大小为 %1，提示词为 %2 个词元，输出为 %3 个词元；此负载则分别为 %4、%5 和 %6。更接近此负载的基准测试可以缩小范围。</translation></message>
+<message><source>Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3. That is far from this load, so the plan applies %4 of its calibration. Measure nearer to this load.</source>
+  <translation>你的基准测试的平均批大小为 %1，提示词为 %2 个词元，输出为 %3 个词元。这与此负载相差很大，因此规划采用其校准量的 %4。请在更接近此负载的条件下测量。</translation></message>
 <message><source>Your benchmark ran on another GPU or split, so it does not narrow this range.</source>
   <translation>你的基准测试用的是另一种 GPU 或切分方式，因此不能缩小此范围。</translation></message>
 <message><source>Your guess</source><comment>player</comment>
@@ -12812,6 +12820,8 @@
   <translation>子查询的步数太多；请加大步长，如 [1h:1m]</translation></message>
 <message><source>the subtasks of a stream job are placed without regard to sites, and events reach its sources without delay or cost</source>
   <translation>放置流作业的实例时不考虑站点，事件到达数据源也不计延迟和费用</translation></message>
+<message><source>the summary lacks the number of requests; add it in the form %1</source>
+  <translation>摘要缺少请求数；请按 %1 的形式添加</translation></message>
 <message><source>the sweep must have 1 to %1 runs</source>
   <translation>参数扫描必须包含 1 到 %1 次运行</translation></message>
 <message><source>the synthetic mode has hash partitions only</source>
