@@ -156,6 +156,21 @@ TEST(SavedJobLog, FromBeforeGpuTypesOpensWhole) {
     }
 }
 
+// Thirty pods of 100m took a core each, on two nodes of four cores.
+TEST(SavedJobLog, FromBeforeFractionsKeepsItsWholeCores) {
+    EXPECT_EQ(clusterloom("replay former-pods.loom", saved()).errors.find("differently"), std::string::npos);
+    json run = savedJson("replay former-pods.loom --check --json");
+    EXPECT_EQ(run["fingerprint"], "4b465a90e2a6964c");
+    EXPECT_EQ(run["metrics"]["utilisation"], 0.9375);
+    EXPECT_EQ(run["recorded"]["timedTasks"], 30);
+}
+
+// Four pods of half a core and a quarter of a GPU ran on the nodes of their log. These were four, and are two today.
+TEST(SavedJobLog, KeepsTheNodesThatItsLogNoLongerNeeds) {
+    EXPECT_EQ(savedJson("replay former-gpu-pods.loom --check --json")["metrics"]["utilisation"], 1);
+    EXPECT_NE(clusterloom("replay former-gpu-pods.loom", saved()).output.find(" on 4 nodes"), std::string::npos);
+}
+
 TEST(SavedScenario, WithEveryKeyGivesTheSameRun) {
     const json every = savedJson("run every-key.json --json");
     EXPECT_EQ(every["scenario"], "every key, 完整");

@@ -51,8 +51,27 @@ private:
     std::vector<LinkId> links_;                // by present link: the run's, or none()
 };
 
+// No table has the devices. If every present node has some, a node that is gone is taken to have had those of the first.
+NodeInfo modelOfMissingNodes(const Platform* present) {
+    NodeInfo model;
+    if (present == nullptr) return model;
+    for (std::size_t n = 0; n < present->nodeCount(); ++n)
+        if (present->node(NodeId(n)).accelerators.empty()) return model;
+    model.accelerators = present->node(NodeId(0U)).accelerators;
+    return model;
+}
+
+// The present description would mislead if the run had other nodes.
+std::string descriptionOfRestored(const std::vector<NodeInfo>& nodes, const Platform* present) {
+    bool isSame = present != nullptr && present->nodeCount() == nodes.size();
+    for (std::size_t n = 0; isSame && n < nodes.size(); ++n) isSame = present->node(NodeId(n)).cores == nodes[n].cores;
+    if (isSame) return present->description();
+    return std::to_string(nodes.size()) + (nodes.size() == 1 ? " node" : " nodes");
+}
+
 Result<std::vector<NodeInfo>> readNodes(SqliteFile& file, std::uint32_t version, const Platform* present) {
     std::vector<NodeInfo> nodes;
+    const NodeInfo missing = modelOfMissingNodes(present);
     const std::string columns = version == 1 ? "name, speed, cores" : "name, speed, cores, memory, place";
     const Status read = eachRow(
         file, "nodes", "SELECT id, " + columns + " FROM nodes ORDER BY id", Record::kNone, [&](const SqliteStatement& row) {
@@ -61,7 +80,7 @@ Result<std::vector<NodeInfo>> readNodes(SqliteFile& file, std::uint32_t version,
             const auto cores = row.integerAt(3);
             if (row.integerAt(0) != static_cast<std::int64_t>(nodes.size()) || !name || !speed || !isId(cores)) return false;
             const NodeId like = present != nullptr ? present->find(*name) : NodeId::none();
-            NodeInfo node = like.valid() ? present->node(like) : NodeInfo{};
+            NodeInfo node = like.valid() ? present->node(like) : missing;
             node.name = *name;
             node.speed = *speed;
             node.cores = static_cast<std::uint32_t>(*cores);
@@ -182,8 +201,8 @@ Result<Platform> restorePlatform(SqliteFile& file, std::uint32_t version, const 
         }
     }
     auto router = std::make_shared<FormerRouter>(std::move(*crossedThen), present, std::move(known), std::move(crossed));
-    return Platform::make(std::move(*nodes), std::move(links), std::move(router), storage,
-                          present != nullptr ? present->description() : "");
+    std::string description = descriptionOfRestored(*nodes, present.get());
+    return Platform::make(std::move(*nodes), std::move(links), std::move(router), storage, std::move(description));
 }
 
 }  // namespace loom

@@ -144,6 +144,8 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
         scenario.graph = same->graph;
         scenario.members = same->members;
         scenario.recorded = same->recorded;
+        scenario.recordedBegin = same->recordedBegin;
+        scenario.report = same->report;
         auto divided = std::make_shared<Platform>(*scenario.platform);
         if (const Status fine = divided->divide(same->graph->slotScale()); !fine) return fine.error();
         if (same->graph->slotScale().divides() || scenario.platform->slotsPerCore() > 1) scenario.platform = std::move(divided);

@@ -25,6 +25,7 @@ bool usesRevisedModels(const Scenario& scenario) {
 
 bool hasFormerModels(const Scenario& scenario) {
     const ModelRevision revision = scenario.file.modelRevision;
+    if (revision <= ModelRevision::wholeCores && scenario.report.cluster) return true;  // a log may have fractions or GPU types
     if (revision == ModelRevision::wholeCores) return scenario.system != nullptr && scenario.system->savedFormat >= kWithLimits;
     return revision < ModelRevision::version18 || (revision == ModelRevision::version18 && usesRevisedModels(scenario));
 }

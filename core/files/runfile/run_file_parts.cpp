@@ -48,6 +48,8 @@ std::string checksum(const RunParts& parts) {
 std::string workloadHash(const TaskGraph& graph) {
     Hasher hasher;
     hasher.add(graph.taskCount());
+    if (const SlotScale scale = graph.slotScale(); scale.divides())
+        hasher.add((static_cast<std::uint64_t>(scale.perCore) << 32) | scale.perDevice);
     for (std::size_t t = 0; t < graph.taskCount(); ++t) {
         const TaskId task(t);
         hasher.add(graph.name(task));
