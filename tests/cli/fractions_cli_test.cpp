@@ -80,5 +80,11 @@ TEST_F(FractionsCli, RayRunsAsManyCallsAsItsCpusAllow) {
     EXPECT_NEAR(ray["makespan"].get<double>(), 200, 10);
 }
 
+TEST_F(FractionsCli, RaySaysWhenACallTakesMoreThanItReserves) {
+    const auto saysSo = ::testing::HasSubstr("at most 100 calls compute on a core");
+    EXPECT_THAT(run("run 'remote-tasks[count=8,cpus=0.001,time=1s]' --system ray").errors, saysSo);
+    EXPECT_THAT(run("run 'remote-tasks[count=8,cpus=0.01,time=1s]' --system ray").errors, ::testing::Not(saysSo));
+}
+
 }  // namespace
 }  // namespace loom::test

@@ -11,6 +11,7 @@
 #include "core/base/ranges.h"
 #include "core/features/ray/model/remote_job.h"
 #include "core/features/ray/system/ray_messages.h"
+#include "core/io/archive/run_schema.h"
 #include "core/model/cost/device_cost.h"
 #include "core/model/cost/estimator.h"
 #include "core/model/cost/places.h"
@@ -124,8 +125,8 @@ Status checkRayCalls(const RayPlan& plan, const Platform& platform) {
     return Done{};
 }
 
-// Ray's CPUs are logical: it runs as many calls at once as their reservations allow. Slots are rounded down, so that they never
-// hold back a call that has its reservation.
+// Ray's CPUs are logical: it runs as many calls at once as their reservations allow. Slots are rounded down, so that they do not
+// hold back a call that has its reservation, but a call takes at least one.
 Status divideRayCpus(RayPlan& plan, const SystemInput& input) {
     const RemoteJob& job = *plan.job;
     const auto holderOf = [&](TaskId task) -> const RemoteFunction& {
@@ -141,7 +142,9 @@ Status divideRayCpus(RayPlan& plan, const SystemInput& input) {
         name = holderOf(task).name;
     }
     if (requests.empty()) return Done{};
-    if (input.setting.modelRevision <= ModelRevision::wholeCores || !mayDivide(input.platform, *plan.graph)) {
+    const bool isDivisible = mayDivide(input.platform, *plan.graph);
+    if (isDivisible) plan.savedFormat = std::max(plan.savedFormat, kWithLimits);
+    if (input.setting.modelRevision <= ModelRevision::wholeCores || !isDivisible) {
         plan.warnings.push_back(
             Message("'%1' reserves a part of a CPU, but computes on a whole core; calls that mostly wait would end sooner in "
                     "Ray, so give the nodes more cores to model them",
@@ -149,6 +152,9 @@ Status divideRayCpus(RayPlan& plan, const SystemInput& input) {
         return Done{};
     }
     const std::uint32_t slots = slotsPerUnit(requests);
+    if (std::round(requests.begin()->first * kRayUnits) * (slots + 1) <= kRayUnits)
+        plan.warnings.push_back(
+            Message("at most %1 calls compute on a core at once, though their reservations allow more", {slots}));
     Result<TaskGraph> divided = withChangedTasks(*plan.graph, [&](TaskId task, TaskAttributes& attributes) {
         const double cpus = isSmall(holderOf(task)) ? holderOf(task).needs.cpus : attributes.cores;
         attributes.cores = std::max(1U, static_cast<std::uint32_t>(std::round(cpus * kRayUnits) * slots / kRayUnits));
