@@ -3,7 +3,6 @@
 #include <QBoxLayout>
 #include <QFileDialog>
 #include <QLabel>
-#include <QMessageBox>
 #include <QPointer>
 #include <QPushButton>
 #include <QScrollArea>
@@ -95,7 +94,7 @@ QPushButton* OperationPage::makeLimitsChooser() {
         if (const Result<ScenarioFile> read = ScenarioVariation(file()).with(settings))
             edit(text, [&](ScenarioFile& changed) { changed.batch = read->batch; });
         else
-            QMessageBox(QMessageBox::Warning, text, "<qt>" + errorText(read.error()).toHtmlEscaped(), QMessageBox::Ok).exec();
+            emit studio().failed(errorText(read.error()));
     });
     return button;
 }

@@ -100,8 +100,11 @@ public:
         const std::string key = "qos." + std::to_string(i);
         const QString any = tr("any number of");
         return {key,
-                tr("In QOS %1, each user runs %2 jobs on %3 cores and %4 GPUs at once."),
+                tr("QOS %1 runs %2 jobs on %3 cores and %4 GPUs at once, and each user in it %5 jobs on %6 cores and %7 GPUs."),
                 {text(tr("Name of the QOS"), file.batch.qos[i].name, list, i, &QosRule::name),
+                 {key + ".jobs", any},
+                 {key + ".cores", any},
+                 {key + ".gpus", any},
                  {key + ".perUser.jobs", any},
                  {key + ".perUser.cores", any},
                  {key + ".perUser.gpus", any}},

@@ -36,7 +36,7 @@ std::vector<SerialOrParallelPart> splitAtSerialTasks(const TaskGraph& graph) {
         for (std::size_t i = 0; i < count; ++i) places[taskAt(i).index()] = i;
         for (std::size_t i = 0, reach = 0; i < count; ++i) {
             const TaskId task = taskAt(i);
-            if (reach > i || graph.cores(task) > 1 || graph.terms(task).parts > 1) isSerial[task.index()] = false;
+            if (reach > i || graph.exactCores(task) > 1 || graph.terms(task).parts > 1) isSerial[task.index()] = false;
             std::size_t nearest = count;
             for (const TaskId next : isForward ? graph.successors(task) : graph.predecessors(task))
                 nearest = std::min(nearest, places[next.index()]);
