@@ -147,6 +147,15 @@ TEST_F(WaitAdviceCli, AWaitUnderMoreDemandIsNotCalledTodays) {
     EXPECT_THAT(plan("--assume demand=2")["sentence"], testing::HasSubstr("(predicted without a change: "));
 }
 
+// The log records a p95 wait of 118 min. With its cancelled jobs, the simulation gives 37 h.
+TEST_F(WaitAdviceCli, TheDefaultGoalHalvesTheRecordAndFiguresAreSaidOnce) {
+    const std::string command = "plan '" + sourcePath("tests/cases/jobs/files/given-up.txt") + "' --no-assumptions";
+    EXPECT_THAT(clusterloom(command, folder_.path()).output, testing::HasSubstr("To keep p95(wait) below 1 h ("));
+    EXPECT_THAT(
+        clusterloom(command + " --goal 'p95(wait) < 20 h'", folder_.path()).output,
+        testing::HasSubstr("8.5 h (range: 5 h to 10 h).\n3 nodes keep p95(wait) below 20 h, for 2190 node-hours a month.\n"));
+}
+
 TEST_F(WaitAdviceCli, ALongLogTakesFewRuns) {
     for (; jobs_ <= 10'000; now_ += 10) {
         for (const char* node : {"v1", "a1"}) job(0, 0, 4, "cpu=8,node=1", node);

@@ -19,9 +19,11 @@ std::string usualGoal(const PlanSubject& subject) {
     if (!goal) return stated;
     const bool mayBeForGroup = subject.waits && goal->metric == std::string_view(kQueueWait) && !subject.file->autoscaling.rule;
     const GroupWaits* worst = mayBeForGroup ? subject.waits->worst() : nullptr;
+    // Cancelled jobs never give up in a simulation, so it has waits that nobody has seen.
+    const double ofAll = mayBeForGroup && subject.waits->cancelledJobs > 0 ? subject.waits->all.p95 : goal->today;
     return stated + (stated.empty() ? "" : "; ") +
            (worst != nullptr ? GroupMetric{kQueueWait, worst->group}.name() + " < " : goal->wording) +
-           durationPhrase(roundedUpTime(std::max((worst != nullptr ? worst->p95 : goal->today) * goal->factor, goal->least)));
+           durationPhrase(roundedUpTime(std::max((worst != nullptr ? worst->p95 : ofAll) * goal->factor, goal->least)));
 }
 
 std::optional<Axis> usualSystemAxis(const PlanSubject& subject) {

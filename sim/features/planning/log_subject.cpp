@@ -73,6 +73,9 @@ Messages assumptionsOfModel(const BatchModel& model, const Scenario& past, bool 
     BatchRules limits = file.batch;
     limits.usable = given.batch.usable;
     if (limits != given.batch) all.push_back(learntLimitsSentence(*model.scenario, given.batch));
+    if (given.anonymise && given.batch.users.empty() && past.graph->userCount() > 1)
+        all.push_back(
+            Message("With pseudonyms, only the highest limit of users can be learnt, and it then applies to all of them."));
     if (file.scheduler != given.scheduler)
         all.push_back(Message("Learnt from the log: the policy '%1'.", {file.scheduler.text()}));
     if (file.schedulerHost.hear != given.schedulerHost.hear)
@@ -85,8 +88,8 @@ Messages assumptionsOfModel(const BatchModel& model, const Scenario& past, bool 
             {formatNumber(std::round(100 * mean.explainedShare())) + " %"}));
     if (!fits)
         all.emplace_back("The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.");
-    else if (const Message exceeded = exceededLimitSentence(past); !exceeded.empty())
-        all.push_back(exceeded);
+    else if (const Message exceeded = exceededLimitOf(past); !exceeded.empty())
+        all.push_back(exceededLimitSentence(exceeded));
     else if (mean.replayed > kFarAboveRecord * mean.recorded)
         all.push_back(
             Message("The simulated mean wait of %1 is far above the record, so predictions are scaled down. Check that the "
@@ -209,7 +212,7 @@ Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubje
                                                          : planSubjectOf(file, progress, plain.imports);
     if (!subject) return subject;
     subject->learnt = model->settings;
-    correctByRecord(*subject, *model->run, fits && exceededLimitSentence(past).empty());
+    correctByRecord(*subject, *model->run, fits && exceededLimitOf(past).empty());
     evidence.assumptions.push_back(Message("Assumed: the same jobs come, whatever their waits."));
     subject->evidence = std::move(evidence);
     return subject;

@@ -7,6 +7,7 @@
 #include "core/systems/system.h"
 #include "sim/features/planning/added_nodes.h"
 #include "sim/features/planning/round_values.h"
+#include "sim/features/planning/waits/advice.h"
 
 namespace loom {
 namespace {
@@ -37,18 +38,21 @@ Messages rangeSentences(const PlanResult& result) {
     const PlanOutcome& cell = result.answer();
     if (cell.unfinished == cell.runs) return {};
     Messages all = cell.enough ? addedNodesSentences(*question.subject, cell) : Messages();
-    const std::size_t added = all.size();
+    const std::optional<std::size_t> advised = goalOfAdvisedPurchase(result);
+    bool hasRange = false;
     for (std::size_t i = 0; i < question.goals.size(); ++i) {
         const PlanMeasure& measure = question.goals[i].measure;
         const Prediction value = result.predicted(result.chosen, i);
         if (!measure.error.isKnown() || !std::isfinite(value.high) || value.low == value.high) continue;
+        hasRange = true;
+        if (i == advised) continue;
         all.push_back(Message(question.subject->record != nullptr ? Text("Expect %1 to lie between %2 and %3.")
                                                                   : Text("With the model's error, %1 lies between %2 and %3."),
                               {measure.isEnd() ? Message("the time") : Message("'%1'", {question.titleOf(measure)}),
                                roughValue(value.low, measure), roughValue(value.high, measure)}));
     }
     const auto [least, most] = result.sizeRange();
-    if (all.size() == added || least == 0 || !ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
+    if (!hasRange || least == 0 || !ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
     // Of sizes below those that were tried, nothing is known.
     const bool bounded =
         ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });

@@ -49,12 +49,14 @@ Message settingsPhrase(const PlanPoint& settings, const SettingNames& names) {
 }
 
 // How often the configuration meets the goals, or with which values where nothing is random, and what it costs.
-Message goalsMetClause(const PlanQuestion& question, const Message& name, const PlanOutcome& cell) {
+// The value of the goal `advised` has been said before.
+Message goalsMetClause(const PlanQuestion& question, const Message& name, const PlanOutcome& cell,
+                       std::optional<std::size_t> advised = {}) {
     Messages goals;
     for (std::size_t i = 0; i < question.goals.size(); ++i) {
         const PlanGoal& goal = question.goals[i];
         goals.push_back(goalPhrase(goal, question, cell.nodes == 1));
-        if (cell.fixed && !goal.measure.isCost())
+        if (cell.fixed && !goal.measure.isCost() && i != advised)
             goals.back() += Message(Text(" (%1)", "plan"), {planValueText(cell.goals[i].median(), goal.measure, question)});
     }
     if (cell.fixed) return {Text("%1 %2, for %3", "goals met"), {name, joinAsList(goals), costWithPeriod(question, cell)}};
@@ -88,10 +90,15 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
     const Message name = hasNoFixedSize(question)
                              ? Message(subject, {settingsPhrase(result.varied(result.chosen), names), cell.nodes})
                              : cellPhrase(result, result.chosen, names);
-    Message text = goalsMetClause(question, name, cell);
+    const std::optional<std::size_t> advised = goalOfAdvisedPurchase(result);
+    Message text = goalsMetClause(question, name, cell, advised);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += Message(", with the least %1 (%2)", {question.titleOf(*least), planValueText(cell.objective, *least, question)});
-    return Message("%1%2.", {withReservations(text, result, names), rivalPhrase(result, names)});
+    // The advice has the reservations, and a promise has the value on today's nodes too.
+    const bool isRivalSaid = advised && cell.fixed && result.promises() && result.rival &&
+                             result.outcomes[*result.rival].nodes == question.subject->cluster.nodes;
+    return Message(
+        "%1%2.", {advised ? text : withReservations(text, result, names), isRivalSaid ? Message() : rivalPhrase(result, names)});
 }
 
 Message nothingEnoughSentence(const PlanResult& result, const SettingNames& names) {

@@ -54,6 +54,12 @@ TEST_F(SlurmLimits, EveryJobStartsWhenItDidUnderRealSlurm) {
     EXPECT_THAT(warningsOf(underAllLimits("limits.txt")), testing::HasSubstr("are not modelled: GrpTRESMins\n"));
 }
 
+TEST_F(SlurmLimits, TheRulesOfPartitionsAreMissedOnlyUntilTheyAreRead) {
+    const auto missesThem = testing::HasSubstr("count only if slurm.conf is also read");
+    EXPECT_THAT(warningsOf(replayOf(real("limits.txt"), {{"limits", real("qos.txt")}})), missesThem);
+    EXPECT_THAT(warningsOf(underAllLimits("limits.txt")), testing::Not(missesThem));
+}
+
 // These are the limits that reasons.txt names.
 TEST_F(SlurmLimits, AHeldJobNamesItsLimit) {
     for (const char* log : {"limits.txt", "jobcomp.txt"}) {
@@ -115,6 +121,9 @@ TEST_F(SlurmLimits, OnlyJobsThatGaveUpAfterALongWaitAreDemand) {
     EXPECT_EQ(plain->graph->taskCount(), 1u);
     EXPECT_EQ(plain->recorded->cancelledJobs, 1u);
     EXPECT_EQ(plain->recorded->cancelledWait, 7200);
+    EXPECT_THAT(warningsOf(replayOf(log)), testing::HasSubstr("(first: job1); a plan counts such jobs as demand"));
+    EXPECT_THAT(warningsOf(replayOf(log)), testing::HasSubstr("3 jobs never ran"));
+    EXPECT_THAT(warningsOf(replayOf(log, {{"workload.assume.cancelled", "0"}})), testing::HasSubstr("4 jobs never ran"));
     const ScenarioPtr all = resolveScenario(replayOf(log, {{"workload.assume.cancelled", "1"}})).value();
     ASSERT_EQ(all->graph->taskCount(), 2u);
     EXPECT_EQ(all->graph->name(TaskId(1)), "job1");

@@ -5,6 +5,7 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
+#include "core/features/jobs/clusters/slurm_limits.h"
 #include "core/features/jobs/clusters/slurm_tables.h"
 #include "core/features/jobs/clusters/slurm_words.h"
 #include "core/io/text/lines.h"
@@ -52,10 +53,7 @@ public:
         table_.warnings.push_back(
             Message("only nodes and partitions are read from slurm.conf; 'scontrol show node' also tells which nodes are down"));
         const auto hasRules = [](const SlurmSettings& each) { return each.contains("qos") || each.contains("prioritytier"); };
-        if (ranges::any_of(policy_.partitions, hasRules))
-            table_.warnings.push_back(
-                Message("the QOS and PriorityTier of partitions count only if slurm.conf is also read as a file of limits%hint{; "
-                        "see --limits}"));
+        if (ranges::any_of(policy_.partitions, hasRules)) table_.warnings.emplace_back(kUnreadPartitionRules);
         return std::move(table_);
     }
 

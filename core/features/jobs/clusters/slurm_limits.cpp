@@ -25,12 +25,6 @@ void ignoreLimit(BatchRules& rules, std::string_view name) {
         rules.ignoredLimits.emplace_back(name);
 }
 
-template <class Rule>
-Rule& ruleCalled(std::vector<Rule>& rules, std::string_view name) {
-    const auto found = ranges::find(rules, name, &Rule::name);
-    return found != rules.end() ? *found : rules.emplace_back(Rule{std::string(name)});
-}
-
 Status addPartitionRules(SlurmPolicy policy, BatchRules& rules) {
     for (SlurmSettings& partition : policy.partitions) {
         QueueRule& queue = ruleCalled(rules.queues, partition["partitionname"]);

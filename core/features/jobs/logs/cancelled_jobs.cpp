@@ -40,6 +40,7 @@ void CancelledJobs::learnFrom(const LoggedJob& job) {
 }
 
 void CancelledJobs::finish(JobLog& log, CaseTally& leftOut) {
+    const bool isStated = draft_.assume().demand.cancelled.has_value();
     CaseTally counted, added;
     for (LoggedJob& job : jobs_) {
         // A job that is larger than any that ran may have waited for what the cluster does not have.
@@ -47,6 +48,7 @@ void CancelledJobs::finish(JobLog& log, CaseTally& leftOut) {
         if (couldRun) {
             draft_.recordCancelled(job.finish - job.submit);
             counted.add(job.name);
+            if (!isStated) continue;
         }
         if (!couldRun || static_cast<double>(added.count()) >= std::round(share_ * static_cast<double>(counted.count()))) {
             leftOut.add(job.name);
@@ -61,9 +63,10 @@ void CancelledJobs::finish(JobLog& log, CaseTally& leftOut) {
     }
     draft_.tellAssumed(added, Text("%1 %plural{job was cancelled in the queue and runs|jobs were cancelled in the queue and "
                                    "run}1 like the same user's previous one"));
-    if (counted.count() > 0 && share_ == 0)
-        draft_.tellRead(counted.line(Text("%1 %plural{job was|jobs were}1 cancelled after 10 min or more in the queue"),
-                                     Message("%hint{; see --assume cancelled}")));
+    if (counted.count() > 0 && !isStated)
+        draft_.tellDropped(counted.line(
+            Text("%1 %plural{job was|jobs were}1 cancelled after 10 min or more in the queue"),
+            Message("; a plan counts such jobs as demand, and a run leaves them out%hint{; see --assume cancelled}")));
 }
 
 }  // namespace loom

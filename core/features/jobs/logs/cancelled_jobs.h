@@ -19,7 +19,8 @@ public:
     void add(LoggedJob job);
     // A job that ran. It is the model for what the log does not say of its user's cancelled ones.
     void learnFrom(const LoggedJob& job);
-    // Records and reports the jobs, and adds the assumed share of them to the finished log. The others go to `leftOut`.
+    // Records and reports the jobs, and adds the assumed share of them to the finished log. Those that no plan would count go to
+    // `leftOut`.
     void finish(JobLog& log, CaseTally& leftOut);
 
 private:

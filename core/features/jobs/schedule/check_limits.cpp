@@ -8,6 +8,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/features/jobs/clusters/slurm_limits.h"
 #include "core/features/jobs/schedule/job_limits.h"
 #include "core/scenario/resolve/unused_keys.h"
 #include "core/scenario/scheduler_choice.h"
@@ -35,6 +36,14 @@ void warnOfGpuTypes(Scenario& scenario) {
     renewListWarning(scenario, Text("no node has these labels, so jobs that ask for such GPUs take any: %1"), missing);
     warnIfUnused(scenario, ofNodes.size() > 1 && ranges::none_of(schedulersInUse(scenario.file), isBatchPolicy),
                  Message("'%1' has no effect without a batch policy such as fcfs", {"gpuType"}));
+}
+
+void warnOfUnreadPartitionRules(Scenario& scenario) {
+    const auto isThatWarning = [](const Message& warning) { return warning.is(kUnreadPartitionRules); };
+    const auto hasRules = [](const QueueRule& queue) { return queue.priority != 0 || !queue.qos.empty(); };
+    ranges::erase_if(scenario.warnings, isThatWarning);
+    if (ranges::any_of(scenario.platform->warnings(), isThatWarning) && ranges::none_of(scenario.file.batch.queues, hasRules))
+        scenario.warnings.emplace_back(kUnreadPartitionRules);
 }
 
 void warnOfUnmatchedRules(Scenario& scenario) {
@@ -73,6 +82,7 @@ Status checkJobLimits(Scenario& scenario) {
         }
     }
     warnOfGpuTypes(scenario);
+    warnOfUnreadPartitionRules(scenario);
     warnOfUnmatchedRules(scenario);
     return Done{};
 }

@@ -6,10 +6,12 @@
 #include <map>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "core/base/message.h"
+#include "core/base/ranges.h"
 #include "core/base/time.h"
 #include "core/model/graph/task_graph.h"
 #include "core/schedule/batch/batch_rules.h"
@@ -35,6 +37,13 @@ struct LimitCounter {
 
 inline constexpr const char* kDefaultQos = "normal";  // Slurm's
 inline constexpr std::size_t kDeepestAccount = 64;
+
+// Appends the rule if it is not listed.
+template <class Rule>
+Rule& ruleCalled(std::vector<Rule>& rules, std::string_view name) {
+    const auto found = ranges::find(rules, name, &Rule::name);
+    return found != rules.end() ? *found : rules.emplace_back(Rule{.name = std::string(name)});
+}
 
 // The graph must outlive this object. Cores and amounts are in the graph's slots.
 class JobLimits {

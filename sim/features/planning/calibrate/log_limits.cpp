@@ -139,12 +139,6 @@ std::vector<PeakAsLimit> peaksThatLimit(const RecordedLoad& load) {
     return kept;
 }
 
-template <class Rule>
-Rule& ruleCalled(std::vector<Rule>& rules, std::string_view name) {
-    const auto found = ranges::find(rules, name, &Rule::name);
-    return found != rules.end() ? *found : rules.emplace_back(Rule{.name = std::string(name)});
-}
-
 RunningLimit& limitOfHolder(BatchRules& rules, const PeakAsLimit& peak, bool isForAll, const TaskGraph& graph) {
     const auto [qos, number] = peak.holder;
     if (isOfUsers(peak.scope)) return ruleCalled(rules.users, isForAll ? "*" : graph.userName(number)).most;
@@ -215,7 +209,11 @@ BatchRules limitsOfLog(const Scenario& scenario) {
     return jobs.empty() ? scenario.file.batch : limitsOfLoad(RecordedLoad(jobs, scenario));
 }
 
-Message exceededLimitSentence(const Scenario& scenario) {
+Message exceededLimitSentence(const Message& limit) {
+    return Message("The log often exceeds the limit of %1, so it was recorded under other limits than those given.", {limit});
+}
+
+Message exceededLimitOf(const Scenario& scenario) {
     constexpr std::size_t kFewestBreaches = 3, kStartsPerBreach = 20;  // fewer may be exceptions, or come from rounded times
     JobLimits limits(*scenario.graph, scenario.file.batch);
     if (limits.counterCount() == 0) return {};
@@ -232,8 +230,7 @@ Message exceededLimitSentence(const Scenario& scenario) {
             limits.add(first->second->task, first->second->cores, -1);
         const JobLimit* limit = limits.reachedBy(job.task, job.cores);
         if (limit != nullptr && ++breaches[limit] >= std::max(kFewestBreaches, starts[limit] / kStartsPerBreach))
-            return Message("The log often exceeds the limit of %1, so it was recorded under other limits than those given.",
-                           {limit->text});
+            return limit->text;
         limits.add(job.task, job.cores, 1);
         running.emplace(job.recorded.finish, &job);
     }

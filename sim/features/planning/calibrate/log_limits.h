@@ -13,7 +13,8 @@ class RecordedLoad;
 BatchRules limitsOfLog(const Scenario& scenario);
 BatchRules limitsOfLoad(const RecordedLoad& load);
 
-// Names a stated limit beyond which the recorded jobs often started. Empty if there is none.
-Message exceededLimitSentence(const Scenario& scenario);
+// The JobLimit::text of a stated limit beyond which the recorded jobs often started. Empty if there is none.
+Message exceededLimitOf(const Scenario& scenario);
+Message exceededLimitSentence(const Message& limit);
 
 }  // namespace loom

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/io/text/shell_text.h"
@@ -90,6 +91,10 @@ Status checkSuitsCluster(const PlanRequest& request, const Scenario& scenario) {
     return Done{};
 }
 
+bool variesBatchRule(const std::string& axis) {
+    return axis.starts_with("users.") || axis.starts_with("accounts.") || axis.starts_with("qos.") || axis.starts_with("queues.");
+}
+
 class ClusterSteps {
 public:
     ClusterSteps(const PlanRequest& request, PlanHost& host, ClusterStudy& study, const PlanListener& listener)
@@ -101,9 +106,9 @@ public:
         listener_(PlanStage::explained);
         Result<PlanSubject> plain = subjectOf(given);
         if (!plain) return plain.error();
-        // A question that cannot be read is refused before the log is learnt.
+        // A question that cannot be read is refused before the log is learnt, unless it may vary a learnt limit.
         Result<PlanQuestion> question = questionAbout(*plain, false);
-        if (!question) return question.error();
+        if (!question && !(study_.waits && ranges::any_of(request_.vary, variesBatchRule))) return question.error();
         preview(*plain);
         const Result<ScenarioPtr> scenario = replayAndFit(given, plain->run);
         if (!scenario) return scenario.error();

@@ -56,15 +56,20 @@ const GroupWaits& waitsOfGoal(const PlanQuestion& question, std::size_t goal) {
     return found == split.groups.end() || found->total() == 0 ? split.all : *found;
 }
 
-// The limits of the simulated cluster that held the recorded jobs back, the gravest first.
-std::vector<JobLimit> limitsToRaise(const PlanSubject& subject) {
+// The limits of the simulated cluster that held the recorded jobs back, the gravest first. One that the log exceeds would have
+// done so.
+std::vector<JobLimit> limitsToRaise(const PlanSubject& subject, const GroupWaits& waits) {
+    Messages texts = waits.share(WaitCause::limit) >= kLeastShareOfRemedy ? subject.waits->limits : Messages();
+    if (const Message& exceeded = subject.waits->exceededLimit; !exceeded.empty() && ranges::count(texts, exceeded) == 0)
+        texts.insert(texts.begin(), exceeded);
+    if (texts.empty()) return {};
     const TaskGraph& graph = *subject.scenario->graph;
     const JobLimits limits(graph, subject.file->batch);
     std::set<const JobLimit*> used;
     for (std::size_t task = 0; task < graph.taskCount(); ++task)
         for (const LimitCounter& each : limits.countersOf(TaskId(task))) used.insert(each.limit);
     std::vector<JobLimit> found;
-    for (const Message& text : subject.waits->limits)
+    for (const Message& text : texts)
         for (const JobLimit* limit : used)
             if (limit->text == text) found.push_back(*limit);
     return found;
@@ -159,8 +164,7 @@ Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, Ru
         return least && least->enough;
     };
     const GroupWaits& waits = waitsOfGoal(result.question, goalToAdviseOn(result.question, *today));
-    const std::vector<JobLimit> limits =
-        waits.share(WaitCause::limit) >= kLeastShareOfRemedy ? limitsToRaise(subject) : std::vector<JobLimit>();
+    const std::vector<JobLimit> limits = limitsToRaise(subject, waits);
     for (const std::uint64_t factor : {2, 8}) {
         PlanPoint raised;
         for (const JobLimit& limit : limits) raised.push_back({limit.path, std::to_string(factor * limit.most)});
@@ -191,6 +195,15 @@ std::vector<PlanOption> optionsOf(const PlanResult& result) {
     if (result.answer().enough && result.answer().nodes > today->nodes) add({}, result.answer());
     for (const PolicyChange& change : result.policies) add(change.action, change.outcome);
     return options;
+}
+
+std::optional<std::size_t> goalOfAdvisedPurchase(const PlanResult& result) {
+    const PlanOutcome* today = todayIn(result);
+    if (today == nullptr || today->enough) return std::nullopt;
+    const std::vector<PlanOption> options = optionsOf(result);
+    if (options.empty() || options.front().outcome != &result.answer()) return std::nullopt;
+    if (!options.front().isPromised && ranges::any_of(options, &PlanOption::isPromised)) return std::nullopt;
+    return goalToAdviseOn(result.question, *today);
 }
 
 Message adviceSentence(const PlanResult& result) {

@@ -1,6 +1,7 @@
 // The answer on a log of jobs as an operator would put it: what to buy, or which policy to change.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "core/io/report/report.h"
@@ -24,6 +25,8 @@ std::vector<PlanOption> optionsOf(const PlanResult& result);
 
 // The options with their costs and ranges, or else why jobs wait. Empty unless the result is settled and about a log of waits.
 Message adviceSentence(const PlanResult& result);
+// If that sentence offers the answer, the goal whose value and range it states. Later sentences do not repeat them.
+std::optional<std::size_t> goalOfAdvisedPurchase(const PlanResult& result);
 
 // The recorded and the predicted wait of the groups that are shown, for a configuration. It may have no rows.
 ReportTable groupForecastTable(const PlanResult& result, std::size_t cell);

@@ -71,14 +71,16 @@ WaitSplitPtr waitSplitOf(const ScenarioPtr& given, ImportCache& imports) {
     std::get<FileReference>(file.workload).assume.demand = {};
     const Result<ScenarioPtr> past = file == given->file ? given : resolveScenario(std::move(file), nullptr, imports);
     if (!past || !isLogOfWaits(**past)) return nullptr;
-    const Scenario& scenario = **past;
+    Scenario scenario = **past;
+    const Message exceeded = exceededLimitOf(scenario);
+    if (!exceeded.empty()) scenario.file.batch = BatchRules{{}, {}, scenario.file.batch.usable};
     const TaskGraph& graph = *scenario.graph;
     const std::vector<PastJob> jobs = recordedJobs(scenario);
     if (ranges::none_of(jobs, [](const PastJob& job) { return job.recorded.wait() > 0; })) return nullptr;
     const auto [causes, limits] = causesOfWaits(scenario, jobs);
     WaitTally all;
     for (std::size_t i = 0; i < jobs.size(); ++i) all.add(jobs[i], causes[i], graph);
-    WaitSplit split{all.summary({}, all), {}, limits, scenario.recorded->cancelledJobs, exceededLimitSentence(scenario)};
+    WaitSplit split{all.summary({}, all), {}, limits, scenario.recorded->cancelledJobs, exceeded};
     for (const JobAspect aspect : kJobAspects) {
         const JobDivision division(graph, aspect);
         std::vector<WaitTally> tallies(division.names.size());

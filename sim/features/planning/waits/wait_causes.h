@@ -36,7 +36,7 @@ struct WaitSplit {
     std::vector<GroupWaits> groups;
     Messages limits;                // JobLimit::text of those that cause nearly all the waiting at limits, the gravest first
     std::size_t cancelledJobs = 0;  // they gave up in the queue, and are in no group
-    Message exceededLimit{};        // see exceededLimitSentence()
+    Message exceededLimit{};        // see exceededLimitOf(); the split then uses only learnt limits
 
     // Those that people see: of each aspect the first few, and the worst.
     [[nodiscard]] std::vector<const GroupWaits*> shown() const;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/stable_sort.h"
+#include "sim/features/planning/calibrate/log_limits.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
 
@@ -80,7 +81,7 @@ Messages waitSentences(const WaitSplit& split) {
     Messages all{Message("%1.", {waitVerdict(split.all)})};
     if (split.all.share(WaitCause::limit) >= kLeastNamedShare)
         all.push_back(Message("The limit that held jobs longest is %1.", {split.limits.front()}));
-    if (!split.exceededLimit.empty()) all.push_back(split.exceededLimit);
+    if (!split.exceededLimit.empty()) all.push_back(exceededLimitSentence(split.exceededLimit));
     if (split.cancelledJobs > 0)
         all.push_back(Message("The split leaves out %1 %plural{job that was|jobs that were}1 cancelled in the queue.",
                               {split.cancelledJobs}));

@@ -73,6 +73,7 @@ TEST_F(LogRecordPlan, NeitherOtherLimitsNorPseudonymsHideALimit) {
     folder_.write("qos.txt", "Name|MaxJobsPU\nnormal|500\n");
     for (const char* options : {"--limits qos.txt", "--anonymise"})
         EXPECT_THAT(learnt(options), HasSubstr("(4 GPUs for each user)")) << options;
+    EXPECT_THAT(learnt("--anonymise"), HasSubstr("With pseudonyms, only the highest limit"));
 }
 
 TEST_F(LogRecordPlan, TheWaitsOfALimitThatTheLogExceedsAreNotScaledAway) {
@@ -83,6 +84,21 @@ TEST_F(LogRecordPlan, TheWaitsOfALimitThatTheLogExceedsAreNotScaledAway) {
     const nlohmann::json answer = plan("--goal 'mean(wait) < 1 d' --vary nodes=8 --limits qos.txt");
     EXPECT_THAT(answer["evidence"].dump(), HasSubstr("often exceeds the limit of 2 GPUs"));
     EXPECT_GT(answer["cells"][0]["mean(wait)"], 2 * 3600);
+}
+
+TEST_F(LogRecordPlan, ALimitThatTheLogExceedsIsNoCauseButMayBeRaised) {
+    for (int job = 0; job < 160; ++job) add("ann|a|normal", job / 16 * 150, job % 16 / 8 * 60, "cpu=4,gres/gpu=4");
+    const nlohmann::json answer = plan(R"(--goal 'mean(wait) < 1 h' --set 'users=[{"name":"*","gpus":16}]')");
+    EXPECT_EQ(answer["waiting"]["shares"]["full"], 1);
+    EXPECT_THAT(answer["sentence"], HasSubstr("raise the limit of 16 GPUs for each user to 32"));
+}
+
+TEST_F(LogRecordPlan, ALearntLimitCanBeVaried) {
+    addRoundsOfFourGpus("ann|a|normal", "ann|a|normal", 0);
+    addRoundsOfFourGpus("bob|a|normal", "bob|a|normal", 30);
+    const nlohmann::json cells = plan("--goal 'mean(wait) < 1 d' --vary users.0.gpus=4,12")["cells"];
+    EXPECT_EQ(cells[0]["mean(wait)"], 3600);
+    EXPECT_EQ(cells[1]["mean(wait)"], 0);
 }
 
 TEST_F(LogRecordPlan, ALimitOnOneTypeOfGpuLeavesTheOthersFree) {
