@@ -23,6 +23,10 @@ TEST_F(RequestLogs, EachApiCountsCachedTokensAndThoughtsInItsOwnWay) {
           R"("prompt_tokens": 1000, "completion_tokens": 50, "metadata": "{\"usage\": {\"cached_tokens\": 320}}")",
           R"("input": {"inputTokenCount": 600, "cacheReadInputTokenCount": 320, "cacheWriteInputTokenCount": 80},
               "output": {"outputTokenCount": 50})",
+          R"("input": {"inputTokenCount": 600}, "output": {"outputTokenCount": 50,
+              "outputBodyJson": {"usage": {"cacheReadInputTokens": 320, "cacheWriteInputTokens": 80}}})",
+          R"("input": {"inputTokenCount": 680}, "output": {"outputTokenCount": 50,
+              "outputBodyJson": [{"message": {"usage": {"output_tokens": 1, "cache_read_input_tokens": 320}}}]})",
           R"("usage_metadata": {"input_tokens": 1000, "output_tokens": 50, "total_tokens": 1050,
               "input_token_details": {"cache_read": 320}})",
           R"("usageMetadata": {"promptTokenCount": 1000, "candidatesTokenCount": 30, "thoughtsTokenCount": 20,
@@ -35,7 +39,7 @@ TEST_F(RequestLogs, EachApiCountsCachedTokensAndThoughtsInItsOwnWay) {
     }
     EXPECT_TRUE(isRequestFile(text_ = mixed));
     EXPECT_TRUE(job("llm[requests=own.txt,prefix=0]").prefixIds.empty());
-    EXPECT_EQ(std::tuple(fact("requests"), fact("meanPromptTokens"), fact("meanOutputTokens")), std::tuple(16, 1000, 50));
+    EXPECT_EQ(std::tuple(fact("requests"), fact("meanPromptTokens"), fact("meanOutputTokens")), std::tuple(20, 1000, 50));
 }
 
 TEST_F(RequestLogs, TwoConversationsDoNotShareTheirTokens) {
@@ -52,6 +56,28 @@ TEST_F(RequestLogs, OnlyServedRequestsOfTheChosenModelCount) {
     EXPECT_THAT(warnings(), testing::UnorderedElementsAre(HasSubstr("'image_tokens'"), HasSubstr("midnight"), HasSubstr("'429'"),
                                                           HasSubstr("'cache_hit'")));
     EXPECT_THAT(build("llm[requests=own.txt,only=c]").error().text(), HasSubstr("qwen3-32b (4), b (1)"));
+}
+
+TEST_F(RequestLogs, AMixedLogNamesItsModelsUnderSeveralKeys) {
+    text_ = "time,model,modelId,prompt_tokens,output_tokens\n0,a,,9,1\n1,,a,8,1\n2,,b,7,1\n3,,,6,1\n";
+    EXPECT_EQ(listed("llm[requests=own.txt,only=a]"), "0:9:1 1:8:1 ");
+    EXPECT_THAT(warnings(), Contains(HasSubstr("without a model")));
+}
+
+TEST_F(RequestLogs, NestedSettingsOfPrefixesAreNamed) {
+    const auto warningsOf = [&](const std::string& config) {
+        text_ = R"({"request_count": {"avg": 8}, "request_throughput": {"avg": 2}, "input_sequence_length": {"avg": 200},
+            "output_sequence_length": {"avg": 50}, "input_config": {"concurrency": 4, )" +
+                config + "}}";
+        RequestFile requests;
+        EXPECT_TRUE(readSummaryFile(text_, requests).ok());
+        return inEnglish(requests.warnings);
+    };
+    for (const char* config :
+         {R"("input": {"prefix_prompt": {"num": 2}})", R"("input": {"prompt": {"prefix_prompt": {"pool_size": 2}}})",
+          R"("datasets": [{"prefix_prompts": {"shared_system_length": 99}}])"})
+        EXPECT_THAT(warningsOf(config), Contains(HasSubstr("'prefix_prompt'"))) << config;
+    EXPECT_TRUE(warningsOf(R"("input": {"prefix_prompt": {"num": 0, "length": 100}})").empty());
 }
 
 TEST_F(RequestLogs, TotalsKeepTheirSumsAndTheirIntervals) {

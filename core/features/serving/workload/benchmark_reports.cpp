@@ -143,6 +143,18 @@ std::string restateGuideLlm(const JsonValue& benchmark) {
     return objectOfMembers(result);
 }
 
+// The place of these settings differs between versions: config/prompt_config.py of AIPerf, and config/input/config_defaults.py
+// of GenAI-Perf, which has a length even without prefixes.
+bool asksForPrefixPrompts(const JsonValue& config, bool isOfPrefixes = false) {
+    bool asks = isOfPrefixes && (config.kind() == JsonKind::text || config.number() > 0.0);
+    config.each([&](const JsonValue& element) { asks = asks || asksForPrefixPrompts(element); });
+    config.eachMember([&](const JsonValue& member) {
+        const bool opens = isListedWord(member.writtenKey(), " prefix_prompt prefix_prompts system_prompt system_prompt_file ");
+        asks = asks || (member.writtenKey() != "length" && asksForPrefixPrompts(member, isOfPrefixes || opens));
+    });
+    return asks;
+}
+
 // profile_export_aiperf.json, by docs/reference/json-export-schema.md of AIPerf. GenAI-Perf has the same metrics
 // (genai-perf/tests/test_exporters/test_json_exporter.py of perf_analyzer).
 std::string restateAiPerf(const JsonValue& report) {
@@ -161,6 +173,7 @@ std::string restateAiPerf(const JsonValue& report) {
         {"duration", finiteNumber(mean("request_count") / mean("request_throughput"))},
         {"burstiness", load["type"].text() == "constant" || load["request_rate_mode"].text() == "constant" ? "1e6" : "1"},
         {"num_prefix_prompts", finiteNumber(config["num_prefix_prompts"].number().value_or(0))},
+        {"prefix_prompt", asksForPrefixPrompts(config) ? "1" : "0"},
         {"usage_prompt_cache_read_tokens", finiteNumber(mean("usage_prompt_cache_read_tokens"))}};
     for (const JsonValue& name :
          {config["model"].firstElement(), config["model_names"].firstElement(), config["endpoint"]["model_names"].firstElement(),

@@ -121,7 +121,7 @@ void warnOfUnmodelledLoad(const JsonValue& result, RequestFile& file) {
                 Message("speculative decoding gave %1 tokens a step; it is not modelled, so the recorded latencies are not those "
                         "of the simulated engine",
                         {formatNumber(tokens, 3)}));
-    for (const char* key : {"total_input_vision_tokens", "random_prefix_len", "num_prefix_prompts",
+    for (const char* key : {"total_input_vision_tokens", "random_prefix_len", "num_prefix_prompts", "prefix_prompt",
                             "usage_prompt_cache_read_tokens", "dataset_name"})
         if (result[key].number().value_or(0) > 0 || result[key].text().find("prefix") != std::string::npos)
             file.warnings.push_back(Message(kUnreadRequestKey, {key}));

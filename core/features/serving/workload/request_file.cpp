@@ -95,6 +95,9 @@ Status readSummaryFile(std::string_view text, RequestFile& file) {
     if (!summary) return summary.error();
     file.job.engine.model = summary->job.engine.model;
     file.gpu = summary->gpu;
+    for (const Message& warning : summary->warnings)
+        if (file.job.prefixIds.empty() && warning == Message(kUnreadRequestKey, {"prefix_prompt"}))
+            file.warnings.push_back(warning);
     if (summary->rate != 0.0) return Done{};
     file.job.concurrency = summary->job.concurrency;
     file.rate = 0;

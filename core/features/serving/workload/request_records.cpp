@@ -60,6 +60,17 @@ private:
         return columnOfKey_[key];
     }
 
+    // Bedrock logs the provider's answer, or the list of its events. The record itself has the model and the other counts.
+    void takeCachedTokens(const JsonValue& body, Cells& cells) {
+        body.each([&](const JsonValue& event) { takeCachedTokens(event, cells); });
+        body.eachMember([&](const JsonValue& member) {
+            const std::string_view key = member.writtenKey();
+            if (key.starts_with("cache") && member.number() > 0.0) cells[columnOf(key)] = member.written();
+            if (isListedWord(key, " usage message metadata prompt_tokens_details amazon-bedrock-invocationMetrics "))
+                takeCachedTokens(member, cells);
+        });
+    }
+
     // The record's own keys win over those of its parts, except over its usage.
     void take(const JsonValue& object, bool overrides, Cells& cells) {
         object.eachMember([&](const JsonValue& member) {
@@ -72,6 +83,7 @@ private:
         });
         object.eachMember([&](const JsonValue& part) {
             const std::string_view key = part.writtenKey();
+            if (key == "outputBodyJson") takeCachedTokens(part, cells);
             if (part.kind() == JsonKind::object && isListedWord(key, options_.usesFormerRules ? " usage " : kRequestParts))
                 take(part, key.starts_with("usage"), cells);
         });

@@ -78,7 +78,8 @@ public:
             const ColumnTitle title(titles[i]);
             const std::optional<TitleMatch> match = title.match(defs);
             keys_.push_back(title.key());
-            if (match && fitsPattern("*tok*", title.key()) && !options.usesFormerRules) synonyms_[match->def].push_back({i});
+            if (match && (fitsPattern("*tok*", title.key()) || match->def == RequestColumn::model) && !options.usesFormerRules)
+                synonyms_[match->def].push_back({i});
             if (!match && mayChangeRequestLoad(titles[i])) unread_.push_back({i});
         }
         file_.hasArrivals = static_cast<bool>(columns_[RequestColumn::arrival]);
@@ -192,8 +193,9 @@ private:
         if (file_.usesMeanPrompt) row.count = std::ceil(row.prompt / options_.meanPrompt);
         if (row.count == 0 && row.output > 0 && !file_.usesMeanPrompt)
             table_.refuse(columns_[RequestColumn::count], Message("the row has tokens but no number of requests"));
-        const std::string_view model = table_.cell(columns_[RequestColumn::model]).substr(0, 200);
+        const std::string_view model = table_.cell(filled(RequestColumn::model)).substr(0, 200);
         if (!statesNothing(model) && row.output > 0) models_[std::string(model)] += row.count;
+        if (statesNothing(model) && row.output > 0 && !options_.only.empty()) warnOnce(Text("rows without a model are left out"));
         // The record of an error often has no time.
         if (row.output > 0 || !table_.cell(columns_[RequestColumn::arrival]).empty()) row.begin = arrivalOfRow();
         if ((!options_.only.empty() && model != options_.only) || !wasServed(row)) row.count = 0;
@@ -247,7 +249,9 @@ private:
     [[nodiscard]] const LogTable::Column& filled(std::size_t which) const {
         if (synonyms_[which].size() > 1 && statesNothing(table_.cell(columns_[which])))
             for (const LogTable::Column& other : synonyms_[which])
-                if (finiteNumber(table_.cell(other))) return other;
+                if (which == RequestColumn::model ? !statesNothing(table_.cell(other))
+                                                  : finiteNumber(table_.cell(other)).has_value())
+                    return other;
         return columns_[which];
     }
 
