@@ -50,6 +50,19 @@ TEST(ServingInputsCli, AModelsFolderIsReadAndSavedWithItsQuantisation) {
     EXPECT_EQ(fingerprint("run.loom"), quantised);
 }
 
+TEST(ServingInputsCli, AHuggingFaceNameIsRunAndSavedWithoutAFolder) {
+    const ScratchFolder folder;
+    std::filesystem::create_directory(folder.path() / "saved");
+    const auto fingerprint = [&](const std::string& words) {
+        return nlohmann::json::parse(clusterloom("run " + words + " --json", folder.path()).output).at("fingerprint");
+    };
+    const nlohmann::json builtIn = fingerprint("'llm[count=5,model=qwen3-8b,quantization=fp8]'");
+    EXPECT_EQ(fingerprint("'llm[count=5,model=Qwen/Qwen3-8B-FP8]' --save saved/run.loom"), builtIn);
+    EXPECT_EQ(fingerprint("saved/run.loom"), builtIn);
+    for (const std::string name : {"acme/Large-1T", "qwen3-8b/missing", "qwen3-8b.json"})
+        EXPECT_EQ(clusterloom("run 'llm[model=" + name + "]'", folder.path()).status, 2) << name;
+}
+
 TEST(ServingInputsCli, AnUnknownModelIsNotPlannedAsTheDefaultOne) {
     const ScratchFolder folder;
     folder.write("result.json", R"({"model_id": "acme/Large-1T", "input_lens": [9], "output_lens": [9]})");

@@ -101,6 +101,12 @@ std::vector<std::string> namesReadBeside(const std::string& named, const Workloa
     return names;
 }
 
+// A generator may take what looks like a path for the name of something built in, and then reads no such file.
+bool isOnlyAName(const std::string& path, const ScenarioFile& file, const SystemJob* job) {
+    return job != nullptr && file.workloads.empty() && std::holds_alternative<Spec>(file.workload) &&
+           ranges::none_of(job->files, [&](const auto& read) { return lastName(read.first) == lastName(path); });
+}
+
 // A platform file's profiles are files of their own.
 Status takeProfiles(const std::string& platform, std::vector<RunInputFile>& inputs) {
     const Result<std::string> content = unpackContent(inputs.back().content, {});
@@ -134,7 +140,10 @@ Result<std::vector<RunInputFile>> takeInputFiles(ScenarioFile& file, const Syste
         if (workloadPathOf(source).empty()) return;
         const WorkloadSource written = source;
         visitWorkloadPath(source, [&](std::string& path) {
-            if (status) status = collector.take(path, kWorkload, namesReadBeside(path, written, file, job));
+            if (!status) return;
+            const Status taken = collector.take(path, kWorkload, namesReadBeside(path, written, file, job));
+            if (!taken && isOnlyAName(path, file, job)) path = kWorkload + lastName(path);
+            else status = taken;
         });
     });
     if (auto* platform = std::get_if<FileReference>(&file.platform); platform != nullptr && status) {

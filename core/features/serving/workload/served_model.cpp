@@ -60,6 +60,9 @@ std::string knownModelIn(const std::string& written) {
     return nameSpeltIn(text, names);
 }
 
+// A name such as "Qwen/Qwen3-8B" looks like a path, and only its last part stays the same when a scenario is moved or saved.
+std::string lastPartOfModel(const std::string& given) { return given.substr(given.rfind('/') + 1); }
+
 std::string quantizationSpeltIn(std::string_view text) {
     if (std::string name = nameSpeltIn(text, quantizationNames()); !name.empty()) return name;
     for (const auto& [word, name] : {std::pair("w4a16", "int4"), {"4bit", "int4"}, {"w8a8", "int8"}, {"fp4", "nvfp4"}})
@@ -97,11 +100,9 @@ Result<ModelPrecision> precisionOfCheckpoint(const JsonValue& whole, const std::
     return *precision;
 }
 
-Status readServedModel(const std::string& path, const JobSources& sources, const std::string& scheme, ServingJob& job,
-                       Messages& warnings) {
-    const Result<std::string> text = sources.read ? sources.read(path) : unknownServedModel(path);
-    if (!text) return path.find(".json") == std::string::npos ? unknownServedModel(path) : text.error();
-    const std::string valid = withoutPythonNumbers(*text);
+Status readServedModel(const std::string& path, std::string_view text, const JobSources& sources, const std::string& scheme,
+                       ServingJob& job, Messages& warnings) {
+    const std::string valid = withoutPythonNumbers(text);
     if (const std::optional<Error> fault = grammarFault(valid)) return fault->in(path);
     JsonPicker picker(64);
     if (picker.read(valid, true) != JsonPicker::Outcome::whole) return Error{path, {}, picker.cause()};
@@ -144,10 +145,15 @@ Status setServedModel(const Params& params, const JobSources& sources, const std
     const std::string &given = params.text("model"), &recorded = job.engine.model;
     std::string scheme = params.text("quantization");
     if (scheme == "auto") scheme = quantizationSpeltIn(recordedQuantization);
-    if (namesJobFile(given))
-        return readServedModel(given.substr(0, given.find_last_not_of('/') + 1), sources, scheme, job, warnings);
-    const std::string& named = given.empty() ? recorded : given;
+    const std::string named = given.empty() ? recorded : lastPartOfModel(given);
     job.name = knownModelIn(named);
+    if (namesJobFile(given)) {
+        const std::string path = given.substr(0, given.find_last_not_of('/') + 1);
+        const Result<std::string> text = sources.read ? sources.read(path) : unknownServedModel(path);
+        if (text) return readServedModel(path, *text, sources, scheme, job, warnings);
+        if (path.find(".json") != std::string::npos) return text.error();
+        warnings.push_back(Message("no config.json is found for '%1', so the built-in shape of %2 is used", {named, job.name}));
+    }
     // 1.8.0 did not know DeepSeek-R1 and its distilled Llamas.
     if (sources.revision <= ModelRevision::wholeCores && fitsPattern("*deepseek-r1*", lowerCase(named)) && job.name != "qwen3-8b")
         job.name.clear();
@@ -199,7 +205,7 @@ bool servesRecordedModel(const Params& params, const ServingJob& job) {
         if (known.name == name)
             return totalWeights(known.shape) == totalWeights(model.shape) &&
                    wasQuantised == (model.precision.feedForwardBytes < 2);
-    return namesJobFile(params.text("model"));
+    return namesJobFile(params.text("model")) && job.name != knownModelIn(lastPartOfModel(params.text("model")));
 }
 
 }  // namespace loom

@@ -57,6 +57,8 @@ private:
             return path.parent_path().string();
         else if (std::filesystem::exists(path, ignored))
             return std::filesystem::exists(path / "config.json", ignored) ? path.string() : "";
+        else if (name.starts_with('.') || name.find('/') != name.rfind('/'))  // a Hugging Face name that was moved like a path
+            return "";
         return name.find('/') == std::string::npos || name.starts_with('-') ? "" : name;
     }
 
