@@ -73,6 +73,17 @@ TEST(SizingCommand, TheCommandStartsASplitThatLoads) {
                 testing::HasSubstr("--data-parallel-size 2 --data-parallel-backend ray --data-parallel-size-local 1"));
 }
 
+TEST(SizingCommand, TheCommandQuantisesOnlyWhatTheCheckpointDoesNot) {
+    const ScratchFolder folder;
+    folder.write("r.json", R"({"input_lens": [9, 9], "output_lens": [3, 3], "model": "Qwen/Qwen3-8B", "quantization": "fp8"})");
+    const auto commandFor = [&](const std::string& keys) {
+        const std::string words = "plan 'llm[count=2,rate=1," + keys + "]' --vary gpu=h100 --vary tensor=1 --runs 1";
+        return sizingJsonOf(words, folder.path())["vllm"]["command"].get<std::string>();
+    };
+    EXPECT_THAT(commandFor("requests=r.json"), testing::StartsWith("vllm serve Qwen/Qwen3-8B --quantization fp8 "));
+    EXPECT_THAT(commandFor("model=Qwen/Qwen3-8B-FP8"), testing::StartsWith("vllm serve Qwen/Qwen3-8B-FP8 --tensor"));
+}
+
 TEST(SizingCommand, TheHighestLoadOfSomeGpusNeedsThoseGpus) {
     const ScratchFolder folder;
     const std::string words = "plan 'llm[output=8]' --price l40s=1 --vary tensor=1 --goal 'ttft < 1 s' --runs 1 ";

@@ -82,6 +82,8 @@ struct RecordedEngine {
     Spec settings = {};         // parameters of the system `serving`
     bool hasOnlyMeans = false;  // the result is a summary, so every request has the mean latencies of the whole run
 
+    std::string quantization = {};  // the engine's option, as the file names it
+
     [[nodiscard]] bool appliesTo(std::string_view otherGpu) const { return gpu.empty() || gpu == otherGpu; }
 };
 

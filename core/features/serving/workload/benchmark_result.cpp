@@ -190,7 +190,7 @@ void readEngineSettings(const JsonValue& object, RequestFile& file) {
                                     {"model_id", &engine.model},
                                     {"gpu", &file.gpu},
                                     {"device_name", &file.gpu},
-                                    {"quantization", &file.quantization}})
+                                    {"quantization", &engine.quantization}})
         if (object[key].kind() == JsonKind::text && object[key].written().size() < 300) *name = object[key].text();
     object.eachMember([&](const JsonValue& setting) {
         const std::string_view key = setting.writtenKey();

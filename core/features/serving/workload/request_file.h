@@ -34,7 +34,7 @@ struct RequestFile {
     // What a benchmark without arrivals was asked for. A rate of 0 sends all requests at once.
     std::optional<double> rate = {};
     double burstiness = 1;
-    std::string gpu = {}, quantization = {};  // as the file names them
+    std::string gpu = {};  // as the file names it
     Messages warnings = {};
 };
 

@@ -140,11 +140,10 @@ std::string nameSpeltIn(std::string_view text, const std::vector<std::string>& n
     return longest;
 }
 
-Status setServedModel(const Params& params, const JobSources& sources, const std::string& recordedQuantization, ServingJob& job,
-                      Messages& warnings) {
+Status setServedModel(const Params& params, const JobSources& sources, ServingJob& job, Messages& warnings) {
     const std::string &given = params.text("model"), &recorded = job.engine.model;
     std::string scheme = params.text("quantization");
-    if (scheme == "auto") scheme = quantizationSpeltIn(recordedQuantization);
+    if (scheme == "auto") scheme = quantizationSpeltIn(job.engine.quantization);
     const std::string named = given.empty() ? recorded : lastPartOfModel(given);
     job.name = knownModelIn(named);
     if (namesJobFile(given)) {

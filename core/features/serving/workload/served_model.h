@@ -16,8 +16,7 @@ std::string nameSpeltIn(std::string_view text, const std::vector<std::string>& n
 
 // Sets the job's name and model by the parameters `model` and `quantization`. What they leave open follows the job's recorded
 // engine.
-Status setServedModel(const Params& params, const JobSources& sources, const std::string& recordedQuantization, ServingJob& job,
-                      Messages& warnings);
+Status setServedModel(const Params& params, const JobSources& sources, ServingJob& job, Messages& warnings);
 
 // Whether the name spells a model whose shape is built in.
 bool namesKnownModel(const std::string& name);

@@ -151,8 +151,7 @@ void dropSettingsOfExperts(RequestFile& load) {
 Result<SystemJob> buildLanguageModelJob(const std::string& /*name*/, const Params& params, const JobSources& sources) {
     Result<RequestFile> load = makeRequestLoad(params, sources, true);
     if (!load) return load.error();
-    if (const Status set = setServedModel(params, sources, load->quantization, load->job, load->warnings); !set)
-        return set.error();
+    if (const Status set = setServedModel(params, sources, load->job, load->warnings); !set) return set.error();
     findRecordedGpu(params.text("requests"), sources.revision, *load);
     if (std::get<LanguageModel>(load->job.model).shape.experts < 2) dropSettingsOfExperts(*load);
     const bool hasSameWeights = servesRecordedModel(params, load->job);

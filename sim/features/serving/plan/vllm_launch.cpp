@@ -66,7 +66,8 @@ private:
     void addCheckpoint() {
         const Spec& workload = std::get<Spec>(file_.workload);
         const Params params = *checkParams(workload, *ranges::find(workloadRegistry(), "llm", &RegistryEntry::name));
-        const std::string& scheme = params.text("quantization");
+        std::string scheme = params.text("quantization");
+        if (scheme == "auto" && plan_.job->engine.quantization == "fp8") scheme = "fp8";
         const std::string name = checkpoint(params.text("model"));
         // A terminal does not show control characters as they are, so a copied command would name something else.
         const bool isKnown = !name.empty() && (scheme == "auto" || scheme == "fp8") &&
@@ -74,9 +75,10 @@ private:
         words_ = {"vllm", "serve", isKnown ? name : kUnnamedCheckpoint};
         if (scheme == "fp8") add("--quantization", scheme);
         // An fp8 checkpoint may have blocks, against which the split was checked only if they are known.
-        const Message weights = scheme != "fp8"              ? Message::verbatim(model_.precision.name)
-                                : model_.precision.block > 1 ? Message("16-bit or fp8")
-                                                             : Message::verbatim(ModelPrecision().name);
+        const std::string format = scheme == "fp8" ? ModelPrecision().name : model_.precision.name;
+        const Message weights = scheme == "fp8" && model_.precision.block > 1 ? Message("16-bit or fp8")
+                                : format.ends_with("-bit") ? Message("%1-bit", {format.substr(0, format.rfind('-'))})
+                                                           : Message::verbatim(format);
         notes_.push_back(
             Message("%1 must be the folder or the Hugging Face name of a checkpoint with %2 weights.", {words_[2], weights}));
     }
