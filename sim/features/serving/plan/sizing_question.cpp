@@ -87,10 +87,10 @@ private:
         return Done{};
     }
 
-    [[nodiscard]] bool limitsEnd() const {
-        return !text("deadline").empty() || ranges::any_of(splitAtSemicolons(text("goals")), [](const std::string& each) {
+    [[nodiscard]] bool hasGoal(bool onEnd) const {
+        return ranges::any_of(splitAtSemicolons(text("goals")), [&](const std::string& each) {
             const Result<PlanGoal> goal = parseServingGoal(each, true);
-            return goal && goal->measure.isEnd();
+            return goal && goal->measure.isEnd() == onEnd;
         });
     }
 
@@ -115,7 +115,11 @@ private:
                 question_.statedLoad = job.concurrency > 0 ? job.concurrency : rate;
             return;
         }
-        if ((rate > 0) == (job.concurrency > 0) || statesAnyOf(workload(), {"list"}) || (isSample && limitsEnd())) return;
+        if ((rate > 0) == (job.concurrency > 0) || statesAnyOf(workload(), {"list"})) return;
+        if (isSample && (!text("deadline").empty() || hasGoal(true))) {
+            question_.isSteady = rate > 0 && statesAnyOf(workload(), {"rate", "load"}) && hasGoal(false);
+            return;
+        }
         const std::uint32_t count = question_.requestsFor(rate > 0 ? rate : job.concurrency);
         question_.isSteady = rate > 0 && (setsRate || count > size);
         if (count > size && (!isSample || file_.failures.empty()))

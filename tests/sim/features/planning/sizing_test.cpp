@@ -88,6 +88,8 @@ TEST(Sizing, FewRequestsStandForALastingLoad) {
         EXPECT_EQ(few->answer().replicas, sizedFor(fileToSize("llm[" + load + lengths, system), keys)->answer().replicas);
     }
     EXPECT_EQ(sizedFor(fileToSize("llm[count=30,rate=50" + lengths, system), {{"deadline", "10 s"}})->answer().replicas, 1U);
+    const PlanKeys both{{"deadline", "10 s"}, {"goals", "latency < 9 s"}};
+    EXPECT_EQ(sizedFor(fileToSize("llm[count=30,rate=55" + lengths, system), both)->answer().replicas, 6U);
 }
 
 // M/D/1 has a mean latency of 1.5 S at half its capacity, and each of n users of one server waits n S.
