@@ -134,6 +134,30 @@ TEST(SizingCommand, ACalibrationFadesFarFromItsLoad) {
     EXPECT_GT(fitted("30", "16")["answer"]["system.meanTpot"], 1.2 * unfitted["system.meanTpot"].get<double>());
 }
 
+TEST(SizingCommand, ACalibrationFadesInEveryPartOfAPlan) {
+    const ScratchFolder folder;
+    folder.write("h100.json", R"({"completed": 10, "request_rate": "inf", "max_concurrency": 1, "total_input_tokens": 10000,
+        "total_output_tokens": 200, "mean_ttft_ms": 40, "mean_tpot_ms": 7.5})");
+    const auto both = [&](const std::string& load, const std::string& options) {
+        const std::string words = "plan 'llm[count=100,output=20," + load + "]' --vary gpu=h100 --runs 1 " + options;
+        return std::pair(sizingJsonOf(words + " --benchmark h100.json", folder.path()), sizingJsonOf(words, folder.path()));
+    };
+    const auto [fitted, unfitted] = both("concurrency=3", "--vary tensor=1 --goal 'mean(tpot) < 1 s'");
+    EXPECT_NE(fitted.at("curve").front().at("p50Tpot"), unfitted.at("curve").front().at("p50Tpot"));
+    EXPECT_EQ(fitted.at("curve").back(), unfitted.at("curve").back());
+
+    const auto [split, plainSplit] = both("concurrency=1", "--vary tensor=2 --goal 'mean(tpot) < 1 s'");
+    EXPECT_NEAR(split["answer"]["system.meanTpot"].get<double>(), plainSplit["answer"]["system.meanTpot"].get<double>(), 1e-6);
+
+    // With the whole calibration, even an idle replica misses this goal.
+    const auto [tight, plainTight] = both("concurrency=1,prompt=20", "--vary tensor=1 --goal 'mean(tpot) < 7 ms'");
+    EXPECT_EQ(tight["answer"], plainTight["answer"]);
+    EXPECT_THAT(
+        clusterloom("plan 'llm[count=9,output=9,prompt=20,concurrency=1]' --vary tensor=1 --benchmark h100.json", folder.path())
+            .output,
+        testing::HasSubstr("requestOverhead=0.006]"));
+}
+
 TEST(SizingCommand, ARunAndAPlanStateTheSameRange) {
     const ScratchFolder folder;
     const std::string job = " 'llm[model=qwen3-30b-a3b,count=20,rate=1,output=5]'";

@@ -103,7 +103,8 @@ double servingCapacityOf(PlanPoint point, std::size_t replicas, bool prefillsApa
     return static_cast<double>(replicas) * std::max(rate, capacityBeyondRequests(*runner.question().subject, point));
 }
 
-LoadCurve loadCurveOf(const PlanPoint& point, const ServingJob& job, double capacity, PlanRunner& runner) {
+LoadCurve loadCurveOf(const Function<PlanPoint(const PlanPoint&)>& pointAt, const ServingJob& job, double capacity,
+                      PlanRunner& runner) {
     const PlanSubject& subject = *runner.question().subject;
     const auto& plan = static_cast<const ServingPlan&>(*subject.scenario->system);
     LoadCurve curve{.capacity = capacity, .hasTokens = plan.hasTokens(), .hasGoals = !runner.question().goals.empty()};
@@ -116,7 +117,7 @@ LoadCurve loadCurveOf(const PlanPoint& point, const ServingJob& job, double capa
     for (const double factor : factors) {
         const Setting change = rate > 0 ? Setting{"workload.load", settingText(load * factor)}
                                         : Setting{"workload.concurrency", settingText(std::round(users * factor))};
-        requests.push_back({factor == 1 ? point : changedPoint(point, {change})});
+        requests.push_back({pointAt(factor == 1 ? PlanPoint() : PlanPoint{change})});
     }
     const std::vector<PlanOutcome> outcomes = runner.outcomes(requests);
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
@@ -139,8 +140,8 @@ Result<LoadCurve> loadCurveOf(const ScenarioFile& file, Progress& progress) {
     cache.openFor(question);
     PlanRunner runner(question, cache, progress);
     const auto& plan = static_cast<const ServingPlan&>(*(*scenario)->system);
-    LoadCurve curve =
-        loadCurveOf({}, *plan.job, servingCapacityOf({}, plan.replicas.size(), plan.onlyPrefills(0), runner), runner);
+    LoadCurve curve = loadCurveOf([](const PlanPoint& load) { return load; }, *plan.job,
+                                  servingCapacityOf({}, plan.replicas.size(), plan.onlyPrefills(0), runner), runner);
     if (runner.stopped()) return runner.status() ? failure("interrupted") : runner.status().error();
     return curve;
 }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/base/function.h"
 #include "core/io/report/report.h"
 #include "sim/features/planning/outcome.h"
 
@@ -40,8 +41,9 @@ LoadPoint loadPointOf(const PlanOutcome& outcome);
 // Requests/s of the configuration, which has so many replicas, if it gets all requests at once; 0 if it cannot run. Unless
 // prefill and decode are apart, one replica stands for all, because the end of its longer run weighs less.
 double servingCapacityOf(PlanPoint point, std::size_t replicas, bool prefillsApart, PlanRunner& runner);
-// Simulates the configuration at about a dozen loads. `job` has its own requests.
-LoadCurve loadCurveOf(const PlanPoint& point, const ServingJob& job, double capacity, PlanRunner& runner);
+// Simulates about a dozen loads. `pointAt` gives the configuration with a load's settings, and `job` has its own requests.
+LoadCurve loadCurveOf(const Function<PlanPoint(const PlanPoint&)>& pointAt, const ServingJob& job, double capacity,
+                      PlanRunner& runner);
 // The same for any scenario under the system `serving`. Blocks, and fails if it is cancelled.
 Result<LoadCurve> loadCurveOf(const ScenarioFile& file, Progress& progress);
 

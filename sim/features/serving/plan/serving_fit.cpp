@@ -298,17 +298,17 @@ Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const
     const Result<ScenarioPtr> calibrated = resolveScenario(std::move(file), **scenario);
     if (!calibrated) return calibrated.error();
     fit->conditions = servingConditionsOf(static_cast<const ServingPlan&>(*(*calibrated)->system));
+    // A stated step has no defaults to return to. What the roofline's usual error cannot explain is taken to hold everywhere.
+    if (!plan->setup.step.roofline) return fit;
+    const StepRange usual = stepRangeOf(plan->setup.step);
+    const double explained = std::clamp(fit->slowdown, usual.fastest, usual.slowest);
+    fit->leastWeight = explained == fit->slowdown ? 0 : 1 - portableLog(explained) / portableLog(fit->slowdown);
     return fit;
 }
 
-// A stated step has no defaults to return to. What the roofline's usual error cannot explain is taken to hold at any load.
 double weightOfServingFit(const ServingPlan& fleet, const ServingFit& fit) {
-    if (!fleet.setup.step.roofline) return 1;
-    const StepRange usual = stepRangeOf(fleet.setup.step);
-    const double explained = std::clamp(fit.slowdown, usual.fastest, usual.slowest);
-    const double least = explained == fit.slowdown ? 0 : 1 - portableLog(explained) / portableLog(fit.slowdown);
     const double distance = distanceOfLoads(servingConditionsOf(fleet), fit.conditions);
-    return std::clamp((kUnrelatedLoad - distance) / (kUnrelatedLoad - kFarLoad), least, 1.0);
+    return std::clamp((kUnrelatedLoad - distance) / (kUnrelatedLoad - kFarLoad), fit.leastWeight, 1.0);
 }
 
 StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit) {
@@ -320,12 +320,15 @@ StepRange servingRangeOf(const ServingPlan& fleet, const ServingFit* fit) {
         return stepRangeBetween(std::lerp(fastest, std::min(fastest, unfitted.fastest), share),
                                 std::lerp(slowest, std::max(slowest, unfitted.slowest), share), reason);
     };
+    if (now.gpu == then.gpu && (now.tensor != then.tensor || now.gpus != then.gpus))
+        return widenedBy(1, Message("Your benchmark ran on another split, so the plan applies %1 of its calibration to a step.",
+                                    {percentOf(fit->leastWeight)}));
     if (fit->weight < 1)
         return widenedBy(1, Message("Your benchmark had a mean batch of %1, prompts of %2 tokens and outputs of %3. That is far "
                                     "from this load, so the plan applies %4 of its calibration. Measure nearer to this load.",
                                     {std::lround(then.batch), std::lround(then.promptTokens),
                                      std::lround(then.requestTokens - then.promptTokens), percentOf(fit->weight)}));
-    if (now.gpu != then.gpu || now.tensor != then.tensor || now.gpus != then.gpus)
+    if (now.gpu != then.gpu)
         return widenedBy(1, Message("Your benchmark ran on another GPU or split, so it does not narrow this range."));
     const double distance = distanceOfLoads(now, then);
     if (distance <= kNearLoad) return widenedBy(0, Message("This is the error that remains after the fit to your benchmark."));

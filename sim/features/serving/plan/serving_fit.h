@@ -42,7 +42,8 @@ struct ServingFit {
     double slowdown = 1;                       // the one factor on all parts of a step that fits best
     double speedError = 1;                     // the factor within which real steps are expected to lie at this load
     Conditions conditions = {};
-    double weight = 1;  // a plan moves each constant by this share of the way from `before` to `value`
+    double weight = 1;       // a plan moves each constant by this share of the way from `before` to `value`
+    double leastWeight = 1;  // the share that holds at any load and on any split
 };
 
 // The benchmark's workload must have recorded latencies. `share` of its requests are fitted.

@@ -1,5 +1,7 @@
 #include "sim/features/serving/plan/serving_fit.h"
 
+#include <cmath>
+
 namespace loom {
 
 namespace {
@@ -49,6 +51,9 @@ Message doubtAboutFit(const ServingFit& fit) {
 ReportSection servingFitSection(const ServingFit& fit) {
     ReportTable constants({{"name", Text("setting", "fit")}, {"before", Text("given", "fit")}, {"value", Text("fitted", "fit")}});
     for (const ServingFit::Constant& each : fit.constants) constants.add({each.name, each.before, each.value});
+    Spec system = fit.system;
+    for (const auto& [name, before, value] : fit.constants)
+        system.set(name, formatNumber(std::lerp(before, value, fit.weight), 4));
     const ReportTable heldOut = fitErrorsTable(fit.heldOut, Text("mean of the held-out requests"));
     const ReportTable all = fitErrorsTable(fit.all, Text("mean of all requests"));
     const std::string error = percentOf(fit.speedError - 1);
@@ -76,7 +81,11 @@ ReportSection servingFitSection(const ServingFit& fit) {
     section.table(std::move(constants));
     section.table(heldOut);
     section.table(all);
-    section.paragraph(Message("to use it: %1", {"--system '" + fit.system.text() + "'"}));
+    if (fit.leastWeight < 1)
+        section.paragraph(Message(
+            "The following settings have %1 of the calibration. They are for this load, on the benchmark's GPU and split.",
+            {percentOf(fit.weight)}));
+    section.paragraph(Message("to use it: %1", {"--system '" + system.text() + "'"}));
     return section;
 }
 

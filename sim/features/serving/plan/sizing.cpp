@@ -188,6 +188,53 @@ void rankSizingOptions(const PlanQuestion& question, std::vector<SizingOption>& 
     });
 }
 
+void searchAllOptions(Sizing& sizing, const Progress& progress, PlanRunner& runner) {
+    sizing.options = sizingOptionsOf(sizing.question, progress);
+    searchOptions(sizing.question, sizing.options, true, runner);
+    searchWiderOptions(sizing, progress, runner);
+    rankSizingOptions(sizing.question.plan, sizing.options);
+}
+
+SizingQuestion withWeightOfFit(SizingQuestion question, double weight) {
+    const auto faded = std::make_shared<ServingFit>(*question.fit);
+    faded->weight = std::min(faded->weight, weight);
+    question.fit = faded;
+    return question;
+}
+
+// The question with no more of its calibration than suits the load of that fleet.
+SizingQuestion withFitFadedAt(const SizingQuestion& question, const PlanPoint& point) {
+    if (question.fit == nullptr || question.fit->weight == question.fit->leastWeight) return question;
+    const Result<ScenarioPtr> fleet = servingScenarioAt(*question.plan.subject, point);
+    if (!fleet) return question;
+    return withWeightOfFit(question, weightOfServingFit(static_cast<const ServingPlan&>(*(*fleet)->system), *question.fit));
+}
+
+// Only an answer shows its batch; if the calibration allows none, the answer without it does. All sizes of fleet get one weight,
+// or the search would prefer those that escape the fit.
+void searchWithFadedFit(Sizing& sizing, const Progress& progress, PlanRunner& runner) {
+    Sizing faded{withWeightOfFit(sizing.question, sizing.question.fit->leastWeight), sizing.options};
+    if (!faded.meetsGoals()) searchAllOptions(faded, progress, runner);
+    if (runner.stopped() || !faded.meetsGoals()) return;
+    faded.question = withFitFadedAt(sizing.question, faded.answer().outcome.point);
+    if (faded.question.fit->weight == 1) return;
+    searchAllOptions(faded, progress, runner);
+    if (runner.stopped()) return;
+    sizing.question.fit = faded.question.fit;
+    sizing.options = std::move(faded.options);
+}
+
+LoadCurve loadCurveOfAnswer(const SizingQuestion& question, const SizingOption& answer, PlanRunner& runner) {
+    const PlanPoint& own = answer.outcome.point;
+    const auto fadedAt = [&](const PlanPoint& load) { return withFitFadedAt(question, changedPoint(own, load)); };
+    const auto pointAt = [&](const PlanPoint& load) {
+        if (load.empty() || question.fit == nullptr) return changedPoint(own, load);
+        return changedPoint(pointOfFleet(fadedAt(load), answer, answer.replicas), load);
+    };
+    const SizingQuestion saturated = fadedAt({{"workload.load", "1e6"}, {"workload.concurrency", "0"}});
+    return loadCurveOf(pointAt, *question.job, capacityOfFleet(saturated, answer, answer.replicas, runner), runner);
+}
+
 // Near the knee a small error of a step's time is a large one of the latency, so the search is repeated with other steps.
 void findSizingRange(Sizing& sizing, PlanRunner& runner) {
     const SizingQuestion& question = sizing.question;
@@ -231,28 +278,18 @@ Result<Sizing> sizeServing(SizingQuestion question, RunCache& cache, Progress& p
     Sizing sizing{std::move(question)};
     cache.openFor(sizing.question.plan);
     PlanRunner runner(sizing.question.plan, cache, progress);
-    sizing.options = sizingOptionsOf(sizing.question, progress);
-    searchOptions(sizing.question, sizing.options, true, runner);
-    searchWiderOptions(sizing, progress, runner);
-    rankSizingOptions(sizing.question.plan, sizing.options);
+    searchAllOptions(sizing, progress, runner);
+    if (!runner.stopped() && sizing.question.fit != nullptr) searchWithFadedFit(sizing, progress, runner);
     if (!runner.stopped() && sizing.meetsGoals()) {
         const SizingOption& answer = sizing.answer();
         const Result<ScenarioPtr> fleet = servingScenarioAt(*sizing.question.plan.subject, answer.outcome.point);
         if (!fleet) return fleet.error();
         const auto& plan = static_cast<const ServingPlan&>(*(*fleet)->system);
-        // Only the answer shows its batch. All fleets get one weight, or the search would prefer those that escape the fit.
-        if (const ServingFit* fit = sizing.question.fit.get(); fit != nullptr && fit->weight == 1) {
-            const auto faded = std::make_shared<ServingFit>(*fit);
-            faded->weight = weightOfServingFit(plan, *fit);
-            sizing.question.fit = faded;
-            if (faded->weight < 1) return sizeServing(sizing.question, cache, progress);
-        }
         sizing.fleet = *fleet;
         sizing.question.job = plan.job;
         sizing.steps = servingRangeOf(plan, sizing.question.fit.get());
         findSizingRange(sizing, runner);
-        sizing.curve = loadCurveOf(answer.outcome.point, *plan.job,
-                                   capacityOfFleet(sizing.question, answer, answer.replicas, runner), runner);
+        sizing.curve = loadCurveOfAnswer(sizing.question, answer, runner);
     }
     if (!runner.status()) return runner.status().error();
     if (!runner.stopped()) return sizing;

@@ -19,13 +19,16 @@ namespace loom {
 
 namespace {
 
-// The overhead of a request belongs to the engine, and the other constants to the benchmark's GPU.
-std::vector<ServingFit::Constant> fittedConstantsFor(const SizingQuestion& question, const GpuOffer& offer) {
+// The overhead of a request belongs to the engine, and the other constants to the benchmark's GPU and split.
+std::vector<ServingFit::Constant> fittedConstantsFor(const SizingQuestion& question, const SizingOption& option) {
     std::vector<ServingFit::Constant> constants;
-    if (question.fit == nullptr || question.fit->weight == 0) return constants;
-    for (const auto& [name, before, value] : question.fit->constants)
-        if (question.isFittedOn(offer) || name == "requestOverhead")
-            constants.push_back({name, before, std::lerp(before, value, question.fit->weight)});
+    if (question.fit == nullptr) return constants;
+    const ServingFit& fit = *question.fit;
+    const bool hasItsSplit = option.tensor == fit.conditions.tensor && option.gpusOfReplica == fit.conditions.gpus;
+    const double ofStep = !question.isFittedOn(option.offer) ? 0 : hasItsSplit ? fit.weight : fit.leastWeight;
+    for (const auto& [name, before, value] : fit.constants)
+        if (const double weight = name == "requestOverhead" ? fit.weight : ofStep; weight > 0)
+            constants.push_back({name, before, std::lerp(before, value, weight)});
     return constants;
 }
 
@@ -58,7 +61,7 @@ Status examineSizingOption(const SizingQuestion& question, const ServingPlan& va
     option.gpusOfReplica = varied.setup.gpus();
     Spec system = variedSystem, platform = std::get<Spec>(question.plan.subject->file->platform);
     platform.set("gpu", option.offer.gpu);
-    for (const ServingFit::Constant& constant : fittedConstantsFor(question, option.offer))
+    for (const ServingFit::Constant& constant : fittedConstantsFor(question, option))
         system.set(constant.name, settingText(constant.value));
     const Result<ReplicaSetup> setup = replicaSetupFor(system, job, *gpuClusterOf(platform));
     if (!setup)
@@ -160,7 +163,7 @@ PlanPoint pointOfFleet(const SizingQuestion& question, const SizingOption& optio
     platform.set("servers", std::to_string(replicas * (gpus / inServer)));
     platform.set("gpus", std::to_string(inServer));
     PlanPoint point = changedPoint({{"platform", platform.text()}, {"system.replicas", std::to_string(replicas)}}, option.varied);
-    for (const ServingFit::Constant& constant : fittedConstantsFor(question, option.offer))
+    for (const ServingFit::Constant& constant : fittedConstantsFor(question, option))
         point.push_back({"system." + constant.name, settingText(constant.value)});
     if (option.load > 0) {
         const bool countsUsers = question.job->concurrency > 0;
