@@ -121,7 +121,7 @@ void warnOfUnmodelledLoad(const JsonValue& result, RequestFile& file) {
                 Message("speculative decoding gave %1 tokens a step; it is not modelled, so the recorded latencies are not those "
                         "of the simulated engine",
                         {formatNumber(tokens, 3)}));
-    for (const char* key : {"total_input_vision_tokens", "random_prefix_len", "num_prefix_prompts",
+    for (const char* key : {"total_input_vision_tokens", "random_prefix_len", "num_prefix_prompts", "prefix_prompt",
                             "usage_prompt_cache_read_tokens", "dataset_name"})
         if (result[key].number().value_or(0) > 0 || result[key].text().find("prefix") != std::string::npos)
             file.warnings.push_back(Message(kUnreadRequestKey, {key}));
@@ -190,7 +190,7 @@ void readEngineSettings(const JsonValue& object, RequestFile& file) {
                                     {"model_id", &engine.model},
                                     {"gpu", &file.gpu},
                                     {"device_name", &file.gpu},
-                                    {"quantization", &file.quantization}})
+                                    {"quantization", &engine.quantization}})
         if (object[key].kind() == JsonKind::text && object[key].written().size() < 300) *name = object[key].text();
     object.eachMember([&](const JsonValue& setting) {
         const std::string_view key = setting.writtenKey();
