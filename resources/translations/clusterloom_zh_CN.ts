@@ -3299,16 +3299,16 @@
         <translation>已删除账户</translation>
     </message>
     <message>
-        <source>In QOS %1, each user runs %2 jobs on %3 cores and %4 GPUs at once.</source>
-        <translation>在 QOS %1 中，每个用户可同时运行 %2 个作业，使用 %3 个核心和 %4 个 GPU。</translation>
-    </message>
-    <message>
         <source>Name of the QOS</source>
         <translation>QOS 名称</translation>
     </message>
     <message>
         <source>QOS removed</source>
         <translation>已删除 QOS</translation>
+    </message>
+    <message>
+        <source>QOS %1 runs %2 jobs on %3 cores and %4 GPUs at once, and each user in it %5 jobs on %6 cores and %7 GPUs.</source>
+        <translation>QOS %1 可同时运行 %2 个作业，使用 %3 个核心和 %4 个 GPU；其中每个用户可同时运行 %5 个作业，使用 %6 个核心和 %7 个 GPU。</translation>
     </message>
 </context>
 <context>

@@ -1288,6 +1288,8 @@
   <translation>%1、%2</translation></message>
 <message><source>%1, which no node that it may run on has beside its object store</source>
   <translation>%1，但扣除对象存储后，它可用的节点都没有这么多资源</translation></message>
+<message><source>%1-bit</source>
+  <translation>%1 位</translation></message>
 <message><source>%1.</source>
   <translation>%1。</translation></message>
 <message><source>%1. Here %2 % of it is missed in every pass.</source>
@@ -1466,8 +1468,6 @@
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
 <message><source>%hint{  &lt;- the answer}</source>
   <translation>%hint{（答案）}</translation></message>
-<message><source>%hint{; see --assume cancelled}</source>
-  <translation>%hint{；参见 --assume cancelled}</translation></message>
 <message><source>%hint{; see --assume cores}</source>
   <translation>%hint{；核心数参见 --assume cores}</translation></message>
 <message><source>%hint{; see --assume runtime}</source>
@@ -2596,6 +2596,8 @@
   <translation>；不含状态的节点列表会保留全部节点</translation></message>
 <message><source>; a path begins with the release of its first task</source>
   <translation>；路径从其首个任务的释放时间算起</translation></message>
+<message><source>; a plan counts such jobs as demand, and a run leaves them out%hint{; see --assume cancelled}</source>
+  <translation>；规划时将这类作业计入需求，运行时则不计%hint{；参见 --assume cancelled}</translation></message>
 <message><source>; a power cut every %1 takes %2 %plural{node|nodes}2</source>
   <translation>；每 %1 停电一次，损毁 %2 个节点</translation></message>
 <message><source>; at most %1</source>
@@ -4412,6 +4414,8 @@
   <translation>电池续航最短为 %1。</translation></message>
 <message><source>The fitted %1 is %2 of the GPU's peak. Check the GPU, and that the benchmark's prompts were not in the prefix cache.</source>
   <translation>拟合得到的 %1 达到 GPU 峰值的 %2。请核对 GPU，并确认基准测试的提示没有命中前缀缓存。</translation></message>
+<message><source>The following settings have %1 of the calibration. They are for this load, on the benchmark's GPU and split.</source>
+  <translation>以下设置采用校准量的 %1，适用于此负载以及基准测试所用的 GPU 和切分方式。</translation></message>
 <message><source>The formula counts every step as the slowest, but leaves out that messages compete for links: it is an estimate.</source>
   <translation>公式把每一步都按最慢的一步计算，又没有计入链路争用，因此只是估计。</translation></message>
 <message><source>The formula counts every step as the slowest: it is an upper bound.</source>
@@ -5002,6 +5006,8 @@
   <translation>需要用 Clusterloom</translation></message>
 <message><source>With at most %1 requests a second and %2 at a time</source>
   <translation>每秒至多 %1 个请求且并发至多 %2 个时</translation></message>
+<message><source>With pseudonyms, only the highest limit of users can be learnt, and it then applies to all of them.</source>
+  <translation>匿名化后，只能从日志中学到最高的用户限额，并将其用于所有用户。</translation></message>
 <message><source>With the model's error, %1 lies between %2 and %3.</source>
   <translation>计入模型误差，%1 在 %2 到 %3 之间。</translation></message>
 <message><source>With today's %1 %2; with %3 more %4.</source>
@@ -5060,6 +5066,8 @@
   <translation>你的基准测试的平均批大小为 %1，提示词为 %2 个词元，输出为 %3 个词元。这与此负载相差很大，因此规划采用其校准量的 %4。请在更接近此负载的条件下测量。</translation></message>
 <message><source>Your benchmark ran on another GPU or split, so it does not narrow this range.</source>
   <translation>你的基准测试用的是另一种 GPU 或切分方式，因此不能缩小此范围。</translation></message>
+<message><source>Your benchmark ran on another split, so the plan applies %1 of its calibration to a step.</source>
+  <translation>你的基准测试使用了另一种切分方式，因此规划对每步耗时采用其校准量的 %1。</translation></message>
 <message><source>Your guess</source><comment>player</comment>
   <translation>你的猜测</translation></message>
 <message><source>Your load of %1 is %select{below that range|below that limit, but within its range|above that limit}2.</source>
@@ -6298,6 +6306,8 @@
   <translation>非负数</translation></message>
 <message><source>at most %1 `shards` can be on the machines of these workers</source>
   <translation>这些工作进程的节点上最多能放 %1 个分片（`shards`）</translation></message>
+<message><source>at most %1 calls compute on a core at once, though their reservations allow more</source>
+  <translation>每个核心上最多同时有 %1 个调用在计算，尽管按其预留量可以运行更多</translation></message>
 <message><source>at most %1 can be planned</source>
   <translation>最多只能规划 %1 台</translation></message>
 <message><source>at most %1 changes at once</source>
@@ -9282,6 +9292,8 @@
   <translation>没有运行时间列：以申请时长为准，这是上界</translation></message>
 <message><source>no column says when the jobs were submitted: all are there from the beginning</source>
   <translation>没有提交时间列：所有作业从一开始就在队列中</translation></message>
+<message><source>no config.json is found for '%1', so the built-in shape of %2 is used</source>
+  <translation>未找到“%1”的 config.json，因此使用 %2 的内置结构</translation></message>
 <message><source>no data were lost</source>
   <translation>没有数据丢失</translation></message>
 <message><source>no earlier %1 is called '%2'%3</source>
@@ -10716,6 +10728,8 @@
   <translation>表 '%2' 的第 %1 行不正确</translation></message>
 <message><source>row of its label</source>
   <translation>标签所在行</translation></message>
+<message><source>rows without a model are left out</source>
+  <translation>未写明模型的行已略去</translation></message>
 <message><source>rows without an item or a worker are left out: %1, the first in line %2</source>
   <translation>没有题目或标注员的行已略去：共 %1 行，最早出现在第 %2 行</translation></message>
 <message><source>rule</source>
