@@ -170,7 +170,7 @@ TEST_F(SavedRun, StreamsNeedFormat14AndKeepTheirModelRevision) {
     RunControl control;
     ASSERT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
     EXPECT_EQ(askSql(path_, "PRAGMA user_version"), 14);
-    EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 4);
+    EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 5);
 }
 
 TEST_F(SavedRun, WhatVersion18WouldShowWithOtherNumbersNeedsFormat14) {
@@ -207,11 +207,11 @@ TEST_F(SavedRun, OnlyWhatIsStatedRaisesTheFormat) {
     EXPECT_EQ(format(), 14);
 }
 
-TEST_F(SavedRun, ServingAndItsGpusNeedFormat13AndTheRevisedRoofline14) {
+TEST_F(SavedRun, ServingAndItsGpusNeedFormat13AndTheRevisedRoofline15) {
     const std::pair<std::string, int> cases[]{{R"("workload": "llm[count=1]", "system": "serving[stepTime=1ms]")", 13},
                                               {R"("platform": "gpu-cluster[gpu=l4]")", 13},
-                                              {R"("workload": "llm[count=1]")", 14},
-                                              {R"("platform": "gpu-cluster[gpu=a10g]")", 14}};
+                                              {R"("workload": "llm[count=1]")", 15},
+                                              {R"("platform": "gpu-cluster[gpu=a10g]")", 15}};
     for (const auto& [keys, format] : cases) {
         const ScenarioFile file = parseScenario(R"({"clusterloom": 1, )" + keys + "}", "").value();
         RunControl control;
