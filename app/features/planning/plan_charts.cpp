@@ -72,6 +72,16 @@ QString costAboveBar(double cost) {
     return quantityText(std::isfinite(cost) ? toQString(formatNumber(cost, 3)).toDouble() : cost, Dimension::number);
 }
 
+// Policies are tried only where the columns are ascending sizes.
+double columnOfSize(const PlanAnswer& answer, double nodes) {
+    double column = 0;
+    for (std::size_t i = 1; i < answer.outcomes.size(); ++i) {
+        const double below = answer.outcomes[i - 1].nodes;
+        column += std::clamp((nodes - below) / std::max(1.0, answer.outcomes[i].nodes - below), 0.0, 1.0);
+    }
+    return column;
+}
+
 }  // namespace
 
 // The first column has the words of the form in the place of the path and its bare values.
@@ -124,6 +134,8 @@ BandFigure PlanCharts::chart(const PlanAnswerPtr& answer, std::size_t selected) 
     }
     if (ranges::any_of(answer->outcomes, [](const PlanOutcome& each) { return !std::isfinite(each.median()); }))
         figure.heading.note = tr("%1; ×: does not finish").arg(figure.heading.note);
+    for (const auto& [action, outcome] : answer->policies)
+        figure.alternatives.push_back({columnOfSize(*answer, outcome.nodes), outcome.median(), messageText(action)});
     figure.answer = answer->answer().enough ? static_cast<int>(answer->chosen) : -1;
     figure.table = columns(*answer, selected);
     return figure;

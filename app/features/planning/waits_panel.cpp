@@ -47,19 +47,22 @@ WaitsPanel::WaitsPanel(Planner* planner)
     bars_->setObjectName("planWaitBars");
     bars_->setAccessibleName(tr("Mean wait by cause"));
     bars_->setAccessibleDescription(tr("The recorded mean wait of each group of jobs as a stacked bar"));
-    auto* chart = new QVBoxLayout;
-    chart->addWidget(aspects_, 0, Qt::AlignLeft);
-    chart->addWidget(bars_, 1);
+    // The panel scrolls as a whole, because a low one would leave each table a single row.
+    for (CellTableView* table : {causes_, forecast_}) table->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     auto* tables = new QVBoxLayout;
     tables->addWidget(causes_);
     tables->addWidget(forecast_);
     tables->addStretch(1);
     auto* row = new QHBoxLayout(body_);
     row->setContentsMargins(0, 0, 0, 0);
-    row->addLayout(chart, 4);
+    row->addWidget(bars_, 4);
     row->addLayout(tables, 5);
+    auto* head = new QHBoxLayout;
+    head->addWidget(aspects_);
+    head->addWidget(verdict_, 1);
     auto* column = new QVBoxLayout(this);
-    column->addWidget(verdict_);
+    column->setContentsMargins(8, 4, 8, 0);
+    column->addLayout(head);
     column->addWidget(squeezable(body_), 1);
     connect(aspects_, &Segments::chosen, this, &WaitsPanel::showBars);
     connect(planner_, &Planner::changed, this, &WaitsPanel::refresh);
@@ -82,6 +85,7 @@ void WaitsPanel::refresh() {
 void WaitsPanel::showSplit() {
     split_ = planner_->waits();
     body_->setVisible(split_ != nullptr);
+    aspects_->setVisible(split_ != nullptr);
     if (!split_) return verdict_->setText(tr("Open a job log with recorded waits to see why its jobs waited."));
     verdict_->setText(messageText(joinSentences(waitSentences(*split_))));
     causes_->setTable(cellTableOf(waitCausesTable(*split_, ReportMedium::window)));

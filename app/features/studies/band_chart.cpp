@@ -30,6 +30,7 @@ struct BandLayout {
                     low = std::min(low, seconds);
                     high = std::max(high, seconds);
                 }
+        for (const BandAlternative& each : figure.alternatives) low = std::min(low, each.seconds);
         const double margin = std::max((high - low) * 0.1, high * 0.02);
         low = std::max(0.0, low - margin);
         high = std::max(high + margin, figure.limit + 3 * margin);  // room for the limit's label
@@ -47,7 +48,7 @@ struct BandLayout {
         step = frame.area.width() / frame.x.high;
     }
 
-    [[nodiscard]] double x(int column) const { return frame.xOf(column + 0.5); }
+    [[nodiscard]] double x(double column) const { return frame.xOf(column + 0.5); }
     [[nodiscard]] double y(double seconds) const { return frame.yOf(std::min(seconds, frame.y.high)); }
     [[nodiscard]] QRectF column(int index) const {
         return {QPointF(frame.xOf(index), frame.area.top() - line - 6), QPointF(frame.xOf(index + 1), bars.bottom())};
@@ -101,14 +102,39 @@ void paintTag(QPainter& painter, const QRectF& box, const QString& text, const Q
     paintIfFits(painter, box, text, color);
 }
 
-void paintLimit(QPainter& painter, const BandLayout& layout, const BandFigure& figure) {
+// Returns the box of its label.
+QRectF paintLimit(QPainter& painter, const BandLayout& layout, const BandFigure& figure) {
     const double y = layout.y(figure.limit);
     painter.setPen(QPen(lateColor(), 2, Qt::DashLine));
     painter.drawLine(QPointF(layout.frame.area.left(), y), QPointF(layout.frame.area.right(), y));
     const bool above = figure.columns.back().seconds[2] <= figure.limit;  // keeps the label clear of the medians
-    paintTag(painter,
-             labelBox(painter, layout, figure.limitText, layout.frame.area.right(), above ? y - layout.line - 11 : y + 5),
-             figure.limitText, lateColor());
+    const QRectF label =
+        labelBox(painter, layout, figure.limitText, layout.frame.area.right(), above ? y - layout.line - 11 : y + 5);
+    paintTag(painter, label, figure.limitText, lateColor());
+    return label;
+}
+
+// Each is a diamond with its label on the roomier side. A label moves up until it covers none in `taken`.
+void paintAlternatives(QPainter& painter, const BandLayout& layout, const BandFigure& figure, QRegion taken) {
+    constexpr double kRadius = 7, kGap = 12;
+    const QColor color = Theme::instance().colors().text;
+    const QRectF& plot = layout.frame.area;
+    for (const BandAlternative& each : figure.alternatives) {
+        const QPointF at(layout.x(each.column), layout.y(each.seconds)), across(kRadius, 0), down(0, kRadius);
+        const double room = std::max(at.x() - plot.left(), plot.right() - at.x()) - 3 * kGap;
+        const QString text = QFontMetricsF(painter.font()).elidedText(each.text, Qt::ElideRight, room);
+        QRectF label =
+            labelBox(painter, layout, text, 0, std::min(at.y() - layout.line / 2 - 3, plot.bottom() - layout.line - 3));
+        const bool isRight = at.x() < plot.center().x();
+        label.moveLeft(isRight ? at.x() + kGap : at.x() - kGap - label.width());
+        while (taken.intersects(label.toRect())) label.translate(0, -4);
+        taken += label.toRect();
+        paintTag(painter, label, text, color);
+        painter.setPen(color);
+        painter.setBrush(color);
+        painter.drawLine(at, QPointF(isRight ? label.left() : label.right(), label.center().y()));
+        painter.drawPolygon(QPolygonF({at - across, at - down, at + across, at + down}));
+    }
 }
 
 void paintBarsAndTicks(QPainter& painter, const BandLayout& layout, const BandFigure& figure, int marked) {
@@ -164,7 +190,8 @@ void paintBandFigure(QPainter& painter, const QRectF& box, const BandFigure& fig
     paintBarsAndTicks(painter, layout, figure, marked);
     painter.setFont(emphasised(font));
     paintBands(painter, layout, figure, marked);
-    if (!figure.limitText.isEmpty()) paintLimit(painter, layout, figure);
+    const QRectF limitLabel = figure.limitText.isEmpty() ? QRectF() : paintLimit(painter, layout, figure);
+    paintAlternatives(painter, layout, figure, limitLabel.toRect());
     if (marked >= 0) {
         const QString& title = figure.columns[marked].title;
         paintIfFits(painter, labelBox(painter, layout, title, layout.x(marked), layout.column(marked).top()), title,

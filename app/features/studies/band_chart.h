@@ -18,6 +18,13 @@ struct BandColumn {
     QString barText{};
 };
 
+// A result that needs another change than the columns vary.
+struct BandAlternative {
+    double column = 0;  // may lie between two
+    double seconds = 0;
+    QString text{};
+};
+
 struct BandFigure {
     FigureHeading heading{}, barHeading{};
     QString axisTitle{}, limitText{};
@@ -27,6 +34,7 @@ struct BandFigure {
     int answer = -1;                  // the column that an export points out
     CellTable table{};                // one row for each column; the marked row is the selection
     std::optional<WallTime> clock{};  // the wall time at time 0, if times are shown as times of day
+    std::vector<BandAlternative> alternatives{};
 };
 
 void paintBandFigure(QPainter& painter, const QRectF& box, const BandFigure& figure, int marked);

@@ -8,6 +8,7 @@
 
 #include "app/features/crowd/labels/labelling_page.h"
 #include "app/features/crowd/labels/labelling_plan_study.h"
+#include "app/features/planning/plan_charts.h"
 #include "app/features/planning/plan_labels.h"
 #include "app/features/planning/plan_page.h"
 #include "app/features/planning/planner.h"
@@ -23,6 +24,7 @@
 #include "tests/app/support/exported_headings.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/twelve_hours.h"
+#include "tests/support/paths.h"
 
 using namespace loom;
 using loom::test::twelveHours;
@@ -252,6 +254,22 @@ private slots:
                      "No goal was given, so this assumes 'p95(wait) < 5 min'. With today's 4 nodes p95 wait is 9 min"),
                  qPrintable(page_->sentence().detail));
         QVERIFY2(!page_->sentence().detail.contains(". 4 nodes"), qPrintable(page_->sentence().detail));
+    }
+
+    void theChartMarksTheLimitThatTheHeadlineRaises() {
+        const std::string log = test::sourcePath("tests/sim/slurm/4-gpus.txt");
+        ScenarioFile file;
+        file.workload = FileReference{log};
+        file.platform = FileReference{log};
+        file.scheduler = {"easy-count", {}};
+        open(std::make_shared<const ScenarioFile>(file));
+        const QString headline = said();
+        const BandFigure figure = PlanCharts::chart(studio_->part<Planner>().answer(), 0);
+        QCOMPARE(figure.alternatives.size(), 1u);
+        const BandAlternative& raised = figure.alternatives.front();
+        QVERIFY2(raised.text.startsWith("raise the limit of 4 GPUs") && headline.contains(raised.text), qPrintable(headline));
+        QCOMPARE(figure.columns.at(static_cast<std::size_t>(raised.column)).tick, "4");
+        QVERIFY(raised.seconds < figure.limit);
     }
 
     // Every three hours two jobs come for the one GPU node, and thirty short ones find the other node free.
