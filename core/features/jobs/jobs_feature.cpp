@@ -1,6 +1,7 @@
 #include <utility>
 
 #include "core/extension/core_feature.h"
+#include "core/features/jobs/clusters/check_limits.h"
 #include "core/features/jobs/clusters/cluster_formats.h"
 #include "core/features/jobs/clusters/logged_failures.h"
 #include "core/features/jobs/clusters/slurm_cluster.h"
@@ -8,7 +9,6 @@
 #include "core/features/jobs/import/workbook.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/schedule/batch_options.h"
-#include "core/features/jobs/schedule/check_limits.h"
 #include "core/features/jobs/workload/job_generators.h"
 #include "core/io/archive/run_schema.h"
 #include "core/scenario/key_group.h"

@@ -1,4 +1,4 @@
-#include "core/features/jobs/schedule/check_limits.h"
+#include "core/features/jobs/clusters/check_limits.h"
 
 #include <map>
 #include <set>
