@@ -23,6 +23,7 @@ FILES = {
     "requests.csv": "arrival,prompt_tokens,output_tokens,ttft,e2e_latency\n"
     + "".join(f"{n},100,10,0.05,0.35\n" for n in range(30)),
     "rules.yml": "groups:\n- name: g\n  rules:\n  - alert: Down\n    expr: up == 0\n",
+    "qos.txt": "Name|MaxJobsPU\nnormal|1\n",
     "recorded.txt": "up 1 0\nup 0 60000\n",
     "tasks.json": """{"clusterloom": 1, "workload": "layered[tasks=12,width=4,min-work=20Gf,max-work=40Gf,max-bytes=9GB]",
         "platform": "star[nodes=3]"}""",
@@ -58,7 +59,7 @@ SAMPLES = {
     "--keep": None, "--keep-as": "k.json", "--no-assumptions": None, "--all": None, "--budget": "1USD", "--gpus": "8",
     "--interruptions": "50", "--checkpoint-time": "5min", "--checkpoint-every": "10min",
     "--restart": "1h", "--repair": "3d", "--spares": "2",
-    "--waiting": "30%", "--batch": "exact", "--measured": "200Tf", "--also": "jobs.csv",
+    "--waiting": "30%", "--batch": "exact", "--measured": "200Tf", "--also": "jobs.csv", "--limits": "qos.txt",
     "plan --rate": "3", "--requests": "requests.csv", "--concurrency": "4", "--prompt-tokens": "200", "--output-tokens": "16",
     "--quantization": "fp8", "--benchmark": "requests.csv", "--write": "chosen.json",
     "--layout": "2", "--placement": "random", "--nodes": "6", "--racks": "4", "--data": "9GB", "--blocks": "100",

@@ -30,6 +30,7 @@ void warnOfUnused(std::string_view options, const std::string& reason);
 
 // The options that change a scenario.
 inline constexpr std::string_view kScenarioOptions =
-    "--system --scheduler --platform --network --compute --seed --assume --set --fail --begins --anonymise --prices --power";
+    "--system --scheduler --platform --network --compute --seed --assume --set --fail --begins --anonymise --prices --power "
+    "--limits";
 
 }  // namespace loom::cli
