@@ -91,7 +91,7 @@
 <message><source>%1 %</source><comment>percent</comment>
   <translation>%1%</translation></message>
 <message><source>%1 % of the logged prompt tokens were cached; each request is assumed to share them with a recent prompt, which several replicas exploit best with router=prefix</source>
-  <translation>日志中 %1 % 的提示词词元命中了缓存；假定每个请求与近期的某个提示词共享这些词元，有多个副本时用 router=prefix 最能利用这一点</translation></message>
+  <translation>日志中 %1% 的提示词词元命中了缓存；假定每个请求与近期的某个提示词共享这些词元，有多个副本时用 router=prefix 最能利用这一点</translation></message>
 <message><source>%1 % of the operations succeeded, and %2 % must</source>
   <translation>%1% 的操作成功，而要求是 %2%</translation></message>
 <message><source>%1 % right%select{| by a model-labelled truth}2: %3</source>
@@ -117,9 +117,9 @@
 <message><source>%1 %2.</source><comment>not enough</comment>
   <translation>%1 %2。</translation></message>
 <message><source>%1 %3 %plural{GPU|GPUs}1 for %2</source>
-  <translation>%2最多使用 %1 个 %3 GPU</translation></message>
+  <translation>%2 最多使用 %1 个 %3 GPU</translation></message>
 <message><source>%1 %plural{GPU|GPUs}1 for %2</source>
-  <translation>%2最多使用 %1 个 GPU</translation></message>
+  <translation>%2 最多使用 %1 个 GPU</translation></message>
 <message><source>%1 %plural{alert|alerts}1 fired in %2, with %3 %plural{notification|notifications}3; rules were evaluated every %4</source>
   <translation>%2 内触发了 %1 条告警，发出 %3 次通知；每隔 %4 对规则求值一次</translation></message>
 <message><source>%1 %plural{answer of yours is|answers of yours are}1 recorded</source>
@@ -161,7 +161,7 @@
 <message><source>%1 %plural{core|cores}1</source><comment>plan</comment>
   <translation>%1 个核心</translation></message>
 <message><source>%1 %plural{core|cores}1 for %2</source>
-  <translation>%2最多使用 %1 个核心</translation></message>
+  <translation>%2 最多使用 %1 个核心</translation></message>
 <message><source>%1 %plural{day|days}1</source>
   <translation>%1 天</translation></message>
 <message><source>%1 %plural{deadline does not follow a submission and is|deadlines do not follow a submission and are}1 ignored</source>
@@ -1081,7 +1081,7 @@
 <message><source>%1 rounds are too many for so many sites; raise `localSteps`, or lower the workload's `steps`</source>
   <translation>对这么多站点而言，%1 轮太多；请增大 `localSteps` 或减小工作负载的 `steps`</translation></message>
 <message><source>%1 running %plural{job|jobs}1 for %2</source>
-  <translation>%2最多同时运行 %1 个作业</translation></message>
+  <translation>%2 最多同时运行 %1 个作业</translation></message>
 <message><source>%1 running and %2 waiting</source>
   <translation>%1 个运行中、%2 个等待中</translation></message>
 <message><source>%1 runs %2; %3</source>
@@ -1601,7 +1601,7 @@
 <message><source>%select{Majority|Weighted votes|Dawid–Skene}1</source>
   <translation>%select{多数投票|加权投票|Dawid–Skene}1</translation></message>
 <message><source>%select{More nodes are unlikely to help much|More nodes would help in part|More nodes would help|The log does not show whether more nodes would help}1: of the recorded waiting%2, %3</source>
-  <translation>%select{增加节点多半帮助不大|增加节点有部分帮助|增加节点会有帮助|从日志看不出增加节点是否有帮助}1：在记录的等待%2中，%3</translation></message>
+  <translation>%select{增加节点多半帮助不大|增加节点有部分帮助|增加节点会有帮助|从日志看不出增加节点是否有帮助}1：在记录的等待中，%3%2</translation></message>
 <message><source>%select{Nothing that was tried|No size up to %2}1 %select{can|was seen to}3 %4%5; at best, %6 %7.</source>
   <translation>%select{试过的方案|不超过 %2 的规模}1%select{都无法|都未见能}3 %5%4；最好的情况是 %6 %7。</translation></message>
 <message><source>%select{The load is|Bursts of requests come}4 so near saturation that the %select{latency|time to first token}1 cannot be trusted: if steps take %2 longer, its p99 is %3.</source>
@@ -2189,7 +2189,7 @@
 <message><source>'%1' is not modelled, so the KV cache and the time of attention may be wrong</source>
   <translation>未对“%1”建模，因此 KV 缓存大小和注意力耗时可能不准</translation></message>
 <message><source>'%1' is not read, although it may change the work of the requests</source>
-  <translation>未读取“%1”，但它可能改变请求的工作量</translation></message>
+  <translation>未读取“%1”，但它可能改变请求的计算量</translation></message>
 <message><source>'%1' is out of range.</source>
   <translation>'%1' 超出了范围。</translation></message>
 <message><source>'%1' is taken</source>
@@ -2948,6 +2948,8 @@
   <translation>%1 时 %2 上那次尝试的结果发生了静默损坏。</translation></message>
 <message><source>At %3 %2 went down and took its attempt with it; the scheduler noticed at %1.</source>
   <translation>%3 时 %2 宕机，它的尝试随之丢失；调度器到 %1 才发现。</translation></message>
+<message><source>At the worse end of its range, every size that was tried misses the goal.</source>
+  <translation>按范围中较差的一端，尝试过的每种规模都达不到目标。</translation></message>
 <message><source>Attempts</source><comment>report</comment>
   <translation>尝试</translation></message>
 <message><source>Attempts and results</source>
@@ -3927,7 +3929,7 @@
 <message><source>Real run</source>
   <translation>实际运行</translation></message>
 <message><source>Real steps may take %1 to %2 times as long as the simulated ones.</source>
-  <translation>实际每步耗时可能是模拟值的 %1 到 %2 倍。</translation></message>
+  <translation>实际每步耗时可能是仿真值的 %1 到 %2 倍。</translation></message>
 <message><source>Received</source>
   <translation>接收</translation></message>
 <message><source>Receiver</source>
@@ -4502,6 +4504,8 @@
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
 <message><source>The log often exceeds the limit of %1, so it was recorded under other limits than those given.</source>
   <translation>日志经常超出限额（%1），可见记录日志时的限额与给定的不同。</translation></message>
+<message><source>The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.</source>
+  <translation>日志使用的核心多于此集群所有，因此其记录只会延长预测的等待时间。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
   <translation>日志中原有的执行器只按存续时间计费，其他规模的执行器则按整个运行计费。</translation></message>
 <message><source>The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.</source>
@@ -7143,7 +7147,7 @@
 <message><source>each account</source>
   <translation>每个账户</translation></message>
 <message><source>each account in %1</source>
-  <translation>%1中的每个账户</translation></message>
+  <translation>%1 中的每个账户</translation></message>
 <message><source>each change must come later than the one before it</source>
   <translation>每次变化都必须晚于前一次</translation></message>
 <message><source>each core has %1 of work instead of %2</source>
@@ -7161,7 +7165,7 @@
 <message><source>each user</source>
   <translation>每个用户</translation></message>
 <message><source>each user in %1</source>
-  <translation>%1中的每个用户</translation></message>
+  <translation>%1 中的每个用户</translation></message>
 <message><source>earlier entries name all these nodes; put this entry before them</source>
   <translation>前面的条目已包含所有这些节点；请把本条目移到它们之前</translation></message>
 <message><source>earliest-finish device choice</source>
@@ -11125,7 +11129,7 @@
 <message><source>speculative attempts that won</source>
   <translation>先完成的推测尝试</translation></message>
 <message><source>speculative decoding gave %1 tokens a step; it is not modelled, so the recorded latencies are not those of the simulated engine</source>
-  <translation>推测解码每步生成了 %1 个词元；推测解码未建模，因此所记录的延迟不代表模拟引擎的延迟</translation></message>
+  <translation>推测解码每步生成了 %1 个词元；推测解码未建模，因此所记录的延迟不代表仿真引擎的延迟</translation></message>
 <message><source>speculative execution</source>
   <translation>推测执行</translation></message>
 <message><source>speculative tasks</source>
@@ -13679,7 +13683,7 @@
 <message><source>user '%1'</source>
   <translation>用户“%1”</translation></message>
 <message><source>user '%1' in %2</source>
-  <translation>%2中的用户“%1”</translation></message>
+  <translation>%2 中的用户“%1”</translation></message>
 <message><source>users / throughput</source>
   <translation>用户数 / 吞吐量</translation></message>
 <message><source>utilisation</source>
@@ -13872,6 +13876,8 @@
   <translation>%1 内完成</translation></message>
 <message><source>without crashes</source><comment>player</comment>
   <translation>没有崩溃时</translation></message>
+<message><source>without lineage, a lost output starts its workload again</source>
+  <translation>不使用血缘时，输出丢失会使其工作负载重新开始</translation></message>
 <message><source>word</source>
   <translation>词</translation></message>
 <message><source>work</source>

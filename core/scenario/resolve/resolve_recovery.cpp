@@ -43,7 +43,7 @@ void addRecoveryModels(const Scenario& scenario, Messages& lines) {
     if (file.savePoints.save.isOn())
         lines.push_back(Message("%select{every task writes a checkpoint |tasks checkpoint and roll back together, }1%2",
                                 {file.savePoints.coordinated, saveIntervalText(scenario)}));
-    if (!file.lineage) lines.emplace_back("without lineage, a lost output starts its workload again");
+    if (!file.lineage) lines.push_back(Message("without lineage, a lost output starts its workload again"));
 }
 
 }  // namespace loom

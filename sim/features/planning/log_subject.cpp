@@ -87,7 +87,8 @@ Messages assumptionsOfModel(const BatchModel& model, const Scenario& past, bool 
             "The simulation explains %1 of the recorded wait. The range allows for the rest to stay, or to change in proportion.",
             {formatNumber(std::round(100 * mean.explainedShare())) + " %"}));
     if (!fits)
-        all.emplace_back("The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.");
+        all.push_back(
+            Message("The log uses more cores than this cluster has, so its record can only lengthen the predicted waits."));
     else if (const Message exceeded = exceededLimitOf(past); !exceeded.empty())
         all.push_back(exceededLimitSentence(exceeded));
     else if (mean.replayed > kFarAboveRecord * mean.recorded)

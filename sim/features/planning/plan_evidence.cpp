@@ -57,7 +57,7 @@ Messages rangeSentences(const PlanResult& result) {
     const bool bounded =
         ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });
     if (most == 0 && !bounded)
-        all.emplace_back("At the worse end of its range, every size that was tried misses the goal.");
+        all.push_back(Message("At the worse end of its range, every size that was tried misses the goal."));
     else if (most > least && !bounded)
         all.push_back(Message("The goal takes at most %1 nodes.", {most}));
     else if (most == 0)
