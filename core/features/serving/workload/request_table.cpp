@@ -281,7 +281,8 @@ private:
             if (const std::size_t at = usage.find(key); at != std::string_view::npos && row.cached == 0) {
                 const std::string_view value =
                     usage.substr(std::min(usage.find_first_not_of("\"'\\: ", at + key.size()), usage.size()));
-                row.cached = std::min<double>(row.prompt, wholeNumber(value.substr(0, value.find_first_of(",} "))).value_or(0));
+                const std::uint64_t cached = wholeNumber(value.substr(0, value.find_first_of(",} "))).value_or(0);
+                row.cached = std::min(row.prompt, static_cast<double>(cached));
             }
     }
 

@@ -366,10 +366,11 @@ private:
 
 std::uint32_t SizingQuestion::requestsFor(double load) const {
     constexpr double kMaxRequests = 100'000, kRequestsOfUser = 10, kLeastRequestsOfUser = 2;
+    const auto rounded = [](double value) { return static_cast<std::uint32_t>(std::lround(value)); };
     if (job->concurrency > 0)
-        return std::lround(std::max(kLeastRequestsOfUser * load, std::min(kRequestsOfUser * load, kMaxRequests)));
+        return rounded(std::max(kLeastRequestsOfUser * load, std::min(kRequestsOfUser * load, kMaxRequests)));
     const double count = std::max(leastRequests, std::min(load * leastSeconds, kMaxRequests));
-    return count < 1000 ? std::lround(count) : 100 * std::lround(count / 100);
+    return count < 1000 ? rounded(count) : 100 * rounded(count / 100);
 }
 
 bool asksAboutServing(const ScenarioFile& file) {
