@@ -281,8 +281,7 @@ private:
             if (const std::size_t at = usage.find(key); at != std::string_view::npos && row.cached == 0) {
                 const std::string_view value =
                     usage.substr(std::min(usage.find_first_not_of("\"'\\: ", at + key.size()), usage.size()));
-                const std::uint64_t cached = wholeNumber(value.substr(0, value.find_first_of(",} "))).value_or(0);
-                row.cached = std::min(row.prompt, static_cast<double>(cached));
+                row.cached = std::clamp(finiteNumber(value.substr(0, value.find_first_of(",} "))).value_or(0), 0.0, row.prompt);
             }
     }
 
