@@ -196,9 +196,7 @@ void readEngineSettings(const JsonValue& object, RequestFile& file) {
         const std::string_view key = setting.writtenKey();
         if (!isListedWord(key, kUnmodelledEngineKeys) || isListedWord(setting.written(), " null false 0 0.0 1 ")) return;
         if (key == "mem_fraction_static" && file.kvCacheTokens > 0) return;
-        if (Message warning("the recorded engine's '%1' is not taken over", {setting.key()});
-            ranges::count(file.warnings, warning) == 0)
-            file.warnings.push_back(std::move(warning));
+        addOnce(file.warnings, Message("the recorded engine's '%1' is not taken over", {setting.key()}));
     });
 }
 
