@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "core/base/draw_count.h"
 #include "core/base/ranges.h"
 #include "core/features/jobs/schedule/job_limits.h"
 #include "core/model/platform/computing_nodes.h"
@@ -191,8 +192,10 @@ Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubje
     const Scenario& past = *(*replay)->scenario;
     const bool fits = fitsCluster(recordedJobs(past), past);
     Evidence evidence;
+    const std::uint64_t drawsBefore = drawsOfThisThread();
     Result<BatchModel> model = modelOfReplay(*replay, fits, options, evidence, progress);
     if (!model) return model.error();
+    const bool isRunFixed = model->run != *replay && drawsOfThisThread() == drawsBefore;  // this thread has made that run
     const auto file = std::make_shared<ScenarioFile>(*plain.file);
     file->batch = model->scenario->file.batch;
     file->scheduler = model->scenario->file.scheduler;
@@ -213,6 +216,7 @@ Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubje
                                                          : planSubjectOf(file, progress, plain.imports);
     if (!subject) return subject;
     subject->learnt = model->settings;
+    subject->isRunFixed = isRunFixed && subject->run == model->run;
     correctByRecord(*subject, *model->run, fits && exceededLimitOf(past).empty());
     evidence.assumptions.push_back(Message("Assumed: the same jobs come, whatever their waits."));
     subject->evidence = std::move(evidence);

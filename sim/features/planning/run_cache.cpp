@@ -37,6 +37,8 @@ struct TriedRun {
     bool tooSmall = false;
     Message failure{}, lack{};
     bool fixed = false;  // see PointRuns::fixed
+    // Found at once where a second run would take long. They are not packed, so another process repeats the run for them.
+    std::optional<std::vector<Shortcoming>> shortcomings{};
 };
 
 template <class Fields>
@@ -49,6 +51,7 @@ void enterRun(TriedRun tried, std::size_t run, PointRuns& pointRuns) {
     if (run == 0) pointRuns = {{}, tried.nodes, tried.fixed, tried.tooSmall, {}, tried.lack};
     pointRuns.nodes = std::max(pointRuns.nodes, tried.nodes);
     if (!tried.failure.empty()) pointRuns.failures[run] = std::move(tried.failure);
+    if (tried.shortcomings) pointRuns.examined[run] = std::move(*tried.shortcomings);
     pointRuns.runs[run] = std::move(tried.sample);
 }
 
@@ -189,8 +192,14 @@ void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::v
     if (const Result<MeasureValue> paid = measures.value("nodeSeconds")) tried.sample.nodeSeconds = paid->value;
 }
 
-TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const std::vector<std::string>& names,
-                RunControl& control) {
+// Learning a log has simulated it on today's cluster already. A scenario that a plan has changed after resolving it has the same
+// file, but another graph or platform than `resolved`.
+bool hasRunOf(const PlanSubject& subject, const ScenarioPtr& scenario, const ScenarioPtr& resolved) {
+    return subject.isRunFixed && scenario == resolved && scenario->file == subject.run->scenario->file;
+}
+
+TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const ScenarioPtr& resolved,
+                const std::vector<std::string>& names, RunControl& control) {
     if (Message cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
     if (Message cause = lostPartitionIn(*scenario, subject); !cause.empty())
         return {.tooSmall = true, .failure = std::move(cause)};
@@ -199,7 +208,9 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
     const bool mayKill = statesEstimates(*scenario->graph);
     RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;
     for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});
-    const Result<RunPtr> simulated = simulate(scenario, control, {}, detail, baselineFor(names));
+    const Result<RunPtr> simulated = hasRunOf(subject, scenario, resolved) && subject.run->detail <= detail
+                                         ? Result<RunPtr>(subject.run)
+                                         : simulate(scenario, control, {}, detail, baselineFor(names));
     if (!simulated) return {.failure = simulated.error().message()};
     const Run& run = **simulated;
     TriedRun tried{.nodes = serverCount(*scenario)};
@@ -215,7 +226,10 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const s
     }
     tried.sample.makespan = run.totals.lastCommit.seconds();
     tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
-    if (scales || !names.empty()) readMeasuresInto(tried, RunMeasures(run), names);
+    if (!scales && names.empty()) return tried;
+    const RunMeasures measures(run);
+    readMeasuresInto(tried, measures, names);
+    if (subject.isLongLog() && run.detail <= detailForShortcomings(*scenario)) tried.shortcomings = shortcomingsOf(measures);
     return tried;
 }
 
@@ -281,14 +295,15 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
         return [&, control, previous = PreviousRun()](std::size_t index) mutable {
             const std::uint64_t drawsBefore = drawsOfThisThread();
             const Result<ScenarioPtr> scenario = resolvedRun(subject, *missing[index].point, missing[index].run, previous);
-            TriedRun one =
-                scenario ? tryRun(subject, *scenario, measures_, *control) : TriedRun{.failure = scenario.error().message()};
+            TriedRun one = scenario ? tryRun(subject, *scenario, previous.scenario, measures_, *control)
+                                    : TriedRun{.failure = scenario.error().message()};
             // A program's own scheduler may have random numbers that no stream counts.
             one.fixed = drawsOfThisThread() == drawsBefore &&
                         (!scenario || ranges::none_of(schedulersInUse((*scenario)->file), namesOwnScheduler));
             if (!one.fixed && missing[index].run == 0 && scenario && drawsOnlyPlacements(**scenario)) {
                 const Result<ScenarioPtr> next = resolvedRun(subject, *missing[index].point, 1, previous);
-                one.fixed = next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control).sample);
+                one.fixed =
+                    next && haveSameResult(one.sample, tryRun(subject, *next, previous.scenario, measures_, *control).sample);
             }
             if (progress.cancelled()) return false;  // it may have been cut short
             tried[index] = std::move(one);

@@ -58,6 +58,7 @@ struct PlanSubject {
     // Of a log of jobs; see log_subject.h.
     std::vector<Setting> learnt{};              // learnt settings; `file` already has them
     std::shared_ptr<const LogRecord> record{};  // null: simulated waits need no correction, or none is known
+    bool isRunFixed = false;                    // `run` is known not to depend on its seed
     Evidence evidence{};
     std::vector<RecordedRatio> recordedRatios{};  // of several Spark logs
 

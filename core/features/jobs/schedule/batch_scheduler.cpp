@@ -41,6 +41,11 @@ private:
     double memory_ = 0;
 };
 
+// Maui's XFACTOR. Reordering calls it directly, because it does so for every waiting job.
+double expansionKey(const TaskGraph& graph, const QueuedJob& job, double now) {
+    return -(now - graph.release(job.task)) / std::max(job.estimate.seconds(), 1.0);
+}
+
 }  // namespace
 
 void BatchScheduler::open(const View& view) {
@@ -82,7 +87,10 @@ void BatchScheduler::react(const View& view, std::vector<Placement>& placements,
     for (const TaskNews& news : view.news) end(news.task, view.now);
     if (options_.order >= JobOrder::expansion && view.now >= reorderAt_) {
         if (options_.order == JobOrder::multifactor) context_->accounts.updateFairShare(view.now, options_.weights.fairTree);
-        queue_.reorder([&](const QueuedJob& each) { return jobs_[each.task.index()].key = keyOf(each, view.now); });
+        const TaskGraph& graph = view.estimate.graph();
+        queue_.reorder([&, now = view.now.seconds(), expands = options_.order == JobOrder::expansion](const QueuedJob& each) {
+            return jobs_[each.task.index()].key = expands ? expansionKey(graph, each, now) : keyOf(each, view.now);
+        });
         reorderAt_ = nextMultiple(Time::fromSeconds(options_.weights.period), view.now);
     }
     ready_.sync(
@@ -170,8 +178,8 @@ double BatchScheduler::keyOf(const QueuedJob& job, Time now) const {
         case JobOrder::deadline:
             return graph.deadline(job.task) > 0 ? graph.release(job.task) + graph.deadline(job.task)
                                                 : std::numeric_limits<double>::max();
-        case JobOrder::expansion:  // Maui's XFACTOR
-            return -(now.seconds() - graph.release(job.task)) / std::max(job.estimate.seconds(), 1.0);
+        case JobOrder::expansion:
+            return expansionKey(graph, job, now.seconds());
         case JobOrder::multifactor:
             break;
     }

@@ -14,6 +14,21 @@ constexpr std::ptrdiff_t kJobsInBlock = 32;  // a block is split at twice this s
 
 constexpr auto kStandsBefore = [](const QueuedJob& a, const QueuedJob& b) { return a.before(b); };
 
+// Few jobs pass each other between two reorderings, so an insertion sort usually ends after one pass.
+void sortNearlySorted(std::vector<QueuedJob>& jobs) {
+    const std::size_t maxMoves = 8 * jobs.size();
+    std::size_t moves = 0;
+    for (std::size_t i = 1; i < jobs.size() && moves <= maxMoves; ++i) {
+        if (!jobs[i].before(jobs[i - 1])) continue;
+        const QueuedJob job = jobs[i];
+        std::size_t place = i;
+        for (; place > 0 && job.before(jobs[place - 1]); --place) jobs[place] = jobs[place - 1];
+        jobs[place] = job;
+        moves += i - place;
+    }
+    if (moves > maxMoves) std::sort(jobs.begin(), jobs.end(), kStandsBefore);
+}
+
 }  // namespace
 
 void JobQueue::Block::measure() {
@@ -80,23 +95,32 @@ void JobQueue::erase(const QueuedJob& job) {
     if (!blocks.empty()) fronts_.insert(amongFronts(blocks.front().jobs.front()), blocks.front().jobs.front());
 }
 
-void JobQueue::sort() {
-    std::vector<QueuedJob> jobs;
-    for (QueuedJob& front : fronts_) {
-        std::vector<Block>& blocks = groups_[front.group].blocks;
-        jobs.clear();
-        for (const Block& block : blocks) jobs.insert(jobs.end(), block.jobs.begin(), block.jobs.end());
-        if (!std::is_sorted(jobs.begin(), jobs.end(), kStandsBefore)) {
-            std::sort(jobs.begin(), jobs.end(), kStandsBefore);
-            auto next = jobs.begin();
-            for (Block& block : blocks) {
-                for (QueuedJob& job : block.jobs) job = *next++;
-                block.measure();
-            }
-        }
-        front = jobs.front();
+// Each block is sorted by itself first, because jobs rarely pass into another.
+void JobQueue::Group::sort() {
+    bool overlaps = false;
+    for (auto block = blocks.begin(); block != blocks.end(); ++block) {
+        sortNearlySorted(block->jobs);
+        overlaps = overlaps || (block != blocks.begin() && block->jobs.front().before((block - 1)->jobs.back()));
     }
-    std::sort(fronts_.begin(), fronts_.end(), kStandsBefore);
+    if (!overlaps) return;
+    std::vector<QueuedJob> jobs;
+    jobs.reserve(2 * kJobsInBlock * blocks.size());
+    for (const Block& block : blocks) jobs.insert(jobs.end(), block.jobs.begin(), block.jobs.end());
+    sortNearlySorted(jobs);
+    auto next = jobs.begin();
+    for (Block& block : blocks) {
+        for (QueuedJob& job : block.jobs) job = *next++;
+        block.measure();
+    }
+}
+
+void JobQueue::sort() {
+    for (QueuedJob& front : fronts_) {
+        Group& group = groups_[front.group];
+        group.sort();
+        front = group.blocks.front().jobs.front();
+    }
+    sortNearlySorted(fronts_);
 }
 
 }  // namespace loom

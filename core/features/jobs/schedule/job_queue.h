@@ -101,6 +101,7 @@ private:
         std::vector<Block> blocks;
         Least least;
         std::vector<Block>::iterator blockOf(const QueuedJob& job);
+        void sort();
     };
     struct Cursor {
         const Block* block = nullptr;
