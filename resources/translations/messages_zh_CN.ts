@@ -4430,6 +4430,8 @@
   <translation>公式假设随机路由；更好的路由策略会缩短等待。</translation></message>
 <message><source>The formulas ignore the prefix cache.</source>
   <translation>公式不考虑前缀缓存。</translation></message>
+<message><source>The given constants predict the benchmark better than fitted ones, so they stay. A step's time is uncertain by %1.</source>
+  <translation>给定的常数对基准测试的预测比拟合的常数更准，因此保留给定的常数。每步耗时的不确定度为 %1。</translation></message>
 <message><source>The goal takes %1 to %2 nodes.</source>
   <translation>达到目标需要 %1 到 %2 个节点。</translation></message>
 <message><source>The goal takes at least %1 nodes; at the worse end of its range, every size that was tried misses it.</source>

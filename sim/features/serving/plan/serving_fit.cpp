@@ -25,6 +25,9 @@ constexpr ServingLatencies kLatencyWeights{0.25, 1, 1};
 constexpr double kOutlierError = 0.03;
 // A constant that the benchmark says little about stays near its default, by a penalty of this weight (ridge regression).
 constexpr double kRidgeWeight = 0.05;
+// A latency whose error grows by more than the first number gets the second times its weight, and the fit is repeated.
+constexpr double kToleratedWorsening = 0.01, kReweighting = 3;
+constexpr int kMaxRefits = 3;
 // Assumed: the least error of a step at another load, with and without held-out requests.
 constexpr double kLeastFittedError = 1.04, kLeastUnjudgedError = 1.1;
 // Assumed: a load within the first factor of the benchmark's has the fit's error, and one beyond the second the unfitted range.
@@ -83,7 +86,7 @@ struct FreeConstant {
     double lightFreedom = 8;  // replaces `freedom` for a light load on a roofline
 };
 
-std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const ServingLatencies& recorded) {
+std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const ServingLatencies& recorded, bool trustsFirstToken) {
     const StepTime& step = plan.setup.step;
     std::vector<FreeConstant> constants;
     const auto addTime = [&](const char* name, double given, double guess, double withStep, double freedom) {
@@ -97,7 +100,7 @@ std::vector<FreeConstant> freeConstantsOf(const ServingPlan& plan, const Serving
         };
         // The means of a heavy load say little about the costs that a lone request has.
         const bool hasOnlyMeans = plan.job->engine.hasOnlyMeans;
-        const double ofPrefill = mayKeepInStep(*plan.job) ? 0.1 : 1;
+        const double ofPrefill = trustsFirstToken ? 1 : 0.1;
         addEfficiency("computeEfficiency", gpu.computeEfficiency, ofPrefill, ofPrefill);
         addEfficiency("memoryEfficiency", gpu.memoryEfficiency, hasOnlyMeans ? 0.25 : 1, 0.25);
         addEfficiency("cacheEfficiency", step.roofline->cacheEfficiency, 1, 0.25);
@@ -119,18 +122,20 @@ class ServingFitter {
 public:
     // The plan is the scenario's, and its job has recorded latencies. Both must outlive the fitter.
     ServingFitter(const Scenario& scenario, const ServingPlan& plan, std::size_t fitted, const Progress& progress)
-        : scenario_(scenario), job_(*plan.job), fitted_(fitted), progress_(progress) {
+        : scenario_(scenario), plan_(plan), job_(*plan.job), fitted_(fitted), progress_(progress) {
         for (const ServingRequest& request : job_.requests) meanOutput_ += request.outputTokens;
         meanOutput_ /= static_cast<double>(job_.requests.size());
         for (std::size_t i = 0; i < job_.requests.size(); ++i)
             recorded_.push_back(latenciesOf(job_.recorded[i].firstToken, job_.recorded[i].endToEnd, i));
-        constants_ = freeConstantsOf(plan, meanOf(recorded_, 0, fitted));
         isLight_ = plan.setup.step.roofline && servingConditionsOf(plan).batch <= kLightBatch;
     }
 
     [[nodiscard]] Result<ServingFit> fit() {
         const Result<Table> before = simulateUnfitted();
         if (!before) return before.error();
+        const ServingLatencies real = meanOf(recorded_, 0, fitted_), unfitted = meanOf(*before, 0, fitted_);
+        // Users in step explain a late first token, but not one that comes sooner than it does for users out of step.
+        constants_ = freeConstantsOf(plan_, real, !mayKeepInStep(job_) || (variesOutputs_ && real[0] < unfitted[0]));
         // The common factor goes first, since a queue that should not be there hides all finer differences.
         const Residuals residuals = [this](const std::vector<double>& at) { return residualsAt(at); };
         Result<std::vector<double>> point = minimiseSquares(residuals, {0.0});
@@ -144,13 +149,15 @@ public:
             }
         }
         point->resize(1 + constants_.size());
-        point = minimiseSquares(residuals, *point);
-        if (!point) return point.error();
+        Result<Table> after = before;
+        for (int refits = 0; refits == 0 || (refits <= kMaxRefits && reweighWorsened(unfitted, *after)); ++refits) {
+            point = minimiseSquares(residuals, *point);
+            after = point ? simulateWith(constantsAt(*point).system) : point.error();
+            if (!after) return after.error();
+        }
 
         ServingFit result = constantsAt(*point);
         result.slowdown = slowdown;
-        const Result<Table> after = simulateWith(result.system);
-        if (!after) return after.error();
         const auto part = [&](std::size_t first, std::size_t end) {
             return ServingFit::Part{end - first, meanOf(recorded_, first, end), meanOf(*before, first, end),
                                     meanOf(*after, first, end)};
@@ -179,6 +186,16 @@ private:
                 if (recorded_[i][metric] > 0) means[metric] += (table[i][metric] - means[metric]) / ++count;
         }
         return means;
+    }
+
+    // Keeps one latency from being fitted at the cost of another. Returns whether a weight has changed.
+    bool reweighWorsened(const ServingLatencies& unfitted, const Table& after) {
+        const ServingLatencies real = meanOf(recorded_, 0, fitted_), fitted = meanOf(after, 0, fitted_), old = weights_;
+        for (std::size_t metric = 0; metric < real.size(); ++metric)
+            if (std::abs(fitted[metric] - real[metric]) >
+                std::abs(unfitted[metric] - real[metric]) + kToleratedWorsening * real[metric])
+                weights_[metric] *= kReweighting;
+        return weights_ != old;
     }
 
     // Coordinates that the point lacks are 0.
@@ -244,7 +261,7 @@ private:
             const std::size_t first = group * fitted_ / groups, end = (group + 1) * fitted_ / groups;
             const ServingLatencies real = meanOf(recorded_, first, end), ours = meanOf(*simulated, first, end);
             for (std::size_t metric = 0; metric < real.size(); ++metric) {
-                const double error = ours[metric] > 0 ? kLatencyWeights[metric] * portableLog(ours[metric] / real[metric]) : 0;
+                const double error = ours[metric] > 0 ? weights_[metric] * portableLog(ours[metric] / real[metric]) : 0;
                 const double excess = error / kOutlierError;
                 residuals.push_back(error / std::sqrt(static_cast<double>(groups) * std::sqrt(1 + excess * excess)));
             }
@@ -254,24 +271,38 @@ private:
     }
 
     const Scenario& scenario_;
+    const ServingPlan& plan_;
     const ServingJob& job_;
     std::size_t fitted_;
     const Progress& progress_;
     double meanOutput_ = 0;
     bool isLight_ = false, variesOutputs_ = false;
     Table recorded_;
+    ServingLatencies weights_ = kLatencyWeights;
     std::vector<FreeConstant> constants_;
 };
 
-double speedErrorOf(const ServingFit& fit) {
+// The largest weighted error of the latencies, as a factor.
+double errorFactorOf(const ServingLatencies& simulated, const ServingLatencies& recorded) {
+    double error = 0;
+    for (std::size_t metric = 0; metric < simulated.size(); ++metric)
+        if (simulated[metric] > 0)
+            error = std::max(error, kLatencyWeights[metric] * std::abs(portableLog(simulated[metric] / recorded[metric])));
+    return portableExp(error);
+}
+
+// Sets the error of a step, and takes back a fit that predicts the held-out requests worse than the given constants do.
+void judgeServingFit(ServingFit& fit, const Spec& given) {
     const bool isJudged = fit.heldOut.requests > 0;
     const ServingFit::Part& part = isJudged ? fit.heldOut : fit.fitted;
-    double factor = isJudged ? kLeastFittedError : kLeastUnjudgedError;
-    for (std::size_t metric = 0; metric < part.after.size(); ++metric)
-        if (part.after[metric] > 0)
-            factor = std::max(
-                factor, portableExp(kLatencyWeights[metric] * std::abs(portableLog(part.after[metric] / part.recorded[metric]))));
-    return factor;
+    fit.isRejected = errorFactorOf(part.after, part.recorded) > errorFactorOf(part.before, part.recorded);
+    if (fit.isRejected) {
+        fit.system = given;
+        fit.slowdown = 1;
+        for (ServingFit::Constant& each : fit.constants) each.value = each.before;
+        for (ServingFit::Part* each : {&fit.fitted, &fit.heldOut, &fit.all}) each->after = each->before;
+    }
+    fit.speedError = std::max(isJudged ? kLeastFittedError : kLeastUnjudgedError, errorFactorOf(part.after, part.recorded));
 }
 
 }  // namespace
@@ -292,7 +323,7 @@ Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const
                        {kFewestFittedRequests, fitted, count});
     Result<ServingFit> fit = ServingFitter(**scenario, *plan, fitted, progress).fit();
     if (!fit) return fit;
-    fit->speedError = speedErrorOf(*fit);
+    judgeServingFit(*fit, *(*scenario)->file.system);
     ScenarioFile file = benchmark;
     file.system = fit->system;
     const Result<ScenarioPtr> calibrated = resolveScenario(std::move(file), **scenario);

@@ -41,6 +41,7 @@ struct ServingFit {
     Part fitted = {}, heldOut = {}, all = {};  // nothing is held out of a benchmark that has only means
     double slowdown = 1;                       // the one factor on all parts of a step that fits best
     double speedError = 1;                     // the factor within which real steps are expected to lie at this load
+    bool isRejected = false;                   // the given constants predict the benchmark better, so they stay
     Conditions conditions = {};
     double weight = 1;       // a plan moves each constant by this share of the way from `before` to `value`
     double leastWeight = 1;  // the share that holds at any load and on any split

@@ -58,7 +58,11 @@ ReportSection servingFitSection(const ServingFit& fit) {
     const ReportTable all = fitErrorsTable(fit.all, Text("mean of all requests"));
     const std::string error = percentOf(fit.speedError - 1);
     const Message verdict =
-        fit.heldOut.requests > 0
+        fit.isRejected ? Message(
+                             "The given constants predict the benchmark better than fitted ones, so they stay. A step's time is "
+                             "uncertain by %1.",
+                             {error})
+        : fit.heldOut.requests > 0
             ? Message(
                   "The constants are fitted to the first %1 of %2 requests. Judged on the others, a step's time is uncertain by "
                   "%3.",
@@ -76,6 +80,7 @@ ReportSection servingFitSection(const ServingFit& fit) {
                                                {"heldOut", heldOut.data()},
                                                {"all", all.data()},
                                                {"weight", fit.weight},
+                                               {"rejected", fit.isRejected},
                                                {"speedError", fit.speedError}});
     section.paragraph(verdict);
     section.table(std::move(constants));

@@ -45,6 +45,14 @@ TEST(ServingFit, FindsAMeasuredStepAndNeverSeesTheHeldOutLatencies) {
     EXPECT_NEAR(slowed.speedError, 1.5, 0.03);
 }
 
+TEST(ServingFit, IsRejectedIfTheGivenConstantsPredictBetter) {
+    const std::string given = "serving[stepTime=30ms,prefillTokenTime=0.75ms]";
+    const ServingFit fit = *fitOfWorkload(benchmarkOfLoneRequests("engine-with-a-fast-start", 1.5), given);
+    EXPECT_TRUE(fit.isRejected);
+    EXPECT_EQ(fit.system.text(), given);
+    EXPECT_NEAR(fit.heldOut.after[2] / fit.heldOut.recorded[2], 1, 0.01);
+}
+
 TEST(ServingFit, FitsASummaryAndHoldsNothingOut) {
     const std::string path = test::buildPath() + "/summary-of-engine.json";
     std::ofstream(path) << R"({"backend": "sglang", "duration": 3, "completed": 20, "request_rate": 8, "total_input_tokens": 4000,
@@ -54,6 +62,17 @@ TEST(ServingFit, FitsASummaryAndHoldsNothingOut) {
     EXPECT_NEAR(fit.all.after[1], 0.009, 0.0003);
     EXPECT_NEAR(fit.all.after[2], 0.22, 0.005);
     EXPECT_EQ(fit.speedError, 1.1);
+}
+
+TEST(ServingFit, SlowTokensDoNotDelayAnEarlyFirstToken) {
+    const std::string path = test::buildPath() + "/summary-with-an-early-first-token.json";
+    std::ofstream(path) << R"({"backend": "vllm", "completed": 40, "request_rate": "inf", "max_concurrency": 4,
+        "total_input_tokens": 40000, "total_output_tokens": 4000, "mean_ttft_ms": 34, "mean_tpot_ms": 10})";
+    const ServingFit fit = *fitOfWorkload("llm[requests=" + path + "]");
+    EXPECT_GT(fit.all.before[0], 0.04);
+    EXPECT_LT(fit.all.before[1], 0.008);
+    EXPECT_LT(fit.all.after[0], fit.all.before[0]);
+    EXPECT_NEAR(fit.all.after[1], 0.01, 0.0005);
 }
 
 TEST(ServingFit, ALightLoadFitsAFixedCostAndNarrowsTheRangeOnlyNearby) {
