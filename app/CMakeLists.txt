@@ -2,7 +2,7 @@
 set(LOOM_VERSION_SOURCE ${CMAKE_CURRENT_BINARY_DIR}/version.cpp)
 add_custom_target(loom_version_source BYPRODUCTS ${LOOM_VERSION_SOURCE}
                   COMMAND ${CMAKE_COMMAND} -DSOURCE=${PROJECT_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUT=${LOOM_VERSION_SOURCE}
-                          -P ${CMAKE_CURRENT_SOURCE_DIR}/common/version.cmake)
+                          "-DLOSSES=${LOOM_LOSSES}" -P ${CMAKE_CURRENT_SOURCE_DIR}/common/version.cmake VERBATIM)
 add_library(loom_version STATIC ${LOOM_VERSION_SOURCE})
 add_dependencies(loom_version loom_version_source)
 target_link_libraries(loom_version PRIVATE loom_options)
@@ -19,12 +19,15 @@ file(GLOB LOOM_STARTER_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/l
 loom_embed(lessons lessonStarterFiles ${LOOM_STARTER_FILES})
 target_sources(loom_course PRIVATE ${lessons})
 target_link_libraries(loom_course PUBLIC loom_real)
-find_package(ZLIB REQUIRED)
-find_library(LOOM_MD4C_HTML md4c-html REQUIRED)
 foreach(target loom_course_shared loom_course)
-  target_link_libraries(${target} PRIVATE ${LOOM_MD4C_HTML} ZLIB::ZLIB)
+  target_link_libraries(${target} PRIVATE ZLIB::ZLIB)
+  if(LOOM_HAS_md4c)
+    target_include_directories(${target} SYSTEM PRIVATE ${LOOM_MD4C_HTML_INCLUDE})
+    target_link_libraries(${target} PRIVATE ${LOOM_MD4C_HTML})
+  endif()
   loom_precompile(${target})
 endforeach()
+loom_define_absent(loom_course_shared md4c)
 
 # The programs called *-minimal have no feature. app/start.sh runs them while the rest is built; they are not installed.
 add_library(loom_minimal STATIC)
@@ -34,7 +37,6 @@ target_link_libraries(loom_minimal PRIVATE loom_course_shared loom_real_shared l
 loom_link_hot_first(loom_minimal INTERFACE loom_sim_shared loom_core_shared)
 
 # The command line links no Qt.
-find_package(CLI11 REQUIRED)
 loom_take(sources LOOM_APP_SOURCES /cli/)
 loom_add_library(loom_cli CliFeature ${sources})
 target_link_libraries(loom_cli_shared PRIVATE CLI11::CLI11)

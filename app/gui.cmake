@@ -1,6 +1,4 @@
 # The desktop face. Everything but main.cpp is a library, so that the tests can click it.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets PrintSupport Svg Concurrent Test LinguistTools)
-find_package(QCustomPlotQt6 CONFIG REQUIRED)
 file(GLOB LOOM_RESOURCE_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)
 
 # loom_moc(TARGET SOURCE OUTPUT [OPTION...]): runs moc without include paths. AUTOMOC has it read Qt's headers for each file, which
@@ -9,6 +7,22 @@ function(loom_moc target source output)
   add_custom_command(OUTPUT ${output} COMMAND Qt6::moc --no-notes ${ARGN} ${source} -o ${output} DEPENDS ${source} VERBATIM)
   target_sources(${target} PRIVATE ${output})
 endfunction()
+
+if(LOOM_QCUSTOMPLOT_SOURCES)
+  loom_find_sources(LOOM_QCUSTOMPLOT_SOURCES qcustomplot.cpp)
+  add_library(loom_qcustomplot STATIC ${LOOM_QCUSTOMPLOT_SOURCES}/qcustomplot.cpp ${LOOM_QCUSTOMPLOT_SOURCES}/qcustomplot.h)
+  set_target_properties(loom_qcustomplot PROPERTIES AUTOMOC ON COMPILE_OPTIONS "-w;-O1")
+  target_include_directories(loom_qcustomplot SYSTEM PUBLIC ${LOOM_QCUSTOMPLOT_SOURCES})
+  target_link_libraries(loom_qcustomplot PUBLIC Qt6::Widgets Qt6::PrintSupport)
+  set(qcustomplot loom_qcustomplot)
+elseif(QCustomPlotQt6_FOUND)
+  set(qcustomplot QCustomPlotQt6::QCustomPlotQt6)
+else()
+  add_library(loom_qcustomplot INTERFACE)
+  target_include_directories(loom_qcustomplot SYSTEM INTERFACE ${LOOM_QCUSTOMPLOT_QT6_INCLUDE})
+  target_link_libraries(loom_qcustomplot INTERFACE ${LOOM_QCUSTOMPLOT_QT6} Qt6::PrintSupport)
+  set(qcustomplot loom_qcustomplot)
+endif()
 
 list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
 if(LOOM_LESS_OPTIMISED AND LOOM_LARGE_UNITS)
@@ -36,7 +50,7 @@ foreach(target loom_gui_shared loom_gui)
     string(APPEND meta_objects "#include \"${name}.moc\"\n")
   endforeach()
   file(CONFIGURE OUTPUT ${meta_objects_of_${target}} CONTENT "${meta_objects}" @ONLY)
-  target_link_libraries(${target} PUBLIC loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent QCustomPlotQt6::QCustomPlotQt6
+  target_link_libraries(${target} PUBLIC loom_options Qt6::Widgets Qt6::Svg Qt6::Concurrent ${qcustomplot}
                         INTERFACE $<TARGET_OBJECTS:loom_gui_resources>)
   if(NOT LOOM_LARGE_UNITS)  # a few large units read Qt's headers faster than they are precompiled
     loom_precompile_headers(${target} <QtWidgets> <app/session/studio/studio.h>)

@@ -1,17 +1,33 @@
-# Sourced by app/start.sh, tests/run.sh and packaging/backend: the Debian/Ubuntu packages Clusterloom needs, and how to get them.
+# Sourced by app/start.sh, tests/run.sh, packaging/backend and CMake: installs the packages of packages.txt, or says how to.
 
-LOOM_LIBRARY_PACKAGES="g++ cmake ninja-build
-  libboost-graph-dev nlohmann-json3-dev libsqlite3-dev zlib1g-dev libzstd-dev libpugixml-dev libyaml-dev liblua5.4-dev libotf2-trace-dev
-  liblz4-dev libxxhash-dev libzip-dev libre2-dev libcctz-dev"
-LOOM_PYTHON_PACKAGES="pybind11-dev python3-dev libboost-context-dev"
-LOOM_PROGRAM_PACKAGES="pkg-config
-  qt6-base-dev qt6-svg-dev libqt6svg6 qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools libgl1-mesa-dev libqcustomplot-dev
-  libcli11-dev libopencv-dnn-dev libopencv-imgproc-dev libxnnpack-dev libpthreadpool-dev libstb-dev libmd4c-dev libmd4c-html0-dev"
-LOOM_BUILD_PACKAGES="ccache lld python3 $LOOM_LIBRARY_PACKAGES $LOOM_PYTHON_PACKAGES $LOOM_PROGRAM_PACKAGES"
+LOOM_PACKAGE_TABLE=$(dirname "${BASH_SOURCE[0]}")/packages.txt
+
+# packages_of MANAGER KEY...: the packages of the rows that have one of the keys as their name or group.
+packages_of() {
+  awk -v manager="$1" -v keys=" ${*:2} " '$1 == "#" && $2 == "group" { for (i = 3; i <= NF; ++i) if ($i == manager) column = i }
+    $1 != "#" && (index(keys, " " $1 " ") || index(keys, " " $2 " ")) && $column != "-" { gsub(",", " ", $column); printf " %s", $column }' \
+    "$LOOM_PACKAGE_TABLE"
+}
+
+LOOM_LIBRARY_PACKAGES=$(packages_of apt library)
+LOOM_PYTHON_PACKAGES=$(packages_of apt python)
+LOOM_PROGRAM_PACKAGES=$(packages_of apt program)
+LOOM_BUILD_PACKAGES="ccache lld $(packages_of apt build library python program)"
 LOOM_RUN_PACKAGES="fonts-dejavu-core fonts-wqy-microhei qt6-translations-l10n qt6-qpa-plugins tzdata python3-numpy"
-LOOM_TEST_PACKAGES="git libgtest-dev libgmock-dev librapidcheck-dev python3-jsonschema file dpkg-dev desktop-file-utils
-  openmpi-bin python3-pandas python3-pip python3-venv mypy bubblewrap"
+LOOM_TEST_PACKAGES="$(packages_of apt test) git python3-jsonschema file dpkg-dev desktop-file-utils
+  openmpi-bin iproute2 python3-pandas python3-pip python3-venv mypy bubblewrap"
 LOOM_CI_PACKAGES="clang libclang-rt-dev clang-format clang-tidy flake8 libbenchmark-dev"
+
+# install_advice KEY...: prints the command of each package manager. CMake wraps no line that begins with a space.
+install_advice() {
+  local command packages
+  for command in "apt:sudo apt-get install" "dnf:sudo dnf install" "brew:brew install" "conda:conda install -c conda-forge"; do
+    packages=$(packages_of "${command%%:*}" "$@")
+    [ -z "$packages" ] || echo "   ${command#*:}$packages"
+  done
+  [[ " $* " != *" QCustomPlot "* ]] || echo " Without a package of QCustomPlot, set LOOM_QCUSTOMPLOT_SOURCES to the folder of its sources."
+  [[ " $* " != *" md4c "* ]] || echo " Without a package of md4c, set LOOM_MD4C_SOURCES to the folder of its sources."
+}
 
 # missing_packages NAME...: prints those that are not installed.
 missing_packages() {
@@ -29,7 +45,7 @@ package_version() {
 # need_version NAME LEAST VERSION: fails with one sentence if VERSION is known and older than LEAST.
 need_version() {
   [ -z "$3" ] || printf '%s\n' "$2" "$3" | sort --version-sort --check=quiet && return
-  echo "error: Clusterloom needs $1 $2 or newer and this system has $3; Debian 12 and Ubuntu 24.04 are new enough." >&2
+  echo "error: Clusterloom needs $1 $2 or newer and this system has $3; Debian 12, Ubuntu 24.04 and environment.yml are new enough." >&2
   return 1
 }
 
@@ -39,35 +55,47 @@ check_versions() {
   cmake=$(cmake --version 2>/dev/null | grep -om1 '[0-9][0-9.]*' | head -n 1) || true
   compiler=$(g++ -dumpfullversion 2>/dev/null) || true
   need_version CMake 3.25 "${cmake:-$(package_version cmake)}" &&
-    { [ -n "${CXX:-}" ] || need_version g++ 12 "${compiler:-$(package_version g++)}"; } &&
-    { [ -n "${CMAKE_PREFIX_PATH:-}" ] || need_version Qt 6.4 "$(package_version qt6-base-dev)"; }
+    { [ -n "${CXX:-}" ] || need_version g++ 12 "${compiler:-$(package_version g++)}"; }
 }
 
-# ensure_packages NAME...: installs what is missing, or says in one sentence what cannot be had. A system that is too old gets nothing.
-ensure_packages() {
-  local missing
-  check_versions || return 1
-  mapfile -t missing < <(missing_packages "$@")
+check_qt_version() { [ -n "${CMAKE_PREFIX_PATH:-}" ] || need_version Qt 6.4 "$(package_version qt6-base-dev)"; }
+
+# check_tools: CMake names the missing libraries. Where it cannot run, all of them are named beside the missing commands.
+check_tools() {
+  local tool missing=()
+  for tool in c++ cmake ninja python3 flock; do
+    command -v "$([ $tool = c++ ] && echo "${CXX:-c++}" || echo $tool)" >/dev/null || missing+=("$tool")
+  done
   [ ${#missing[@]} -eq 0 ] && return 0
-  if ! command -v apt-get >/dev/null; then
-    echo "error: these packages are missing and this system has no apt-get to install them: ${missing[*]}" >&2
-    return 1
+  echo "error: these commands are missing: ${missing[*]}. One of these lines installs them and the libraries:" >&2
+  install_advice "${missing[@]}" library python program >&2
+  return 1
+}
+
+# ensure_packages NAME...: installs what is missing through apt. Without apt or root, or with LOOM_APT=no, the build goes on with
+# what is installed. A system that is too old gets nothing.
+ensure_packages() {
+  local missing root=()
+  missing=($(missing_packages "$@"))
+  [ "$(id -u)" -eq 0 ] || root=(sudo)
+  if [ "${LOOM_APT:-}" = no ] || [ ${#missing[@]} -eq 0 ] || ! command -v apt-get >/dev/null; then
+    check_tools && check_versions
+    return
   fi
-  local root=()
-  if [ "$(id -u)" -ne 0 ]; then
-    if ! command -v sudo >/dev/null; then
-      echo "error: these packages are missing; install them as root and start again: ${missing[*]}" >&2
-      return 1
-    fi
-    root=(sudo)
+  [ ${#root[@]} -eq 0 ] || echo "Installing Debian packages needs root. With LOOM_APT=no, nothing is installed."
+  if ! "${root[@]}" true; then
+    echo "warning: without root, the build goes on without these packages: ${missing[*]}" >&2
+    check_tools && check_versions
+    return
   fi
+  check_versions && check_qt_version || return 1
   local said apt=("${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get)
   if said=$("${apt[@]}" update 2>&1); then
-    check_versions || return 1  # a new system knows its packages only now
+    check_versions && check_qt_version || return 1  # a new system knows its packages only now
     echo "Installing ${#missing[@]} Debian packages that Clusterloom needs: ${missing[*]}"
     said=$("${apt[@]}" install -y --no-install-recommends "${missing[@]}" 2>&1) && return
   fi
   tail -n 5 <<<"$said" >&2
-  echo "error: apt-get could not install: ${missing[*]}" >&2
+  echo "error: apt-get could not install: ${missing[*]}; with LOOM_APT=no, the build goes on with what is installed" >&2
   return 1
 }

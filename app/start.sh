@@ -12,6 +12,13 @@ ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES
 bin=build/release/bin
 example=examples/02-image-recognition/scenario.json
 
+# A build that is running has configured the folder already.
+if [ ! -e build/release/build.lock ] || flock --nonblock build/release/build.lock true; then
+  resources/cmake/build.sh release --configure
+fi
+[ ! -s build/release/absent.txt ] || cat build/release/absent.txt
+has_window() { grep -q '^build clusterloom-gui: ' build/release/build.ninja 2>/dev/null; }
+
 build_first() {  # PROGRAM: builds it, or at the first start its minimal form, and sets $program to that
   program=$1
   [ -x "$bin/$program" ] || program=$1-minimal
@@ -28,7 +35,7 @@ build_the_rest() {
   resources/cmake/build.sh release && sed -n 's/^-- \(Python module: \)/\1/p' build/release/configure.log
 }
 
-if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
+if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] && has_window; then
   build_first clusterloom-gui
   echo "Opening the window on $example. The rest is built meanwhile."
   (
@@ -43,6 +50,8 @@ echo
 echo
 echo "Building the rest."
 build_the_rest
-$bin/clusterloom-gui --screenshot build/clusterloom.png --size 1280x720 "$example"
-echo "There is no display, so the window was drawn into build/clusterloom.png."
+if has_window; then
+  $bin/clusterloom-gui --screenshot build/clusterloom.png --size 1280x720 "$example"
+  echo "There is no display, so the window was drawn into build/clusterloom.png."
+fi
 echo "Next, compare schedulers: $bin/clusterloom compare $example --schedulers fifo,heft,round-robin"

@@ -15,19 +15,15 @@ file(GLOB LOOM_ASSIGNMENT_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resource
 loom_embed(LOOM_CORE_SOURCES assignmentFiles ${LOOM_ASSIGNMENT_FILES})
 loom_embed(LOOM_CORE_SOURCES pythonHostFiles ${PROJECT_SOURCE_DIR}/resources/python/program_host.py
            ${PROJECT_SOURCE_DIR}/app/python/clusterloom/_program.py)
-find_package(Boost REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(SQLite3 REQUIRED)
-find_package(ZLIB REQUIRED)
-find_package(pugixml REQUIRED)
-find_package(Lua 5.4 REQUIRED)
-find_library(LOOM_ZIP zip REQUIRED)  # loaded at its first use, so it is not linked; packaging/portable.sh copies it
-# These have no CMake package on every system. core/include/clusterloom-config.cmake has the same list.
+if(NOT LOOM_HAS_OTF2)
+  list(FILTER LOOM_CORE_SOURCES EXCLUDE REGEX "/otf2_[a-z]*\\.cpp$")
+endif()
 set(LOOM_PLAIN_LIBRARIES ${CMAKE_DL_LIBS})
-foreach(library zstd lz4 xxhash yaml otf2 re2 cctz)
+set(includes ${LUA_INCLUDE_DIR} ${LOOM_ZIP_INCLUDE})
+foreach(library ${LOOM_PLAIN_NAMES})
   string(TOUPPER LOOM_${library} place)
-  find_library(${place} ${library} REQUIRED)
   list(APPEND LOOM_PLAIN_LIBRARIES $<BUILD_INTERFACE:${${place}}> $<INSTALL_INTERFACE:clusterloom::${library}>)
+  list(APPEND includes ${${place}_INCLUDE})
 endforeach()
 
 # Who links it gets the public headers alone. What only we include, or find by a path of this machine, is not exported.
@@ -39,9 +35,9 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   target_include_directories(loom_core INTERFACE ${CMAKE_CURRENT_SOURCE_DIR}/include)
 endif()
 foreach(target loom_core_shared loom_core)
-  target_include_directories(${target} SYSTEM PRIVATE ${LUA_INCLUDE_DIR})
-  target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:Boost::boost>
-                        $<BUILD_INTERFACE:nlohmann_json::nlohmann_json> SQLite::SQLite3 ZLIB::ZLIB pugixml::pugixml
+  target_include_directories(${target} SYSTEM PRIVATE ${includes})
+  target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:Boost::boost> ${LOOM_SQLITE} ZLIB::ZLIB pugixml::pugixml Iconv::Iconv $<LINK_ONLY:Threads::Threads>
                         ${LOOM_PLAIN_LIBRARIES} "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
   loom_precompile(${target})
 endforeach()
+loom_define_absent(loom_core OTF2 cctz)

@@ -58,7 +58,6 @@ install(CODE "
   file(INSTALL \"${CMAKE_CURRENT_BINARY_DIR}/_clusterloom\" DESTINATION \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_DATADIR}/zsh/\${folder}\")")
 
 if(LOOM_GUI)
-  find_package(Qt6 REQUIRED COMPONENTS Svg)
   install(TARGETS clusterloom-gui RUNTIME)
   add_executable(render_icon render_icon.cpp)
   target_link_libraries(render_icon PRIVATE Qt6::Svg)

@@ -1,9 +1,6 @@
 # What makes time pass: the loop, the simulated world, flows, faults, the coordinator. No Qt.
 file(GLOB_RECURSE LOOM_SIM_SOURCES CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 loom_take(LOOM_REAL_SOURCES LOOM_SIM_SOURCES /real/)
-find_package(Threads REQUIRED)
-find_package(Lua 5.4 REQUIRED)
-find_package(nlohmann_json REQUIRED)
 
 loom_add_library(loom_sim SimFeature ${LOOM_SIM_SOURCES})
 add_library(clusterloom::sim ALIAS loom_sim)
@@ -11,9 +8,7 @@ set_target_properties(loom_sim PROPERTIES EXPORT_NAME sim OUTPUT_NAME clusterloo
 target_link_libraries(loom_sim PUBLIC loom_core)
 foreach(target loom_sim_shared loom_sim)
   target_include_directories(${target} SYSTEM PRIVATE ${LUA_INCLUDE_DIR})
-  target_link_libraries(${target} PRIVATE Threads::Threads ${CMAKE_DL_LIBS}
-                        $<BUILD_INTERFACE:nlohmann_json::nlohmann_json>
-                        "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
+  target_link_libraries(${target} PRIVATE Threads::Threads "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
   loom_precompile(${target})
 endforeach()
 if(NOT LOOM_PROGRAMS)
@@ -21,14 +16,25 @@ if(NOT LOOM_PROGRAMS)
 endif()
 
 # Real kernels on real threads are for our programs alone: they need OpenCV, and they replace operator new.
-# Debian's libopencv-dnn-dev has neither a CMake config nor a pkg-config file.
-find_path(LOOM_OPENCV_INCLUDE opencv2/dnn.hpp PATH_SUFFIXES opencv4 REQUIRED)
-find_library(LOOM_OPENCV_CORE opencv_core REQUIRED)
-find_library(LOOM_OPENCV_IMGPROC opencv_imgproc REQUIRED)
-find_library(LOOM_OPENCV_DNN opencv_dnn REQUIRED)
-find_path(LOOM_XNNPACK_INCLUDE xnnpack.h REQUIRED)
-find_library(LOOM_XNNPACK XNNPACK REQUIRED)
-find_path(LOOM_STB_INCLUDE stb_image.h PATH_SUFFIXES stb REQUIRED)
+set(includes "")
+set(libraries Threads::Threads)
+if(LOOM_HAS_OpenCV)
+  list(APPEND includes ${LOOM_OPENCV_INCLUDE})
+  list(APPEND libraries ${LOOM_OPENCV_DNN} ${LOOM_OPENCV_IMGPROC} ${LOOM_OPENCV_CORE})
+else()
+  list(FILTER LOOM_REAL_SOURCES EXCLUDE REGEX "/(opencv_classifier|resnet18)\\.cpp$")
+endif()
+if(LOOM_HAS_XNNPACK)
+  list(APPEND includes ${LOOM_XNNPACK_INCLUDE})
+  list(APPEND libraries ${LOOM_XNNPACK})
+else()
+  list(FILTER LOOM_REAL_SOURCES EXCLUDE REGEX "/xnnpack_convolution\\.cpp$")
+endif()
+if(LOOM_HAS_stb)
+  list(APPEND includes ${LOOM_STB_INCLUDE})
+else()
+  list(FILTER LOOM_REAL_SOURCES EXCLUDE REGEX "/image_folder\\.cpp$")
+endif()
 
 loom_take(apart LOOM_REAL_SOURCES "/(aligned_new|embedded)\\.cpp$")  # one replaces operator new, one has definitions of its own
 loom_add_library(loom_real RealFeature ${LOOM_REAL_SOURCES})
@@ -36,10 +42,11 @@ target_sources(loom_real_shared PRIVATE ${apart})
 set_source_files_properties(${apart} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(loom_real PUBLIC loom_sim)
 foreach(target loom_real_shared loom_real)
-  target_include_directories(${target} SYSTEM PRIVATE ${LOOM_OPENCV_INCLUDE} ${LOOM_XNNPACK_INCLUDE} ${LOOM_STB_INCLUDE})
-  target_link_libraries(${target} PRIVATE Threads::Threads ${LOOM_OPENCV_DNN} ${LOOM_OPENCV_IMGPROC} ${LOOM_OPENCV_CORE} ${LOOM_XNNPACK})
+  target_include_directories(${target} SYSTEM PRIVATE ${includes})
+  target_link_libraries(${target} PRIVATE ${libraries})
   loom_precompile(${target})
 endforeach()
+loom_define_absent(loom_real_shared OpenCV XNNPACK stb)
 loom_link_hot_first(loom_real INTERFACE loom_sim_shared loom_core_shared loom_sim loom_core)
 
 # The demo's network and its labelled images live inside the program.

@@ -1,9 +1,5 @@
 # Two programs hold the C++ tests: loom_tests (GoogleTest) and test_app (Qt Test, see gui.cmake). Each source file is one test of
 # CTest, with a process of its own.
-find_package(GTest REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(SQLite3 REQUIRED)
-find_library(LOOM_RAPIDCHECK rapidcheck REQUIRED)  # properties; Debian ships no CMake config for it
 set(LOOM_TEST_FOLDERS "cli;core;course;examples;include;sim;tidy" CACHE STRING "The folders and files of GoogleTest cases in tests/ that are built")
 option(LOOM_QUICK_TESTS "The properties of all schedulers draw a quarter of their cases" OFF)
 
@@ -18,9 +14,11 @@ list(TRANSFORM patterns APPEND "/*.cpp" REGEX "^[^.]*$")
 list(TRANSFORM patterns PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
 list(FILTER sources EXCLUDE REGEX "/support/paths\\.cpp$")
+if(NOT LOOM_HAS_XNNPACK)
+  list(FILTER sources EXCLUDE REGEX "/xnnpack_convolution_test\\.cpp$")
+endif()
 add_executable(loom_tests ${sources})
-target_link_libraries(loom_tests PRIVATE loom_course loom_sim loom_test_paths loom_options GTest::gtest GTest::gmock nlohmann_json::nlohmann_json
-                      SQLite::SQLite3 ${LOOM_RAPIDCHECK})
+target_link_libraries(loom_tests PRIVATE loom_course loom_sim loom_test_paths loom_options GTest::gtest GTest::gmock ${LOOM_SQLITE} ${LOOM_RAPIDCHECK})
 target_include_directories(loom_tests SYSTEM PRIVATE ${LOOM_OPENCV_INCLUDE})
 loom_precompile_headers(loom_tests <gtest/gtest.h> <gmock/gmock.h> <rapidcheck/gtest.h> <filesystem> <fstream> <nlohmann/json.hpp>
                         <core/results/trace/run.h> <core/results/trace/metrics/metrics.h> <core/schedule/scheduler.h> <core/model/graph/graph_builder.h>)
@@ -60,6 +58,15 @@ endif()
 if(LOOM_GUI AND LOOM_TEST_PYTHON)
   add_subdirectory(extension)
 endif()
+file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/base/os/*.cpp)
+add_executable(os_fallback_tests ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/core/base/os/os_test.cpp)
+target_compile_definitions(os_fallback_tests PRIVATE LOOM_POSIX_ONLY)
+target_link_libraries(os_fallback_tests PRIVATE loom_core loom_options GTest::gtest_main)
+loom_unite(os_fallback_tests)
+add_test(NAME "systems: the calls of POSIX alone" COMMAND os_fallback_tests)
+add_test(NAME "systems: missing libraries" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/systems/libraries_test.py)
+add_test(NAME "systems: three hosts" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/systems/hosts_test.py $<TARGET_FILE:clusterloom>)
+set_tests_properties("systems: three hosts" PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped: ")
 add_test(NAME "ci: its scripts" COMMAND python3 -m unittest WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/ci)
 add_test(NAME "cli: every option has an effect" COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/cli/options_test.py $<TARGET_FILE:clusterloom>)
 add_test(NAME "grading: assignments and marks" WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/grading

@@ -1,6 +1,5 @@
 # Real clicks, offscreen. Every tests/app/*/test_*.cpp is one Qt Test class of the program test_app. They are the longest tests, so
 # they have a COST and begin first.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 # Qt's other definitions hold the checkout's path for QFINDTESTDATA, and would keep another checkout from using the compiler cache.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 file(GLOB LOOM_GUI_TESTS CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/app/*/test_*.cpp)

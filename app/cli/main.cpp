@@ -14,7 +14,7 @@
 #include "app/cli/usage.h"
 #include "app/cli/common/watched.h"
 #include "app/common/version.h"
-#include "sim/real/kernels/aligned_new.h"
+#include "core/base/os/process.h"
 
 namespace {
 
@@ -23,7 +23,7 @@ using namespace loom::cli;
 // The manual lies in share/ of an installation, or in the sources above build/PRESET/bin.
 std::string manualIndex() {
     std::error_code failed;
-    const std::filesystem::path bin = std::filesystem::read_symlink("/proc/self/exe", failed).parent_path();
+    const std::filesystem::path bin = std::filesystem::path(loom::runningProgramPath()).parent_path();
     const std::filesystem::path inSources = (bin / "../../../resources/manual/index.md").lexically_normal();
     return std::filesystem::exists(inSources, failed) ? inSources : bin.parent_path() / "share/clusterloom/manual/index.md";
 }
@@ -32,7 +32,7 @@ int parseAndRun(int argc, const char* const* argv) {
     typedWords().assign(argv + 1, argv + argc);
     CLI::App app{"Clusterloom: one scenario, three answers (formula, simulation, real run)", "clusterloom"};
     app.require_subcommand(1);
-    app.set_version_flag("--version", std::string("clusterloom ") + loom::programVersion());
+    app.set_version_flag("--version", std::string("clusterloom ") + loom::programVersion() + loom::missingLibraryLines());
     int status = kDone;
     addCommands(app, argc > 1 ? argv[1] : "", status);
     joinRepeatedLists(app);

@@ -1,4 +1,4 @@
-# Writes OUT, the source of programVersion(), when it has changed: cmake -DSOURCE=... -DVERSION=... -DOUT=... -P version.cmake
+# Writes OUT, the source of programVersion(), when it has changed: cmake -DSOURCE=... -DVERSION=... -DLOSSES=... -DOUT=... -P version.cmake
 # Run at every build, so that a new commit is named without configuring again.
 set(text ${VERSION})
 find_program(GIT git)
@@ -10,12 +10,15 @@ if(GIT AND EXISTS ${SOURCE}/.git)
     string(APPEND text " (${commit})")
   endif()
 endif()
+list(TRANSFORM LOSSES PREPEND "\\nBuilt without ")
+list(JOIN LOSSES "" losses)
 file(CONFIGURE OUTPUT ${OUT} @ONLY CONTENT [[
 #include "app/common/version.h"
 
 namespace loom {
 
 const char* programVersion() { return "@text@"; }
+const char* missingLibraryLines() { return "@losses@"; }
 
 }  // namespace loom
 ]])

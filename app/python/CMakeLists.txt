@@ -15,7 +15,7 @@ endif()
 find_package(Python 3.9 QUIET COMPONENTS Interpreter Development.Module)
 set(PYBIND11_NOPYTHON ON)  # its headers alone, without its search for Python and its link-time optimisation
 find_package(pybind11 2.10 CONFIG QUIET)
-find_package(Boost QUIET COMPONENTS context)
+find_package(Boost CONFIG QUIET COMPONENTS context)
 set(missing "")
 if(NOT Python_FOUND)
   list(APPEND missing "Python 3.9 or newer with its headers (python3-dev)")

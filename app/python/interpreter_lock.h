@@ -3,9 +3,10 @@
 
 #include <cxxabi.h>
 #include <pybind11/pybind11.h>
-#include <unistd.h>
 
+#include <chrono>
 #include <optional>
+#include <thread>
 
 namespace clusterloom::python {
 
@@ -16,7 +17,7 @@ void sleepingAtExit(Code&& code) {
     try {
         code();
     } catch (abi::__forced_unwind&) {
-        while (true) pause();
+        while (true) std::this_thread::sleep_for(std::chrono::hours(1));
     }
 }
 

@@ -1,7 +1,5 @@
 #include "core/api/run_table.h"
 
-#include <sys/mman.h>
-
 #include <algorithm>
 #include <cstddef>
 #include <deque>
@@ -11,6 +9,7 @@
 #include <utility>
 
 #include "core/base/nearest.h"
+#include "core/base/os/process.h"
 #include "core/features/formats/export/csv.h"
 #include "core/features/programs/results/check_sections.h"
 #include "core/io/report/report.h"
@@ -23,14 +22,11 @@ namespace {
 
 constexpr double kNoNumber = std::numeric_limits<double>::quiet_NaN();
 
-// Filling a long column costs less than the faults of its small pages would (madvise(2)).
+// Filling a long column costs less than the faults of its small pages would.
 template <class T>
 void reserveCells(std::vector<T>& cells, std::size_t count) {
-    constexpr std::size_t kHugePage = std::size_t{2} << 20;
     cells.reserve(count);
-    void* first = cells.data();
-    std::size_t bytes = count * sizeof(T);
-    if (std::align(kHugePage, kHugePage, first, bytes) != nullptr) ::madvise(first, bytes / kHugePage * kHugePage, MADV_HUGEPAGE);
+    loom::adviseHugePages(cells.data(), count * sizeof(T));
 }
 
 // Gives each word its place among the words of a column.

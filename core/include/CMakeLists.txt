@@ -11,5 +11,6 @@ install(EXPORT clusterloom NAMESPACE clusterloom:: FILE clusterloom-targets.cmak
         COMPONENT Development)
 
 write_basic_package_version_file(clusterloom-config-version.cmake VERSION ${PROJECT_VERSION} COMPATIBILITY SameMajorVersion)
-install(FILES clusterloom-config.cmake ${CMAKE_CURRENT_BINARY_DIR}/clusterloom-config-version.cmake
+configure_file(clusterloom-config.cmake clusterloom-config.cmake @ONLY)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusterloom-config.cmake ${CMAKE_CURRENT_BINARY_DIR}/clusterloom-config-version.cmake
         DESTINATION ${LOOM_PACKAGE_FOLDER} COMPONENT Development)

@@ -4,10 +4,11 @@ find_dependency(SQLite3)
 find_dependency(ZLIB)
 find_dependency(pugixml)
 find_dependency(Threads)
-find_dependency(Lua 5.4)
+find_dependency(Iconv)
+find_dependency(Lua 5.4 EXACT)
 
 # These come without targets of their own.
-foreach(clusterloom_library zstd lz4 xxhash yaml otf2 re2 cctz)
+foreach(clusterloom_library @LOOM_PLAIN_NAMES@)
   string(TOUPPER CLUSTERLOOM_${clusterloom_library} clusterloom_place)
   find_library(${clusterloom_place} ${clusterloom_library})
   mark_as_advanced(${clusterloom_place})

@@ -67,12 +67,15 @@ def _build(figures: str) -> Path:
     problem = _configure(programs=figures != "no")
     if problem and figures == "auto":
         problem = _configure(programs=False)
-        if not problem:
-            print(f"warning: building without figures, which need the desktop's libraries.{_advice(GUI_PACKAGES)}", flush=True)
-    if problem:
+    has_gui = (FOLDER / PACKAGE / GUI).is_symlink()
+    if not problem and not has_gui and figures == "auto":
+        print(f"warning: building without figures, which need the desktop's libraries.{_advice(GUI_PACKAGES)}", flush=True)
+    if problem or (figures == "yes" and not has_gui):
         packages = f"{MODULE_PACKAGES} {GUI_PACKAGES if figures == 'yes' else ''}"
-        raise SystemExit(f"{problem}\nerror: Clusterloom cannot be built here.{_advice(packages)}")
-    targets = ["loom_python", "clusterloom-gui"] if (FOLDER / PACKAGE / GUI).is_symlink() else ["loom_python"]
+        cause = problem or "Figures need Qt and QCustomPlot."
+        raise SystemExit(f"{cause}\nerror: Clusterloom cannot be built here.{_advice(packages)}")
+    print((FOLDER / "absent.txt").read_text("utf-8"), end="", flush=True)
+    targets = ["loom_python", "clusterloom-gui"] if has_gui else ["loom_python"]
     if subprocess.run(["cmake", "--build", str(FOLDER), "--target", *targets]).returncode:
         raise SystemExit("error: the build of Clusterloom failed")
     return FOLDER

@@ -49,7 +49,7 @@ def pending_objects(folder: Path, targets: list[str]) -> list[str]:
 def parallel_jobs(folder: Path) -> int:
     """The cores that we may use, or fewer where unity.cmake found too little memory for them."""
     pool = re.search(r"pool large_units\n +depth = (\d+)", (folder / "CMakeFiles/rules.ninja").read_text(encoding="utf-8"))
-    cores = len(os.sched_getaffinity(0))
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     return min(cores, int(pool[1])) if pool else cores
 
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # resources/cmake/build.sh PRESET [-DNAME=VALUE...] [TARGET...]: configures the preset and builds it in build/PRESET, with progress.
+# With --configure as the target, it builds nothing.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 preset=$1 settings=() targets=()
@@ -9,6 +10,12 @@ done
 folder=build/$preset
 mkdir -p "$folder"
 
+# The folders of sources come from variables, or else stay as they were, even if the cache is replaced.
+for name in LOOM_QCUSTOMPLOT_SOURCES LOOM_MD4C_SOURCES; do
+  value=${!name-$(sed -n "s/^$name:[A-Z]*=//p" "$folder/CMakeCache.txt" 2>/dev/null || true)}
+  settings=("-D$name=$value" "${settings[@]}")
+done
+
 # Two builds in one folder would damage each other's files.
 exec 9>"$folder/build.lock"
 flock --nonblock 9 || { echo "Waiting for another build in $folder to end."; flock 9; }
@@ -17,9 +24,9 @@ flock --nonblock 9 || { echo "Waiting for another build in $folder to end."; flo
 # which CMake would replace by itself, but without the settings of the preset.
 configure() { cmake "$@" --preset "$preset" "${settings[@]}" >"$folder/configure.log" 2>&1; }
 if ! { configure && ! grep -q 'require your cache to be deleted' "$folder/configure.log"; } && ! configure --fresh; then
-  grep -A 6 'CMake Error' "$folder/configure.log" | head -n 20 >&2
+  awk '/^CMake Error/ { shown = 1 } /^(Call Stack|-- )/ { shown = 0 } shown && NF && ++lines <= 20' "$folder/configure.log" >&2
   echo "error: CMake cannot configure the build; $folder/configure.log has all messages" >&2
   echo failed >"$folder/progress"
   exit 1
 fi
-exec python3 resources/cmake/build.py "$folder" "${targets[@]}"
+[ "${targets[*]:-}" = --configure ] || exec python3 resources/cmake/build.py "$folder" "${targets[@]}"

@@ -1,5 +1,7 @@
 # Each library is built in two parts: the shared code, which makes a small program by itself, and the features.
 
+include(${CMAKE_CURRENT_LIST_DIR}/libraries.cmake)  # what both parts link
+
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/features.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/features.txt LOOM_FEATURES REGEX "^[a-z]")
 list(TRANSFORM LOOM_FEATURES REPLACE ":.*" "")

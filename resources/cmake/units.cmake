@@ -55,6 +55,7 @@ loom_unit(views HOT app/views/canvas/{box_painting,pixels,drawing_painter,time_a
   app/views/timeline/{gantt_model,node_rows,schedule_bars,run_pair,lane_curve,schedule_index,schedule_source})
 
 # All other files. Those that no unit names form one unit for each target.
+loom_unit(os core/base/os)  # a test links its fallbacks in place of this unit
 loom_unit(scenario core/io/fields core/workloads/job_description core/import core/schedule/batch core/scenario
   core/files/runfile/{load_scenario,restore_platform})  # they share templates
 loom_unit(views app/views)

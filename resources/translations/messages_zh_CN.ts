@@ -3768,6 +3768,8 @@
   <translation>没有任何任务运行。</translation></message>
 <message><source>Nothing that was tried keeps %1; with %2, %3.</source>
   <translation>尝试过的配置都无法使 %1；使用 %2 时，%3。</translation></message>
+<message><source>OTF2 traces need the library OTF2, which this build lacks</source>
+  <translation>读取 OTF2 跟踪文件需要 OTF2 库，此构建版本不含该库</translation></message>
 <message><source>ObjectFetchTimedOutError: %1 has not reached %2 in 10 min</source>
   <translation>ObjectFetchTimedOutError：%1 在 10 min 内没有到达 %2</translation></message>
 <message><source>ObjectLostError: %1 is lost and cannot be reconstructed</source>
@@ -6750,6 +6752,8 @@
   <translation>类别数</translation></message>
 <message><source>classes of operation, rooflines or modelled devices</source>
   <translation>运算类别、屋顶线模型或设备模型</translation></message>
+<message><source>classifying images needs the library OpenCV, which this build lacks</source>
+  <translation>图像分类需要 OpenCV 库，此构建版本不含该库</translation></message>
 <message><source>clock</source><comment>protocol</comment>
   <translation>时钟</translation></message>
 <message><source>closed to some data</source>
@@ -7644,6 +7648,8 @@
   <translation>%1 格式用于写出 %2，而输入中没有这项内容</translation></message>
 <message><source>format: %1</source>
   <translation>格式：%1</translation></message>
+<message><source>formatted text needs the library md4c, which this build lacks</source>
+  <translation>显示带格式的文本需要 md4c 库，此构建版本不含该库</translation></message>
 <message><source>formula</source>
   <translation>公式</translation></message>
 <message><source>formula for</source>
@@ -7896,6 +7902,8 @@
   <translation>如果</translation></message>
 <message><source>if it is</source>
   <translation>如果</translation></message>
+<message><source>image files need the library stb, which this build lacks</source>
+  <translation>读取图像文件需要 stb 库，此构建版本不含该库</translation></message>
 <message><source>imbalance</source>
   <translation>不均衡度</translation></message>
 <message><source>imbalance (longest over mean)</source>
@@ -12974,6 +12982,8 @@
   <translation>时间必须在 1 ms 到 100 年之间</translation></message>
 <message><source>the time of a mean request on '%1'</source>
   <translation>平均请求在“%1”上的用时</translation></message>
+<message><source>the time zone '%1' needs the library cctz, which this build lacks, so times of day follow StartTime or TimeZone</source>
+  <translation>时区“%1”需要 cctz 库，此构建版本不含该库，因此时刻按 StartTime 或 TimeZone 计算</translation></message>
 <message><source>the times count as milliseconds, as in Mooncake's traces; the title 'timestamp_s' means seconds</source>
   <translation>时间按毫秒计，与 Mooncake 的请求记录一致；列名“timestamp_s”表示秒</translation></message>
 <message><source>the times have no date, and are taken to pass midnight</source>

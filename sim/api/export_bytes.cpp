@@ -1,15 +1,12 @@
 // A run as bytes: its saved form, and the totals that could be recomputed only from a full recording.
-#include <cerrno>
-#include <cstdlib>
-#include <filesystem>
 #include <limits>
-#include <system_error>
 
 #include <nlohmann/json.hpp>
 
 #include "core/api/access.h"
 #include "core/api/guarded.h"
 #include "core/base/file.h"
+#include "core/base/os/fresh_folder.h"
 #include "core/files/export/without_names.h"
 #include "core/files/runfile/run_file.h"
 #include "core/include/clusterloom/export.h"
@@ -26,38 +23,22 @@ namespace clusterloom {
 
 namespace {
 
-// A file's place in a folder of its own, which ends with this object.
-class TemporaryRunFile {
-public:
-    TemporaryRunFile() : folder_((std::filesystem::temp_directory_path() / "clusterloom-XXXXXX").string()) {
-        if (mkdtemp(folder_.data()) == nullptr) throw std::system_error(errno, std::generic_category(), folder_);
-    }
-    ~TemporaryRunFile() {
-        std::error_code ignored;
-        std::filesystem::remove_all(folder_, ignored);
-    }
-    TemporaryRunFile(const TemporaryRunFile&) = delete;
-    TemporaryRunFile& operator=(const TemporaryRunFile&) = delete;
-
-    [[nodiscard]] std::string path() const { return folder_ + "/run.loom"; }
-
-private:
-    std::string folder_;
-};
-
 loom::Result<std::string> savedFormOf(const Run& run) {
     if (const std::string& saved = RunAccess::origin(run).savedForm; !saved.empty()) return saved;
-    const TemporaryRunFile file;
+    loom::FreshFolder folder;
+    if (const loom::Status made = folder.create(); !made) return made.error();
+    const std::string path = folder.path() + "/run.loom";
     const loom::Run& inner = *RunAccess::inside(run);
-    if (const loom::Status saved = loom::saveRun(loom::fitToHandOn(inner), file.path(), inner.savedBy); !saved)
-        return saved.error();
-    return loom::readWholeFile(file.path(), std::numeric_limits<std::int64_t>::max());
+    if (const loom::Status saved = loom::saveRun(loom::fitToHandOn(inner), path, inner.savedBy); !saved) return saved.error();
+    return loom::readWholeFile(path, std::numeric_limits<std::int64_t>::max());
 }
 
 loom::Result<loom::RunPtr> runOfSavedForm(const std::string& saved) {
-    const TemporaryRunFile file;
-    if (const loom::Status written = loom::writeFileAtomically(file.path(), saved); !written) return written.error();
-    return loom::loadRun(file.path());
+    loom::FreshFolder folder;
+    if (const loom::Status made = folder.create(); !made) return made.error();
+    const std::string path = folder.path() + "/run.loom";
+    if (const loom::Status written = loom::writeFileAtomically(path, saved); !written) return written.error();
+    return loom::loadRun(path);
 }
 
 }  // namespace

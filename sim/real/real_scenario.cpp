@@ -1,7 +1,6 @@
 #include "sim/real/real_scenario.h"
 
 #include <algorithm>
-#include <limits>
 #include <set>
 #include <thread>
 #include <utility>
@@ -19,6 +18,7 @@
 #include "core/scenario/workload/shapes_in_use.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/parallel/processes/process_group.h"
+#include "sim/real/kernels/classifier.h"
 #include "sim/real/system_runs.h"
 
 namespace loom {
@@ -221,6 +221,7 @@ Result<std::shared_ptr<const TaskGraph>> graphForThreads(const std::shared_ptr<c
 }  // namespace
 
 Status checkRunsForReal(const Scenario& scenario) {
+    if (Status built = checkInferenceIsBuilt(); !built && scenario.file.real.kernel.name == "inference") return built;
     const RealSystem* system = realSystemOf(scenario);
     return system != nullptr ? system->check(scenario) : checkThreadsCanRun(scenario);
 }

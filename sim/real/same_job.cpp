@@ -5,6 +5,7 @@
 #include <numeric>
 #include <thread>
 
+#include "core/base/os/process.h"
 #include "core/results/trace/timeline.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/real_session.h"
@@ -63,7 +64,7 @@ Result<SameJob> measureSameJob(const Scenario& scenario, RunControl& control, co
     job->notes = prepared->report.notes;
     job->labelNames = prepared->kernel->labelNames();
     if (expectedSeconds(*job) > options.longest) return job;
-    if (getloadavg(&job->load, 1) != 1) job->load = 0;
+    job->load = loadAverage();
     const Status played = playRealRun(*prepared, threadPool(*prepared->kernel), control, [&](const RunPtr& run) {
         job->real.run = run;
         if (options.started) options.started(*job);

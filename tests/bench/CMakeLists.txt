@@ -16,7 +16,6 @@ target_link_libraries(own_locality PRIVATE loom_real loom_sim loom_options)
 
 # The desktop's canvases and the whole window, by thread CPU: QT_QPA_PLATFORM=offscreen build/bench/bin/gui_frame_bench
 if(LOOM_GUI)
-  find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets Test)
   foreach(bench gui_frame_bench gui_window_bench gui_compare_bench gui_export_bench gui_rooms_bench gui_wait_bench)
     add_executable(${bench} ${CMAKE_CURRENT_SOURCE_DIR}/${bench}.cpp)
     target_link_libraries(${bench} PRIVATE loom_gui Qt6::Test)

@@ -50,6 +50,7 @@ const std::vector<IncludeRule>& includeRules() {
     static const std::vector<std::string> withoutQt{"app/features/*/course/", "app/features/*/cli/"};
     static const std::vector<IncludeRule> rules{
         {"core/include/", {"core/api/", "sim/api/", "app/python/", "tests/"}},
+        {"core/base/os/thread_clock.h", {"core/base/os/", "sim/", "app/", "tests/"}},
         {"core/", {"core/", "sim/", "app/", "tests/"}, {"core/include/"}},
         {"sim/", {"sim/", "app/session/", "app/features/", "app/cli/", "tests/"},
          {"app/features/editor/", "app/features/lessons/course/format/", "app/features/lessons/course/catalogue/"}},
@@ -139,7 +140,7 @@ struct Ban {
 const std::vector<Ban>& coreBans() {
     static const std::vector<Ban> bans{
         {Pattern("(system|steady|high_resolution)_clock|\\bgettimeofday\\b|\\bclock_gettime\\b|\\btime\\((NULL|nullptr|0|&)"),
-         "a wall clock", {"sim/loop/clocks.h", "sim/real/", "sim/features/*/real/", "sim/parallel/processes/"}},
+         "a wall clock", {"core/base/os/thread_clock.cpp", "sim/loop/clocks.h", "sim/real/", "sim/features/*/real/", "sim/parallel/processes/"}},
         {Pattern("\\bs?rand\\(|random_device|mt19937|minstd_rand"), "a random source other than RandomStream", {}},
         {Pattern("std::[a-z_]+_distribution"), "a standard distribution (results differ between libraries)", {}},
         {Pattern("#include *<Q|\\bQ(String|Object|Widget)\\b"), "Qt", {}},
@@ -150,6 +151,8 @@ const std::vector<Ban>& coreBans() {
 const std::vector<Ban>& generalBans() {
     static const std::vector<Ban> bans{
         {Pattern("\\b(TODO|FIXME|XXX)\\b"), "unfinished business", {"tests/tidy/"}},
+        {Pattern("#include *<(sys/|linux/|netinet/|arpa/|(unistd|fcntl|poll|dlfcn|termios|pthread|dirent|malloc|sched|spawn)\\.h)"),
+         "a system call; it belongs in core/base/os", {"core/base/os/", "tests/"}},
         {Pattern("using namespace std\\b"), "using namespace std", {"tests/tidy/"}},
         {Pattern("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/"}},
         {Pattern("std::function<"), "std::function, which compiles slowly; use Function",

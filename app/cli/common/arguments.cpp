@@ -1,13 +1,8 @@
 #include "app/cli/common/arguments.h"
 
-#include <sys/mman.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <cerrno>
 #include <charconv>
 #include <cmath>
-#include <cstring>
+#include <cstdio>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -22,6 +17,7 @@
 #include "core/io/text/shell_text.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
+#include "core/base/os/kept_pipe.h"
 #include "core/scenario/setting_text.h"
 
 namespace loom::cli {
@@ -38,38 +34,6 @@ CLI::Validator notEmpty() {
 }
 
 namespace {
-
-constexpr std::uint64_t kMostInput = std::uint64_t{4} << 30;  // B
-
-// The open pipe that a word stands for: standard input, or "/dev/fd/63", as shells write what a command in "<(...)" gives.
-std::optional<int> pipeOf(std::string_view word) {
-    if (word == "-" || word == "/dev/stdin") return STDIN_FILENO;
-    constexpr std::string_view kFolder = "/dev/fd/";
-    if (!word.starts_with(kFolder)) return {};
-    word.remove_prefix(kFolder.size());
-    int descriptor = 0;
-    const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), descriptor);
-    struct stat info {};
-    const bool isPipe = error == std::errc() && end == word.data() + word.size() && ::fstat(descriptor, &info) == 0 && S_ISFIFO(info.st_mode);
-    return isPipe ? std::optional(descriptor) : std::nullopt;
-}
-
-// Reads the pipe to its end; `path` is where its content can be read from then on. Empty, or why that cannot be.
-std::string keepPipe(int pipe, const std::string& name, std::string& path) {
-    const int memory = ::memfd_create("pipe", MFD_CLOEXEC);
-    if (memory < 0) return name + " cannot be kept: " + std::strerror(errno);
-    path = "/proc/self/fd/" + std::to_string(memory);
-    std::vector<char> buffer(std::size_t{1} << 20);
-    std::uint64_t total = 0;
-    for (ssize_t count = 0; (count = ::read(pipe, buffer.data(), buffer.size())) != 0;) {
-        if (count < 0 && errno == EINTR) continue;
-        if (count < 0) return name + " cannot be read: " + std::strerror(errno);
-        total += static_cast<std::uint64_t>(count);
-        if (total > kMostInput) return name + " is larger than 4 GiB";
-        if (::write(memory, buffer.data(), static_cast<std::size_t>(count)) != count) return name + " needs more memory than there is";
-    }
-    return {};
-}
 
 // For an option that other commands have, where the nearest spelling would mislead; else empty.
 std::string adviceOnOption(const CLI::App& command, const std::string& name) {
@@ -88,7 +52,7 @@ CLI::Validator inputFile() {
                 if (!pipe) return std::string();
                 static std::map<int, std::string> paths;  // a pipe is read once, however often it is named
                 std::string& path = paths[*pipe];
-                const std::string name = *pipe == STDIN_FILENO ? kStandardInput : word;
+                const std::string name = *pipe == fileno(stdin) ? kStandardInput : word;
                 const std::string problem = path.empty() ? keepPipe(*pipe, name, path) : std::string();
                 callFile(path, name);
                 word = path;

@@ -13,6 +13,7 @@
 #include "core/io/archive/input_file.h"
 #include "core/import/importer.h"
 #include "core/files/runfile/load_scenario.h"
+#include "core/base/os/kept_pipe.h"
 #include "core/results/faults/plan_messages.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/own_system.h"
@@ -30,7 +31,7 @@ Result<Spec> parseOption(const std::string& option, const std::string& text) {
 
 // Standard input may have been redirected from a file.
 NamedFile inputRead(const std::string& input) {
-    return {FileRole::input, input.starts_with("/proc/self/fd/") ? "/dev/stdin" : fileHolding(input)};
+    return {FileRole::input, isKeptPipe(input) ? "/dev/stdin" : fileHolding(input)};
 }
 
 std::vector<NamedFile> filesRead(const std::string& input, const ScenarioFile& file) {

@@ -5,6 +5,7 @@
 #include "app/cli/cli_feature.h"
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
+#include "core/base/os/process.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/results/trace/words.h"

@@ -1,8 +1,5 @@
 #include "app/cli/common/watched.h"
 
-#include <sys/resource.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
 #include <cmath>
@@ -12,6 +9,7 @@
 
 #include "app/cli/common/launched.h"
 #include "core/base/file.h"
+#include "core/base/os/terminal.h"
 
 namespace loom::cli {
 
@@ -57,7 +55,7 @@ Watched::~Watched() {
 
 void Watched::watch() {
     using std::chrono::milliseconds;
-    const bool terminal = ::isatty(STDERR_FILENO) != 0;
+    const bool terminal = isTerminal(stderr);
     const auto begin = std::chrono::steady_clock::now();
     auto nextLine = begin + milliseconds(500);
     bool shown = false;
@@ -90,11 +88,6 @@ void Watched::watch() {
         std::fprintf(stderr, "\r\033[K%s%s%s (Ctrl+C cancels)", label_.c_str(), far.c_str(), wait.c_str());
     }
     if (shown) std::fprintf(stderr, "\r\033[K");
-}
-
-double peakMemoryBytes() {
-    rusage usage{};
-    return ::getrusage(RUSAGE_SELF, &usage) == 0 ? static_cast<double>(usage.ru_maxrss) * 1024 : 0;
 }
 
 }  // namespace loom::cli

@@ -38,7 +38,4 @@ auto watching(Progress& progress, const char* label, const Work& work) {
 // From now on SIGINT, SIGTERM and SIGHUP leave no temporary file when they end the process. Signals that are ignored stay so.
 void cleanUpOnSignals();
 
-// Peak resident memory of this process in bytes; 0 when the system does not say.
-double peakMemoryBytes();
-
 }  // namespace loom::cli

@@ -1,6 +1,8 @@
 #include "app/common/markdown/markdown.h"
 
+#ifndef LOOM_WITHOUT_MD4C
 #include <md4c-html.h>
+#endif
 
 #include <algorithm>
 #include <cctype>
@@ -12,6 +14,18 @@
 #include "core/io/text/text_escape.h"
 
 namespace loom {
+
+#ifdef LOOM_WITHOUT_MD4C
+
+Status checkMarkdownIsBuilt() { return failure("formatted text needs the library md4c, which this build lacks"); }
+
+std::string markdownHtml(std::string_view markdown, MarkdownLinks) {
+    return "<p style='white-space: pre-wrap'>" + markdownInlineHtml(markdown) + "</p>";
+}
+
+std::string markdownInlineHtml(std::string_view markdown) { return xmlText(validUtf8(trim(markdown))); }
+
+#else
 
 namespace {
 
@@ -128,6 +142,8 @@ std::string cleanedHtml(std::string_view html, MarkdownLinks links) {
 
 }  // namespace
 
+Status checkMarkdownIsBuilt() { return Done{}; }
+
 std::string markdownHtml(std::string_view markdown, MarkdownLinks links) {
     const std::string text = withChineseEmphasis(withLongTableRules(withoutComments(validUtf8(markdown))));
     std::string html;
@@ -148,5 +164,7 @@ std::string markdownInlineHtml(std::string_view markdown) {
     const std::string html = markdownHtml(text);
     return std::string(trim(std::string_view(html).substr(3, html.rfind("</p>") - 3)));
 }
+
+#endif
 
 }  // namespace loom

@@ -4,7 +4,12 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/result.h"
+
 namespace loom {
+
+// Fails in a build without md4c, where Markdown stays plain text.
+Status checkMarkdownIsBuilt();
 
 // `all` keeps every link and picture, and is for the manual only.
 enum class MarkdownLinks : bool { web, all };

@@ -5,6 +5,7 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QSysInfo>
 #include <QTextDocument>
 #include <QUuid>
 
@@ -24,6 +25,16 @@ constexpr int kTries = 3;          // attempts to create a folder, which another
 void removeWorkspace(const QString& folder) {
     QFile::remove(folder + QStringLiteral("/sitting.json"));
     QDir(folder).removeRecursively();
+}
+
+// `elsewhere` gets the host name of another machine that holds the lock.
+Result<FolderLock> lockWorkspace(const QString& folder, QString* elsewhere = nullptr) {
+    // Neither host names nor the ids of cloned machines are unique, so both are used.
+    const QByteArray machine = QSysInfo::machineUniqueId() + ' ' + QSysInfo::machineHostName().toUtf8();
+    std::string holder;
+    Result<FolderLock> lock = FolderLock::take(QFile::encodeName(folder).toStdString(), machine.toStdString(), &holder);
+    if (elsewhere != nullptr) *elsewhere = toQString(holder.substr(holder.find(' ') + 1));
+    return lock;
 }
 
 }  // namespace
@@ -73,7 +84,7 @@ Status Recovery::begin() {
         std::error_code error;
         std::filesystem::create_directories(folder.toStdString(), error);
         if (error) return failure("cannot be written: %1", {error.message()});
-        Result<FolderLock> lock = FolderLock::take(folder);
+        Result<FolderLock> lock = lockWorkspace(folder);
         if (lock)
             kept_ = own(folder, std::move(lock));
         else
@@ -158,7 +169,7 @@ QString Recovery::handOver(QString* error) {
 
 void Recovery::takeBack(const QString& folder) {
     over_ = false;
-    kept_ = own(folder, FolderLock::take(folder));
+    kept_ = own(folder, lockWorkspace(folder));
     changed();
 }
 
@@ -171,7 +182,7 @@ void Recovery::look() {
 
 void Recovery::lookInto(const QString& folder) {
     QString machine;
-    Result<FolderLock> lock = FolderLock::take(folder, &machine);
+    Result<FolderLock> lock = lockWorkspace(folder, &machine);
     if (!machine.isEmpty()) {
         elsewhere_ << folder;
         passedOver_ =
@@ -195,7 +206,7 @@ void Recovery::take(const QString& folder) {
     const auto known = ranges::find_if(found_, [&](const Found& each) { return each.folder == folder; });
     const int runs = known != found_.end() ? known->note.runs : 0;
     std::shared_ptr<Kept> next =
-        own(folder, known != found_.end() ? Result<FolderLock>(std::move(known->lock)) : FolderLock::take(folder));
+        own(folder, known != found_.end() ? Result<FolderLock>(std::move(known->lock)) : lockWorkspace(folder));
     if (known != found_.end()) found_.erase(known);
     if (!next) {
         emit failed(tr("The unsaved work is open in another window or no longer exists."));

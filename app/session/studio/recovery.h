@@ -8,8 +8,8 @@
 #include <QThreadPool>
 #include <QTimer>
 
-#include "app/session/workspace/folder_lock.h"
 #include "app/session/workspace/workspace_file.h"
+#include "core/base/os/folder_lock.h"
 
 namespace loom {
 

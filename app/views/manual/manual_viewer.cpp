@@ -83,6 +83,7 @@ private:
         if (!path.endsWith(".md")) return "<pre>" + QString::fromUtf8(file.readAll()).toHtmlEscaped() + "</pre>";
         const QString html =
             toQString(markdownHtml(file.readAll().toStdString(), MarkdownLinks::all)).replace("\n</code>", "</code>");
+        if (const Status built = checkMarkdownIsBuilt(); !built) return errorText(built.error()).toHtmlEscaped() + html;
         const QRegularExpression markup("<[^>]*>|&\\w+;");
         const QRegularExpression heading(path.contains("/glossary.") ? R"((?:<h\d>|<tr>\s*<td>)(.*)</)" : R"(<h\d>(.*)</)");
         QString anchored;

@@ -1,10 +1,10 @@
 // The binary interfaces of the two families of MPI libraries, as far as they are used: MPI is needed to run, not to build.
 #pragma once
 
-#include <dlfcn.h>
-
 #include <cstddef>
 #include <cstdint>
+
+#include "core/base/os/process.h"
 
 namespace loom {
 
@@ -19,10 +19,10 @@ struct OpenMpiAbi {
     static constexpr std::intptr_t kInPlace = 1;
 
     explicit OpenMpiAbi(void* library)
-        : world(dlsym(library, "ompi_mpi_comm_world")),
-          byte(dlsym(library, "ompi_mpi_byte")),
-          int64(dlsym(library, "ompi_mpi_int64_t")),
-          sum(dlsym(library, "ompi_mpi_op_sum")) {}
+        : world(findSymbol(library, "ompi_mpi_comm_world")),
+          byte(findSymbol(library, "ompi_mpi_byte")),
+          int64(findSymbol(library, "ompi_mpi_int64_t")),
+          sum(findSymbol(library, "ompi_mpi_op_sum")) {}
     [[nodiscard]] bool fits() const { return world != nullptr && byte != nullptr && int64 != nullptr && sum != nullptr; }
 
     Handle world, byte, int64, sum;
@@ -54,7 +54,7 @@ struct MpiCalls {
 
     explicit MpiCalls(void* library) {
         const auto find = [&]<class Function>(Function*& function, const char* name) {
-            function = reinterpret_cast<Function*>(dlsym(library, name));
+            function = reinterpret_cast<Function*>(findSymbol(library, name));
             complete = complete && function != nullptr;
         };
         find(initThread, "MPI_Init_thread");

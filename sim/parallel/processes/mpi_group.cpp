@@ -137,7 +137,7 @@ Result<std::unique_ptr<ProcessGroup>> initialiseMpi(const MpiLaunch& launch, voi
 Result<std::unique_ptr<ProcessGroup>> joinMpiGroup(const MpiLaunch& launch) {
     const bool openMpi = launch.family == MpiLaunch::Family::openMpi;
     for (const std::string& name : launch.libraries)
-        if (void* library = dlopen(name.c_str(), RTLD_NOW | RTLD_GLOBAL))
+        if (void* library = loadSharedLibrary(name, SymbolScope::global))
             return openMpi ? initialiseMpi<OpenMpiAbi>(launch, library, name) : initialiseMpi<MpichAbi>(launch, library, name);
     return failure(
         "ranks need MPI, and %1 cannot be loaded; install it with 'apt install %select{mpich|openmpi-bin}2', set CLUSTERLOOM_MPI "

@@ -5,17 +5,11 @@
 // malloc's and free's memory, so blocks of the standard library's own operator new may be released here and the other way round.
 #include "sim/real/kernels/aligned_new.h"
 
-#if __has_include(<malloc.h>)
-#include <malloc.h>
-#endif
-#if __has_include(<sys/mman.h>)
-#include <sys/mman.h>
-#endif
-
 #include <cstddef>
 #include <cstdlib>
 #include <new>
 
+#include "core/base/os/process.h"
 #include "sim/real/kernels/sanitized.h"
 
 #if !LOOM_SANITIZED
@@ -24,25 +18,20 @@ namespace {
 
 constexpr std::size_t kLine = 64;
 constexpr std::size_t kLarge = 1024;
-#if defined(MADV_HUGEPAGE)
-constexpr std::size_t kLargePage = std::size_t{2} << 20;
 
 // What is left behind the last whole large page stays on small ones, so that nothing is taken that is not used. The advice may
 // be refused: then nothing is gained.
 void* onLargePages(std::size_t size) {
-    void* block = std::aligned_alloc(kLargePage, size);
-    if (block != nullptr) ::madvise(block, size / kLargePage * kLargePage, MADV_HUGEPAGE);
+    void* block = nullptr;  // aligned_alloc() may refuse a size that is no multiple of the alignment
+    if (::posix_memalign(&block, loom::kHugePageBytes, size) == 0) loom::adviseHugePages(block, size);
     return block;
 }
-#endif
 
 void* allocate(std::size_t size) {
     if (size < kLarge) return std::malloc(size == 0 ? 1 : size);
     const std::size_t rounded = (size + kLine - 1) & ~(kLine - 1);
     if (rounded < size) return nullptr;
-#if defined(MADV_HUGEPAGE)
-    if (rounded >= kLargePage) return onLargePages(rounded);
-#endif
+    if (rounded >= loom::kHugePageBytes) return onLargePages(rounded);
     return std::aligned_alloc(kLine, rounded);
 }
 
@@ -64,13 +53,5 @@ void operator delete(void* block, std::size_t) noexcept { std::free(block); }
 namespace loom {
 
 bool alignedNewActive() { return LOOM_SANITIZED == 0; }
-
-// By default glibc raises both thresholds to the size of the blocks that are freed, and keeps later ones (mallopt(3)).
-void returnLargeBlocksWhenFreed() {
-#if defined(M_MMAP_THRESHOLD) && !LOOM_SANITIZED
-    ::mallopt(M_MMAP_THRESHOLD, 1 << 20);
-    ::mallopt(M_TRIM_THRESHOLD, 4 << 20);
-#endif
-}
 
 }  // namespace loom

@@ -32,6 +32,9 @@ public:
 };
 using NeuralNetworkPtr = std::unique_ptr<const NeuralNetwork>;
 
+// Fails in a build without OpenCV, as do the next two functions.
+Status checkInferenceIsBuilt();
+
 // An image classifier from an ONNX file's bytes, which the network keeps. One input of 1 x C x H x W with C = 1
 // or 3 and sides of at most 2048 (unstated sides are 224); one output of 1 x classes. Anything else is refused.
 Result<NeuralNetworkPtr> onnxNetwork(std::string bytes);

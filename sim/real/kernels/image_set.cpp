@@ -111,4 +111,10 @@ ImageSetPtr generatedImages(std::uint32_t count, std::uint64_t seed) {
     return std::make_unique<Generated>(std::max(1u, count), seed);
 }
 
+#ifdef LOOM_WITHOUT_STB
+Result<ImageSetPtr> imageFolder(const std::string& path, std::uint32_t) {
+    return Error{path, {}, Message("image files need the library stb, which this build lacks")};
+}
+#endif
+
 }  // namespace loom

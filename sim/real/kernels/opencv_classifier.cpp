@@ -1,11 +1,9 @@
 #include "sim/real/kernels/opencv_classifier.h"
 
 #include <algorithm>
-#include <cmath>
 #include <mutex>
 #include <opencv2/core/utils/logger.hpp>
 
-#include "core/base/ranges.h"
 #include "sim/real/kernels/onnx_probe.h"
 #include "sim/real/kernels/xnnpack_convolution.h"
 
@@ -105,8 +103,10 @@ void configureOpenCv() {
     std::call_once(once, [] {
         cv::setNumThreads(1);
         cv::utils::logging::setLogLevel(cv::utils::logging::LOG_LEVEL_SILENT);
+#ifndef LOOM_WITHOUT_XNNPACK
         // The AVX2 kernel of Debian 12's XNNPACK keeps an accumulator on the stack, and takes twice the time of OpenCV's.
         if (cv::checkHardwareSupport(CV_CPU_AVX_512F)) registerXnnpackConvolution();
+#endif
     });
 }
 
@@ -129,17 +129,6 @@ Result<NeuralNetworkPtr> onnxNetwork(std::string bytes) {
     auto network = std::make_unique<OnnxNetwork>(std::move(bytes), *shape, summary->parameters);
     if (Status probed = network->probe(); !probed) return probed.error();
     return NeuralNetworkPtr(std::move(network));
-}
-
-TopClass topClass(const std::vector<float>& scores) {
-    TopClass top;
-    if (scores.empty() || !ranges::all_of(scores, [](float s) { return std::isfinite(s); })) return top;
-    const auto best = std::max_element(scores.begin(), scores.end());
-    double sum = 0;
-    for (const float s : scores) sum += std::exp(static_cast<double>(s) - *best);
-    top.label = static_cast<std::int32_t>(best - scores.begin());
-    top.probability = static_cast<float>(1.0 / sum);
-    return top;
 }
 
 }  // namespace loom

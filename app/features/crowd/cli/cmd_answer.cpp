@@ -1,9 +1,6 @@
 // `clusterloom answer`: you are one of the workers.
-#include <termios.h>
-#include <unistd.h>
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <chrono>
 #include <cstdio>
 #include <filesystem>
@@ -17,6 +14,7 @@
 #include "app/cli/scenario_options.h"
 #include "app/features/crowd/cli/commands.h"
 #include "core/base/file.h"
+#include "core/base/os/terminal.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/crowd/model/given_answer.h"
@@ -26,57 +24,6 @@
 
 namespace loom::cli {
 namespace {
-
-// Reads single keys from standard input. While it exists, a terminal neither buffers lines nor echoes.
-class KeyReader {
-public:
-    KeyReader();
-    ~KeyReader();
-    KeyReader(const KeyReader&) = delete;
-    KeyReader& operator=(const KeyReader&) = delete;
-
-    // Keys that were pressed before there was something to answer are dropped; a pipe keeps its own.
-    void forgetTyped() const;
-    // Waits for a key that has a character. Empty at the end of the input, and for Ctrl+C, Ctrl+D and Esc.
-    [[nodiscard]] std::optional<char> next() const;
-
-private:
-    std::optional<termios> before_;  // the mode to restore; empty unless the input is a terminal
-};
-
-KeyReader::KeyReader() {
-    termios mode{};
-    if (tcgetattr(STDIN_FILENO, &mode) != 0) return;
-    before_ = mode;
-    // Ctrl+C comes as a key, so that the terminal is restored.
-    mode.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO | ISIG);
-    mode.c_cc[VMIN] = 1;
-    mode.c_cc[VTIME] = 0;
-    tcsetattr(STDIN_FILENO, TCSANOW, &mode);
-}
-
-KeyReader::~KeyReader() {
-    if (before_) tcsetattr(STDIN_FILENO, TCSAFLUSH, &*before_);
-}
-
-void KeyReader::forgetTyped() const {
-    if (before_) tcflush(STDIN_FILENO, TCIFLUSH);
-}
-
-std::optional<char> KeyReader::next() const {
-    constexpr char kControlC = 3, kControlD = 4, kEscape = 27;
-    while (true) {
-        // A terminal sends the bytes of one key together: an arrow, or a full-width digit.
-        std::array<char, 16> bytes{};
-        const ssize_t count = read(STDIN_FILENO, bytes.data(), before_ ? bytes.size() : 1);
-        if (count < 0 && errno == EINTR) continue;
-        if (count <= 0 || bytes[0] == kControlC || bytes[0] == kControlD || (bytes[0] == kEscape && count == 1))
-            return std::nullopt;
-        if (count == 1) return bytes[0];
-        const std::string key = plainTyped({bytes.data(), static_cast<std::size_t>(count)});
-        if (bytes[0] != kEscape && !key.empty()) return key.front();
-    }
-}
 
 constexpr std::uint32_t kEveryAnswer = std::numeric_limits<std::uint32_t>::max();
 

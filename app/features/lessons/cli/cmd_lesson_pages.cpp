@@ -1,6 +1,4 @@
 // `clusterloom lesson print` and `lesson export`.
-#include <unistd.h>
-
 #include <filesystem>
 #include <string>
 #include <utility>
@@ -9,11 +7,13 @@
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
+#include "app/common/markdown/markdown.h"
 #include "app/features/lessons/cli/commands.h"
 #include "app/features/lessons/course/catalogue/catalogue.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
 #include "app/features/lessons/course/play/lesson_scenarios.h"
 #include "core/base/file.h"
+#include "core/base/os/terminal.h"
 #include "core/base/typed_text.h"
 
 namespace loom::cli {
@@ -64,15 +64,14 @@ void warnOfOtherEnding(const std::string& out, bool paper) {
 }
 
 int writeLessonPage(const LessonPageOptions& options, bool paper) {
+    if (const Status built = checkMarkdownIsBuilt(); !built) return reportError(built.error());
     const Result<std::string> file = findLesson(options.lesson, options.language);
     Result<Lesson> lesson = file ? readLesson(*file) : file.error();
     if (!lesson) return reportError(lesson.error());
     const std::string named = std::filesystem::path(*file).stem().string() + (!paper                     ? ".html"
                                                                               : options.answers == "end" ? ".solved.html"
                                                                                                          : ".worksheet.html");
-    const std::string out = !options.out.empty()                         ? options.out
-                            : options.json || isatty(STDOUT_FILENO) != 0 ? named
-                                                                         : "/dev/stdout";
+    const std::string out = !options.out.empty() ? options.out : options.json || isTerminal(stdout) ? named : "/dev/stdout";
     if (const Status allowed = checkOutput(out, options.json); !allowed) return reportError(allowed.error());
     if (std::error_code ignored; std::filesystem::equivalent(out, *file, ignored))
         return reportError({out, "", Message("this is the lesson itself; give the page another name")});

@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QPushButton>
 
+#include "app/common/markdown/markdown.h"
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/page/guess_form.h"
 #include "app/features/lessons/page/lesson_widgets.h"
@@ -43,6 +44,7 @@ StopText::StopText(LessonPlayer* player, const QFont& base, QWidget* parent)
     const bool headed = toQString(stop_->before).trimmed().startsWith('#');
     if (!headed && !stop_->judged && !stop_->heading.empty()) addHeading(plainLessonText(stop_->heading), 1.5);
     if (!stop_->problem.isEmpty()) add(warningLabel(stop_->problem));
+    if (const Status built = checkMarkdownIsBuilt(); !built) add(warningLabel(errorText(built.error())));
     if (!stop_->reveal) addVerdict();
     addProse(stop_->before);
     if (stop_->reveal) addWaiting();

@@ -1,6 +1,5 @@
 #include "app/features/planning/cli/plan_command.h"
 
-#include <unistd.h>
 #include <cstdio>
 #include <filesystem>
 #include <utility>
@@ -12,6 +11,7 @@
 #include "app/cli/scenario_options.h"
 #include "app/common/version.h"
 #include "app/features/studies/cli/sweep_report.h"
+#include "core/base/os/terminal.h"
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/default_network.h"
@@ -97,7 +97,7 @@ Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& o
     return file;
 }
 
-bool InterimAnswers::areShown() { return ::isatty(STDERR_FILENO) != 0 && isFirstRank(); }
+bool InterimAnswers::areShown() { return isTerminal(stderr) && isFirstRank(); }
 
 void InterimAnswers::print(const Message& answer) { std::fprintf(stderr, "\r\033[K%s\n", oneLine(answer.english()).c_str()); }
 

@@ -7,6 +7,7 @@
 #include "app/features/studies/cli/sweep_report.h"
 #include "app/cli/common/watched.h"
 #include "core/base/ranges.h"
+#include "core/base/os/process.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/studies/study/spec_lists.h"

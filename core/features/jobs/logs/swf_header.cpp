@@ -1,6 +1,9 @@
 #include "core/features/jobs/logs/swf_header.h"
 
+#ifndef LOOM_WITHOUT_CCTZ
 #include <cctz/time_zone.h>
+#endif
+
 #include <algorithm>
 #include <cctype>
 #include <cmath>
@@ -20,6 +23,7 @@
 namespace loom {
 namespace {
 
+#ifndef LOOM_WITHOUT_CCTZ
 // Seconds by which the clocks of a zone such as "US/Pacific" were ahead of UTC then; nothing if the system does not know it.
 // GCC 12 has no std::chrono::tzdb, and the C library converts only for the whole process's zone.
 std::optional<double> offsetOfZone(std::string_view zone, double unixTime) {
@@ -31,6 +35,7 @@ std::optional<double> offsetOfZone(std::string_view zone, double unixTime) {
     const cctz::seconds sinceEpoch(static_cast<std::int64_t>(std::clamp(unixTime, -1e15, 1e15)));
     return rules.lookup(cctz::time_point<cctz::seconds>(sinceEpoch)).offset;
 }
+#endif
 
 constexpr double kLastSwfTime = 1e11;  // s
 constexpr std::size_t kLongestQueueList = 300;
@@ -72,9 +77,17 @@ void SwfHeader::describe(WorkloadDraft& draft, double firstSubmit) const {
 
 // TimeZone knows no summer time, for which version 2.2 replaced it by TimeZoneString. StartTime is on the cluster's clock.
 void SwfHeader::setClock(WorkloadDraft& draft, double firstSubmit) const {
+#ifdef LOOM_WITHOUT_CCTZ
+    if (unixStart_ && !zone_.empty())
+        draft.tellAssumed(
+            Message("the time zone '%1' needs the library cctz, which this build lacks, so times of day follow "
+                    "StartTime or TimeZone",
+                    {validUtf8(zone_)}));
+#else
     if (unixStart_)
         if (const std::optional<double> offset = offsetOfZone(zone_, *unixStart_ + firstSubmit))
             return draft.setClock({*unixStart_ + *offset, true});
+#endif
     LogClock clock;
     const Result<double> start = clock.date(startTime_);
     if (const std::optional<WallTime> midnight = clock.zero(); start && midnight) return draft.setClock(midnight->plus(*start));

@@ -1,15 +1,14 @@
 #include "core/features/ranks/model/otf2_archive.h"
 
-#include <unistd.h>
-
 #include <algorithm>
-#include <cstdlib>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <memory>
 #include <mutex>
 #include <utility>
 
+#include "core/base/os/fresh_folder.h"
 #include "core/features/ranks/model/otf2_events.h"
 #include "core/features/ranks/model/rank_recorder.h"
 
@@ -90,24 +89,14 @@ class Otf2Copy {
 public:
     explicit Otf2Copy(const RankSource& source)
         : source_(source), stem_(std::filesystem::path(source.path).replace_extension().generic_string()) {
-        std::error_code failed;
-        std::string pattern = (std::filesystem::temp_directory_path(failed) / "clusterloom-otf2-XXXXXX").string();
-        if (failed || mkdtemp(pattern.data()) == nullptr) return;
-        folder_ = pattern;
-        std::filesystem::create_directory(path(""), failed);
-    }
-    Otf2Copy(const Otf2Copy&) = delete;
-    Otf2Copy& operator=(const Otf2Copy&) = delete;
-    ~Otf2Copy() {
-        std::error_code failed;
-        if (!folder_.empty()) std::filesystem::remove_all(folder_, failed);
+        if (std::error_code failed; folder_.create()) std::filesystem::create_directory(path(""), failed);
     }
 
     // `ending` follows the name of the archive: ".def", "/0.evt".
-    [[nodiscard]] std::string path(const std::string& ending) const { return folder_ + "/trace" + ending; }
+    [[nodiscard]] std::string path(const std::string& ending) const { return folder_.path() + "/trace" + ending; }
     [[nodiscard]] Error in(const std::string& ending, const Error& error) const { return error.in(stem_ + ending); }
     Status write(const std::string& ending, std::string_view content) const {
-        if (!folder_.empty() && (std::ofstream(path(ending), std::ios::binary) << content).flush()) return Done{};
+        if (!folder_.path().empty() && (std::ofstream(path(ending), std::ios::binary) << content).flush()) return Done{};
         return failure("an OTF2 archive is read from a copy, and the temporary folder cannot be written; set TMPDIR");
     }
     Status fetch(const std::string& ending) const {
@@ -121,7 +110,7 @@ public:
         const Status written = writePart(ending, *content);
         return written ? Result(true) : written.error();
     }
-    void drop(const std::string& ending) const { unlink(path(ending).c_str()); }
+    void drop(const std::string& ending) const { std::remove(path(ending).c_str()); }
 
 private:
     // The library reads on into stale memory, maybe for ever, where OTF2_BUFFER_END_OF_FILE and _END_OF_BUFFER are missing.
@@ -131,7 +120,8 @@ private:
     }
 
     const RankSource& source_;
-    std::string stem_, folder_;
+    std::string stem_;
+    FreshFolder folder_;
 };
 
 class Otf2ArchiveReader {

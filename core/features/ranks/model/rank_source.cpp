@@ -11,6 +11,12 @@
 
 namespace loom {
 
+#ifdef LOOM_WITHOUT_OTF2
+Result<RankJob> readOtf2Trace(std::string_view, const RankSource&) {
+    return failure("OTF2 traces need the library OTF2, which this build lacks");
+}
+#endif
+
 namespace {
 
 Result<RankJob> readRankTrace(RankFormat format, std::string_view content, const RankSource& source) {

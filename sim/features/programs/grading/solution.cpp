@@ -1,10 +1,9 @@
 #include "sim/features/programs/grading/solution.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <fstream>
 
+#include "core/base/os/process.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
@@ -68,8 +67,7 @@ SolutionRank rankOfFile(const std::filesystem::path& name, const std::string& pa
     for (const char* wrapped : {".zip", ".tar", ".gz", ".tgz", ".7z", ".rar", ".lua.txt", ".py.txt"})
         if (lowerCase(file).ends_with(wrapped)) return packed;
     const bool starts = beginsLikeProgram(path);
-    if (!starts && ending != ".py")
-        return (ending.empty() || ending == ".sh") && ::access(path.c_str(), X_OK) == 0 ? executable : none;
+    if (!starts && ending != ".py") return (ending.empty() || ending == ".sh") && isExecutableFile(path) ? executable : none;
     if (isVersionOf(name, "main") || name.stem().string().starts_with(std::filesystem::path(skeleton.fileName).stem().string()))
         return namedProgram;
     return starts ? program : importable;
@@ -103,7 +101,7 @@ Status SubmittedProgram::open(const Submission& submission, const Scenario& assi
     if (lowerCase(name_).ends_with(".lua")) return Done{};
     if (!options.runsExternal) return failure("this is not a Lua file%hint{; only --exec starts other programs}");
 
-    const bool isPython = lowerCase(name_).ends_with(".py"), isExecutable = ::access(path_.c_str(), X_OK) == 0;
+    const bool isPython = lowerCase(name_).ends_with(".py"), isExecutable = isExecutableFile(path_);
     const Result<std::string> source = isPython ? readLuaSource({}, path_, {}) : std::string();
     if (!source) return source.error();
     kind_ = importsClusterloom(*source) ? Kind::pythonClass : Kind::external;

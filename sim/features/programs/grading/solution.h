@@ -1,7 +1,7 @@
 // The program among a student's files, ready to take the place of an assignment's skeleton.
 #pragma once
 
-#include "sim/features/programs/external/fresh_folder.h"
+#include "core/base/os/fresh_folder.h"
 #include "sim/features/programs/grading/grading.h"
 
 namespace loom {

@@ -1,7 +1,5 @@
 #include "sim/features/ranks/real/real_ranks.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <cstdint>
 #include <cstdlib>
@@ -9,6 +7,7 @@
 #include <thread>
 
 #include "core/base/function.h"
+#include "core/base/os/process.h"
 #include "core/base/packed_fields.h"
 #include "core/systems/system.h"
 #include "sim/features/ranks/real/machine_costs.h"
@@ -68,7 +67,7 @@ Result<MachineJob> machineJobOf(const RealRankJob& kind, const Scenario& scenari
     const SystemPlan& plan = *real->scenario->system;
     const double here =
         options.processes != nullptr ? options.processes->ranksHere() : static_cast<double>(plan.graph->taskCount());
-    const double memory = static_cast<double>(sysconf(_SC_PHYS_PAGES)) * static_cast<double>(sysconf(_SC_PAGESIZE)) / 2 / here;
+    const double memory = physicalMemoryBytes() / 2 / here;
     Result<std::unique_ptr<RankWork>> work = kind.work(plan, memory, options.oneIn);
     if (!work) return work.error();
     if ((*work)->events() > kMaxRankEvents)

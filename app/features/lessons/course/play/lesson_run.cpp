@@ -1,7 +1,5 @@
 #include "app/features/lessons/course/play/lesson_run.h"
 
-#include <pthread.h>
-
 #include <chrono>
 #include <condition_variable>
 #include <limits>
@@ -25,7 +23,6 @@ class RunWatchdog {
 public:
     RunWatchdog(const Progress* outer, RunLimit limit, bool real) : limit_(real ? limit.real : limit.simulated), real_(real) {
         if (outer != nullptr) control_.progress.isPartOf(*outer);
-        pthread_getcpuclockid(pthread_self(), &clock_);
         thread_ = std::jthread([this](const std::stop_token& stop) { watch(stop); });
     }
 
@@ -36,7 +33,7 @@ public:
             trace_ = run->trace;
         };
     }
-    [[nodiscard]] double seconds() const { return threadSecondsOf(clock_) - begin_; }
+    [[nodiscard]] double seconds() const { return clock_.seconds(); }
     // Returns an error once the work has been cancelled.
     Status status() {
         const std::lock_guard lock(mutex_);
@@ -59,8 +56,7 @@ private:
     RunControl control_;
     double limit_;
     bool real_;
-    clockid_t clock_{};
-    double begin_ = threadSeconds();
+    ThreadClock clock_;
     std::mutex mutex_;
     std::condition_variable_any wake_;
     std::shared_ptr<const Trace> trace_;

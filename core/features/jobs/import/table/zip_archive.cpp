@@ -2,8 +2,9 @@
 
 #include <mutex>
 
-#include <dlfcn.h>
 #include <zip.h>
+
+#include "core/base/os/process.h"
 
 namespace loom {
 
@@ -12,13 +13,14 @@ namespace {
 // libzip is loaded at its first use and never unloaded. It brings OpenSSL, which would add a sixth to every start of a program.
 class Libzip {
     static void* load() {
-        void* library = dlopen("libzip.so.5", RTLD_NOW);
-        return library != nullptr ? library : dlopen("libzip.so.4", RTLD_NOW);  // its name in Debian 12
+        for (const char* name : {"libzip.so.5", "libzip.so.4", "libzip.5.dylib"})  // the second is Debian 12's
+            if (void* library = loadSharedLibrary(name, SymbolScope::local)) return library;
+        return nullptr;
     }
 
     template <class Function>
     Function* find(const char* name) {
-        void* symbol = library_ != nullptr ? dlsym(library_, name) : nullptr;
+        void* symbol = findSymbol(library_, name);
         complete = complete && symbol != nullptr;
         return reinterpret_cast<Function*>(symbol);
     }

@@ -1,10 +1,8 @@
 // An exclusive lock on a folder, released when its process ends for any reason.
 #pragma once
 
+#include <string>
 #include <utility>
-
-#include <QByteArray>
-#include <QString>
 
 #include "core/base/result.h"
 
@@ -14,13 +12,15 @@ namespace loom {
 class FolderLock {
 public:
     // Fails while the lock is held by this or another process. Some file systems do not share locks between machines; there a
-    // lock counts as held for ten minutes after its last renewal, and `elsewhere` names the holder. Works on full and read-only
-    // disks too.
-    static Result<FolderLock> take(const QString& folder, QString* elsewhere = nullptr);
-    FolderLock(FolderLock&& other) noexcept : descriptor_(std::exchange(other.descriptor_, -1)), path_(std::move(other.path_)) {}
+    // lock counts as held for ten minutes after its last renewal, and `elsewhere` gets the holder's `machine`. Works on full and
+    // read-only disks too.
+    static Result<FolderLock> take(const std::string& folder, std::string machine, std::string* elsewhere = nullptr);
+    FolderLock(FolderLock&& other) noexcept
+        : descriptor_(std::exchange(other.descriptor_, -1)), path_(std::move(other.path_)), machine_(std::move(other.machine_)) {}
     FolderLock& operator=(FolderLock&& other) noexcept {
         std::swap(descriptor_, other.descriptor_);
         std::swap(path_, other.path_);
+        std::swap(machine_, other.machine_);
         return *this;
     }
     ~FolderLock();
@@ -31,12 +31,13 @@ public:
     void renew();
 
 private:
-    FolderLock(int descriptor, QByteArray path) : descriptor_(descriptor), path_(std::move(path)) {}
+    FolderLock(int descriptor, std::string path, std::string machine)
+        : descriptor_(descriptor), path_(std::move(path)), machine_(std::move(machine)) {}
     [[nodiscard]] bool isInPlace() const;
-    [[nodiscard]] QByteArray text() const;
+    [[nodiscard]] std::string text() const;
 
     int descriptor_ = -1;
-    QByteArray path_;
+    std::string path_, machine_;
 };
 
 }  // namespace loom

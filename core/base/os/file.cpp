@@ -1,3 +1,4 @@
+// The files of core/base/file.h and file_pieces.h, by the calls of POSIX.
 #include "core/base/file.h"
 
 #include <fcntl.h>
@@ -18,6 +19,7 @@
 
 #include "core/base/file_pieces.h"
 #include "core/base/function.h"
+#include "core/base/os/linux.h"
 
 namespace loom {
 
@@ -80,6 +82,7 @@ Result<std::FILE*> openForReading(const std::string& path) {
     if (S_ISFIFO(info.st_mode) && ::poll(&first, 1, kPatienceMs) == 0)
         refusal = Message("is a pipe into which nothing is written");
     if (!refusal.empty()) return closed(descriptor, Error{path, {}, refusal});
+    if (S_ISREG(info.st_mode)) ::lseek(descriptor, 0, SEEK_SET);  // outside Linux, /dev/fd/N shares its position with N
     ::fcntl(descriptor, F_SETFL, ::fcntl(descriptor, F_GETFL) & ~O_NONBLOCK);
     std::FILE* file = ::fdopen(descriptor, "rb");
     if (file != nullptr) return file;
@@ -88,10 +91,17 @@ Result<std::FILE*> openForReading(const std::string& path) {
 
 // What the user takes from new files' rights. Linux tells it without changing it, which another thread might see.
 mode_t currentMask() {
+#if LOOM_LINUX
     std::ifstream status("/proc/self/status");
     for (std::string line; std::getline(status, line);)
         if (line.starts_with("Umask:")) return static_cast<mode_t>(std::strtoul(line.c_str() + 6, nullptr, 8));
-    return 022;
+#endif
+    static const mode_t mask = [] {
+        const mode_t old = ::umask(077);
+        ::umask(old);
+        return old;
+    }();
+    return mask;
 }
 
 bool writeAll(int descriptor, std::string_view content) {

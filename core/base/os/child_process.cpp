@@ -1,4 +1,4 @@
-#include "sim/features/programs/external/child_process.h"
+#include "core/base/os/child_process.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -12,7 +12,8 @@
 #include <cstring>
 #include <utility>
 
-#include "sim/features/programs/external/supervisor.h"
+#include "core/base/os/linux.h"
+#include "core/base/os/supervisor.h"
 
 namespace loom {
 
@@ -36,13 +37,23 @@ void appendFromPipe(const pollfd& pipe, std::string& text) {
         text.append(buffer.data(), static_cast<std::size_t>(size));
 }
 
+// Opens a pipe or a pair of sockets that programs do not inherit. Only Linux does both at once; elsewhere a program that another
+// thread starts in between keeps them open, unless it has a supervisor.
+bool openChannel(std::array<int, 2>& ends, bool isSocket = false) {
+#if LOOM_LINUX
+    return (isSocket ? ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) : ::pipe2(ends.data(), O_CLOEXEC)) == 0;
+#else
+    return (isSocket ? ::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) : ::pipe(ends.data())) == 0 &&
+           ::fcntl(ends[0], F_SETFD, FD_CLOEXEC) == 0 && ::fcntl(ends[1], F_SETFD, FD_CLOEXEC) == 0;
+#endif
+}
+
 }  // namespace
 
 ChildProcess::ChildProcess(std::vector<std::string> command, const std::string& folder) : name_(command.at(0)) {
     std::vector<char*> arguments(command.size() + 1);
     for (std::size_t i = 0; i < command.size(); ++i) arguments[i] = command[i].data();
-    if (::pipe2(input_.data(), O_CLOEXEC) == 0 && ::pipe2(output_.data(), O_CLOEXEC) == 0 &&
-        ::pipe2(errors_.data(), O_CLOEXEC) == 0 && ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, socket_.data()) == 0 &&
+    if (openChannel(input_) && openChannel(output_) && openChannel(errors_) && openChannel(socket_, true) &&
         ::fcntl(input_[1], F_SETFL, O_NONBLOCK) == 0)
         supervisor_ = ::fork();
     if (supervisor_ == 0) superviseProgram(arguments.data(), folder.c_str(), {input_[0], output_[1], errors_[1], socket_[1]});

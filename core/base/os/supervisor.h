@@ -10,7 +10,8 @@ namespace loom {
 // a socket to Clusterloom:
 // - A byte that arrives is sent as a signal to the program's process group.
 // - One int is sent back: the program's wait status, or minus errno if it could not be started.
-// - When the program ends or the socket closes, all descendants are killed and reaped.
+// - When the program ends or the socket closes, all descendants are killed and reaped. Outside Linux, those that
+//   have left its process group survive.
 // An empty `folder` is the current one. The forked process may have had other threads, so nothing here allocates or locks.
 [[noreturn]] void superviseProgram(char* const* arguments, const char* folder, std::array<int, 4> descriptors);
 

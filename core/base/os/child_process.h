@@ -1,8 +1,6 @@
 // A running external program with pipes to its standard streams. Only wait() and the destructor block.
 #pragma once
 
-#include <sys/types.h>
-
 #include <array>
 #include <cstdint>
 #include <string>
@@ -39,7 +37,7 @@ public:
 
 private:
     std::string name_;
-    pid_t supervisor_ = -1;
+    int supervisor_ = -1;  // its process id
     // Both ends of the input pipe stay open here, so that writing to a program that has ended raises no SIGPIPE.
     std::array<int, 2> input_{-1, -1}, output_{-1, -1}, errors_{-1, -1}, socket_{-1, -1};
     std::string queued_;
