@@ -1,0 +1,17 @@
+#!/usr/bin/env bash
+# tests/systems/debian13.sh FOLDER [MIRROR]: runs both commands of the README on the last commit in a clean root of Debian 13, which it
+# makes in FOLDER. A warning of CMake or of the compiler fails it. It needs root and debootstrap; run it before a release.
+set -euo pipefail
+root=$(cd "$(dirname "$0")/../.." && pwd)
+system=$(realpath "${1:?usage: debian13.sh FOLDER [MIRROR]}")
+
+[ -e "$system/etc/debian_version" ] || debootstrap --variant=minbase trixie "$system" "${@:2}"
+rm -rf "$system/clusterloom"
+git clone --quiet "$root" "$system/clusterloom"
+unshare --mount --pid --fork sh -ec 'mount --bind "$0" "$0"; mount -t proc proc "$0/proc"; mount --rbind /dev "$0/dev"
+  mount --rbind /sys "$0/sys"; exec chroot "$0" "$@"' "$system" bash -ec 'cd /clusterloom
+  for command in app/start.sh tests/run.sh; do
+    $command
+    if grep -E "warning:|CMake .*Warning" build/release/configure.log build/release/build.log; then exit 1; fi
+  done'
+echo "Both commands pass on Debian 13 without warnings."
