@@ -12,11 +12,12 @@ ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES
 bin=build/release/bin
 example=examples/02-image-recognition/scenario.json
 
-# A build that is running has configured the folder already.
-if [ ! -e build/release/build.lock ] || flock --nonblock build/release/build.lock true; then
+# Libraries that were absent may have been installed since. A build that is running has looked for them already.
+absent=build/release/absent.txt
+if [ ! -e $absent ] || { [ -s $absent ] && flock --nonblock build/release/build.lock true; }; then
   resources/cmake/build.sh release --configure
 fi
-[ ! -s build/release/absent.txt ] || cat build/release/absent.txt
+cat $absent
 has_window() { grep -q '^build clusterloom-gui: ' build/release/build.ninja 2>/dev/null; }
 
 build_first() {  # PROGRAM: builds it, or at the first start its minimal form, and sets $program to that

@@ -10,7 +10,7 @@ from .metadata import ROOT
 
 # What an sdist holds.
 SOURCES = ("ARCHITECTURE.md", "CHANGELOG.md", "CITATION.cff", "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md",
-           "VERSION", "pyproject.toml", "app", "core", "examples", "packaging", "resources", "sim",
+           "VERSION", "environment.yml", "pyproject.toml", "app", "core", "examples", "packaging", "resources", "sim",
            "tests")
 
 

@@ -136,11 +136,11 @@ struct Ban {
     std::vector<std::string> exceptions;  // path prefixes where it is allowed
 };
 
-// What core and sim must not contain. Clocks are read in one header, by the real world and by its ranks.
+// What core and sim must not contain. Clocks are read by system calls, in one header, by the real world and by its ranks.
 const std::vector<Ban>& coreBans() {
     static const std::vector<Ban> bans{
         {Pattern("(system|steady|high_resolution)_clock|\\bgettimeofday\\b|\\bclock_gettime\\b|\\btime\\((NULL|nullptr|0|&)"),
-         "a wall clock", {"core/base/os/thread_clock.cpp", "sim/loop/clocks.h", "sim/real/", "sim/features/*/real/", "sim/parallel/processes/"}},
+         "a wall clock", {"core/base/os/", "sim/loop/clocks.h", "sim/real/", "sim/features/*/real/", "sim/parallel/processes/"}},
         {Pattern("\\bs?rand\\(|random_device|mt19937|minstd_rand"), "a random source other than RandomStream", {}},
         {Pattern("std::[a-z_]+_distribution"), "a standard distribution (results differ between libraries)", {}},
         {Pattern("#include *<Q|\\bQ(String|Object|Widget)\\b"), "Qt", {}},
@@ -152,7 +152,7 @@ const std::vector<Ban>& generalBans() {
     static const std::vector<Ban> bans{
         {Pattern("\\b(TODO|FIXME|XXX)\\b"), "unfinished business", {"tests/tidy/"}},
         {Pattern("#include *<(sys/|linux/|netinet/|arpa/|(unistd|fcntl|poll|dlfcn|termios|pthread|dirent|malloc|sched|spawn)\\.h)"),
-         "a system call; it belongs in core/base/os", {"core/base/os/", "tests/"}},
+         "a system call; it belongs in core/base/os", {"core/base/os/", "resources/cmake/huge_pages.cpp", "tests/"}},
         {Pattern("using namespace std\\b"), "using namespace std", {"tests/tidy/"}},
         {Pattern("/(work|root|tmp|home)/[a-z]"), "a path of some machine", {"tests/tidy/"}},
         {Pattern("std::function<"), "std::function, which compiles slowly; use Function",

@@ -116,6 +116,7 @@ public:
     }
 
 private:
+    void warnOnce(Message warning) { addOnce(file_.warnings, std::move(warning)); }
     [[nodiscard]] std::string_view keyOf(const LogTable::Column& column) const {
         return column ? keys_[column.index] : std::string_view();
     }
@@ -144,17 +145,15 @@ private:
                            {options_.only, models.empty(), names});
         job_.engine.model = options_.only.empty() && !models.empty() ? models.front().first : options_.only;
         if (options_.only.empty() && models.size() > 1)
-            addOnce(file_.warnings,
-                    Message("the requests to %1 models are taken together; the parameter 'only' chooses one, such as %2",
-                            {models_.size(), names}));
+            warnOnce(Message("the requests to %1 models are taken together; the parameter 'only' chooses one, such as %2",
+                             {models_.size(), names}));
         return Done{};
     }
 
     void settleClock() {
         if ((table_.zero() || table_.hasTimesOfDay()) && job_.requests.size() > 2 &&
             ranges::all_of(job_.requests, [](const ServingRequest& request) { return std::fmod(request.arrival, 60) == 0; }))
-            addOnce(
-                file_.warnings,
+            warnOnce(
                 Message("all times are whole minutes, and each row counts as one request at that moment; totals need the column "
                         "'requests'"));
         if (!columns_[RequestColumn::firstTokenAt]) table_.setClock();  // warns of a spreadsheet's numbers of days
@@ -180,7 +179,7 @@ private:
         if (table_.hasTimesOfDay() && !date_ && !options_.usesFormerRules &&
             (step < -kSecondsInDay / 2 || step > kSecondsInDay - 3600)) {
             dayBegin_ += step < 0 ? kSecondsInDay : -kSecondsInDay;
-            addOnce(file_.warnings, Message("the times have no date, and are taken to pass midnight"));
+            warnOnce(Message("the times have no date, and are taken to pass midnight"));
         }
         hasWholeTimes_ = hasWholeTimes_ && time == std::floor(time);
         return std::isfinite(time) ? dayBegin_ + time : 0;
@@ -195,8 +194,7 @@ private:
             table_.refuse(columns_[RequestColumn::count], Message("the row has tokens but no number of requests"));
         const std::string_view model = table_.cell(filled(RequestColumn::model)).substr(0, 200);
         if (!statesNothing(model) && row.output > 0) models_[std::string(model)] += row.count;
-        if (statesNothing(model) && row.output > 0 && !options_.only.empty())
-            addOnce(file_.warnings, Text("rows without a model are left out"));
+        if (statesNothing(model) && row.output > 0 && !options_.only.empty()) warnOnce(Text("rows without a model are left out"));
         // The record of an error often has no time.
         if (row.output > 0 || !table_.cell(columns_[RequestColumn::arrival]).empty()) row.begin = arrivalOfRow();
         if ((!options_.only.empty() && model != options_.only) || !wasServed(row)) row.count = 0;
@@ -226,8 +224,7 @@ private:
                                                                       : isListedWord(cell, " warmup failure failed error ") ||
                                                                             (cell.size() == 3 && wholeNumber(cell) >= 400U);
             if (!isLeftOut) continue;
-            addOnce(file_.warnings,
-                    Message("the rows in which '%1' is '%2' are left out", {table_.titles()[columns_[which].index], cell}));
+            warnOnce(Message("the rows in which '%1' is '%2' are left out", {table_.titles()[columns_[which].index], cell}));
             return false;
         }
         return true;
@@ -239,12 +236,12 @@ private:
             if (statesNothing(cell) || sameWord(cell, "false") ||
                 finiteNumber(cell) == (isListedWord(keyOf(column), " n bestof count ") ? 1.0 : 0.0))
                 return false;
-            addOnce(file_.warnings, Message(kUnreadRequestKey, {table_.titles()[column.index]}));
+            warnOnce(Message(kUnreadRequestKey, {table_.titles()[column.index]}));
             return true;
         });
         if (const std::string_view id = table_.cell(columns_[RequestColumn::id]);
             !statesNothing(id) && std::exchange(lastId_, id) == id)
-            addOnce(file_.warnings, Message("some rows repeat the id of a request, and each counts as a request of its own"));
+            warnOnce(Message("some rows repeat the id of a request, and each counts as a request of its own"));
     }
 
     // A gateway's log may mix the titles of several APIs.
