@@ -70,10 +70,17 @@ cp -L "${libraries[@]}" "$top/lib/"
 for file in "${libraries[@]}"; do copy_licence "$file"; done
 # DT_RPATH, not DT_RUNPATH: it also counts for the libraries that the libraries need.
 for program in "$top"/bin/clusterloom*; do patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$program"; done
+# ldd lists a library once, although others may ask for it by a second name, such as libcblas for OpenBLAS.
+for alias in $(ldd "$top"/bin/clusterloom* | awk '/not found/ && !seen[$1]++ { print $1 }'); do
+  for file in "${libraries[@]}"; do
+    if [ "${file%/*}/$alias" -ef "$file" ]; then ln -sf "${file##*/}" "$top/lib/$alias"; fi
+  done
+  [ -e "$top/lib/$alias" ] || { echo "error: the library $alias was not found" >&2; exit 1; }
+done
 glibc=$(find "$top" -type f \( -path '*/bin/clusterloom*' -o -name '*.so*' \) -exec readelf --version-info {} + |
         sed -n 's/.*Name: GLIBC_\([0-9.]*\) .*/\1/p' | sort --version-sort | tail -n 1)
 sed "s/@GLIBC@/$glibc/" "$root/packaging/portable.md" >"$top/README.md"
 echo "The archive needs glibc $glibc or newer." >&2
 
-XZ_OPT=-T0 tar --sort=name --owner=0 --group=0 --numeric-owner -C "$stage" -cJf "$build/$name.tar.xz" "$name"
+XZ_OPT=${XZ_OPT:--T0} tar --sort=name --owner=0 --group=0 --numeric-owner -C "$stage" -cJf "$build/$name.tar.xz" "$name"
 echo "$build/$name.tar.xz"
