@@ -140,7 +140,7 @@ struct Ban {
 const std::vector<Ban>& coreBans() {
     static const std::vector<Ban> bans{
         {Pattern("(system|steady|high_resolution)_clock|\\bgettimeofday\\b|\\bclock_gettime\\b|\\btime\\((NULL|nullptr|0|&)"),
-         "a wall clock", {"core/base/os/", "sim/loop/clocks.h", "sim/real/", "sim/features/*/real/", "sim/parallel/processes/"}},
+         "a wall clock", {"core/base/os/thread_clock.cpp", "core/base/os/folder_lock.cpp", "sim/loop/clocks.h", "sim/real/", "sim/features/*/real/", "sim/parallel/processes/"}},
         {Pattern("\\bs?rand\\(|random_device|mt19937|minstd_rand"), "a random source other than RandomStream", {}},
         {Pattern("std::[a-z_]+_distribution"), "a standard distribution (results differ between libraries)", {}},
         {Pattern("#include *<Q|\\bQ(String|Object|Widget)\\b"), "Qt", {}},
