@@ -155,7 +155,7 @@ function(loom_unite target)
     endif()
     set_source_files_properties(${unit} PROPERTIES LOOM_TAKEN ON)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${${name}_text}" @ONLY)
-    if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL)
+    if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL AND NOT LOOM_HOT_LEVEL STREQUAL LOOM_COLD_LEVEL)
       # A precompiled header serves one optimisation level.
       set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${LOOM_HOT_LEVEL}" SKIP_PRECOMPILE_HEADERS ON)
       list(APPEND hot_units ${unit})

@@ -1,5 +1,7 @@
 // Runs a fuzz target without a fuzzer, with any compiler: every file of a folder, then files made of them, the same ones
 // each time. So what a long run with libFuzzer found stays mended, and the sanitizers see hostile input on every test run.
+#include <dlfcn.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -13,11 +15,10 @@
 
 #include "core/base/rng.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
-
 namespace {
 
-void run(const std::string& input) { LLVMFuzzerTestOneInput(reinterpret_cast<const std::uint8_t*>(input.data()), input.size()); }
+// The build renames each target's LLVMFuzzerTestOneInput after the target.
+using FuzzTarget = int (*)(const std::uint8_t* data, std::size_t size);
 
 std::vector<std::string> readAll(const std::filesystem::path& folder) {
     std::vector<std::filesystem::path> paths;
@@ -57,18 +58,20 @@ std::string mutated(const std::vector<std::string>& inputs, loom::RandomStream& 
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 3) {
-        std::fputs("usage: replay FOLDER COUNT: the files of FOLDER, then COUNT files made of them\n", stderr);
+    const auto target = argc == 4 ? reinterpret_cast<FuzzTarget>(dlsym(RTLD_DEFAULT, argv[1])) : nullptr;
+    if (target == nullptr) {
+        std::fputs("usage: fuzz_replay NAME_fuzz FOLDER COUNT: the files of FOLDER, then COUNT files made of them\n", stderr);
         return 2;
     }
-    const std::vector<std::string> inputs = readAll(argv[1]);
+    const std::vector<std::string> inputs = readAll(argv[2]);
     if (inputs.empty()) {
-        std::fprintf(stderr, "%s holds no files\n", argv[1]);
+        std::fprintf(stderr, "%s holds no files\n", argv[2]);
         return 2;
     }
+    const auto run = [target](const std::string& input) { target(reinterpret_cast<const std::uint8_t*>(input.data()), input.size()); };
     for (const std::string& input : inputs) run(input);
     loom::RandomStream rng(1, loom::Purpose::test, 0);
-    const long count = std::atol(argv[2]);
+    const long count = std::atol(argv[3]);
     for (long made = 0; made < count; ++made) run(mutated(inputs, rng));
     std::printf("%zu files and %ld made of them\n", inputs.size(), count);
     return 0;
