@@ -148,8 +148,13 @@ ScenarioChange changeOfSetting(const Setting& setting) {
     return firstAnswer(simFeatures(), &SimFeature::changeOfPath, setting.path);
 }
 
+struct ResolvedRun {
+    ScenarioPtr scenario;
+    bool followsFile = true;  // false if the plan has changed the graph or the platform after resolving the file
+};
+
 // A first run shares nothing with the previous scenario, so that all its draws are counted.
-Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, PreviousRun& previous) {
+Result<ResolvedRun> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, PreviousRun& previous) {
     const auto load = ranges::find(point, kPlanArrivals, &Setting::path);
     const double density = load == point.end() ? 1 : settingNumber(load->value);
     if (load != point.end()) point.erase(load);
@@ -167,10 +172,14 @@ Result<ScenarioPtr> resolvedRun(const PlanSubject& subject, PlanPoint point, std
     file.seed += run;
     ScenarioPtr& last = previous.scenario;
     Result<ScenarioPtr> scenario = resolveScenario(std::move(file), run == 0 ? nullptr : last.get(), *subject.imports);
-    if (!scenario) return scenario;
+    if (!scenario) return scenario.error();
     last = *scenario;
-    if (assumed) return changeOfSetting(*assumed)(last, *assumed);
-    return density == 1 ? scenario : withDenserArrivals(*last, density);
+    if (assumed)
+        scenario = changeOfSetting(*assumed)(last, *assumed);
+    else if (density != 1)
+        scenario = withDenserArrivals(*last, density);
+    if (!scenario) return scenario.error();
+    return ResolvedRun{*scenario, *scenario == last};
 }
 
 bool rentsNodes(const Scenario& scenario) {
@@ -192,14 +201,14 @@ void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::v
     if (const Result<MeasureValue> paid = measures.value("nodeSeconds")) tried.sample.nodeSeconds = paid->value;
 }
 
-// Learning a log has simulated it on today's cluster already. A scenario that a plan has changed after resolving it has the same
-// file, but another graph or platform than `resolved`.
-bool hasRunOf(const PlanSubject& subject, const ScenarioPtr& scenario, const ScenarioPtr& resolved) {
-    return subject.isRunFixed && scenario == resolved && scenario->file == subject.run->scenario->file;
+// Learning a log has simulated it on today's cluster already.
+bool hasRunOf(const PlanSubject& subject, const ResolvedRun& resolved) {
+    return subject.isRunFixed && resolved.followsFile && resolved.scenario->file == subject.run->scenario->file;
 }
 
-TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const ScenarioPtr& resolved,
-                const std::vector<std::string>& names, RunControl& control) {
+TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const std::vector<std::string>& names,
+                RunControl& control) {
+    const ScenarioPtr& scenario = resolved.scenario;
     if (Message cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
     if (Message cause = lostPartitionIn(*scenario, subject); !cause.empty())
         return {.tooSmall = true, .failure = std::move(cause)};
@@ -208,7 +217,7 @@ TriedRun tryRun(const PlanSubject& subject, const ScenarioPtr& scenario, const S
     const bool mayKill = statesEstimates(*scenario->graph);
     RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;
     for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});
-    const Result<RunPtr> simulated = hasRunOf(subject, scenario, resolved) && subject.run->detail <= detail
+    const Result<RunPtr> simulated = hasRunOf(subject, resolved) && subject.run->detail <= detail
                                          ? Result<RunPtr>(subject.run)
                                          : simulate(scenario, control, {}, detail, baselineFor(names));
     if (!simulated) return {.failure = simulated.error().message()};
@@ -294,16 +303,15 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
         control->wantedMetrics = &measures_;
         return [&, control, previous = PreviousRun()](std::size_t index) mutable {
             const std::uint64_t drawsBefore = drawsOfThisThread();
-            const Result<ScenarioPtr> scenario = resolvedRun(subject, *missing[index].point, missing[index].run, previous);
-            TriedRun one = scenario ? tryRun(subject, *scenario, previous.scenario, measures_, *control)
-                                    : TriedRun{.failure = scenario.error().message()};
+            const Result<ResolvedRun> resolved = resolvedRun(subject, *missing[index].point, missing[index].run, previous);
+            TriedRun one =
+                resolved ? tryRun(subject, *resolved, measures_, *control) : TriedRun{.failure = resolved.error().message()};
             // A program's own scheduler may have random numbers that no stream counts.
             one.fixed = drawsOfThisThread() == drawsBefore &&
-                        (!scenario || ranges::none_of(schedulersInUse((*scenario)->file), namesOwnScheduler));
-            if (!one.fixed && missing[index].run == 0 && scenario && drawsOnlyPlacements(**scenario)) {
-                const Result<ScenarioPtr> next = resolvedRun(subject, *missing[index].point, 1, previous);
-                one.fixed =
-                    next && haveSameResult(one.sample, tryRun(subject, *next, previous.scenario, measures_, *control).sample);
+                        (!resolved || ranges::none_of(schedulersInUse(resolved->scenario->file), namesOwnScheduler));
+            if (!one.fixed && missing[index].run == 0 && resolved && drawsOnlyPlacements(*resolved->scenario)) {
+                const Result<ResolvedRun> next = resolvedRun(subject, *missing[index].point, 1, previous);
+                one.fixed = next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control).sample);
             }
             if (progress.cancelled()) return false;  // it may have been cut short
             tried[index] = std::move(one);
@@ -340,9 +348,10 @@ std::vector<Shortcoming> RunCache::examine(const PlanSubject& subject, const Pla
     PreviousRun previous;
     RunControl control;
     control.progress.isPartOf(progress);
-    const Result<ScenarioPtr> scenario = resolvedRun(subject, point, run, previous);
+    const Result<ResolvedRun> resolved = resolvedRun(subject, point, run, previous);
     const Result<RunPtr> again =
-        scenario ? simulate(*scenario, control, {}, detailForShortcomings(**scenario), Baseline::skipped) : scenario.error();
+        resolved ? simulate(resolved->scenario, control, {}, detailForShortcomings(*resolved->scenario), Baseline::skipped)
+                 : resolved.error();
     if (progress.cancelled()) return {};
     if (!again) return {{.clause = Message("the run could not be examined: %1", {again.error().message()})}};
     return known.examined[run] = shortcomingsOf(RunMeasures(**again));

@@ -61,6 +61,35 @@ TEST(SharedWork, CachedRunsHaveTheMetricsOfWholeRuns) {
     }
 }
 
+// Each of four users runs one job at a time, so a limit is learnt, and the backlog grows.
+TEST(SharedWork, TheRunThatLearntALongLogStandsOnlyForTodaysCluster) {
+    std::string log = "; MaxNodes: 8\n; MaxProcs: 8\n";
+    for (std::size_t job = 0; job <= kMaxJobsOfShortLog; ++job)
+        log += std::to_string(job + 1) + " " + std::to_string(job / 4 * 3000) + " " + std::to_string(job / 4 * 600) +
+               " 3600 1 -1 -1 1 3600 -1 1 " + std::to_string(1 + job % 4) + " 1 -1 1 1 -1 -1\n";
+    const ScratchFolder folder;
+    ScenarioFile file = fileToPlanWith({{"platform", "star[nodes=8]"}, {"scheduler", "easy-count"}});
+    file.workload = FileReference{folder.write("log.swf", log).string()};
+    RunControl control;
+    const auto subject =
+        std::make_shared<const PlanSubject>(calibratedSubjectOf(plainSubjectOf(file), {true, 1}, control.progress).value());
+    ASSERT_TRUE(subject->isRunFixed && subject->isLongLog());
+
+    const PlanQuestion question{.subject = subject, .observed = {{"meanWait"}}};
+    const std::vector<RunRequest> requests{{}, {{{kPlanArrivals, "2"}}}, {{{kClusterNodes, "2"}}}};
+    RunCache cache(1);
+    cache.openFor(question);
+    ASSERT_TRUE(cache.fill(*subject, requests, control.progress).ok());
+    const auto waitOf = [&](const RunRequest& request) {
+        return cache.value(cache.pointRuns(request.point).at(0), {"meanWait"}, question);
+    };
+    const auto again = simulateMeasured(subject->scenario, control);
+    EXPECT_EQ(waitOf(requests[0]), again->measures.value("meanWait").value().value);
+    EXPECT_GT(waitOf(requests[1]), 2 * waitOf(requests[0]));
+    EXPECT_GT(waitOf(requests[2]), 2 * waitOf(requests[0]));
+    EXPECT_EQ(cache.pointRuns({}).examined.at(0).at(0).clause.english(), shortcomingsOf(again->measures).at(0).clause.english());
+}
+
 TEST(PreliminaryAnswers, ComeBeforeTheAnswerOfACrowd) {
     const auto subject =
         std::make_shared<const PlanSubject>(plainSubjectOf(fileToPlanWith({{"workload", "labelling[items=20]"}})));
