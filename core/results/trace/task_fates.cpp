@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/base/ranges.h"
+#include "core/model/record/record_scan.h"
 #include "core/results/trace/metrics/abandoned_cores.h"
 #include "core/results/trace/record_fits.h"
 #include "core/results/trace/wrong_results.h"
@@ -23,8 +24,7 @@ public:
     TaskFates read() {
         const RecordBounds bounds(graph_, *run_.scenario->platform, RecordBounds::kAny);
         Time end;
-        for (std::size_t i = 0, count = run_.trace->size(); i < count; ++i) {
-            const Record& record = (*run_.trace)[i];
+        for (const Record& record : RecordScan(*run_.trace, RecordKindSet::allBut({RecordKind::partHeld}))) {
             if (!bounds.fit(record)) continue;
             end = record.time;
             abandoned_.read(record);

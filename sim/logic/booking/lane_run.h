@@ -33,7 +33,7 @@ inline bool isOn(Slots taskSlots, NodeId node) {
 }
 
 // One record for each run of lanes, or several where Record::extra cannot count them.
-inline void noteLanes(RecordKind kind, std::uint32_t subject, Slots taskSlots, Context& context) {
+[[gnu::flatten]] inline void noteLanes(RecordKind kind, std::uint32_t subject, Slots taskSlots, Context& context) {
     constexpr std::uint32_t kMax = 0xFFFF;
     for (const LaneRun& run : taskSlots)
         for (std::uint32_t done = 0; done < run.lanes; done += kMax)

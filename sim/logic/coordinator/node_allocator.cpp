@@ -80,6 +80,17 @@ void NodeAllocator::showChange(NodeId node) {
                         setup_.queued ? static_cast<std::uint32_t>(queues_.waiting(node).size()) : 0);
 }
 
+[[gnu::noinline, gnu::flatten]] void NodeAllocator::showChanges(Slots taskSlots) {
+    if (setup_.planned) return;
+    if (view_->isLate() || setup_.lined || setup_.queued || holdings_.anyLimited() || bookings_.isShared()) {
+        for (const LaneRun& run : taskSlots) showChange(run.node);
+        return;
+    }
+    assert(
+        ranges::all_of(taskSlots, [this](const LaneRun& run) { return view_->nodes()[run.node.index()].up == isUp(run.node); }));
+    view_->coresChanged(taskSlots, [this](NodeId node) { return bookings_.freeLanes(node); });
+}
+
 void NodeAllocator::nodeChanged(const NodeChanged& change) {
     assert(change.what == NodeChanged::What::life || change.what == NodeChanged::What::cordon);
     bookings_.setUp(change.node, change.up, change.reason, change.what == NodeChanged::What::cordon);
@@ -173,10 +184,10 @@ void NodeAllocator::occupyFromQueue(TaskId task, Slots taskSlots) {
     if (setup_.lined && (outOfLine_.empty() || outOfLine_.erase(task) == 0)) leaveLanes(task);
     if (ran || !setup_.lined) holdings_.giveLanes(taskSlots);
     if (ran || !setup_.planned) holdings_.release(task, taskSlots, ran && !setup_.options.devicePhases);
-    for (const LaneRun& run : taskSlots) {
-        if (!setup_.planned) showChange(run.node);
-        if (setup_.lined || setup_.queued || holdings_.limited(run.node)) offerFreed(run);
-    }
+    showChange(taskSlots);
+    if (const bool hasWaiting = setup_.lined || setup_.queued; hasWaiting || holdings_.anyLimited())
+        for (const LaneRun& run : taskSlots)
+            if (hasWaiting || holdings_.limited(run.node)) offerFreed(run);
     if (!setup_.contested) return;
     if (setup_.share != nullptr && setup_.lined && !setup_.planned && !ran)  // it had memory and devices, but no lanes
         for (const LaneRun& run : taskSlots) bookings_.noteReturn(run.node);

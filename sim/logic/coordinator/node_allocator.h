@@ -139,9 +139,8 @@ public:
 private:
     [[nodiscard]] NodeView viewOf(NodeId node) const;
     void showChange(NodeId node);
-    void showChange(Slots taskSlots) {
-        for (const LaneRun& run : taskSlots) showChange(run.node);
-    }
+    void showChange(Slots taskSlots) { taskSlots.size() == 1 ? showChange(taskSlots[0].node) : showChanges(taskSlots); }
+    void showChanges(Slots taskSlots);
     void leaveLanes(TaskId task);
     void offerFreed(const LaneRun& run);
     [[nodiscard]] Time queuedOn(NodeId node) const;

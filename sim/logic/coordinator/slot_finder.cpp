@@ -25,7 +25,7 @@ Slots SlotFinder::freeOfMany(TaskId task, NodeId first, Slots avoided) {
     return spread(task, first, room) ? free(task, spread_) : Slots();
 }
 
-Slots SlotFinder::free(TaskId task, std::span<const NodeParts> nodes) {
+[[gnu::flatten]] Slots SlotFinder::free(TaskId task, std::span<const NodeParts> nodes) {
     taskSlots_.clear();
     const auto lanesOfPart = holdings_->lanesOfParts(task);
     for (const NodeParts& each : nodes) bookings_->findLowest(each.node, each.parts * lanesOfPart(each.node), taskSlots_);

@@ -6,11 +6,13 @@
 #include <optional>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "core/base/function.h"
 #include "core/schedule/online/view_totals.h"
 #include "core/schedule/scheduler.h"
+#include "sim/logic/booking/lane_run.h"
 #include "sim/logic/hosting/ready_line.h"
 #include "sim/logic/hosting/unreported.h"
 
@@ -36,6 +38,19 @@ public:
         view.queued = queued;
         totals_.add(view);
         open_.set(node, up && freeCores > 0);
+    }
+    // The same for the nodes of a wide task, which have not gone up or down and have no queues.
+    template <class FreeCoresOf>
+    void coresChanged(Slots taskSlots, FreeCoresOf freeCoresOf) {
+        std::uint64_t total = totals_.freeCores;
+        for (const LaneRun& run : taskSlots) {
+            NodeView& view = nodes_[run.node.index()];
+            const std::uint32_t freeCores = freeCoresOf(run.node), before = std::exchange(view.freeCores, freeCores);
+            if (!view.up) continue;
+            total = total + freeCores - before;
+            open_.set(run.node, freeCores > 0);
+        }
+        totals_.freeCores = total;
     }
     void addReady(TaskId task, Time now) { late_ ? addReadyLate(task, now) : ready_.add(task); }
     void dropReady(const Function<bool(TaskId)>& stale);

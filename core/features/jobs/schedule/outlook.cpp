@@ -47,11 +47,10 @@ void Outlook::countByNodes() {
     for (const Change& change : deferred_) apply(change);
 }
 
+// A later count by nodes sees the job as running, and must add back what it has taken.
 void Outlook::remember(const JobPlacement& placed) {
     if (byNodes_) return;
-    for (const TaskPlacement& member : placed)
-        for (const NodeParts& each : member.nodes)
-            if (partitions_->allows(task_, each.node)) stockOf(each.node);
+    for (const TaskPlacement& member : placed) deferred_.push_back({member.task, 1, member.nodes});
 }
 
 Outlook::Stock& Outlook::lookAt(NodeId node) {

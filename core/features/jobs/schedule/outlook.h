@@ -26,7 +26,8 @@ public:
     void take(const RunningJob& job) { add(job.placed, job.cores, -1); }
     void release(const JobPlacement& placed) { add(placed, 1); }
     void take(const JobPlacement& placed) { add(placed, -1); }
-    // Must be called before a job starts on these nodes, so that the outlook keeps what they had free.
+    // Must be called before a job starts on these nodes, so that the outlook keeps what they had free. It refers to the
+    // nodes like the functions above.
     void remember(const JobPlacement& placed);
 
     [[nodiscard]] bool fits() const { return (byNodes_ ? room_ : poolCores_) >= parts_; }
