@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -66,6 +67,19 @@ bool nodeIsSound(std::string_view node) {
     return outer && sound;
 }
 
+// NodeProto: input = 1, output = 2; an empty name leaves an optional input out. OpenCV 4.10 crashes on an input that nothing defines.
+bool inputsAreDefined(const std::vector<std::string_view>& nodes, std::set<std::string_view> defined) {
+    bool sound = true;
+    for (const std::string_view node : nodes) {
+        const auto check = [&](const Field& f) { sound &= f.number != 1 || f.bytes.empty() || defined.contains(f.bytes); };
+        const auto define = [&](const Field& f) {
+            if (f.number == 2) defined.insert(f.bytes);
+        };
+        if (!forEachField(node, check) || !forEachField(node, define)) return false;
+    }
+    return sound;
+}
+
 }  // namespace
 
 // ModelProto: graph = 7. GraphProto: node = 1, initializer = 5, input = 11.
@@ -81,10 +95,12 @@ Result<OnnxSummary> probeOnnx(std::string_view bytes) {
     OnnxSummary summary;
     std::vector<Input> inputs;
     std::vector<std::string> weights;
+    std::vector<std::string_view> nodes;  // ONNX lists them in topological order
     bool sound = true;
     const bool outer = forEachField(graph, [&](const Field& f) {
         if (f.number == 1) {
             ++summary.nodes;
+            nodes.push_back(f.bytes);
             sound &= nodeIsSound(f.bytes);
         }
         if (f.number == 11) sound &= readInput(f.bytes, inputs.emplace_back());
@@ -102,6 +118,9 @@ Result<OnnxSummary> probeOnnx(std::string_view bytes) {
     if (summary.nodes == 0) return failure("the ONNX model has no operators");
     if (inputs.size() != 1)
         return failure("the ONNX model has %1 inputs; an image classifier has one", {inputs.size()});
+    std::set<std::string_view> defined(weights.begin(), weights.end());
+    defined.insert(inputs.front().name);
+    if (!inputsAreDefined(nodes, std::move(defined))) return failure("the ONNX model's graph is damaged");
     summary.weights = weights.size();
     summary.inputName = inputs.front().name;
     summary.inputShape = std::move(inputs.front().shape);

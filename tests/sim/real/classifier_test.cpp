@@ -95,6 +95,12 @@ TEST(OnnxNetwork, SurvivesDamage) {
     EXPECT_GT(refused, 20u);
 }
 
+TEST(OnnxProbe, RefusesAnInputThatNothingDefines) {
+    std::string bytes = model();
+    bytes.at(bytes.find("Flatten_output_0")) = 'X';
+    EXPECT_FALSE(probeOnnx(bytes).ok());
+}
+
 TEST(OnnxNetwork, RefusesATensorOfAnotherSize) {
     const Result<NeuralNetworkPtr> network = onnxNetwork(model());
     ASSERT_TRUE(network.ok());
