@@ -10,6 +10,7 @@
 #include <QPainter>
 #include <QPdfWriter>
 #include <QSvgGenerator>
+#include <QUuid>
 
 #include "core/base/progress.h"
 #include "core/io/text/text_escape.h"
@@ -59,6 +60,9 @@ void writePdf(const FigurePage& paper, QBuffer& file, const Progress* progress) 
     writer.setTitle(paper.title);
     writer.setCreator(paper.command.isEmpty() ? paper.creator : paper.creator + ": " + paper.command);
     writer.setDocumentXmpMetadata(xmpOf(paper));
+#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
+    writer.setDocumentId(QUuid::createUuidV5(QUuid(), paper.title + paper.command));  // the default is random
+#endif
     writer.setPageSize(QPageSize(page, {}, QPageSize::ExactMatch));
     writer.setPageMargins({});
     // Qt embeds the fonts in the order of a hash table. Tables that exist keep their own seed.
