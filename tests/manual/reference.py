@@ -86,7 +86,9 @@ def commands(words: list[str], first_entry: dict[Row, str]) -> str:
                 is_long = bool(rest) and (len(line) <= 28 or "  " not in line[:28])
                 form, meaning = (line, rest) if is_long else (line[:28], line[28:] + rest)
                 if not form.startswith("-h,"):
-                    details = "".join(f" (default {value})" for value in re.findall(r"=(\S+)", form))
+                    # CLI11 2.1 writes a default as TYPE=VALUE, and 2.4 as TYPE [VALUE].
+                    defaults = re.findall(r"=(\S+)", form) or re.findall(r" \[(\S+)\]", form)
+                    details = "".join(f" (default {value})" for value in defaults)
                     details += "".join(f" ({choices.replace(',', ', ')})" for choices in re.findall(r"{(.*?)}", form))
                     rows.append((code(form.split()[0].split(",")[0]), escaped(" ".join(meaning.split()) + details)))
         text += table_without_repeats(title, ("option", "meaning"), rows, first_entry) + notes

@@ -64,6 +64,19 @@ CommandResult runInShell(const std::string& program, const std::string& argument
     return CommandResult{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), readFile(out), withoutWaits(readFile(err))};
 }
 
+const std::string& mpirunVersion() {
+    static const std::string version = runInShell("mpirun", "--version", ".").output;
+    return version;
+}
+
+// Open MPI 5 reports a rank's exit status between two rules, and may end that notice with a null byte.
+void removeExitNotice(std::string& errors) {
+    const std::string rule = std::string(74, '-') + "\n";
+    const std::size_t begin = errors.find(rule + "prterun detected");
+    if (begin == std::string::npos) return;
+    errors.erase(begin, errors.find_first_not_of('\0', errors.find(rule, begin + 1) + rule.size()) - begin);
+}
+
 }  // namespace
 
 CommandResult clusterloom(const std::string& arguments, const fs::path& folder) { return runInShell(programUnderTest(), arguments, folder); }
@@ -72,15 +85,16 @@ CommandResult clusterloom(const std::string& arguments, const fs::path& folder) 
 // its modules allocate, and has unloaded them when a leak check could tell whose memory it is.
 CommandResult clusterloomOnRanks(unsigned ranks, const std::string& arguments, const fs::path& folder, const std::string& variables) {
     const ScratchFolder session;
-    const std::string launcher = " ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0 timeout 120 mpirun --quiet --allow-run-as-root --oversubscribe --bind-to none --mca pml ob1"
-                                 " --mca btl self,vader --mca oob_tcp_if_include lo --mca odls_base_sigkill_timeout 0"
-                                 " --mca orte_tmpdir_base '" + session.path().string() + "' -n " + std::to_string(ranks) + " ";
-    return runInShell(variables + launcher + programUnderTest(), arguments, folder);
+    // Open MPI 5 has no --quiet, and does not start on the loopback interface alone.
+    const std::string ofVersion = mpirunVersion().find("(Open MPI) 4.") != std::string::npos ? " --quiet --mca oob_tcp_if_include lo" : "";
+    const std::string launcher = " TMPDIR='" + session.path().string() + "' ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0 timeout 120 mpirun" + ofVersion +
+                                 " --allow-run-as-root --oversubscribe --bind-to none --mca pml ob1 --mca btl self,vader"
+                                 " --mca odls_base_sigkill_timeout 0 -n " + std::to_string(ranks) + " ";
+    CommandResult result = runInShell(variables + launcher + programUnderTest(), arguments, folder);
+    removeExitNotice(result.errors);
+    return result;
 }
 
-bool hasOpenMpi() {
-    static const bool found = runInShell("mpirun", "--version", ".").output.find("Open MPI") != std::string::npos;
-    return found;
-}
+bool hasOpenMpi() { return mpirunVersion().find("Open MPI") != std::string::npos; }
 
 }  // namespace loom::test

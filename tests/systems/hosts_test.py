@@ -110,8 +110,9 @@ class ThreeHosts(unittest.TestCase):
                 time.sleep(0.02)
             for process in subprocess.check_output(["ip", "netns", "pids", "host3"]).split():
                 os.kill(int(process), signal.SIGKILL)
-            job.communicate(timeout=600)
-        self.assertNotEqual(job.returncode, 0)
+            table, errors = job.communicate(timeout=600)
+        self.assertEqual(table, "")  # the exit status is mpirun's, and Open MPI 5.0.7 gives 0 after it has lost a host
+        self.assertIn("host3", errors)
         table, errors = self.on_hosts([*words, "--results=killed"], ["host1", "host2"])
         reused, simulated = map(int, re.search(r"(\d+) runs were there, (\d+) were simulated", errors).groups())
         self.assertGreaterEqual(reused, finished)

@@ -30,7 +30,7 @@ struct SearchCommand {
     Function<void()> run;
 };
 
-enum class FoundKind : std::uint8_t { moment, command, node, task, manual };
+enum class FoundKind { moment, command, node, task, manual };  // with a base type, lupdate 6.8 misses the class below
 struct Found {
     FoundKind kind = FoundKind::command;
     std::uint32_t index = 0;  // of the command, node, task or section

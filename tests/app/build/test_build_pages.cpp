@@ -9,6 +9,7 @@
 #include "core/features/alerts/scenario/alert_sentence.h"
 #include "tests/app/build/build_room.h"
 #include "tests/app/support/answer_dialogs.h"
+#include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 
@@ -299,7 +300,7 @@ private slots:
         QVERIFY(editor()->find("speed=1"));
         emit editor()->customContextMenuRequested(editor()->cursorRect().center());
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().first()).center());
+        loom::test::clickMenuEntry(menu, menu->actions().first());
         QTest::keyClick(child<QSlider>("platform.speedSlider"), Qt::Key_End);  // eight times
         QCOMPARE(makespan(), 1.25);
         enter("costValue", "4");
@@ -327,7 +328,7 @@ private slots:
         show("what-if");
         click("workloadParameters");
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().first()).center());
+        loom::test::clickMenuEntry(menu, menu->actions().first());
         enter("workload.tasksValue", "5");
         QCOMPARE(makespan(), 5.0);
         QCOMPARE(studio().simulated()->digest->responses->mean, 3.0);

@@ -10,8 +10,6 @@
 
 namespace loom::picture {
 
-namespace {
-
 // A run and its picture, in a font whose letters are 6 pixels wide.
 struct Stage {
     // With ' for ", since moc cannot read raw strings.
@@ -59,6 +57,8 @@ struct Stage {
     Rect area{0, 0, 900, 450};
     std::vector<Shape> shapes;
 };
+
+namespace {
 
 const std::string kThreeTasks =
     "'scheduler': 'fifo', 'platform': 'star[nodes=2,speed=1f]', 'workload': {'tasks': [{'id': 'a', 'work': 10}, "

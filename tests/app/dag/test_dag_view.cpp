@@ -10,6 +10,7 @@
 #include "app/views/dag/dag_view.h"
 #include "app/views/dag/group_text.h"
 #include "app/views/export/export_widget.h"
+#include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/sample_run.h"
 #include "tests/app/support/shaped_window.h"
@@ -250,7 +251,7 @@ void hoverIsShared() {
     void theButtonAndKeyVChooseTheGrouping() {
         QTest::mouseClick(view_->findChild<QWidget*>("graphMode"), Qt::LeftButton);
         auto* menu = view_->findChild<QMenu*>();
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().at(3)).center());
+        loom::test::clickMenuEntry(menu, menu->actions().at(3));
         QCOMPARE(view_->mode(), GraphMode::kinds);
         QCOMPARE(view_->twinRowCount(), 4 + 84);
         QCOMPARE(view_->twinCell(3, 0).text, QStringLiteral("35 × GEMM"));

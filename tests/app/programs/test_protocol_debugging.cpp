@@ -13,6 +13,7 @@
 #include "app/views/search/search_popup.h"
 #include "core/base/file.h"
 #include "tests/app/support/answer_dialogs.h"
+#include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 #include "tests/app/support/shaped_window.h"
@@ -129,7 +130,7 @@ private slots:
     void aNewProtocolRunsOnSaveAndAnErrorIsMarked() {
         press("openProtocol");
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().constFirst()).center());
+        loom::test::clickMenuEntry(menu, menu->actions().constFirst());
         settle();
         QCOMPARE(validity(), Validity::valid);
         QVERIFY(editor()->lineWrapMode() == QPlainTextEdit::NoWrap && editor()->horizontalScrollBar()->maximum() == 0);

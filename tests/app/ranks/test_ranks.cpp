@@ -15,6 +15,7 @@
 #include "app/views/timeline/timeline_view.h"
 #include "core/systems/system_figures.h"
 #include "tests/app/support/drawn_text.h"
+#include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 
@@ -111,8 +112,7 @@ private slots:
         QApplication::sendEvent(rows(), &rightClick);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu != nullptr);
-        QTest::mouseClick(menu, Qt::LeftButton, {},
-                          menu->actionGeometry(menu->findChild<QAction*>("crashAndRepairNode")).center());
+        loom::test::clickMenuEntry(menu, menu->findChild<QAction*>("crashAndRepairNode"));
         QVERIFY(settle());
         QCOMPARE(ranks()->outages.size(), std::size_t{1});
         QCOMPARE(ranks()->outages.front().node, ranks()->nodeOf(2, Time::zero()));

@@ -20,6 +20,7 @@
 #include "core/systems/system_text.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/exported_headings.h"
+#include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
@@ -77,7 +78,7 @@ class TestSystems : public test::OpeningTest {
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         for (QAction* action : menu != nullptr ? menu->actions() : QList<QAction*>()) {
             if (!wanted(action)) continue;
-            QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+            loom::test::clickMenuEntry(menu, action);
             return true;
         }
         return false;

@@ -15,6 +15,7 @@
 #include "app/views/dag/dag_view.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "tests/app/support/drawn_text.h"
+#include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/shaped_window.h"
 
@@ -79,7 +80,7 @@ class TestBreaking : public QObject {
         if (action == nullptr) return false;
         auto* owner = qobject_cast<QMenu*>(action->parent());
         if (owner != menu) menu->setActiveAction(owner->menuAction());
-        QTest::mouseClick(owner, Qt::LeftButton, {}, owner->actionGeometry(action).center());
+        loom::test::clickMenuEntry(owner, action);
         return window_->settle();
     }
     void press(const char* button) { QTest::mouseClick(window_->findChild<QAbstractButton*>(button), Qt::LeftButton); }

@@ -66,9 +66,9 @@ TEST_F(ImageFolder, TruncatedImagesAreRefused) {
     ASSERT_FALSE(cut.ok());
     EXPECT_EQ(cut.error().cause, "the image is cut off");
 
-    // A PNG that ends after its header can only be seen to be broken when it is decoded.
+    // A PNG that ends in its pixel data can only be seen to be broken when it is decoded.
     fs::remove(folder_ / "a.ppm");
-    const char header[] = "\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\0\x04\0\0\0\x04\x08\x02\0\0\0\0\0\0\0";
+    const char header[] = "\x89PNG\r\n\x1a\n\0\0\0\x0dIHDR\0\0\0\x04\0\0\0\x04\x08\x02\0\0\0\0\0\0\0\0\0\0\x20IDAT";
     write("a.png", std::string(header, sizeof(header) - 1));
     const Result<ImageSetPtr> set = imageFolder(folder_.string(), 1);
     ASSERT_TRUE(set.ok()) << set.error().text();

@@ -1,7 +1,6 @@
 // How far a student is in each lesson, with every guess. It is written after each change, so it survives a crash.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -16,7 +15,7 @@
 
 namespace loom {
 
-enum class LessonStanding : std::uint8_t { notBegun, begun, done };
+enum class LessonStanding { notBegun, begun, done };  // with a base type, lupdate 6.8 misses the class below
 
 // A student's changes to the scenario of a request.
 struct StudentEdit {
