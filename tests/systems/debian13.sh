@@ -10,8 +10,10 @@ rm -rf "$system/clusterloom"
 git clone --quiet "$root" "$system/clusterloom"
 unshare --mount --pid --fork sh -ec 'mount --bind "$0" "$0"; mount -t proc proc "$0/proc"; mount --rbind /dev "$0/dev"
   mount --rbind /sys "$0/sys"; exec chroot "$0" "$@"' "$system" bash -ec 'cd /clusterloom
-  for command in app/start.sh tests/run.sh; do
-    $command
-    if grep -E "warning:|CMake .*Warning" build/release/configure.log build/release/build.log; then exit 1; fi
-  done'
+  app/start.sh
+  tests/run.sh
+  # Each build replaces the logs. One more from the compiler cache repeats all messages.
+  rm -r build/release
+  resources/cmake/build.sh release -DLOOM_TESTS=ON
+  ! grep -E "warning:|CMake .*Warning" build/release/configure.log build/release/build.log'
 echo "Both commands pass on Debian 13 without warnings."

@@ -111,8 +111,9 @@ class ThreeHosts(unittest.TestCase):
             for process in subprocess.check_output(["ip", "netns", "pids", "host3"]).split():
                 os.kill(int(process), signal.SIGKILL)
             table, errors = job.communicate(timeout=600)
-        self.assertEqual(table, "")  # the exit status is mpirun's, and Open MPI 5.0.7 gives 0 after it has lost a host
-        self.assertIn("host3", errors)
+        self.assertEqual(table, "")
+        if "PRTE has lost communication" not in errors:  # Open MPI 5.0.7 says this, and then exits with 0
+            self.assertNotEqual(job.returncode, 0)
         table, errors = self.on_hosts([*words, "--results=killed"], ["host1", "host2"])
         reused, simulated = map(int, re.search(r"(\d+) runs were there, (\d+) were simulated", errors).groups())
         self.assertGreaterEqual(reused, finished)
