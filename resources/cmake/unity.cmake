@@ -31,9 +31,6 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Debug)
   set(LOOM_HOT_LEVEL -O1)
   set(LOOM_COLD_LEVEL -O0)
-  if(LOOM_SANITIZE STREQUAL thread AND NOT LOOM_GUI)
-    set(LOOM_HOT_LEVEL -O0)  # without the window, its tests wait for threads more than they compute
-  endif()
 endif()
 
 # loom_unit(NAME [HOT] PATTERN...): the files of one large unit. A pattern is a folder, or a glob of files without ".cpp", and may
@@ -155,7 +152,7 @@ function(loom_unite target)
     endif()
     set_source_files_properties(${unit} PROPERTIES LOOM_TAKEN ON)
     file(CONFIGURE OUTPUT ${unit} CONTENT "${${name}_text}" @ONLY)
-    if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL AND NOT LOOM_HOT_LEVEL STREQUAL LOOM_COLD_LEVEL)
+    if(name MATCHES "_hot$" AND LOOM_HOT_LEVEL)
       # A precompiled header serves one optimisation level.
       set_source_files_properties(${unit} PROPERTIES COMPILE_OPTIONS "${LOOM_HOT_LEVEL}" SKIP_PRECOMPILE_HEADERS ON)
       list(APPEND hot_units ${unit})
