@@ -78,6 +78,8 @@ if(LOOM_CONDA_PREFIX)
 endif()
 
 find_package(Threads REQUIRED)
+# Before glibc 2.34 this adds -pthread, in which a precompiled header must agree with all its users.
+target_link_libraries(loom_options INTERFACE Threads::Threads)
 find_package(Iconv REQUIRED)
 find_package(Boost CONFIG QUIET)
 find_package(nlohmann_json CONFIG QUIET)
