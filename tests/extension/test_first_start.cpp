@@ -4,6 +4,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include "app/pages/watch/watch_page.h"
 #include "app/session/document/examples.h"
 #include "app/window/main_window.h"
 
@@ -65,9 +66,12 @@ private slots:
         MainWindow next(Remember::yes);
         bool isRestored = false;
         next.parts().recovery.takeOver(notedArguments()[1], [&] { isRestored = true; });
+        next.showView("watch");
+        next.show();
         QTRY_VERIFY(isRestored && next.studio().view().run());
         QVERIFY(next.studio().document().modified());
         QCOMPARE(next.studio().view().run()->scenario->platform->totalCores(), 5u);
+        QTRY_VERIFY(next.findChild<WatchPage*>()->showsScene("throughput"));
     }
 };
 

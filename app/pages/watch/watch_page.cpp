@@ -128,6 +128,7 @@ void WatchPage::followStudio() {
     connect(source, &Studio::digestChanged, &listener_, [this] { arrange(); });
     connect(
         &source->document(), &Document::pathChanged, &listener_, [this] { offerPanels(); }, Qt::QueuedConnection);
+    connect(source, &Studio::aboutToReplace, &listener_, [this] { awaitsFirstRun_ = true; });
     connect(source, &Studio::opened, &listener_, [this] {
         requested_.clear();
         if (showsSeveralRuns() || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
@@ -154,7 +155,8 @@ void WatchPage::followRun() {
     if (run() == nullptr && !isAbsent(scene_->key)) return setScene(*scene_);
     const SceneInfo* opening = &openingScene(run());
     // An edit that only makes the run too large for tiles, or small enough, must not change the scene under the user's hand.
-    const bool isEdit = studio().runs().entries().size() > 1;
+    const bool isEdit = !awaitsFirstRun_ && studio().runs().entries().size() > 1;
+    if (run() != nullptr) awaitsFirstRun_ = false;
     const auto kindOf = [&](const SceneInfo* scene) { return isEdit && !scene->tiles.empty() ? &openingScene(nullptr) : scene; };
     const bool isOtherKind = kindOf(std::exchange(openingScene_, opening)) != kindOf(opening);
     const bool isUnfit = isAbsent(scene_->key) || (sceneWasOffered_ && !isOffered(scene_->key));

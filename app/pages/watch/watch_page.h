@@ -113,6 +113,7 @@ private:
     const SceneInfo* scene_;         // never null
     const SceneInfo* openingScene_;  // of the displayed run; never null
     bool sceneWasOffered_ = true;    // false if the user asked for a scene that is irrelevant to this run
+    bool awaitsFirstRun_ = false;    // of another document, which brings earlier runs along if it is restored
     bool isMade_ = false;            // arrange() does nothing until the constructor has finished
     QSet<QString> heldBack_, requested_;
     SideRequest sideRequest_;
