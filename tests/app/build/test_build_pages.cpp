@@ -299,8 +299,7 @@ private slots:
         show("text");
         QVERIFY(editor()->find("speed=1"));
         emit editor()->customContextMenuRequested(editor()->cursorRect().center());
-        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        loom::test::clickMenuEntry(menu, menu->actions().first());
+        test::clickFirstEntryOfOpenMenu();
         QTest::keyClick(child<QSlider>("platform.speedSlider"), Qt::Key_End);  // eight times
         QCOMPARE(makespan(), 1.25);
         enter("costValue", "4");
@@ -327,8 +326,7 @@ private slots:
         studio().edit({std::make_shared<ScenarioFile>(file), {}}, "chain", -1);
         show("what-if");
         click("workloadParameters");
-        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        loom::test::clickMenuEntry(menu, menu->actions().first());
+        test::clickFirstEntryOfOpenMenu();
         enter("workload.tasksValue", "5");
         QCOMPARE(makespan(), 5.0);
         QCOMPARE(studio().simulated()->digest->responses->mean, 3.0);

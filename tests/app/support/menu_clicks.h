@@ -17,4 +17,10 @@ inline void clickMenuEntry(QMenu* menu, QAction* entry) {
     QTest::mouseClick(menu, Qt::LeftButton, {}, centre);
 }
 
+inline void clickFirstEntryOfOpenMenu() {
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    QVERIFY(menu != nullptr);
+    clickMenuEntry(menu, menu->actions().first());
+}
+
 }  // namespace loom::test
