@@ -81,6 +81,7 @@ void setRooflineTimes(const Params& params, ModelRevision revision, RooflineStep
     gpu.memoryEfficiency = params.numberOr("memoryEfficiency", gpu.memoryEfficiency);
     step.cacheEfficiency = params.numberOr("cacheEfficiency", kCacheOfProduct * gpu.memoryEfficiency);
     step.costs.launches = params.numberOr("launchOverhead", step.costs.launches);
+    step.maxCapturedTokens = params.numberOr("maxCudagraphCaptureSize", step.maxCapturedTokens);
     // Engines send a small all-reduce to all GPUs of a server at once, in two rounds (vLLM: csrc/custom_all_reduce.cuh).
     step.cluster.insideLatency /= std::max(2U, std::min(step.tensor, step.cluster.gpus)) - 1;
     const double smallKernels = step.model.shape.layers * (kSmallKernelsOfLayer + step.costs.smallKernels);
@@ -199,6 +200,9 @@ std::vector<ParamDef> replicaParams() {
         replicaTimeParam("stepOverhead", "",
                          "time of the host and of small kernels in every step, s; empty = by the model's layers"),
         replicaTimeParam("launchOverhead", "", "least time of a step outside CUDA graphs, s; empty = by the model's layers")
+            .since(kWithLimits),
+        integerParam("maxCudagraphCaptureSize", "", 1, kMaxStepTokens,
+                     "the most tokens of a step in CUDA graphs; empty = vLLM's 512")
             .since(kWithLimits),
         replicaTimeParam(
             "requestOverhead", "",

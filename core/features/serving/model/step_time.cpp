@@ -17,8 +17,6 @@ namespace {
 constexpr double kPaddedDecodeQueries = 88;
 // B through memory for each logit that is sampled.
 constexpr double kBytesOfSampledLogit = 8;
-// The largest step for which vLLM captures CUDA graphs: _set_cudagraph_sizes in config/vllm.py.
-constexpr double kMaxCapturedTokens = 512;
 
 // The tensor ranks among which keys and values are divided. Every rank holds the whole latent vector.
 double kvShards(const RooflineStep& step) {
@@ -155,7 +153,7 @@ double RooflineStep::seconds(const StepLoad& load) const {
 // One graph holds a whole step that only decodes. With a prompt, the graphs are piecewise.
 double RooflineStep::launchSeconds(const StepLoad& load) const {
     const StepLoad rank = loadOfBusiestRank(load, data);
-    if (rank.decodes + rank.prefillTokens > kMaxCapturedTokens) return costs.launches;
+    if (rank.decodes + rank.prefillTokens > maxCapturedTokens) return costs.launches;
     return load.prefills > 0 ? costs.uncaptured * costs.launches : 0;
 }
 

@@ -32,6 +32,8 @@ struct RooflineStep {
     bool expertParallel = false;  // each GPU holds whole experts, and not a slice of each
     double cacheEfficiency = 1;   // share of the memory bandwidth at which attention reads the KV cache
     EngineCosts costs = {};
+    // The largest step for which vLLM captures CUDA graphs; the default is that of _set_cudagraph_sizes in config/vllm.py.
+    double maxCapturedTokens = 512;
 
     // A GPU holds at least one head of keys and values.
     [[nodiscard]] double kvBytesPerTokenOnGpu() const;

@@ -25,6 +25,7 @@ constexpr std::pair<const char*, const char*> kEngineParameters[]{{"tensor_paral
                                                                   {"enable_chunked_prefill", "enableChunkedPrefill"},
                                                                   {"enable_prefix_caching", "enablePrefixCaching"},
                                                                   {"gpu_memory_utilization", "gpuMemoryUtilization"},
+                                                                  {"max_cudagraph_capture_size", "maxCudagraphCaptureSize"},
                                                                   {"block_size", "blockSize"},
                                                                   {"num_gpu_blocks", "numGpuBlocks"}};
 // Settings that change the latencies and are not modelled.

@@ -282,7 +282,7 @@ private:
                 Message("the benchmark does not state its tensorParallelSize, so %1 is assumed%hint{; --system gives another}",
                         {plan.setup.tensor}));
         for (const char* name : {"maxNumSeqs", "maxNumBatchedTokens", "enableChunkedPrefill", "enablePrefixCaching",
-                                 "gpuMemoryUtilization", "kvCacheDtype"})
+                                 "gpuMemoryUtilization", "kvCacheDtype", "maxCudagraphCaptureSize"})
             if (statesAnyOf(recorded, {name}) && !statesAnyOf(*file_.system, {name}))
                 file_.system->set(name, *recorded.find(name));
         const Result<ScenarioPtr> scenario = resolvedWithRoom(file_);

@@ -135,6 +135,7 @@ private:
         if (!limits_.staticBatching) add("--max-num-batched-tokens", limits_.maxNumBatchedTokens);
         add("--gpu-memory-utilization", formatNumber(params.number("gpuMemoryUtilization")));
         if (params.text("kvCacheDtype") == "fp8" || model_.precision.kvBytes == 1) add("--kv-cache-dtype", "fp8");
+        if (params.has("maxCudagraphCaptureSize")) add("--max-cudagraph-capture-size", params.count("maxCudagraphCaptureSize"));
         if (params.isGiven("blockSize")) add("--block-size", params.count("blockSize"));
         if (!params.boolean("enableChunkedPrefill")) words_.emplace_back("--no-enable-chunked-prefill");
         if (!limits_.cache.prefixCaching) words_.emplace_back("--no-enable-prefix-caching");

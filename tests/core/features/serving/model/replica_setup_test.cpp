@@ -90,6 +90,10 @@ TEST(StepTime, OnlyAStepOutsideCudaGraphsWaitsForItsLaunches) {
     EXPECT_LT(step.seconds({.decodes = 512}), 0.1);
     EXPECT_GT(step.seconds(promptOfLength(1)), 0.1);
     EXPECT_LT(step.seconds(promptOfLength(512)), 0.5);
+
+    const StepTime larger = replicaOnGpu({kServedQwenMoe}, "h100", "launchOverhead=1s,maxCudagraphCaptureSize=2048")->step;
+    EXPECT_LT(larger.seconds(promptOfLength(2048)), 0.5);
+    EXPECT_EQ(larger.seconds(promptOfLength(2049)), 1);
 }
 
 TEST(StepTime, AFormatSpeedsUpAPromptOnlyOnAGpuThatComputesInIt) {
