@@ -14,12 +14,12 @@ namespace loom {
 class RecordBounds {
 public:
     // Of a noun whose numbers the reader indexes nothing with.
-    static constexpr std::size_t kAny = std::size_t{1} << 32;
+    static constexpr std::uint64_t kAny = std::uint64_t{1} << 32;
 
     // Who reads no records of links or processes may leave their numbers out: those records do not fit then.
-    RecordBounds(std::size_t tasks, std::size_t data, std::size_t nodes, std::size_t links = 0, std::size_t processes = 0)
+    RecordBounds(std::uint64_t tasks, std::uint64_t data, std::uint64_t nodes, std::uint64_t links = 0, std::uint64_t processes = 0)
         : below_{std::uint64_t{1} << 32, tasks, data, nodes, links, processes, std::uint64_t{1} << 32} {}
-    RecordBounds(const TaskGraph& graph, const Platform& platform, std::size_t processes = 0)
+    RecordBounds(const TaskGraph& graph, const Platform& platform, std::uint64_t processes = 0)
         : RecordBounds(graph.taskCount(), graph.dataCount(), platform.nodeCount(), platform.linkCount(), processes) {}
 
     // True when every id the kind uses is in range, so that columns may be indexed with it. Lanes and reasons are not looked at.

@@ -74,8 +74,8 @@ void PlanExecutor::replanGang(GangId gang, Context& context) {
         for (const NodeParts& each : member.nodes) {
             if (!unused.contains(each.node)) unused[each.node] = allocator_.lanes().byLength(each.node);
             std::vector<std::uint32_t>& left = unused[each.node];
-            const auto end =
-                left.begin() + std::ptrdiff_t{each.parts} * allocator_.holdings().lanesOfPart(member.task, each.node);
+            const auto end = left.begin() +
+                             static_cast<std::ptrdiff_t>(each.parts) * allocator_.holdings().lanesOfPart(member.task, each.node);
             std::vector<std::uint32_t> lanes(left.begin(), end);
             left.erase(left.begin(), end);
             appendRuns(each.node, lanes, taskSlots);

@@ -244,7 +244,9 @@ bool hasMoreNamesInFirstColumn(SheetRows rows) {
 
 // Two columns of names, the label and perhaps the truth, unless the options give numbers. The more numerous names are the items.
 std::optional<LabelHeading> headingOfBareRows(const SheetRows& rows, std::size_t width, const LabelFileOptions& options) {
-    const auto column = [](const std::string& name, std::size_t usual) { return wholeNumber(name).value_or(usual + 1) - 1; };
+    const auto column = [](const std::string& name, std::size_t usual) {
+        return static_cast<std::size_t>(wholeNumber(name).value_or(usual + 1) - 1);
+    };
     LabelHeading heading{rows};
     heading.label = column(options.label, 2);
     if (options.wide || (width > 4 && options.label.empty()) || !beginsWithLabel(rows, heading.label)) return std::nullopt;

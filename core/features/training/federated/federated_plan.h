@@ -25,7 +25,9 @@ public:
     [[nodiscard]] Message summary(std::span<const Figure> all, double makespan) const override;
 
     [[nodiscard]] std::uint32_t tasksOfRound() const { return job.pools ? 1 : job.invited + 1; }
-    [[nodiscard]] TaskId serverTask(std::uint64_t round) const { return TaskId((round + 1) * tasksOfRound() - 1); }
+    [[nodiscard]] TaskId serverTask(std::uint64_t round) const {
+        return TaskId(static_cast<std::size_t>((round + 1) * tasksOfRound() - 1));
+    }
     [[nodiscard]] bool isServerTask(TaskId task) const { return task == serverTask(task.value / tasksOfRound()); }
     [[nodiscard]] std::uint32_t siteOf(TaskId task) const { return graph->inputs(task)[0].value; }
 

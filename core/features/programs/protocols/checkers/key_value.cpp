@@ -48,7 +48,8 @@ public:
         for (std::size_t i = 0; i < operations_.size(); ++i) {
             const Operation& each = operations_[i];
             const std::uint64_t update = std::prev(lastCall.upper_bound(each.call))->second;
-            if (each.kind == Kind::read && lastEnd[each.value] < update) stale.push_back({sources_[i], update - 1});
+            if (each.kind == Kind::read && lastEnd[each.value] < update)
+                stale.push_back({sources_[i], static_cast<std::size_t>(update - 1)});
         }
     }
 
