@@ -271,7 +271,7 @@ void InspectorPanel::showTask() {
     if (cores != graph.slotScale().perCore) facts.add(tr("Cores"), slotsAsUnits(cores, graph.slotScale().perCore));
     if (sharesGpus) facts.add(tr("GPUs"), slotsAsUnits(parts, graph.slotScale().perDevice));
     if (parts > joined) facts.add(tr("Parts"), countText(parts));
-    if (graph.memory(task) > 0) facts.add(tr("Memory"), quantityText(graph.memory(task) * joined, Dimension::bytes));
+    if (graph.memory(task) > 0) facts.add(tr("Memory"), quantityText(graph.memory(task) * static_cast<double>(joined), Dimension::bytes));
     double in = 0, out = 0;
     for (DataId object : graph.inputs(task)) in += graph.dataBytes(object);
     for (DataId object : graph.outputs(task)) out += graph.dataBytes(object);

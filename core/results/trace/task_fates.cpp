@@ -178,9 +178,8 @@ double shareNotDropped(const Run& run) {
     const TaskGraph& graph = *run.scenario->graph;
     double all = 0, work = 0, tasks = 0;
     for (std::size_t t = 0; t < graph.taskCount(); ++t) all += graph.work(TaskId(t)) * graph.cores(TaskId(t));
-    for (std::size_t i = 0, count = run.trace->size(); i < count; ++i) {
-        const Record& record = (*run.trace)[i];
-        if (record.kind != RecordKind::taskDropped || record.subject >= graph.taskCount()) continue;
+    for (const Record& record : RecordScan(*run.trace, {RecordKind::taskDropped})) {
+        if (record.subject >= graph.taskCount()) continue;
         work += graph.work(record.task()) * graph.cores(record.task());
         ++tasks;
     }

@@ -129,8 +129,7 @@ private slots:
 
     void aNewProtocolRunsOnSaveAndAnErrorIsMarked() {
         press("openProtocol");
-        auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-        loom::test::clickMenuEntry(menu, menu->actions().constFirst());
+        loom::test::clickFirstEntryOfOpenMenu();
         settle();
         QCOMPARE(validity(), Validity::valid);
         QVERIFY(editor()->lineWrapMode() == QPlainTextEdit::NoWrap && editor()->horizontalScrollBar()->maximum() == 0);
