@@ -8,6 +8,7 @@
 
 #include <QObject>
 
+#include "app/common/picture/fault_request.h"
 #include "app/common/picture/selection.h"
 #include "app/state/catch_up.h"
 #include "core/results/trace/replay.h"
@@ -26,22 +27,6 @@ struct Bookmark {
     Time at;
     QString name;
     friend bool operator==(const Bookmark&, const Bookmark&) = default;
-};
-
-// What a person breaks in the run: nodes, else links, else a message or a task.
-struct FaultRequest {
-    // Of links, `crash` and `crashAndRepair` are cuts, and `crash` drops a message. `repair` ends a crash, a slowdown or a cut.
-    enum class Kind : std::uint8_t { crash, crashAndRepair, slowDown, pause, failDisk, cutOff, taskError, corruptResult, repair };
-    // `node` alone, or all that share its rack or its region.
-    enum class Reach : std::uint8_t { node, rack, region };
-    NodeId node;
-    Time at;
-    Kind kind = Kind::crash;
-    Reach reach = Reach::node;
-    std::vector<LinkId> links = {};
-    QString switchName = {};  // of which `links` are all links; empty: they are one cable
-    TaskId task = {};
-    MessageKey message = {};
 };
 
 class FailureHistory;

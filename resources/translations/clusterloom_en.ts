@@ -894,13 +894,6 @@
 </context>
 <context>
     <name>loom::Studio</name>
-    <message numerus="yes">
-        <source>%n message(s) to %1 dropped</source>
-        <translation>
-            <numerusform>%n message to %1 dropped</numerusform>
-            <numerusform>%n messages to %1 dropped</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>loom::TablesPanel</name>

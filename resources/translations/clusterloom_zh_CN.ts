@@ -15413,54 +15413,6 @@ every %2</source>
         <translation>输入数值后按 Enter，也可以用上下方向键</translation>
     </message>
     <message>
-        <source>Time to finish</source>
-        <translation>完工时间</translation>
-    </message>
-    <message>
-        <source>Mean wait</source>
-        <translation>平均等待时间</translation>
-    </message>
-    <message>
-        <source>Data moved</source>
-        <translation>传输量</translation>
-    </message>
-    <message>
-        <source>Work lost</source>
-        <translation>损失的计算</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点数</translation>
-    </message>
-    <message>
-        <source>Attempts</source>
-        <translation>尝试次数</translation>
-    </message>
-    <message>
-        <source>Speed-up</source>
-        <translation>加速比</translation>
-    </message>
-    <message>
-        <source>Rounds</source>
-        <translation>轮数</translation>
-    </message>
-    <message>
-        <source>Messages per member</source>
-        <translation>每个成员的消息数</translation>
-    </message>
-    <message>
-        <source>Time without a leader</source>
-        <translation>没有领导者的时间</translation>
-    </message>
-    <message>
-        <source>Elections</source>
-        <translation>选举次数</translation>
-    </message>
-    <message>
-        <source>Utilisation</source>
-        <translation>利用率</translation>
-    </message>
-    <message>
         <source>This run cannot finish. Choose “Undo my changes” and try again.</source>
         <translation>这次运行无法完成。请点“撤销我的改动”，再试一次。</translation>
     </message>
@@ -15475,18 +15427,6 @@ every %2</source>
     <message>
         <source>○ Not done yet</source>
         <translation>○ 还没完成</translation>
-    </message>
-    <message>
-        <source>Mean response time</source>
-        <translation>平均响应时间</translation>
-    </message>
-    <message>
-        <source>99th percentile of response time</source>
-        <translation>响应时间的第 99 百分位数</translation>
-    </message>
-    <message>
-        <source>Share never reached</source>
-        <translation>未收到消息的比例</translation>
     </message>
 </context>
 <context>
@@ -16739,42 +16679,6 @@ or config.json</source>
         <translation>回到运行 %1</translation>
     </message>
     <message>
-        <source>%1 ends with an error</source>
-        <translation>%1 以错误结束</translation>
-    </message>
-    <message>
-        <source>the result of %1 is corrupt</source>
-        <translation>%1 的结果损坏</translation>
-    </message>
-    <message>
-        <source>%1 crashes</source>
-        <translation>%1 崩溃</translation>
-    </message>
-    <message>
-        <source>link %1 is cut</source>
-        <translation>链路 %1 中断</translation>
-    </message>
-    <message>
-        <source>%1 is already down at %2.</source>
-        <translation>%1 在 %2 时已经宕机。</translation>
-    </message>
-    <message>
-        <source>%1 is %2 times slower</source>
-        <translation>%1 的耗时变为 %2 倍</translation>
-    </message>
-    <message>
-        <source>%1 pauses for %2</source>
-        <translation>%1 暂停 %2</translation>
-    </message>
-    <message>
-        <source>the disk of %1 fails</source>
-        <translation>%1 的磁盘故障</translation>
-    </message>
-    <message>
-        <source>%1 is cut off for %2</source>
-        <translation>%1 与网络隔离 %2</translation>
-    </message>
-    <message>
         <source>%1 is not a saved run.</source>
         <translation>%1 不是运行记录。</translation>
     </message>
@@ -16798,20 +16702,6 @@ or config.json</source>
         <source>The scenario reads files outside its folder, and a saved run or an export holds their content: %1</source>
         <translation>此场景会读取自身文件夹之外的文件，保存的运行记录或导出结果将包含这些文件的内容：%1</translation>
     </message>
-    <message numerus="yes">
-        <source>%n message(s) to %1 dropped</source>
-        <translation>
-            <numerusform>丢弃发往 %1 的 %n 条消息</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A request from outside the cluster cannot be dropped.</source>
-        <translation>来自集群外部的请求不能丢弃。</translation>
-    </message>
-    <message>
-        <source>%1 is repaired</source>
-        <translation>%1 已修复</translation>
-    </message>
     <message>
         <source>deadline</source>
         <translation>截止时间</translation>
@@ -16823,10 +16713,6 @@ or config.json</source>
     <message>
         <source>This run meets the deadline with %1 to spare.</source>
         <translation>这次运行比截止时间早 %1 完成。</translation>
-    </message>
-    <message>
-        <source>There is no single failure to repair here. Failures that are random, repeat or follow the clock take their repair time from a rule, which Build › Failures changes.</source>
-        <translation>这里没有可修复的单次故障。随机、重复或按时钟发生的故障由规则决定修复时间，可在“搭建 › 故障”中修改。</translation>
     </message>
 </context>
 <context>

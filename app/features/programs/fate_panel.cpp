@@ -9,8 +9,8 @@
 
 #include <algorithm>
 #include <optional>
+#include "app/common/picture/fault_request.h"
 #include "app/models/record_text.h"
-#include "app/state/fault_request.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"

@@ -7,11 +7,11 @@
 #include <QFileDialog>
 #include <QMenu>
 
+#include "app/common/picture/fault_request.h"
 #include "app/frame/page.h"
 #include "app/frame/view_table.h"
 #include "app/session/studio/network_cuts.h"
 #include "app/session/studio/studio.h"
-#include "app/state/fault_request.h"
 #include "app/text/action_text.h"
 #include "app/text/text.h"
 #include "app/views/canvas/fault_menu.h"
@@ -63,7 +63,7 @@ void addSwitchMenus(QMenu& menu, ViewState& view) {
     QMenu* switches = menu.addMenu(RunMenus::tr("A switch"));
     for (std::size_t vertex = first; vertex < end; ++vertex) {
         const FaultRequest target = faultTargetOfSwitch(view, static_cast<std::uint32_t>(vertex));
-        addFaultActions(*switches->addMenu(literalActionText(target.switchName)), view, target);
+        addFaultActions(*switches->addMenu(literalActionText(toQString(target.switchName))), view, target);
     }
 }
 

@@ -6,7 +6,7 @@
 #include <QCoreApplication>
 #include <QMenu>
 
-#include "app/state/fault_request.h"
+#include "app/common/picture/fault_request.h"
 #include "app/text/text.h"
 #include "app/views/canvas/time_axis.h"
 #include "core/base/ranges.h"
@@ -51,9 +51,9 @@ public:
     }
 
     void addLinks(QMenu& menu) const {
-        const bool isSwitch = !target_.switchName.isEmpty();
+        const bool isSwitch = !target_.switchName.empty();
         const QString name =
-            menuNameOf(isSwitch ? target_.switchName : toQString(scenario_->platform->link(target_.links.front()).name));
+            menuNameOf(toQString(isSwitch ? target_.switchName : scenario_->platform->link(target_.links.front()).name));
         const QString forGood = isSwitch ? tr("Crash the switch %1 here (at %2)") : tr("Cut the cable of %1 here (at %2)");
         const auto isCut = [&](const LinkStatus& link) { return !link.up && link.link == target_.links.front(); };
         if (ranges::any_of(state_.replay()->links(), isCut)) addRepair(menu, name);
@@ -130,7 +130,7 @@ FaultRequest faultTargetOf(const ViewState& state, const Selection& thing) {
 
 FaultRequest faultTargetOfSwitch(const ViewState& state, std::uint32_t vertex) {
     const Topology& topology = state.run()->scenario->platform->topology();
-    FaultRequest target{.node = {}, .at = state.cursor(), .switchName = toQString(topology.vertices[vertex].name)};
+    FaultRequest target{.node = {}, .at = state.cursor(), .switchName = topology.vertices[vertex].name};
     for (std::size_t link = 0; link < topology.ends.size(); ++link)
         if (topology.ends[link].from == vertex || topology.ends[link].to == vertex) target.links.emplace_back(link);
     return target;

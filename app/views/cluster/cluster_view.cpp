@@ -7,8 +7,8 @@
 #include <QMenu>
 #include <QPainter>
 
+#include "app/common/picture/fault_request.h"
 #include "app/frame/view_hooks.h"
-#include "app/state/fault_request.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
@@ -173,7 +173,7 @@ FaultRequest ClusterView::faultOf(const picture::Target& target) const {
     if (target.node.valid()) fault.node = target.node;
     if (const picture::Wiring::Cable* cable = wiring.cableOf(target.thing.link())) fault.links = cable->links;
     if (target.vertex != kNoVertex) {
-        fault.switchName = toQString(wiring.topology.vertices[target.vertex].name);
+        fault.switchName = wiring.topology.vertices[target.vertex].name;
         fault.links = wiring.linksAt(target.vertex);
     }
     if (!target.node.valid() || !target.thing.empty()) return fault;

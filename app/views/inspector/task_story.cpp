@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "app/common/picture/fault_request.h"
 #include "app/models/record_text.h"
 #include "app/session/engine/job_ledger.h"
-#include "app/state/fault_request.h"
 #include "app/text/job_messages.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "app/state/fault_request.h"
+#include "app/common/picture/fault_request.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "app/views/canvas/fault_menu.h"

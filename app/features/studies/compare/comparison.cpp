@@ -4,11 +4,11 @@
 
 #include <QUndoCommand>
 
+#include "app/common/picture/fault_request.h"
 #include "app/features/studies/compare/compared_systems.h"
 #include "app/session/engine/digest.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/session/studio/studio.h"
-#include "app/state/fault_request.h"
 #include "app/text/run_messages.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"

@@ -1,12 +1,30 @@
-// Finds the nodes that a FaultRequest targets.
+// A fault that a person asks for in a picture, and the nodes that it targets.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "app/state/view_state.h"
+#include "app/common/picture/selection.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
+
+// What a person breaks in the run: nodes, else links, else a message or a task.
+struct FaultRequest {
+    // Of links, `crash` and `crashAndRepair` are cuts, and `crash` drops a message. `repair` ends a crash, a slowdown or a cut.
+    enum class Kind : std::uint8_t { crash, crashAndRepair, slowDown, pause, failDisk, cutOff, taskError, corruptResult, repair };
+    // `node` alone, or all that share its rack or its region.
+    enum class Reach : std::uint8_t { node, rack, region };
+    NodeId node;
+    Time at;
+    Kind kind = Kind::crash;
+    Reach reach = Reach::node;
+    std::vector<LinkId> links = {};
+    std::string switchName = {};  // of which `links` are all links; empty: they are one cable
+    TaskId task = {};
+    MessageKey message = {};
+};
 
 // The name of the node, its rack or its region; empty if it has none.
 std::string nameInReach(const Platform& platform, NodeId node, FaultRequest::Reach reach);

@@ -1,4 +1,4 @@
-#include "app/state/fault_request.h"
+#include "app/common/picture/fault_request.h"
 
 #include "core/model/process/program.h"
 #include "core/scenario/failures/fault_targets.h"
