@@ -8,7 +8,7 @@ add_dependencies(loom_version loom_version_source)
 target_link_libraries(loom_version PRIVATE loom_options)
 
 file(GLOB_RECURSE LOOM_APP_SOURCES CONFIGURE_DEPENDS *.cpp *.h)
-loom_take(elsewhere LOOM_APP_SOURCES "^app/(python/|window/entry_point)")
+loom_take(elsewhere LOOM_APP_SOURCES "^app/(python/|features/browser/|window/entry_point)")
 
 # What both programs know of lessons and pictures. No Qt.
 loom_take(sources LOOM_APP_SOURCES "/(course|markdown|common/picture)/")
@@ -18,7 +18,7 @@ loom_embed(lessons courseFiles ${LOOM_LESSON_FILES} ${PROJECT_SOURCE_DIR}/resour
 file(GLOB LOOM_STARTER_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lesson-starter/*.md)
 loom_embed(lessons lessonStarterFiles ${LOOM_STARTER_FILES})
 target_sources(loom_course PRIVATE ${lessons})
-target_link_libraries(loom_course PUBLIC loom_real)
+target_link_libraries(loom_course PUBLIC $<TARGET_NAME_IF_EXISTS:loom_real> loom_sim PRIVATE loom_version)
 foreach(target loom_course_shared loom_course)
   target_link_libraries(${target} PRIVATE ZLIB::ZLIB)
   if(LOOM_HAS_md4c)
@@ -28,6 +28,10 @@ foreach(target loom_course_shared loom_course)
   loom_precompile(${target})
 endforeach()
 loom_define_absent(loom_course_shared md4c)
+if(EMSCRIPTEN)
+  include(features/browser/engine.cmake)
+  return()
+endif()
 
 # The programs called *-minimal have no feature. app/start.sh runs them while the rest is built; they are not installed.
 add_library(loom_minimal STATIC)

@@ -16,7 +16,7 @@ LOOM_BUILD_PACKAGES="ccache lld $(packages_of apt build library python program)"
 LOOM_RUN_PACKAGES="fonts-dejavu-core fonts-wqy-microhei qt6-translations-l10n qt6-qpa-plugins tzdata python3-numpy"
 LOOM_TEST_PACKAGES="$(packages_of apt test) git python3-jsonschema file dpkg-dev desktop-file-utils
   openmpi-bin iproute2 python3-pandas python3-pip python3-venv mypy bubblewrap"
-LOOM_CI_PACKAGES="clang libclang-rt-dev clang-format clang-tidy flake8 libbenchmark-dev"
+LOOM_CI_PACKAGES="clang libclang-rt-dev clang-format clang-tidy flake8 libbenchmark-dev chromium nodejs"
 
 # install_advice KEY...: prints the command of each package manager. CMake wraps no line that begins with a space.
 install_advice() {

@@ -1,4 +1,7 @@
 # What `cmake --install` puts where, and the packages that `cpack` makes of it. README.md says how each was tried.
+if(EMSCRIPTEN)
+  return()
+endif()
 include(GNUInstallDirs)
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME Runtime)
 set(LOOM_MAINTAINER_ADDRESS "clusterloom@localhost" CACHE STRING "Mail address of the package's maintainers")
@@ -7,6 +10,7 @@ install(TARGETS clusterloom RUNTIME)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples ${PROJECT_SOURCE_DIR}/resources/platforms ${PROJECT_SOURCE_DIR}/resources/schema
         ${PROJECT_SOURCE_DIR}/resources/lessons ${PROJECT_SOURCE_DIR}/resources/manual
         DESTINATION ${CMAKE_INSTALL_DATADIR}/clusterloom PATTERN __pycache__ EXCLUDE)
+install(DIRECTORY ${PROJECT_BINARY_DIR}/../browser/engine DESTINATION ${CMAKE_INSTALL_DATADIR}/clusterloom OPTIONAL)
 # The READMEs of the examples link to the manual by its path in the source tree.
 file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/resources)
 file(CREATE_LINK ../manual ${CMAKE_CURRENT_BINARY_DIR}/resources/manual SYMBOLIC)

@@ -11,7 +11,7 @@ foreach(target loom_sim_shared loom_sim)
   target_link_libraries(${target} PRIVATE Threads::Threads "$<BUILD_INTERFACE:${LUA_LIBRARIES}>" $<INSTALL_INTERFACE:clusterloom::lua>)
   loom_precompile(${target})
 endforeach()
-if(NOT LOOM_PROGRAMS)
+if(NOT LOOM_PROGRAMS OR EMSCRIPTEN)
   return()
 endif()
 

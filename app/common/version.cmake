@@ -10,6 +10,7 @@ if(GIT AND EXISTS ${SOURCE}/.git)
     string(APPEND text " (${commit})")
   endif()
 endif()
+file(WRITE version.txt ${text})  # the engine for browsers carries a copy
 list(TRANSFORM LOSSES PREPEND "\\nBuilt without ")
 list(JOIN LOSSES "" losses)
 file(CONFIGURE OUTPUT ${OUT} @ONLY CONTENT [[

@@ -1,6 +1,21 @@
 # Each library is built in two parts: the shared code, which makes a small program by itself, and the features.
 
-include(${CMAKE_CURRENT_LIST_DIR}/libraries.cmake)  # what both parts link
+# What both parts link.
+if(EMSCRIPTEN)
+  include(app/features/browser/libraries.cmake)
+else()
+  include(${CMAKE_CURRENT_LIST_DIR}/libraries.cmake)
+endif()
+
+# loom_define_absent(TARGET NAME...): the target's sources see LOOM_WITHOUT_NAME for each of these libraries that is absent.
+function(loom_define_absent target)
+  foreach(name ${ARGN})
+    if(NOT LOOM_HAS_${name})
+      string(TOUPPER LOOM_WITHOUT_${name} definition)
+      target_compile_definitions(${target} PRIVATE ${definition})
+    endif()
+  endforeach()
+endfunction()
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/features.txt)
 file(STRINGS ${CMAKE_CURRENT_LIST_DIR}/features.txt LOOM_FEATURES REGEX "^[a-z]")
@@ -14,6 +29,7 @@ set(LOOM_ROW_FOLDERS core/features/@ sim/features/@ sim/features/@/real app/feat
 # each feature that has a file NAME_feature.cpp for that type, in the project or under ROOT.
 function(loom_list_features target)
   cmake_parse_arguments(PARSE_ARGV 1 list "" ROOT "ROWS;FEATURES")
+  list(REMOVE_ITEM list_FEATURES "" ${LOOM_UNLINKED_FEATURES})
   set(text "")
   foreach(row folder IN ZIP_LISTS LOOM_ROWS LOOM_ROW_FOLDERS)
     if(NOT row IN_LIST list_ROWS)
@@ -65,6 +81,9 @@ endfunction()
 # of their rows of type ROW, and the public library's functions, which stand above the features.
 function(loom_add_library name row)
   set(shared ${ARGN})
+  if(LOOM_UNCOMPILED)
+    loom_take(uncompiled shared ${LOOM_UNCOMPILED})
+  endif()
   loom_take(later shared "(^|/)(core|sim|app)/(features|api)/")
   add_library(${name}_shared OBJECT ${shared})
   add_library(${name} STATIC ${later} $<TARGET_OBJECTS:${name}_shared>)

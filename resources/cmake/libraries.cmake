@@ -33,16 +33,6 @@ macro(loom_optional name loss)
   endif()
 endmacro()
 
-# loom_define_absent(TARGET NAME...): the target's sources see LOOM_WITHOUT_NAME for each of these libraries that is absent.
-function(loom_define_absent target)
-  foreach(name ${ARGN})
-    if(NOT LOOM_HAS_${name})
-      string(TOUPPER LOOM_WITHOUT_${name} definition)
-      target_compile_definitions(${target} PRIVATE ${definition})
-    endif()
-  endforeach()
-endfunction()
-
 # loom_find_plain(NAME HEADER): finds a library that has no CMake package on every system, as LOOM_NAME and
 # LOOM_NAME_INCLUDE. LOOM_NAME_FOUND tells whether both are there.
 macro(loom_find_plain name header)

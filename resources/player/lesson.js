@@ -11,12 +11,13 @@ function hintParts(hints) {
 }
 
 // A solution or a try, below the run that it is compared with. The runs of a try that varies several stand alone.
-async function showBeside(variants, label, select) {
+async function showBeside(variants, label, select, tried) {
   const known = currentStop().runs.filter((run) => run.sight !== "hidden").pop();
   const isOne = variants.filter(([, , , isKnown]) => !isKnown).length === 1;
   const folded = !currentStop().showsTime && !select;
-  await showRuns(variants.map(([number, stills, base, isKnown]) => (isKnown ? { ...known, stills, folded, sight: "seen" } :
-    { ...recordings[number], stills, folded, label: isOne ? label : `${base} · ${label}`, select, sight: "fresh", introduced: true })));
+  const runs = variants.map(([number, stills, base, isKnown]) => (isKnown ? { ...known, stills, folded, sight: "seen" } :
+    { ...recordings[number], stills, folded, label: isOne ? label : `${base} · ${label}`, select, sight: "fresh", introduced: true }));
+  await (tried === undefined ? showRuns(runs) : stageRuns(runs, "", { stop: record.stop, tried }));
   byId("stage").lastElementChild?.scrollIntoView({ block: "nearest" });
 }
 
@@ -24,16 +25,16 @@ const PARTS = {
   prose: (words) => html("div", words),
   notes: (notes) => element("div", {}, ...notes.map(([words, task, text]) => element("p", {}, text && say("labelled", text, ""),
     task && currentStop().showsTime ? button(`▸ ${words}`, () => selectInRuns(task), "link") : html("span", words)))),
-  request(words, hints, changes, solution, variants, select) {
-    const box = element("div", { className: "box" }, element("p", {}, html("b", words)), ...hintParts(hints));
+  request(words, hints, changesRun, solution, variants, select, controlWords, figureWords) {
+    const form = element("div", { id: "exercise", controlWords, figureWords, solvedSelection: select });
     const told = element("p", {});
     const solve = () => {
       told.innerHTML = solution;
       showBeside(variants, say("solution"), select);
     };
-    if (changes) box.append(element("p", {}, say("needsProgram")), button(say("showSolution"), solve, "solve"), told);
-    else if (select) box.append(button(say("showMe"), () => selectInRuns(select), "solve"));
-    return box;
+    if (changesRun) form.append(element("p", { className: "recorded" }, say("needsProgram")), button(say("showSolution"), solve, "solve"), told);
+    else if (select) form.append(button(say("showMe"), () => selectInRuns(select), "solve"));
+    return element("div", { className: "box" }, element("p", {}, html("b", words)), ...hintParts(hints), form);
   },
 };
 
@@ -95,14 +96,14 @@ function goTo(index) {
     real ? element("p", { className: "box" }, say("realMissing"), sentenceGap(), real.packed ? say("realRecorded") : "") : "",
     judged ? verdictPart(judged) : "",
     ...parts.map(([kind, ...rest]) => PARTS[kind](...rest)),
-    element("div", { className: "line" }, ...tries.map(([words, variants]) => button(words, () => showBeside(variants, words), "try"))),
+    element("div", { className: "line" }, ...tries.map(([words, variants], tried) => button(words, () => showBeside(variants, words, "", tried), "try"))),
     ...(ask ? askParts(ask) : []),
   );
   const flags = judged?.seconds ? [[guessOf(judged).first * judged.seconds, say("labelled", say("yourGuess"), guessedNumber(judged))]] : [];
   const guessed = runs.find((run) => run.sight === "fresh") ?? runs[0];
   const toWatch = parts.some(([kind, , , changes, , , select]) => kind === "request" && !changes && !select);
   const folded = !showsTime && !parts.some(([kind, , , changes]) => kind === "request" && !changes);
-  showRuns(runs.map((run) => ({ ...run, folded, zoom, flags: run === guessed ? flags : [], cursor: toWatch ? run.at : undefined })), graph);
+  stageRuns(runs.map((run) => ({ ...run, folded, zoom, flags: run === guessed ? flags : [], cursor: toWatch ? run.at : undefined })), graph, { stop: index });
   showNavigation();
   byId("heading").focus();
   scrollTo(0, 0);
@@ -138,11 +139,7 @@ function lessonKey(event) {
 }
 
 function startLesson() {
-  const dark = matchMedia("(prefers-color-scheme: dark)");
-  dark.onchange = () => document.documentElement.classList.toggle("dark", dark.matches);
-  dark.onchange();
-  for (const each of document.querySelectorAll("[data-text]")) each.textContent = say(each.dataset.text);
-  byId("title").textContent = document.title;
+  startPage();
   if (concept) byId("title").append(" ", element("small", { textContent: concept }));
   byId("next").onclick = goOn;
   byId("previous").onclick = goBack;
@@ -153,10 +150,12 @@ function startLesson() {
   byId("again").onclick = () => byId("forgetting").showModal();
   byId("forget").onclick = () => {
     record = newRecord();
+    changes.clear();
     goTo(0);
   };
   addEventListener("keydown", lessonKey);
   goTo(record.stop);
+  if (byId("engine")) startEngine();
 }
 
 startLesson();

@@ -14,8 +14,6 @@ const stops = stopRows.map(([step, heading, parts, runs, tries, graph, ask, judg
     ({ ...recordings[number], sight: SIGHTS[sight], introduced, at, chart, stills })),
 }));
 
-const html = (tag, innerHTML, className = "") => element(tag, { innerHTML, className });
-
 const STORAGE_KEY = `clusterloom/${lessonId}/${revision}/${questionsHash}`;
 const LONGEST_PAUSE = 300; // s between two actions that count as work
 const newRecord = () => ({ stop: 0, seconds: 0, name: "", guesses: askRows.map(([ask]) => ({ ask, typed: "", sure: 0, first: null })) });
@@ -68,6 +66,5 @@ function downloadAnswers() {
   keepRecord();
   const answers = record.guesses.filter(({ first }) => first !== null).map(({ ask, first, sure }) => ({ ask, first, sure, tries: 1 }));
   const sheet = { "clusterloom-answers": 1, lesson: lessonId, revision, name: record.name, minutes: Math.ceil(record.seconds / 60), answers };
-  const href = URL.createObjectURL(new Blob([`${JSON.stringify(sheet)}\n`], { type: "application/json" }));
-  element("a", { href, download: `${lessonId}-${record.name}.answers.json` }).click();
+  download(`${lessonId}-${record.name}.answers.json`, `${JSON.stringify(sheet)}\n`, "application/json");
 }

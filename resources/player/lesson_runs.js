@@ -2,10 +2,7 @@
 
 let stagings = 0; // unpacking takes a moment, and only the newest request counts
 
-function inflated(packed) {
-  const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).text();
-}
+const inflated = (packed) => unpacked(packed, "deflate").text();
 
 // Puts the story's names into the rows that model.js reads.
 function withStoryNames(data, names) {
@@ -19,11 +16,24 @@ function withStoryNames(data, names) {
 async function unpackedRun(run) {
   const until = run.sight === "hidden" ? run.at : undefined;
   const pictures = packedStills[run.stills] && (await inflated(packedStills[run.stills]));
-  if (!run.packed || until === 0) return { ...run, pictures, end: 0, names: [] };
-  const data = withStoryNames(JSON.parse(await inflated(run.packed)), run.storyNames);
+  if (!(run.live || run.packed) || until === 0) return { ...run, pictures, end: 0, names: [] };
+  const data = withStoryNames(JSON.parse(run.live?.json ?? (await inflated(run.packed))), run.storyNames);
+  if (run.live && run.live.fingerprint !== data.fingerprint) tell(say("otherRun"));
   const [json, { end, nodes, processes }] = [JSON.stringify(data), data];
   const names = [...nodes, ...processes].map(([name]) => name);
-  return { ...run, pictures, json, until, names, end: until ? 1.5 * until : end, chart: run.chart && (await inflated(run.chart)) };
+  const chart = run.live?.json ? run.live.chart : run.chart && (await inflated(run.chart));
+  return { ...run, pictures, json, until, names, isBare: data.tasks.length + processes.length === 0, end: until ? 1.5 * until : end, chart };
+}
+
+// The player's buttons move the pictures. Its timeline is folded away where the pictures stand for it.
+function liveFigure(run, caption, frame) {
+  const [pictures, live] = livePictures(run.live, run.handlers);
+  const rawNames = new Map([...run.storyNames].map(([raw, name]) => [name, raw]));
+  const folded = live.pictures.includes("messages") || Boolean((run.folded || run.isBare) && live.pictures.length > 0);
+  Object.assign(frame.playerSetup, { folded, playsFrom: run.playsFrom, live: { ...live, onSelect: (name) => live.onSelect(rawNames.get(name) ?? name) } });
+  pictures.insertBefore(frame, folded ? pictures.children[1] ?? null : null);
+  if (run.onUndo) caption.append(button(say("undoChanges"), run.onUndo, "link undo"));
+  return element("figure", {}, caption, element("p", { className: "trouble" }, live.failure ?? ""), pictures, run.chart ? html("div", run.chart) : "");
 }
 
 function runFigure(run, shared) {
@@ -34,10 +44,11 @@ function runFigure(run, shared) {
   }
   if (!run.json) return element("figure", {}, caption, element("p", {}, say("realMissing")));
   if (run.repeat > 1) caption.append(element("small", {}, say("firstOf", run.repeat)));
-  const cursor = run.sight === "fresh" ? undefined : (run.cursor ?? Infinity); // undefined: it plays
+  const cursor = run.sight === "fresh" ? undefined : (run.cursor ?? run.live?.rest ?? Infinity); // undefined: it plays
   const playerSetup = { ...shared, json: run.json, until: run.until, curtain: run.sight !== "seen", cursor, flags: run.flags ?? [],
     select: run.storyNames.get(run.select) ?? run.select, zoom: run.zoom ?? [] };
   const frame = element("iframe", { playerSetup, storyNames: run.storyNames, srcdoc: playerPage, title: caption.textContent || say("timeline") });
+  if (run.live) return liveFigure(run, caption, frame);
   // Where the lesson shows only pictures, the player would push the next run out of sight.
   const fold = element("details", { ontoggle: () => frame.isConnected || fold.append(frame) }, element("summary", {}, say("timeline")));
   return element("figure", {}, caption, pictures, run.folded && pictures ? fold : frame, run.chart ? html("div", run.chart) : "");
@@ -45,8 +56,8 @@ function runFigure(run, shared) {
 
 async function showRuns(wanted, graph = "") {
   const staging = ++stagings;
-  byId("stage").replaceChildren(window.DecompressionStream ? "" : say("oldBrowser"));
-  if (!window.DecompressionStream) return;
+  if (!window.DecompressionStream) return replaceStage(say("oldBrowser"));
+  if (!isLive) replaceStage();
   byId("stage").ariaBusy = true;
   const runs = await Promise.all(wanted.map(unpackedRun));
   if (staging !== stagings) return;
@@ -58,7 +69,7 @@ async function showRuns(wanted, graph = "") {
     height: Math.max(130, (innerHeight - 130) / runs.length - 180),
     onkeydown: lessonKey,
   };
-  byId("stage").replaceChildren(html("div", graph), ...runs.map((run) => runFigure(run, shared)));
+  replaceStage(html("div", graph), ...runs.map((run) => runFigure(run, shared)));
   byId("stage").ariaBusy = false;
 }
 

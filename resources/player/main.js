@@ -9,15 +9,32 @@ function redraw() {
   framePending = true;
 }
 
+// The cursor after some seconds of playback. The engine's pace is slow while something short is under way.
+function playedOn(seconds) {
+  const speed = Number(byId("speed").value);
+  if (!framed?.live) return view.cursor + seconds * speed;
+  const { pace, paceStep } = framed.live;
+  const next = countUntil(pace, view.cursor);
+  const place = next - 1 + (view.cursor - pace[next - 1]) / (pace[next] - pace[next - 1]) + (seconds * speed) / paceStep;
+  const whole = Math.floor(place);
+  return whole + 1 < pace.length ? pace[whole] + (place - whole) * (pace[whole + 1] - pace[whole]) : run.end;
+}
+
 function drawPage(now) {
   framePending = false;
   if (view.playing) {
     // A hidden tab gets no frames: the run goes on where it was.
-    moveCursor(view.cursor + (Math.min(now - (lastFrame ?? now), 250) / 1000) * Number(byId("speed").value), inRange({ begin: view.cursor }));
+    moveCursor(playedOn(Math.min(now - (lastFrame ?? now), 250) / 1000), inRange({ begin: view.cursor }));
     lastFrame = now;
     if (view.cursor >= run.end) setPlaying(false);
   }
-  drawTimeline();
+  framed?.live?.onCursor(view.cursor, view.cursor >= run.end);
+  // Once a run is revealed, its pictures rest at the moment that the lesson speaks of.
+  if (framed?.live && framed.curtain && view.cursor >= run.end) {
+    framed.curtain = false;
+    seek(framed.live.rest);
+  }
+  if (!framed?.folded) drawTimeline();
   showProgress();
   showCluster();
   showDetails();
@@ -75,6 +92,7 @@ function setPlaying(playing) {
 function select(thing) {
   if (framed?.until) return;
   view.selected = thing;
+  framed?.live?.onSelect(thing?.name ?? "");
   document.documentElement.classList.toggle("selecting", Boolean(thing));
   buildDetails();
   redraw();
@@ -124,19 +142,37 @@ function playOnceInSight() {
     if (!entries.some((entry) => entry.isIntersecting)) return;
     observer.disconnect();
     if (view.cursor === 0) setPlaying(true);
-  }).observe(canvas);
+  }).observe(document.body);
+}
+
+function startLive() {
+  document.documentElement.classList.add("live");
+  framed.live.onStart(() => setPlaying(false));
+  byId("speed").replaceChildren(...[0.1, 0.3, 1, 3, 10].map((value) => element("option", { value, selected: value === 1 }, `${value}×`)));
+  const fold = (folded) => {
+    framed.folded = document.documentElement.classList.toggle("folded", folded);
+    byId("unfold").ariaPressed = !folded;
+    redraw();
+  };
+  Object.assign(byId("unfold"), { hidden: !framed.folded, onclick: () => fold(!framed.folded) });
+  fold(Boolean(framed.folded));
 }
 
 function startInFrame() {
   document.documentElement.classList.add("framed", framed.until ? "cut" : "whole");
   new ResizeObserver(() => (frameElement.style.height = `${document.body.offsetHeight + 1}px`)).observe(document.body);
   addEventListener("keydown", framed.onkeydown);
+  if (framed.live) startLive();
   const [from, to] = framed.zoom;
   if (to) {
     seek(clamp(framed.cursor ?? to, from, to));
     setRange(from, to - from);
   } else if (framed.cursor !== undefined) seek(framed.cursor);
   else if (view.playing) playOnceInSight();
+  if (framed.playsFrom !== undefined) {
+    seek(framed.playsFrom);
+    setPlaying(!matchMedia("(prefers-reduced-motion: reduce)").matches);
+  }
   layOut();
   selectByName(framed.select);
 }

@@ -322,6 +322,8 @@
   <translation>%1 个循环的条目在运行时才确定，按一次计</translation></message>
 <message><source>%1 %plural{machine states no cores and has one|machines state no cores and have one each}1</source>
   <translation>%1 个节点没有写明核心数，各按一个计</translation></message>
+<message><source>%1 %plural{message|messages}1 to %2 dropped</source>
+  <translation>丢弃发往 %2 的 %1 条消息</translation></message>
 <message><source>%1 %plural{node changes|nodes change}1 over time</source>
   <translation>%1 个节点随时间变化</translation></message>
 <message><source>%1 %plural{node has|nodes have}1 accelerators</source>
@@ -684,6 +686,8 @@
   <translation>%1 可能是 %2，也可能是 %3：请写其中一个，不要带逗号</translation></message>
 <message><source>%1 could be hours and minutes or minutes and seconds; write h:min:s, as 0:05:00</source>
   <translation>%1 可能是“时：分”，也可能是“分：秒”；请写成“时：分：秒”，如 0:05:00</translation></message>
+<message><source>%1 crashes</source>
+  <translation>%1 崩溃</translation></message>
 <message><source>%1 days</source><comment>training</comment>
   <translation>%1 天</translation></message>
 <message><source>%1 depended on a dropped task</source>
@@ -712,6 +716,8 @@
   <translation>%1 在 %2 结束，原来是 %3。</translation></message>
 <message><source>%1 ends at %2; the baseline did not finish.</source>
   <translation>%1 在 %2 结束；基线未能完成。</translation></message>
+<message><source>%1 ends with an error</source>
+  <translation>%1 以错误结束</translation></message>
 <message><source>%1 entries should follow, but %2 do</source>
   <translation>后面应有 %1 个条目，实际有 %2 个</translation></message>
 <message><source>%1 entry %plural{or exit node costs|and exit nodes cost}1 nothing</source>
@@ -796,6 +802,8 @@
   <translation>%1 而不是 %2</translation></message>
 <message><source>%1 is %2</source><comment>plan</comment>
   <translation>%1 为 %2</translation></message>
+<message><source>%1 is %2 times slower</source>
+  <translation>%1 的耗时变为 %2 倍</translation></message>
 <message><source>%1 is %select{not finite|negative}2 (%3)</source>
   <translation>%1 %select{不是有限的数|为负数}2（%3）</translation></message>
 <message><source>%1 is a part of a program in Python or C++ and runs only there; choose another scheduler</source>
@@ -806,6 +814,8 @@
   <translation>%1 是系统，不是调度器；请写 %2 %1</translation></message>
 <message><source>%1 is aborted: %2</source>
   <translation>%1 已中止：%2</translation></message>
+<message><source>%1 is already down at %2.</source>
+  <translation>%1 在 %2 时已经宕机。</translation></message>
 <message><source>%1 is also in line %2; a person has one row</source>
   <translation>%1 也出现在第 %2 行；每人只能占一行</translation></message>
 <message><source>%1 is ambiguous; write %2 or %3</source>
@@ -816,6 +826,8 @@
   <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation></message>
 <message><source>%1 is best on average: the next, %2, takes %3 longer.</source>
   <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation></message>
+<message><source>%1 is cut off for %2</source>
+  <translation>%1 与网络隔离 %2</translation></message>
 <message><source>%1 is cut off; run sacctmgr with -P</source>
   <translation>%1 被截断；请在运行 sacctmgr 时加上 -P</translation></message>
 <message><source>%1 is left out: %2</source>
@@ -828,6 +840,8 @@
   <translation>缺少由“%2”添加的 %1</translation></message>
 <message><source>%1 is more than %2</source>
   <translation>%1 大于 %2</translation></message>
+<message><source>%1 is named by an absolute path</source>
+  <translation>%1 是用绝对路径指定的</translation></message>
 <message><source>%1 is negative</source>
   <translation>%1 是负数</translation></message>
 <message><source>%1 is neither a date nor a Unix time</source>
@@ -862,6 +876,8 @@
   <translation>%1 不是有效的量；可用的单位如 us、ms、s、min、B、kB、MiB、Gflop 和 GB/s</translation></message>
 <message><source>%1 is not a rising range of at most %2 whole numbers</source>
   <translation>%1 不是至多含 %2 个整数的递增范围</translation></message>
+<message><source>%1 is not a text file in UTF-8 of at most 1 MB.</source><comment>player</comment>
+  <translation>%1 不是 1 MB 以内的 UTF-8 文本文件。</translation></message>
 <message><source>%1 is not a time-independent trace of SimGrid</source>
   <translation>%1 不是 SimGrid 的时间无关跟踪文件</translation></message>
 <message><source>%1 is not a time: its parts go from the longest unit to the shortest</source>
@@ -888,6 +904,8 @@
   <translation>%1 尚未触发就已结束</translation></message>
 <message><source>%1 is produced by a task that does not exist</source>
   <translation>%1 由一个不存在的任务产生</translation></message>
+<message><source>%1 is repaired</source>
+  <translation>%1 已修复</translation></message>
 <message><source>%1 is replayed as a call that blocks</source>
   <translation>%1 按阻塞调用回放</translation></message>
 <message><source>%1 is resolved</source>
@@ -912,6 +930,8 @@
   <translation>%1 个键</translation></message>
 <message><source>%1 layers, width %2, %3 heads, feed-forward %4</source>
   <translation>%1 层，宽度 %2，%3 个注意力头，前馈宽度 %4</translation></message>
+<message><source>%1 lies outside the folder of %2</source>
+  <translation>%1 不在 %2 所在的文件夹中</translation></message>
 <message><source>%1 lines are taken for totals, not tasks (first: %2)</source>
   <translation>%1 行按合计行处理，不算任务（第一个：%2）</translation></message>
 <message><source>%1 lost</source>
@@ -1002,6 +1022,8 @@
   <translation>%2 个节点中 %1 个忙碌</translation></message>
 <message><source>%1 of %2 nodes compute, %3 down.</source><comment>player</comment>
   <translation>%2 个节点中有 %1 个在计算，%3 个宕机。</translation></message>
+<message><source>%1 of %2 points</source><comment>player</comment>
+  <translation>得 %1 分，满分 %2 分</translation></message>
 <message><source>%1 of %2 requests are answered.</source>
   <translation>%2 个请求中有 %1 个得到应答。</translation></message>
 <message><source>%1 of %2 requests are rejected or never answered</source>
@@ -1054,6 +1076,8 @@
   <translation>%1（%2 窗口）</translation></message>
 <message><source>%1 parity %plural{unit|units}1</source>
   <translation>%1 个校验单元</translation></message>
+<message><source>%1 pauses for %2</source>
+  <translation>%1 暂停 %2</translation></message>
 <message><source>%1 people</source>
   <translation>%1 人</translation></message>
 <message><source>%1 plans once, before any node fails; an online scheduler such as fifo may need fewer nodes.</source>
@@ -2572,6 +2596,8 @@
   <translation>95% 分位数</translation></message>
 <message><source>99th percentile</source>
   <translation>第 99 百分位数</translation></message>
+<message><source>99th percentile of response time</source>
+  <translation>响应时间的第 99 百分位数</translation></message>
 <message><source>: </source>
   <translation>：</translation></message>
 <message><source>: %1</source>
@@ -2718,6 +2744,8 @@
   <translation>要在你自己的计算机上实际运行，需要 Clusterloom 程序。</translation></message>
 <message><source>A replica spans %1 servers. Join them in a Ray cluster, and run the command on one of them.</source>
   <translation>一个副本跨 %1 台服务器。请将它们组成 Ray 集群，并在其中一台上运行该命令。</translation></message>
+<message><source>A request from outside the cluster cannot be dropped.</source>
+  <translation>来自集群外部的请求不能丢弃。</translation></message>
 <message><source>A request takes %1 on average.</source>
   <translation>每个请求平均用时 %1。</translation></message>
 <message><source>A second seed gives the same result, so no further seeds were tried.</source>
@@ -2746,6 +2774,8 @@
   <translation>在分区 '%3' 中增加 %1 个 '%2' 型实例。</translation></message>
 <message><source>Add %1 of the instance type '%2'.</source>
   <translation>增加 %1 个 '%2' 型实例。</translation></message>
+<message><source>Add a node</source>
+  <translation>添加节点</translation></message>
 <message><source>Added by</source>
   <translation>添加者</translation></message>
 <message><source>After a restart, the job has not caught up while events were arriving. Its lag peaks at %1 events.</source>
@@ -2950,6 +2980,8 @@
   <translation>%3 时 %2 宕机，它的尝试随之丢失；调度器到 %1 才发现。</translation></message>
 <message><source>At the worse end of its range, every size that was tried misses the goal.</source>
   <translation>按范围中较差的一端，尝试过的每种规模都达不到目标。</translation></message>
+<message><source>Attempts</source>
+  <translation>尝试次数</translation></message>
 <message><source>Attempts</source><comment>report</comment>
   <translation>尝试</translation></message>
 <message><source>Attempts and results</source>
@@ -2974,6 +3006,8 @@
   <translation>上一步</translation></message>
 <message><source>Back off from %1, with full jitter</source>
   <translation>从 %1 开始退避，并使用完全抖动</translation></message>
+<message><source>Back to the skeleton</source><comment>player</comment>
+  <translation>恢复代码框架</translation></message>
 <message><source>Backtest on this job (executors: %1): the first log predicts %2, and %3 were recorded. Sizes near it are corrected by that.</source>
   <translation>对本作业的回测（%1 个执行器）：第一份日志预测 %2，记录为 %3。相近的规模据此修正。</translation></message>
 <message><source>Backtest: learnt from the first half of the log, the model predicts for the second half a mean wait of %1 (recorded: %2) and a 95th percentile of %3 (recorded: %4).</source>
@@ -3070,6 +3104,8 @@
   <translation>集群</translation></message>
 <message><source>Cluster at %1</source>
   <translation>%1 时的集群</translation></message>
+<message><source>Cluster. The left and right arrow keys select a node, a link or a message, and Tab leads to its buttons.</source><comment>player</comment>
+  <translation>集群。用左右方向键选择节点、链路或消息，用 Tab 键移到它的按钮。</translation></message>
 <message><source>Clusterloom %1 · %2 · seed %3 · fingerprint %4</source><comment>player</comment>
   <translation>Clusterloom %1 · %2 · 随机种子 %3 · 指纹 %4</translation></message>
 <message><source>Cohen's kappa</source>
@@ -3116,12 +3152,16 @@
   <translation>崩溃次数</translation></message>
 <message><source>Critical path of the run</source>
   <translation>本次运行的关键路径</translation></message>
+<message><source>Ctrl+Enter runs the program. Escape and then Tab leaves the editor.</source><comment>player</comment>
+  <translation>Ctrl+Enter 运行程序。先按 Esc 再按 Tab 可离开编辑器。</translation></message>
 <message><source>Cut links and partitions are left out of a real run.</source>
   <translation>实际运行不包含链路中断和网络分区。</translation></message>
 <message><source>Cut of %1</source>
   <translation>%1 中断</translation></message>
 <message><source>Cut the link</source>
   <translation>切断链路</translation></message>
+<message><source>Cut this node off</source><comment>player</comment>
+  <translation>隔离此节点</translation></message>
 <message><source>D</source>
   <translation>D</translation></message>
 <message><source>D = time until a restart can begin</source>
@@ -3136,6 +3176,8 @@
   <translation>数据在内存中交接：传输不花时间。</translation></message>
 <message><source>Data is read from disks and written to them.</source>
   <translation>数据要从磁盘读出并写入磁盘。</translation></message>
+<message><source>Data moved</source>
+  <translation>传输量</translation></message>
 <message><source>Data was lost. Blocks: %1. Files: %2.</source>
   <translation>有数据丢失。数据块：%1。文件：%2。</translation></message>
 <message><source>Dawid–Skene</source>
@@ -3218,6 +3260,8 @@
   <translation>边缘设备 %1</translation></message>
 <message><source>Edge devices and offloading</source>
   <translation>边缘设备与计算卸载</translation></message>
+<message><source>Elections</source>
+  <translation>选举次数</translation></message>
 <message><source>Encryption at rest</source>
   <translation>静态数据加密</translation></message>
 <message><source>End</source>
@@ -3264,6 +3308,8 @@
   <translation>没有试过更少的节点。</translation></message>
 <message><source>File %1</source>
   <translation>文件 %1</translation></message>
+<message><source>Find a bug</source><comment>player</comment>
+  <translation>查找缺陷</translation></message>
 <message><source>Find a name</source><comment>player</comment>
   <translation>查找名称</translation></message>
 <message><source>Fingerprint of the records</source>
@@ -3576,10 +3622,16 @@
   <translation>MapReduce 不做缓存：每个作业都从文件系统读取输入</translation></message>
 <message><source>MapReduce has no pools: its jobs are served in order</source>
   <translation>MapReduce 没有调度池：作业按顺序执行</translation></message>
+<message><source>Mean of %1 runs</source><comment>player</comment>
+  <translation>%1 次运行的平均值</translation></message>
+<message><source>Mean response time</source>
+  <translation>平均响应时间</translation></message>
 <message><source>Mean time of a request: %1</source>
   <translation>请求平均用时：%1</translation></message>
 <message><source>Mean time to data loss, and the share of the data that cannot be read at a given moment</source>
   <translation>平均数据丢失时间，以及任一时刻不可读的数据比例</translation></message>
+<message><source>Mean wait</source>
+  <translation>平均等待时间</translation></message>
 <message><source>Member</source>
   <translation>成员</translation></message>
 <message><source>Memory is taken to be unlimited; a task needs up to %1.</source>
@@ -3600,6 +3652,8 @@
   <translation>消息在链路上争用带宽，公式没有计入，因此是下界。</translation></message>
 <message><source>Messages in %1: %2 sent, %3 lost.</source><comment>player</comment>
   <translation>%1 内发出 %2 条消息，丢失 %3 条。</translation></message>
+<message><source>Messages per member</source>
+  <translation>每个成员的消息数</translation></message>
 <message><source>Metrics</source>
   <translation>指标</translation></message>
 <message><source>Models</source>
@@ -3806,6 +3860,8 @@
   <translation>只有传输会超时，例如“传输 30 秒后超时”。</translation></message>
 <message><source>Open MPI</source>
   <translation>Open MPI</translation></message>
+<message><source>Open a file…</source><comment>player</comment>
+  <translation>打开文件…</translation></message>
 <message><source>Operation</source><comment>of a client</comment>
   <translation>操作</translation></message>
 <message><source>Operators, as means over the run</source>
@@ -3952,6 +4008,8 @@
   <translation>故障恢复</translation></message>
 <message><source>Recovery cannot be confined: the logs of messages do not reach back to superstep %1.</source>
   <translation>无法局部恢复：消息日志没有覆盖到超步 %1。</translation></message>
+<message><source>Reference for node programs</source><comment>player</comment>
+  <translation>节点程序参考（英文）</translation></message>
 <message><source>Repair</source><comment>button</comment>
   <translation>修复</translation></message>
 <message><source>Repeated messages, such as heartbeats, are left out: %1.</source>
@@ -4018,8 +4076,14 @@
   <translation>%node 发生故障或已超时，第 %1 轮不再等它。</translation></message>
 <message><source>Round %1 is abandoned and the model stays as it was: of the updates it needs %3, and has %2.</source>
   <translation>第 %1 轮被放弃，模型保持不变：需要 %3 份更新，只收到 %2 份。</translation></message>
+<message><source>Rounds</source>
+  <translation>轮数</translation></message>
+<message><source>Run</source><comment>player</comment>
+  <translation>运行</translation></message>
 <message><source>Run report</source>
   <translation>运行报告</translation></message>
+<message><source>Run the tests</source><comment>player</comment>
+  <translation>运行测试</translation></message>
 <message><source>Run three replicas of every task, of which two must agree</source>
   <translation>每个任务运行三个副本，要求两个结果一致</translation></message>
 <message><source>Run two replicas of every task</source>
@@ -4044,6 +4108,8 @@
   <translation>保存</translation></message>
 <message><source>Save my answers…</source><comment>player</comment>
   <translation>保存我的答案…</translation></message>
+<message><source>Save my program</source><comment>player</comment>
+  <translation>保存我的程序</translation></message>
 <message><source>Say both the beginning and the end by the clock, or neither.</source>
   <translation>起止时刻要么都写钟点，要么都不写钟点。</translation></message>
 <message><source>Say either how many or which.</source>
@@ -4108,6 +4174,8 @@
   <translation>可供卸载的服务器</translation></message>
 <message><source>Sets of nodes</source>
   <translation>节点集合</translation></message>
+<message><source>Share never reached</source>
+  <translation>未收到消息的比例</translation></message>
 <message><source>Share of the ring</source>
   <translation>占环的比例</translation></message>
 <message><source>Sharing of cores</source>
@@ -4120,10 +4188,14 @@
   <translation>显示</translation></message>
 <message><source>Show me</source><comment>player</comment>
   <translation>演示给我看</translation></message>
+<message><source>Show the failing run</source><comment>player</comment>
+  <translation>显示失败的运行</translation></message>
 <message><source>Show the recorded solution</source><comment>player</comment>
   <translation>看录好的解法</translation></message>
 <message><source>Show what happens</source><comment>player</comment>
   <translation>揭晓</translation></message>
+<message><source>Simulating…</source><comment>player</comment>
+  <translation>正在仿真…</translation></message>
 <message><source>Site %1</source>
   <translation>站点 %1</translation></message>
 <message><source>Sites</source><comment>federated</comment>
@@ -4174,6 +4246,8 @@
   <translation>推测执行的尝试也占用核。</translation></message>
 <message><source>Speed</source><comment>player</comment>
   <translation>速度</translation></message>
+<message><source>Speed-up</source>
+  <translation>加速比</translation></message>
 <message><source>Speed-up on %1 cores</source>
   <translation>%1 个核心上的加速比</translation></message>
 <message><source>Spot nodes</source>
@@ -4200,6 +4274,8 @@
   <translation>仿真第 %1 步。</translation></message>
 <message><source>Step %1 of %2</source><comment>player</comment>
   <translation>第 %1 步，共 %2 步</translation></message>
+<message><source>Stop</source><comment>player</comment>
+  <translation>停止</translation></message>
 <message><source>Stop an attempt that has timed out</source>
   <translation>停止已超时的尝试</translation></message>
 <message><source>Storage</source>
@@ -4564,6 +4640,12 @@
   <translation>所有者再次提交 %task：节点排空不计入 max_retries。</translation></message>
 <message><source>The page ends after %1 of the run's %2 events.</source>
   <translation>运行共有 %2 个事件，本页只显示前 %1 个。</translation></message>
+<message><source>The page holds copies of these files: %1.</source>
+  <translation>页面包含这些文件的副本：%1。</translation></message>
+<message><source>The page plays recorded runs instead.</source><comment>player</comment>
+  <translation>页面改为播放录制的运行。</translation></message>
+<message><source>The page plays recorded runs, because %1.</source>
+  <translation>此页面播放录制的运行，原因是：%1。</translation></message>
 <message><source>The people are too few: there are %1.</source>
   <translation>人太少：只有 %1 人。</translation></message>
 <message><source>The plan counts with the fitted values.</source>
@@ -4586,6 +4668,8 @@
   <translation>隐私规则允许其数据位于 %1%select{|，且它在飞地中运行}2。</translation></message>
 <message><source>The program %1 would have no node left.</source>
   <translation>这样程序 %1 就没有节点可用了。</translation></message>
+<message><source>The program has changed since this result.</source><comment>player</comment>
+  <translation>得到此结果之后，程序已有改动。</translation></message>
 <message><source>The pull of %node waits: %other has %1 under way, and sends at most %2 at a time.</source>
   <translation>%node 的拉取在等待：%other 正在发送 %1，一次最多发送 %2。</translation></message>
 <message><source>The racks differ in size; the formulas take their mean.</source>
@@ -4714,6 +4798,12 @@
   <translation>仿真能解释记录中 %1 的等待。范围同时考虑了其余部分不变和按比例变化两种情形。</translation></message>
 <message><source>The simulation placed only %1 blocks, so chances marked &gt; are lower bounds%hint{; --place raises the limit}.</source>
   <translation>仿真只放置了 %1 个数据块，所以标有 &gt; 的概率是下界%hint{；--place 可以提高上限}。</translation></message>
+<message><source>The simulation was stopped.</source><comment>player</comment>
+  <translation>仿真已停止。</translation></message>
+<message><source>The simulator cannot go on in this browser (%1).</source><comment>player</comment>
+  <translation>仿真器无法在此浏览器中继续运行（%1）。</translation></message>
+<message><source>The simulator is starting…</source><comment>player</comment>
+  <translation>仿真器正在启动…</translation></message>
 <message><source>The sources rewind to the checkpoint after event %1, so %2 events are replayed.</source>
   <translation>数据源回退到第 %1 个事件之后的检查点，因此要重放 %2 个事件。</translation></message>
 <message><source>The speculative attempt of %task on %node is done first, after %1.</source>
@@ -4774,6 +4864,8 @@
   <translation>一共只有 %1 个。</translation></message>
 <message><source>There are too many messages to draw each.</source>
   <translation>消息太多，无法逐条画出。</translation></message>
+<message><source>There is no single failure to repair here. Failures that are random, repeat or follow the clock take their repair time from a rule, which Build › Failures changes.</source>
+  <translation>这里没有可修复的单次故障。随机、重复或按时钟发生的故障由规则决定修复时间，可在“搭建 › 故障”中修改。</translation></message>
 <message><source>There is no way %1.</source>
   <translation>无法做到%1。</translation></message>
 <message><source>These GPUs are too few for %1: </source>
@@ -4796,6 +4888,10 @@
   <translation>浏览器版本太旧，无法播放运行过程。</translation></message>
 <message><source>This browser keeps nothing for this page: save your answers before you close it.</source><comment>player</comment>
   <translation>浏览器无法保存本页的进度：关闭前请先保存答案。</translation></message>
+<message><source>This browser keeps nothing for this page: save your program before you close it.</source><comment>player</comment>
+  <translation>此浏览器不会为本页面保留任何内容：关闭前请先保存程序。</translation></message>
+<message><source>This browser's simulation differs from the recorded run.</source><comment>player</comment>
+  <translation>此浏览器的仿真结果与录制的运行不同。</translation></message>
 <message><source>This build has no aligned allocation; inference may take half as long again.</source>
   <translation>此版本没有对齐的内存分配；推理时间可能多出一半。</translation></message>
 <message><source>This cluster has no racks.</source>
@@ -4808,6 +4904,10 @@
   <translation>此范围是假设的%hint{；规划时用 --benchmark 可以实测}。</translation></message>
 <message><source>This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid models|mixtures of experts|models with latent attention on engines since mid-2025}1%select{|, and is widened for this hardware}2%hint{; a plan with --benchmark narrows it}.</source>
   <translation>此范围来自%select{单 GPU 稠密模型|多 GPU 稠密模型|混合架构模型|混合专家模型|潜在注意力模型（使用 2025 年年中以来的引擎）}1的公开测量结果%select{|，并针对此硬件放宽}2%hint{；规划时用 --benchmark 可以缩小范围}。</translation></message>
+<message><source>This replaces the program in the editor. Go on?</source><comment>player</comment>
+  <translation>这会替换编辑器中的程序。是否继续？</translation></message>
+<message><source>This run breaks no rule.</source>
+  <translation>这次运行没有违反任何规则。</translation></message>
 <message><source>This run has no crowd. A workload such as digits or labelling has one.</source>
   <translation>这不是众包的运行。digits、labelling 等工作负载才有。</translation></message>
 <message><source>This run has no graph of vertices to draw. A job such as pagerank has one under the system pregel.</source>
@@ -4862,6 +4962,10 @@
   <translation>加速器上的用时</translation></message>
 <message><source>Time taken</source>
   <translation>总用时</translation></message>
+<message><source>Time to finish</source>
+  <translation>完工时间</translation></message>
+<message><source>Time without a leader</source>
+  <translation>没有领导者的时间</translation></message>
 <message><source>Timeline</source><comment>player</comment>
   <translation>时间线</translation></message>
 <message><source>Timeline of the nodes</source>
@@ -4916,6 +5020,8 @@
   <translation>周二</translation></message>
 <message><source>Type a number, such as 2.5</source><comment>player</comment>
   <translation>请输入数字，例如 2.5</translation></message>
+<message><source>Undo my changes</source><comment>player</comment>
+  <translation>撤销我的改动</translation></message>
 <message><source>Up to %1 GPUs of a replica share a server, whatever the platform states.</source>
   <translation>无论平台如何规定，都假定一个副本的 GPU 装在同一台服务器上，每台最多 %1 块。</translation></message>
 <message><source>Use of the links</source>
@@ -5026,6 +5132,8 @@
   <translation>计算量</translation></message>
 <message><source>Work added during the run</source>
   <translation>运行中加入的任务</translation></message>
+<message><source>Work lost</source>
+  <translation>损失的计算</translation></message>
 <message><source>Worker %1 has too few answers for a confusion matrix.</source>
   <translation>标注员 %1 的回答太少，无法生成混淆矩阵。</translation></message>
 <message><source>Worker %other has a node again, %node, and gets its partitions (%1) back.</source>
@@ -5082,6 +5190,10 @@
   <translation>你的负载（%1）%select{低于该范围|低于该上限，但处于其误差范围内|超过该上限}2。</translation></message>
 <message><source>Your name</source><comment>player</comment>
   <translation>你的姓名</translation></message>
+<message><source>Your program</source><comment>player</comment>
+  <translation>你的程序</translation></message>
+<message><source>Your run</source><comment>player</comment>
+  <translation>你的运行</translation></message>
 <message><source>ZeRO stage</source>
   <translation>ZeRO 阶段</translation></message>
 <message><source>ZeRO stage</source><comment>megatron</comment>
@@ -5882,6 +5994,10 @@
   <translation>一个等待的任务至少需要 %1 个合适的节点才能开始</translation></message>
 <message><source>a web page</source>
   <translation>网页</translation></message>
+<message><source>a web page cannot make real runs</source>
+  <translation>网页无法进行真实运行</translation></message>
+<message><source>a web page cannot read saved runs</source>
+  <translation>网页无法读取已保存的运行</translation></message>
 <message><source>a whole number as the key</source>
   <translation>用作 key 的整数</translation></message>
 <message><source>a whole number from 0 to 10000</source>
@@ -8482,6 +8598,8 @@
   <translation>链路 %1</translation></message>
 <message><source>link %1 back</source><comment>player</comment>
   <translation>链路 %1 恢复</translation></message>
+<message><source>link %1 is cut</source>
+  <translation>链路 %1 中断</translation></message>
 <message><source>link '%1'</source>
   <translation>链路 '%1'</translation></message>
 <message><source>link bandwidth</source><comment>assumed</comment>
@@ -11836,6 +11954,8 @@
   <translation>磁盘已满，容量为 %1（disk_capacity）</translation></message>
 <message><source>the disk is full at %1 MB</source>
   <translation>磁盘已满（%1 MB）</translation></message>
+<message><source>the disk of %1 fails</source>
+  <translation>%1 的磁盘故障</translation></message>
 <message><source>the duration may hold at most %1 periods</source>
   <translation>持续时间最多包含 %1 个周期</translation></message>
 <message><source>the earlier task '%1' cannot write more than it did; give it a file under 'files', and list that id here with its new consumers</source>
@@ -11858,6 +11978,14 @@
   <translation>选择器的结尾</translation></message>
 <message><source>the energy of the devices needs --record full</source>
   <translation>设备能耗需要 --record full</translation></message>
+<message><source>the engine for browsers has no monitoring</source>
+  <translation>浏览器引擎不包含监控功能</translation></message>
+<message><source>the engine for browsers is not in %1; app/features/browser/build.sh builds it</source>
+  <translation>%1 中没有浏览器引擎；可用 app/features/browser/build.sh 构建</translation></message>
+<message><source>the engine in %1 is of version %2, and this program of %3; app/features/browser/build.sh builds it again</source>
+  <translation>%1 中的引擎版本为 %2，而本程序为 %3；可用 app/features/browser/build.sh 重新构建</translation></message>
+<message><source>the engine would make it larger than %1 MB</source>
+  <translation>加入引擎后页面会超过 %1 MB</translation></message>
 <message><source>the events of the stream job wait for a node or a link</source>
   <translation>流作业的事件在等待某个节点或链路</translation></message>
 <message><source>the example has no price for the GPU of node '%1', and assumes %2 %3 an hour</source>
@@ -12636,6 +12764,8 @@
   <translation>结果不是有限的数</translation></message>
 <message><source>the result of %1</source>
   <translation>%1 的结果</translation></message>
+<message><source>the result of %1 is corrupt</source>
+  <translation>%1 的结果损坏</translation></message>
 <message><source>the result of run %1 has arrived damaged</source>
   <translation>运行 %1 的结果送达时已损坏</translation></message>
 <message><source>the result of task %1 was made and lost %2 times</source>
@@ -14024,8 +14154,14 @@
   <translation>“%1”为 %2</translation></message>
 <message><source>“A random node” may be one of the whole cluster. Say how often each node fails.</source>
   <translation>“随机一个节点”可能指整个集群中的一个。请说明每个节点多久故障一次。</translation></message>
+<message><source>“Run” plays your program once. “Find a bug” tries it under many faults, and shows a small run that fails. The tests give the points.</source><comment>player</comment>
+  <translation>“运行”把程序执行一次。“查找缺陷”在多种故障下试验程序，并显示一次失败的小规模运行。得分由测试给出。</translation></message>
 <message><source>√(2δM)(1 + √(δ/2M)/3 + δ/18M) − δ</source>
   <translation>√(2δM)(1 + √(δ/2M)/3 + δ/18M) − δ</translation></message>
+<message><source>○ Not done yet</source><comment>player</comment>
+  <translation>○ 还没完成</translation></message>
+<message><source>✓ Done</source><comment>player</comment>
+  <translation>✓ 完成了</translation></message>
 <message><source>✓ Right.</source><comment>player</comment>
   <translation>✓ 猜对了。</translation></message>
 <message><source>✕ %1 down at %2</source><comment>player</comment>
@@ -18690,6 +18826,8 @@
   <translation>为一个算子选择的最大实例数；未设置时为 4096，flink 为 200</translation></message>
 <message><source>the most that is spent, with the fee; unset: no limit</source>
   <translation>含平台费在内的费用上限；不设则不限</translation></message>
+<message><source>the most tokens of a step in CUDA graphs; empty = vLLM's 512</source>
+  <translation>在 CUDA 图中运行的一步最多包含的词元数；留空 = vLLM 的 512</translation></message>
 <message><source>the network then learns from people's labels, and is tested again</source>
   <translation>随后网络用人的标注再学习，并再次测试</translation></message>
 <message><source>the node is switched off and declared dead, so that its tasks, its scheduler and its roles go to others</source>

@@ -8,16 +8,21 @@
 #include <vector>
 
 #include "core/base/function.h"
+#include "core/base/os/browser.h"
 
 namespace loom {
 
 std::size_t threadsFor(unsigned threads, std::size_t runs) {
-    constexpr std::size_t kMaxThreads = 1024;
+    constexpr std::size_t kMaxThreads = kInBrowser ? 1 : 1024;
     const unsigned wanted = threads != 0 ? threads : std::max(1U, std::thread::hardware_concurrency());
     return std::min<std::size_t>({wanted, kMaxThreads, runs});
 }
 
 Status runOnThreads(unsigned threads, std::size_t runs, const Function<void()>& work) {
+    if (kInBrowser) {
+        work();
+        return Done{};
+    }
     std::vector<std::jthread> pool;
     for (const std::size_t wanted = threadsFor(threads, runs); pool.size() < wanted;) {
         try {

@@ -21,6 +21,8 @@ struct PictureKind;
 struct CourseFeature : PictureExtensions {
     void (*addLaws)(Listing<LessonLaw>&) = nullptr;
     void (*addPictures)(Listing<picture::PictureKind>&) = nullptr;
+    // For a feature that the engine of web pages leaves out: a clause that says so, if the scenario uses it.
+    Message (*whyNotInBrowser)(const Scenario&) = nullptr;
     // By the key of a view, which only one row may name. The needs have static lifetime.
     std::vector<std::pair<std::string_view, const ViewNeed*>> viewNeeds = {};
 };

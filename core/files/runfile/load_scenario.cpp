@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/file.h"
+#include "core/base/os/browser.h"
 #include "core/extension/core_feature.h"
 #include "core/files/runfile/run_file.h"
 #include "core/import/importer.h"
@@ -61,7 +62,7 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
         return aroundWorkload(fs::path(path).has_filename() ? path : folderOf(path));
     }
     if (isKeptInRun(path)) return aroundWorkload(path);
-    if (looksLikeRun(path)) return loadRunScenario(path);
+    if (looksLikeRun(path)) return kInBrowser ? failure("a web page cannot read saved runs").in(path) : loadRunScenario(path);
     const std::uint64_t size = fs::file_size(path, failed);
     if (!failed && size > kLargestScenario) return aroundWorkload(path);
     if (!namesScript({path, {}}) && !mayHoldJsonObject(path)) return aroundWorkload(path);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <system_error>
 
+#include "core/base/os/browser.h"
 #include "core/io/archive/packed.h"
 #include "core/io/archive/run_file_open.h"
 #include "core/base/file.h"
@@ -65,7 +66,7 @@ Result<std::string> readKept(const Kept& kept, std::uint64_t limit) {
 
 Result<std::string> readInputFile(const std::string& path, std::uint64_t limit) {
     const std::optional<Kept> kept = insideRun(path);
-    if (!kept) return readWholeFile(path, limit);
+    if (kInBrowser || !kept) return readWholeFile(path, limit);
     Result<std::string> content = readKept(*kept, limit);
     if (!content) return content.error().in(kept->run);
     return content;

@@ -148,12 +148,12 @@ TEST(PrintedLesson, AStillBeforeAQuestionKnowsNothingOfTheFuture) {
 
 TEST(LessonPages, NameTheConcept) {
     EXPECT_THAT(*printedLesson(threeTasksPlayed(), PrintedAnswers::end, {}), HasSubstr("imbalance</small></h1>"));
-    EXPECT_THAT(*exportedLesson(threeTasksPlayed(), {}), HasSubstr("imbalance"));
+    EXPECT_THAT(exportedLesson(threeTasksPlayed(), {}, LessonExport::recorded)->html, HasSubstr("imbalance"));
 }
 
 TEST(LessonPages, HoldNeitherTheTeachersNotesNorTheirMarkup) {
-    for (const std::string& page :
-         {*printedLesson(threeTasksPlayed(), PrintedAnswers::end, {}), *exportedLesson(threeTasksPlayed(), {})})
+    for (const std::string& page : {*printedLesson(threeTasksPlayed(), PrintedAnswers::end, {}),
+                                    exportedLesson(threeTasksPlayed(), {}, LessonExport::recorded)->html})
         for (const char* word : {"MISCONCEPTION", "TEACHER", "<u>", "\\u003cu>"})
             EXPECT_EQ(page.find(word), std::string::npos) << word;
 }

@@ -48,6 +48,9 @@ CourseFeature alertsCourseFeature() {
         const auto matches = [&](const PlannedRule& rule) { return picture::Aliases::matches(pattern, rule.spec.name); };
         return scenario.part<AlertPlan>() != nullptr && ranges::any_of(scenario.part<AlertPlan>()->rules, matches);
     };
+    feature.whyNotInBrowser = [](const Scenario& scenario) {
+        return scenario.part<AlertPlan>() != nullptr ? Message("the engine for browsers has no monitoring") : Message();
+    };
     return feature;
 }
 

@@ -22,7 +22,7 @@ namespace {
 
 struct LessonPageOptions {
     std::string lesson{}, out{}, language = "en", answers = "end";
-    bool json = false, noReal = false;
+    bool json = false, noReal = false, recorded = false;
 };
 
 PlayedLesson withRecordedRealRuns(const PlayedLesson& played) {
@@ -42,8 +42,7 @@ Status checkReplacesNoSource(const std::string& out, const Lesson& lesson) {
     for (const ScenarioBlock& block : lesson.scenarios) {
         const Result<ScenarioFile> scenario = scenarioOfBlock(lesson, block);
         if (!scenario) return scenario.error();
-        const std::string input =
-            block.file.empty() ? lesson.file : (std::filesystem::path(lesson.file).parent_path() / block.file).string();
+        const std::string input = block.file.empty() ? lesson.file : pathOfBlock(lesson, block);
         const std::vector<NamedFile> read = filesRead(input, *scenario);
         if (Status free = checkReplacesNone(out, read); !free) return free;
         if (const std::string outside = warningOfFilesOutside(lesson.file, read).english(); !outside.empty())
@@ -63,6 +62,16 @@ void warnOfOtherEnding(const std::string& out, bool paper) {
             .text()));
 }
 
+Result<ExportedLesson> lessonPage(const PlayedLesson& played, const LessonPageOptions& options, bool paper) {
+    if (!paper)
+        return exportedLesson(options.noReal ? played : withRecordedRealRuns(played), {},
+                              options.recorded ? LessonExport::recorded : LessonExport::liveIfPossible);
+    const Result<std::string> html =
+        printedLesson(played, options.answers == "end" ? PrintedAnswers::end : PrintedAnswers::none, {});
+    if (!html) return html.error();
+    return ExportedLesson{*html};
+}
+
 int writeLessonPage(const LessonPageOptions& options, bool paper) {
     if (const Status built = checkMarkdownIsBuilt(); !built) return reportError(built.error());
     const Result<std::string> file = findLesson(options.lesson, options.language);
@@ -79,16 +88,15 @@ int writeLessonPage(const LessonPageOptions& options, bool paper) {
     const Result<PlayedLesson> played = PlayedLesson::play(std::move(*lesson));
     if (!played) return reportError(played.error(), kRunFailed);
     if (const Status free = checkReplacesNoSource(out, played->lesson()); !free) return reportError(free.error());
-    const Progress progress;
-    const Result<std::string> page =
-        paper ? printedLesson(*played, options.answers == "end" ? PrintedAnswers::end : PrintedAnswers::none, progress)
-              : exportedLesson(options.noReal ? *played : withRecordedRealRuns(*played), progress);
+    const Result<ExportedLesson> page = lessonPage(*played, options, paper);
     if (!page) return reportError(page.error(), kRunFailed);
-    if (const Status written = writeFileAtomically(out, *page); !written) return reportError(written.error());
+    if (const Status written = writeFileAtomically(out, page->html); !written) return reportError(written.error());
     warnOfOtherEnding(out, paper);
     ReportSection section;
     if (!isStandardOutput(out)) section.line(Message("wrote %1", {out}));
-    section.data = ReportValue::object({{"file", out}, {"bytes", page->size()}});
+    if (!page->note.empty()) isStandardOutput(out) ? reportWarning(page->note) : void(section.line(page->note));
+    section.data = ReportValue::object({{"file", out}, {"bytes", page->html.size()}});
+    if (!paper) section.data.merge(ReportValue::object({{"live", page->isLive}, {"note", page->note}}));
     printReport({section}, options.json);
     return kDone;
 }
@@ -116,6 +124,7 @@ CommandAction declareLessonExport(CLI::App& command) {
     static LessonPageOptions options;
     addLessonPageOptions(command, options);
     command.add_flag("--no-real", options.noReal, "do not record the lesson's real runs on this computer");
+    command.add_flag("--recorded", options.recorded, "write a small page with recorded runs, without the engine");
     return [](const CLI::App&) { return writeLessonPage(options, false); };
 }
 

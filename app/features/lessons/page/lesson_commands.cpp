@@ -176,9 +176,15 @@ void LessonCommands::addMenus(WindowMenus& actions, QMenuBar& bar) {
     const auto addPage = [&](const char* name, const QString& text, const char* suffix, std::optional<PrintedAnswers> answers) {
         const auto write = [this, suffix, answers] {
             if (!player_.stop()) return;
-            writeLessonFile(suffix, "html", [played = player_.played(), answers](const Progress& progress) {
-                return answers ? printedLesson(played, *answers, progress) : exportedLesson(played, progress);
-            });
+            writeLessonFile(
+                suffix, "html",
+                [played = player_.played(), answers](const Progress& progress, Messages& notes) -> Result<std::string> {
+                    if (answers) return printedLesson(played, *answers, progress);
+                    const Result<ExportedLesson> page = exportedLesson(played, progress);
+                    if (!page) return page.error();
+                    if (!page->note.empty()) notes.push_back(page->note);
+                    return page->html;
+                });
         };
         add(name, text, [this, answers, write] {
             if (answers != PrintedAnswers::end || player_.answers({}).answers.size() == player_.played().lesson().asks().size())
@@ -236,14 +242,14 @@ void LessonCommands::saveAnswers() {
     const auto write = [this](const QString& name) {
         if (!player_.stop()) return;
         writeLessonFile(name.trimmed().isEmpty() ? QStringLiteral("answers") : suggestedName(name), "json",
-                        [sheet = player_.answers(name)](const Progress&) { return formatAnswerSheet(sheet); });
+                        [sheet = player_.answers(name)](const Progress&, Messages&) { return formatAnswerSheet(sheet); });
     };
     connect(dialog, &QInputDialog::textValueSelected, this, write, Qt::QueuedConnection);
     dialog->open();
 }
 
 void LessonCommands::writeLessonFile(const QString& suffix, const QString& ending,
-                                     const Function<Result<std::string>(const Progress&)>& make) {
+                                     const Function<Result<std::string>(const Progress&, Messages& notes)>& make) {
     const QString stem = toQString(player_.played().lesson().id) + '-' + suffix;
     const QString filter = QStringLiteral("%1 (*.%2)").arg(ending.toUpper(), ending);
     const QString path =
@@ -254,12 +260,15 @@ void LessonCommands::writeLessonFile(const QString& suffix, const QString& endin
         navigator_.say(sentence);
         writing->deleteLater();
     };
-    connect(writing, &Exports::written, this, [finish, path] { finish(tr("Saved as %1.").arg(path)); });
+    connect(writing, &Exports::written, this, [finish](const QString& file, const QStringList& notes) {
+        finish((QStringList{tr("Saved as %1.").arg(file)} + notes).join(' '));
+    });
     connect(writing, &Exports::failed, this, [finish](const QString&, const Error& error) { finish(errorText(error)); });
     writing->write(path, [make](const std::string& target, Progress& progress) -> Result<Messages> {
-        const Result<std::string> text = make(progress);
+        Messages notes;
+        const Result<std::string> text = make(progress, notes);
         if (const Status written = text ? writeFileAtomically(target, *text) : text.error(); !written) return written.error();
-        return Messages();
+        return notes;
     });
 }
 

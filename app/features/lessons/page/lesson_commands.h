@@ -44,7 +44,7 @@ private:
     void saveAnswers();
     // Asks for a path, then runs `make` on another thread.
     void writeLessonFile(const QString& suffix, const QString& ending,
-                         const Function<Result<std::string>(const Progress&)>& make);
+                         const Function<Result<std::string>(const Progress&, Messages& notes)>& make);
 
     FileOpener& opener_;
     LessonPlayer& player_;

@@ -8,9 +8,8 @@
 #include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
-#include <QRegularExpression>
 
-#include "app/features/lessons/course/play/expressions.h"
+#include "app/features/lessons/course/play/request_controls.h"
 #include "app/features/lessons/page/lesson_widgets.h"
 #include "app/features/lessons/session/lesson_player.h"
 #include "app/features/lessons/session/lesson_stage.h"
@@ -23,7 +22,6 @@
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "core/base/function.h"
-#include "core/base/ranges.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -35,11 +33,6 @@ QString lessonMeasureText(const LessonMeasure& measure) {
     if (measure.unit == "B") return quantityText(measure.value, Dimension::bytes);
     return measure.unit == "%" ? percentText(measure.value * 100)
                                : toQString(formatNumber(measure.value, 4) + ' ' + measure.unit).trimmed();
-}
-
-std::string settingOfFile(const ScenarioFile& file, const std::string& path) {
-    const Result<std::string> value = ScenarioVariation(file).valueAt(path);
-    return value ? *value : std::string();
 }
 
 // Values that were written as "1..24" are typed rather than chosen.
@@ -135,23 +128,11 @@ QWidget* RequestForm::makeList(const LessonControl& control) {
     for (const std::string& value : control.values)
         list->addItem(control.path == "scheduler" ? withSchedulerTitles(value) : offeredValueText(value, varied),
                       toQString(value));
-    // The scenario may spell a value differently: "120 s" for "2 min". Finding that out is slow, so it is done once.
     const auto spellings = std::make_shared<std::map<std::string, std::string>>();
     followLessonDocument(studio_, list, [list, control, spellings](const ScenarioFile& file) {
         const std::optional<ScenarioNumber> number = findNumber(file, control.path);
-        const std::string text = number ? std::string() : settingOfFile(file, control.path);
-        const auto found = ranges::find_if(control.values, [&](const std::string& value) {
-            if (!number) {
-                if (spellings->contains(value)) return spellings->at(value) == text;
-                const Setting setting{control.path, value};
-                const Result<ScenarioFile> chosen = ScenarioVariation(file).with({&setting, 1});
-                return chosen && spellings->emplace(value, settingOfFile(*chosen, control.path)).first->second == text;
-            }
-            const Result<double> offered = parseQuantity(value, number->range.dimension);
-            return offered && *offered == number->value;
-        });
         if (number && number->value) list->setPlaceholderText(fieldText(*number->value, number->range));
-        list->setCurrentIndex(found == control.values.end() ? -1 : static_cast<int>(found - control.values.begin()));
+        list->setCurrentIndex(offeredIndex(control, file, *spellings));
     });
     connect(list, &QComboBox::activated, this, [this, list, path = control.path](int index) {
         apply({path, list->itemData(index).toString().toStdString()});
@@ -194,23 +175,6 @@ void RequestForm::apply(const Setting& setting) {
 
 // The values in the student's run of the request's own metrics, or else of those that its condition reads.
 QStringList RequestForm::figures() const {
-    static const QRegularExpression read("\\bshown\\.([\\w.]+)"), capital("([A-Z])");
-    const QHash<QString, QString> titles{{"makespan", tr("Time to finish")},
-                                         {"stay", tr("Mean response time")},
-                                         {"meanResponse", tr("Mean response time")},
-                                         {"late", tr("99th percentile of response time")},
-                                         {"wait", tr("Mean wait")},
-                                         {"moved", tr("Data moved")},
-                                         {"wasted", tr("Work lost")},
-                                         {"nodes", tr("Nodes")},
-                                         {"attempts", tr("Attempts")},
-                                         {"speedup", tr("Speed-up")},
-                                         {"rounds", tr("Rounds")},
-                                         {"messagesAMember", tr("Messages per member")},
-                                         {"neverTold", tr("Share never reached")},
-                                         {"timeWithoutALeader", tr("Time without a leader")},
-                                         {"elections", tr("Elections")},
-                                         {"utilisation", tr("Utilisation")}};
     const LessonRunPtr& attempt = player_->attempt();
     QStringList lines;
     if (!attempt || !player_->stage().watched()) return lines;
@@ -222,13 +186,9 @@ QStringList RequestForm::figures() const {
         const Result<std::string> value = player_->played().figureOf(figure, inWindow);
         lines << labelled(plainLessonText(figure.words), value ? toQString(*value) : QStringLiteral("–"));
     }
-    for (const QRegularExpressionMatch& match : read.globalMatch(toQString(request.figures.empty() ? request.until.code : ""))) {
-        const QString name = match.captured(1), words = name.section('.', -1).replace(capital, " \\1").toLower();
-        const Result<LessonMeasure> measure = numberOf(match.captured().toStdString(), player_->played().runs(), &inWindow);
-        if (!measure) continue;
-        const QString value = name == "neverTold" ? percentText(measure->value * 100, 1) : lessonMeasureText(*measure);
-        lines << labelled(titles.value(name, registryText(words.toStdString())), value);
-    }
+    for (const ConditionMetric& metric : metricsOfCondition(player_->played(), request, inWindow))
+        lines << labelled(messageText(metric.title), metric.code == "shown.neverTold" ? percentText(metric.measure.value * 100, 1)
+                                                                                      : lessonMeasureText(metric.measure));
     lines.removeDuplicates();
     if (!lines.isEmpty() && attempt->setup.repeat > 1) lines << tr("Mean of %1 runs").arg(attempt->setup.repeat);
     return lines;

@@ -8,6 +8,7 @@
 
 #include "app/common/markdown/markdown.h"
 #include "app/features/lessons/course/format/lesson_units.h"
+#include "app/features/lessons/course/play/request_controls.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 
@@ -54,18 +55,6 @@ void prepareQuestion(const PlayedLesson& played, const LessonStop& stop, const S
     }
     out.verdict = *verdict;
     for (const double hand : guess.hands) out.rightHands += judgeGuess(ask, verdict->solution, hand).right ? 1 : 0;
-}
-
-// A `play` that only names a run offers what that run sets. Values in JSON get no field: crashes and cuts are made in the
-// picture.
-std::vector<LessonControl> controlsOfRequest(const Lesson& lesson, const DoBlock& request) {
-    if (request.restricted) return request.controls;
-    const auto named = ranges::find(lesson.runs, request.play.base, &RunBlock::name);
-    const bool borrows = request.play.settings.empty() && named != lesson.runs.end() && named->name != request.opened;
-    std::vector<LessonControl> controls;
-    for (const Setting& setting : borrows ? named->recipe.settings : request.play.settings)
-        if (!setting.value.starts_with('{') && !setting.value.starts_with('[')) controls.push_back({.path = setting.path});
-    return controls;
 }
 
 Status prepareRequest(const PlayedLesson& played, const DoBlock& request, const Progress& progress, PreparedStop& out) {

@@ -1,15 +1,10 @@
 #include "app/features/pictures/course/stills.h"
 
-#include <optional>
-
-#include "app/common/picture/cluster_picture.h"
 #include "sim/world/flow/network_snapshot.h"
 
 namespace loom::picture {
 
 namespace {
-
-constexpr Rect kStillArea{0, 0, 780, 320};
 
 // Empty where the transfers alone do not tell the loads: in a real run, and where a partition may hold one up.
 Function<LinkLoad(LinkId)> loadsInStill(const Run& run, const Replay& replay) {
@@ -26,24 +21,27 @@ Function<LinkLoad(LinkId)> loadsInStill(const Run& run, const Replay& replay) {
 
 }  // namespace
 
-Drawing pictureStill(RunPicture& subject, Time at, const Typeface& typeface) {
-    Drawing out(kStillArea, typeface);
+Drawing pictureStill(RunPicture& subject, Time at, const Typeface& typeface, const Rect& area) {
+    Drawing out(area, typeface);
     subject.draw(out, at);
-    out.setBounds(kStillArea);
+    out.setBounds(area);
     return out;
 }
 
 Drawing clusterStill(const RunPtr& run, Time at, const Typeface& typeface, bool showsWiring) {
-    Replay replay(*run->scenario->graph, *run->scenario->platform, *run->trace);
-    replay.seekTime(at);
-    FailureHistory failures(run);
-    failures.readUntil(replay.position());
-    const PlaybackPace pace(*run->trace);
-    ClusterPicture cluster(run);
-    std::optional<SiteTotals> sites;
-    if (cluster.wiring().sites) sites.emplace(*run);
-    return cluster.draw({replay, failures, pace, loadsInStill(*run, replay), sites ? &*sites : nullptr},
-                        {.area = kStillArea, .showsWiring = showsWiring, .isFigure = true}, typeface);
+    ReplayedCluster cluster(run);
+    return cluster.picture().draw(cluster.seek(at), {.area = kStillArea, .showsWiring = showsWiring, .isFigure = true}, typeface);
+}
+
+ReplayedCluster::ReplayedCluster(const RunPtr& run)
+    : picture_(run), replay_(*run->scenario->graph, *run->scenario->platform, *run->trace), failures_(run), pace_(*run->trace) {
+    if (picture_.wiring().sites) sites_.emplace(*run);
+}
+
+ClusterMoment ReplayedCluster::seek(Time at) {
+    replay_.seekTime(at);
+    failures_.readUntil(replay_.position());
+    return {replay_, failures_, pace_, loadsInStill(*picture_.run(), replay_), sites_ ? &*sites_ : nullptr};
 }
 
 }  // namespace loom::picture

@@ -4,6 +4,7 @@
 #include "app/cli/common/watched.h"
 #include "app/features/programs/cli/commands.h"
 #include "app/features/programs/cli/gradebooks.h"
+#include "app/features/programs/cli/lab_page.h"
 #include "app/features/programs/cli/search_options.h"
 #include "app/features/programs/cli/student_feedback.h"
 #include "core/base/embedded_file.h"
@@ -19,6 +20,8 @@ std::span<const EmbeddedFile> assignmentFiles();  // those of resources/assignme
 namespace loom::cli {
 
 namespace {
+
+constexpr double kTestTimeLimit = 300;  // s
 
 struct GradeCommandOptions : SearchCommandOptions {
     std::string solutions, sandbox, feedback, gradescope, canvas, moodle;
@@ -89,6 +92,23 @@ Result<GradedAssignment> openAssignment(const GradeCommandOptions& options, cons
     Result<GradedAssignment> assignment = prepareAssignment(*scenario, grading);
     if (!assignment) return assignment.error().in(input);
     return assignment;
+}
+
+int writeLabPage(const std::string& input, const std::string& out, const std::string& language) {
+    GradeCommandOptions options;
+    options.input = input;
+    const Result<GradedAssignment> assignment = openAssignment(options, {});
+    if (!assignment) return reportError(assignment.error());
+    if (const Status free = checkReplacesNone(out, filesRead(input, *assignment->scenario)); !free)
+        return reportError(free.error());
+    const Result<LabPage> page = labPage(*assignment, input, language, kTestTimeLimit);
+    if (!page) return reportError(failure("the page cannot be written, because %1", {page.error().message()}));
+    if (const Status written = writeFileAtomically(out, page->html); !written) return reportError(written.error());
+    ReportSection section;
+    section.line(Message("wrote %1", {out}));
+    if (!page->note.empty()) section.line(page->note);
+    if (!isStandardOutput(out)) printText({section});
+    return kDone;
 }
 
 // Grading takes long, so this is asked before it.
@@ -188,15 +208,24 @@ int gradeCommand(const GradeCommandOptions& options) {
 }  // namespace
 
 CommandAction declareAssignment(CLI::App& command) {
-    static std::string name, folder;
+    static std::string name, folder, page, language = "en";
     command.add_option("NAME", name, "the assignment; without it, all are listed");
     command.add_option("FOLDER", folder, "where its skeleton and its scenario are written (default: here)");
-    return [](const CLI::App&) { return name.empty() ? listAssignments() : handOutAssignment(name, folder); };
+    addText(command, "--page", page, "write one web page in which students solve it; NAME may then be a scenario of your own")
+        ->transform(outputFile())
+        ->needs("NAME")
+        ->excludes("FOLDER");
+    addLanguage(command, language, "language of that page");
+    command.get_option("--language")->needs("--page");
+    return [](const CLI::App&) {
+        if (!page.empty()) return writeLabPage(name, page, language);
+        return name.empty() ? listAssignments() : handOutAssignment(name, folder);
+    };
 }
 
 CommandAction declareGrade(CLI::App& command) {
     static GradeCommandOptions options;
-    options.search.timeLimit = 300;
+    options.search.timeLimit = kTestTimeLimit;
     command.add_option("ASSIGNMENT", options.input, "its name, or a scenario whose first Lua program is the skeleton")
         ->required();
     command

@@ -8,27 +8,25 @@
 #include "app/common/markdown/markdown.h"
 #include "app/features/lessons/course/format/lesson_units.h"
 #include "app/features/lessons/course/pages/lesson_pages.h"
+#include "app/features/lessons/course/pages/page_engine.h"
 #include "app/features/lessons/course/pages/page_parts.h"
 #include "app/features/lessons/course/pages/stop_stills.h"
 #include "app/features/lessons/course/play/lesson_stops.h"
+#include "app/features/lessons/course/play/request_controls.h"
 #include "core/base/hash.h"
 #include "core/base/units.h"
 #include "core/features/formats/export/player/player_data.h"
 #include "core/features/formats/export/player/player_files.h"
 #include "core/features/formats/export/run_pictures.h"
 #include "core/io/text/text_escape.h"
-#include "core/model/process/program.h"
-#include "sim/analysis/explain/background.h"
 
 namespace loom {
 
 namespace {
 
-constexpr PlayerLimits kLessonRunLimits{
-    .spans = 60'000, .steps = 4'000, .transfers = 5'000, .messages = 3'000, .values = 3'000, .marks = 1'000};
-constexpr std::size_t kMaxExplainedTasks = 500;
-constexpr const char* kLessonScripts[]{"dom.js",         "words.js", "lesson_words.js", "lesson_answers.js",
-                                       "lesson_runs.js", "lesson.js"};
+constexpr const char* kLessonScripts[]{"dom.js",         "words.js",       "lesson_words.js", "live_words.js",
+                                       "outer_page.js",  "engine.js",      "live_run.js",     "lesson_answers.js",
+                                       "lesson_live.js", "lesson_runs.js", "lesson.js"};
 
 // The zlib format in Base64, as atob() and DecompressionStream("deflate") read it.
 std::string deflatedText(const std::string& text) {
@@ -52,27 +50,12 @@ PlayerList unitsBeside(const std::string& unit) {
     return units;
 }
 
-// Pairs of a name in the player's rows and the story's.
-PlayerList storyNamePairs(const picture::Aliases& aliases, const Scenario& scenario) {
-    PlayerList pairs;
-    const auto addPair = [&](std::string_view raw, const std::string& alias) {
-        if (alias != raw) pairs.addRow(std::string(raw), alias);
-    };
-    const auto add = [&](std::string_view raw) { addPair(raw, aliases.nameOf(raw)); };
-    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n) add(scenario.platform->node(NodeId(n)).name);
-    for (std::size_t t = 0; t < scenario.graph->taskCount(); ++t) add(scenario.graph->name(TaskId(t)));
-    for (std::size_t k = 0; k < scenario.graph->kindCount(); ++k) add(scenario.graph->kindName(KindId(k)));
-    for (std::size_t p = 0; scenario.population && p < scenario.population->processes.size(); ++p)
-        addPair(scenario.population->processes[p].name, aliases.nameOf(ProcessId(p), scenario));
-    return pairs;
-}
-
 class LessonExporter {
 public:
     LessonExporter(const PlayedLesson& played, const Progress& progress)
         : played_(played), lesson_(played.lesson()), progress_(progress), language_(pageLanguage(lesson_)) {}
 
-    Result<std::string> page() {
+    Result<ExportedLesson> page(LessonExport kind) {
         PlayerList stops;
         for (const LessonStop& stop : lessonStops(lesson_)) {
             stops.add(stopRow(stop));
@@ -82,8 +65,15 @@ public:
         PlayerList all;
         all.add(lesson_.id, lesson_.revision, hex64(questions_.value()), asks_, stops, runs_, playerPage({}, language_, {}),
                 lesson_.conceptName, stills_);
-        return pageOpening(lesson_.title, language_, {"style.css", "prose.css", "lesson.css"}).append(playerFile("lesson.html")) +
-               pageClosing("lesson", playerValue(all), kLessonScripts);
+        const std::string opening =
+            pageOpening(lesson_.title, language_, {"style.css", "prose.css", "lesson.css"}).append(playerFile("lesson.html"));
+        const std::string closing = pageClosing("lesson", playerValue(all), kLessonScripts);
+        if (kind == LessonExport::recorded) return ExportedLesson{opening + closing};
+        for (const auto& [name, run] : played_.runs()) made_.push_back(run);
+        const Result<EmbeddedEngine> engine = engineOfLesson(lesson_, made_, opening.size() + closing.size());
+        if (engine) return ExportedLesson{opening + engine->html + closing, true, engine->note};
+        return ExportedLesson{opening + closing, false,
+                              Message("The page plays recorded runs, because %1.", {engine.error().message()})};
     }
 
 private:
@@ -99,13 +89,11 @@ private:
     std::size_t numberOf(const LessonRunPtr& recorded, const std::string& name) {
         const auto [known, fresh] = numbers_.emplace(recorded, runs_.size());
         if (!fresh) return known->second;
+        made_.push_back(recorded);
         PlayerList row;
         row.add(words(recorded->label), recorded->setup.real, recorded->setup.repeat);
         if (const RunPtr& run = recorded->run) {
-            const std::size_t tasks = run->scenario->graph->taskCount();
-            RunBackground background;
-            if (tasks > 0 && tasks <= kMaxExplainedTasks) background.decisions = backgroundOf(*run, progress_).decisions;
-            row.add(deflatedText(playerJson(*run, background, {language_, {}, {}}, progress_, kLessonRunLimits)));
+            row.add(deflatedText(framedPlayerJson(*run, language_, progress_)));
             row.add(storyNamePairs(lesson_.aliasesOf(name), *run->scenario));
         }
         runs_.add(row);
@@ -120,31 +108,14 @@ private:
     }
 
     // A solution or a try: for each run its number, its stills, the label of the run that it starts from, and whether it is
-    // known. A single one follows the last known run, whose stills are drawn again to their common scale.
+    // known. The stills of the known run are drawn again to their common scale.
     PlayerList variantRows(const LessonStop& stop, const std::vector<RunRecipe>& recipes) {
-        std::vector<LessonRunPtr> made, known;
-        std::vector<StillRun> runs;
-        for (const StopRun& each : stop.runs) {
-            if (each.sight == RunSight::hidden) continue;
-            known.push_back(played_.run(each.name));
-            if (recipes.size() > 1) continue;
-            made = {known.back()};
-            runs = {{each, known.back()->run}};
+        const Result<StopVariant> variant = variantOfStop(played_, stop, recipes, progress_);
+        if (!variant) {
+            fault_ = variant.error();
+            return {};
         }
-        for (const RunRecipe& recipe : recipes) {
-            const Result<LessonRunPtr> run = recordedRun(played_, recipe, progress_);
-            if (!run) {
-                fault_ = run.error();
-                return {};
-            }
-            made.push_back(*run);
-            runs.push_back({{recipe.base}, (*run)->run});
-        }
-        LessonStop varied = withoutNotes(stop);
-        if (stop.reveal != nullptr && !keepsMoments(latestEnd(known), latestEnd(made))) {
-            varied.zoom.reset();
-            varied.rest.reset();
-        }
+        const auto& [varied, runs, made] = *variant;
         const std::vector<std::string> stills = stillsOf(lesson_, varied, runs);
         PlayerList rows;
         for (std::size_t i = 0; i < runs.size(); ++i) {
@@ -180,8 +151,11 @@ private:
         if (const auto* ask = std::get_if<AskBlock>(&part)) addAsk(*ask, played_.missingRealRuns(part).empty());
         if (const auto* request = std::get_if<DoBlock>(&part)) {
             const bool changes = changesTheRun(*request);
+            PlayerList controls, figures;
+            for (const LessonControl& control : controlsOfRequest(lesson_, *request)) controls.add(words(control.words));
+            for (const RequestFigure& figure : request->figures) figures.add(words(figure.words));
             parts.addRow("request", words(request->request), remarks(request->hints), changes, solutionHtml(played_, *request),
-                         variantRows(stop, {request->play}), request->play.select);
+                         variantRows(stop, {request->play}), request->play.select, controls, figures);
         }
         if (const auto* view = std::get_if<ViewBlock>(&part)) parts.addRow("notes", remarks(view->look.notes));
         if (const auto* reveal = std::get_if<RevealBlock>(&part)) parts.addRow("notes", remarks(reveal->look.notes));
@@ -192,19 +166,19 @@ private:
         for (std::size_t i = stop.first; i < stop.end; ++i) addPart(stop, lesson_.parts[i], parts);
         std::vector<LessonRunPtr> charted;
         for (const StopRun& each : stop.runs)
-            if (each.sight != RunSight::hidden && stopShows(stop, "charts")) charted.push_back(played_.run(each.name));
-        const double end = latestEnd(charted), most = longestQueue(charted);
+            if (each.sight != RunSight::hidden) charted.push_back(played_.run(each.name));
         const std::vector<std::string> stills = stillsOf(lesson_, stop, stillRunsOf(played_, stop));
         std::string graph;
         for (const StopRun& each : stop.runs) {
             const LessonRunPtr recorded = played_.run(each.name);
             const bool opened = recorded->run && stop.opens(each.name);
-            const bool queue = recorded->run && each.sight != RunSight::hidden && most > 0;
+            const std::string charts = recorded->run && each.sight != RunSight::hidden
+                                           ? chartsBelowPlayer(stop, *recorded->run, charted, language_)
+                                           : "";
             if (opened && each.introduced && stopShows(stop, "graph"))
                 graph = graphTable(*recorded->run->scenario->graph, language_, lesson_.aliasesOf(each.name));
             runs.addRow(numberOf(recorded, each.name), static_cast<int>(each.sight), each.introduced,
-                        opened ? stop.view->look.at.value_or(0) : 0.0,
-                        queue ? deflatedText(queuePicture(*recorded->run, language_, end, most)) : "",
+                        opened ? stop.view->look.at.value_or(0) : 0.0, charts.empty() ? charts : deflatedText(charts),
                         numberOfStills(stills[runs.size()]));
         }
         for (std::size_t i = 0; stop.reveal != nullptr && i < stop.reveal->tries.size(); ++i)
@@ -221,6 +195,7 @@ private:
     Language language_;
     std::map<LessonRunPtr, std::size_t> numbers_;      // each run's index in runs_
     std::map<std::string, std::size_t> stillNumbers_;  // the same for stills_
+    std::vector<LessonRunPtr> made_;
     PlayerList asks_, runs_, stills_;
     Hasher questions_;  // invalidates the guesses stored in the browser when the questions change
     std::optional<Error> fault_;
@@ -228,8 +203,8 @@ private:
 
 }  // namespace
 
-Result<std::string> exportedLesson(const PlayedLesson& played, const Progress& progress) {
-    return LessonExporter(played, progress).page();
+Result<ExportedLesson> exportedLesson(const PlayedLesson& played, const Progress& progress, LessonExport kind) {
+    return LessonExporter(played, progress).page(kind);
 }
 
 }  // namespace loom

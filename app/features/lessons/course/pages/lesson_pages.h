@@ -15,7 +15,15 @@ enum class PrintedAnswers : bool { none, end };
 Result<std::string> printedLesson(const PlayedLesson& played, PrintedAnswers answers, const Progress& progress);
 // Finds worksheet text that refers to a picture although its section has none.
 std::vector<Error> worksheetFaults(const PlayedLesson& played);
-// The interactive page for a browser, with the recorded runs.
-Result<std::string> exportedLesson(const PlayedLesson& played, const Progress& progress);
+
+enum class LessonExport : bool { recorded, liveIfPossible };
+struct ExportedLesson {
+    std::string html;
+    bool isLive = false;  // it holds the engine beside the recorded runs
+    Message note = {};    // a sentence for the teacher; may be empty
+};
+// The interactive page for a browser.
+Result<ExportedLesson> exportedLesson(const PlayedLesson& played, const Progress& progress,
+                                      LessonExport kind = LessonExport::liveIfPossible);
 
 }  // namespace loom

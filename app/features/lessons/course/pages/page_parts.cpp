@@ -6,8 +6,11 @@
 #include "app/common/markdown/markdown.h"
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
+#include "core/features/formats/export/run_pictures.h"
 #include "core/io/text/text_escape.h"
+#include "core/model/process/program.h"
 #include "core/results/trace/metrics/metrics.h"
+#include "sim/analysis/explain/background.h"
 
 namespace loom {
 
@@ -66,6 +69,36 @@ Result<LessonRunPtr> recordedRun(const PlayedLesson& played, const RunRecipe& re
     const LessonRunPtr named = played.run(recipe.base);
     return named && named->setup.real && recipe.settings.empty() ? named
                                                                  : std::make_shared<const LessonRun>(LessonRun{.setup = *setup});
+}
+
+std::string chartsBelowPlayer(const LessonStop& stop, const Run& run, std::span<const LessonRunPtr> all, Language language) {
+    const double queue = stopShows(stop, "charts") ? longestQueue(all) : 0;
+    return (stopShows(stop, "replicas") ? replicaPicture(run, language, Time::never()) : "") +
+           (queue > 0 ? queuePicture(run, language, latestEnd(all), queue) : "");
+}
+
+std::string framedPlayerJson(const Run& run, Language language, const Progress& progress) {
+    constexpr PlayerLimits kLessonRunLimits{
+        .spans = 60'000, .steps = 4'000, .transfers = 5'000, .messages = 3'000, .values = 3'000, .marks = 1'000};
+    constexpr std::size_t kMaxExplainedTasks = 500;
+    const std::size_t tasks = run.scenario->graph->taskCount();
+    RunBackground background;
+    if (tasks > 0 && tasks <= kMaxExplainedTasks) background.decisions = backgroundOf(run, progress).decisions;
+    return playerJson(run, background, {language, {}, {}}, progress, kLessonRunLimits);
+}
+
+PlayerList storyNamePairs(const picture::Aliases& aliases, const Scenario& scenario) {
+    PlayerList pairs;
+    const auto addPair = [&](std::string_view raw, const std::string& alias) {
+        if (alias != raw) pairs.addRow(std::string(raw), alias);
+    };
+    const auto add = [&](std::string_view raw) { addPair(raw, aliases.nameOf(raw)); };
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n) add(scenario.platform->node(NodeId(n)).name);
+    for (std::size_t t = 0; t < scenario.graph->taskCount(); ++t) add(scenario.graph->name(TaskId(t)));
+    for (std::size_t k = 0; k < scenario.graph->kindCount(); ++k) add(scenario.graph->kindName(KindId(k)));
+    for (std::size_t p = 0; scenario.population && p < scenario.population->processes.size(); ++p)
+        addPair(scenario.population->processes[p].name, aliases.nameOf(ProcessId(p), scenario));
+    return pairs;
 }
 
 }  // namespace loom

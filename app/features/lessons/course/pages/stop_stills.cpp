@@ -39,61 +39,36 @@ std::vector<const picture::Shape*> shapesMarkedBy(const LessonRemark& note, cons
 
 using ScalesByKind = std::map<std::string, picture::PictureScale>;
 
-class StillsOfRun {
-public:
-    // Widens `scales` to what the pictures of this run need.
-    StillsOfRun(const LessonStop& stop, const StillRun& of, ScalesByKind& scales) {
-        const bool isHidden = of.shown.sight == RunSight::hidden, isOpened = stop.opens(of.shown.name);
-        if (!of.run || (isHidden && !(isOpened && of.shown.introduced))) return;
-        const Time opened = Time::fromSeconds(isOpened ? stop.view->look.at.value_or(0) : 0), last = of.run->trace->end();
-        const Time end = isHidden ? opened : std::min(last, stop.zoom ? Time::fromSeconds(stop.zoom->to) : last);
-        // A view at time zero waits to be played, so its still shows what the student sees afterwards.
-        const bool isTimed = opened > Time::zero() && stop.reveal == nullptr && stop.request == nullptr;
-        const Time at = isHidden ? end : std::min(last, stop.rest ? Time::fromSeconds(*stop.rest) : isTimed ? opened : end);
-        // At the end of a job the cluster is idle, which says nothing.
-        const bool isIdle =
-            !isHidden && at == last && !stop.rest && !isTimed && of.run->complete() && of.run->scenario->graph->taskCount() > 0;
-        run_ = isHidden ? pastOfRun(*of.run, end, stop.hasPictureKind()) : of.run;
-        for (const std::string& key : stop.views) {
-            if (const picture::PictureKind* kind = findPictureKind(key); kind != nullptr && kind->suits(*run_)) {
-                stills_.push_back({key, at, kind->make(run_)});
-                widenScale(scales[key], stills_.back().subject->scaleAt(at));
-            }
-            if ((key == "cluster" || key == "network" || key == "regions") && unmetNeedOfView(key, *run_->scenario) == nullptr)
-                stills_.push_back({key, isIdle && key != "regions" ? Time::fromSeconds(last.seconds() / 2) : at});
+// Widens `scales` to what the pictures of this run need.
+RunStills stillsOfRun(const LessonStop& stop, const StillRun& of, ScalesByKind& scales) {
+    const bool isHidden = of.shown.sight == RunSight::hidden, isOpened = stop.opens(of.shown.name);
+    if (!of.run || (isHidden && !(isOpened && of.shown.introduced))) return {};
+    const Time opened = Time::fromSeconds(isOpened ? stop.view->look.at.value_or(0) : 0), last = of.run->trace->end();
+    const Time end = isHidden ? opened : std::min(last, stop.zoom ? Time::fromSeconds(stop.zoom->to) : last);
+    // A view at time zero waits to be played, so its still shows what the student sees afterwards.
+    const bool isTimed = opened > Time::zero() && stop.reveal == nullptr && stop.request == nullptr;
+    const Time at = isHidden ? end : std::min(last, stop.rest ? Time::fromSeconds(*stop.rest) : isTimed ? opened : end);
+    // At the end of a job the cluster is idle, which says nothing.
+    const bool isIdle =
+        !isHidden && at == last && !stop.rest && !isTimed && of.run->complete() && of.run->scenario->graph->taskCount() > 0;
+    std::vector<RunStills::Still> stills;
+    const RunPtr run = isHidden ? pastOfRun(*of.run, end, stop.hasPictureKind()) : of.run;
+    for (const std::string& key : stop.views) {
+        if (const picture::PictureKind* kind = findPictureKind(key); kind != nullptr && kind->suits(*run)) {
+            stills.push_back({key, at, kind->make(run)});
+            widenScale(scales[key], stills.back().subject->scaleAt(at));
         }
-        if (end > Time::zero() && !stopShows(stop, "messages") && hasMessageStill(stop, *run_)) {
-            stills_.push_back({"messages", end, findPictureKind("messages")->make(run_)});
-            if (stop.zoom) stills_.back().subject->zoom(Time::fromSeconds(stop.zoom->from), Time::fromSeconds(stop.zoom->to));
-        }
-        // A question with nothing else to see opens on the cluster.
-        if (stills_.empty() && isHidden && end == Time::zero() && stop.runs.size() == 1) stills_.push_back({"cluster", at});
+        if ((key == "cluster" || key == "network" || key == "regions") && unmetNeedOfView(key, *run->scenario) == nullptr)
+            stills.push_back({key, isIdle && key != "regions" ? Time::fromSeconds(last.seconds() / 2) : at});
     }
-
-    std::string html(const picture::Typeface& typeface, ScalesByKind& scales, const std::vector<LessonRemark>& notes) {
-        std::string svg;
-        for (const auto& [key, at, subject] : stills_) {
-            if (subject) subject->setLeastScale(scales[key]);
-            const picture::Drawing out = subject ? picture::pictureStill(*subject, at, typeface)
-                                                 : picture::clusterStill(run_, at, typeface, key == "network");
-            std::vector<const picture::Shape*> marked;
-            for (const LessonRemark& note : notes)
-                for (const picture::Shape* shape : shapesMarkedBy(note, *run_, out)) marked.push_back(shape);
-            svg += picture::svgOf(out, out.say(subject ? findPictureKind(key)->title : Text("Cluster", "picture")), marked);
-        }
-        return svg.empty() ? svg : "<div class=\"wide\">" + svg + "</div>";
+    if (end > Time::zero() && !stopShows(stop, "messages") && hasMessageStill(stop, *run)) {
+        stills.push_back({"messages", end, findPictureKind("messages")->make(run)});
+        if (stop.zoom) stills.back().subject->zoom(Time::fromSeconds(stop.zoom->from), Time::fromSeconds(stop.zoom->to));
     }
-
-private:
-    struct Still {
-        std::string key;
-        Time at;
-        std::unique_ptr<picture::RunPicture> subject = {};  // null for the cluster
-    };
-
-    RunPtr run_;
-    std::vector<Still> stills_;
-};
+    // A question with nothing else to see opens on the cluster.
+    if (stills.empty() && isHidden && end == Time::zero() && stop.runs.size() == 1) stills.push_back({"cluster", at});
+    return {run, std::move(stills)};
+}
 
 }  // namespace
 
@@ -118,21 +93,66 @@ bool hasMessageStill(const LessonStop& stop, const Run& run) {
            scenario.population->processes.size() <= kMaxRows && kind != nullptr && kind->suits(run);
 }
 
-std::vector<std::string> stillsOf(const Lesson& lesson, const LessonStop& stop, const std::vector<StillRun>& runs) {
+Result<StopVariant> variantOfStop(const PlayedLesson& played, const LessonStop& stop, const std::vector<RunRecipe>& recipes,
+                                  const Progress& progress) {
+    StopVariant variant{withoutNotes(stop)};
+    std::vector<LessonRunPtr> known;
+    for (const StopRun& each : stop.runs) {
+        if (each.sight == RunSight::hidden) continue;
+        known.push_back(played.run(each.name));
+        if (recipes.size() > 1) continue;
+        variant.made = {known.back()};
+        variant.runs = {{each, known.back()->run}};
+    }
+    for (const RunRecipe& recipe : recipes) {
+        const Result<LessonRunPtr> run = recordedRun(played, recipe, progress);
+        if (!run) return run.error();
+        variant.made.push_back(*run);
+        variant.runs.push_back({{recipe.base}, (*run)->run});
+    }
+    if (stop.reveal != nullptr && !keepsMoments(latestEnd(known), latestEnd(variant.made))) {
+        variant.stop.zoom.reset();
+        variant.stop.rest.reset();
+    }
+    return variant;
+}
+
+std::string RunStills::svg(const Still& still, const picture::Drawing& drawing) const {
+    std::vector<const picture::Shape*> marked;
+    for (const LessonRemark& note : notes)
+        for (const picture::Shape* shape : shapesMarkedBy(note, *run, drawing)) marked.push_back(shape);
+    return picture::svgOf(drawing, drawing.say(still.subject ? findPictureKind(still.key)->title : Text("Cluster", "picture")),
+                          marked);
+}
+
+std::vector<RunStills> chooseStills(const LessonStop& stop, const std::vector<StillRun>& runs) {
     ScalesByKind scales;
-    std::vector<StillsOfRun> stills;
-    stills.reserve(runs.size());
-    for (const StillRun& each : runs) stills.emplace_back(stop, each, scales);
-    std::vector<std::string> html;
-    for (std::size_t i = 0; i < runs.size(); ++i) {
-        const std::string& name = runs[i].shown.name;
-        std::vector<LessonRemark> notes = stop.notes;
-        ranges::erase_if(notes, [&](const LessonRemark& note) {
+    std::vector<RunStills> chosen;
+    for (const StillRun& of : runs) {
+        chosen.push_back(stillsOfRun(stop, of, scales));
+        for (const LessonRemark& note : stop.notes) {
             const auto fit = [&](const StillRun& each) { return fitOfNote(note, each.shown, each.run.get()); };
-            return (!note.run.empty() && note.run != name) ||
-                   (!note.words.empty() && std::ranges::max(runs, {}, fit).shown.name != name);
-        });
-        html.push_back(stills[i].html(picture::svgTypeface(pageLanguage(lesson), lesson.aliasesOf(name)), scales, notes));
+            if ((note.run.empty() || note.run == of.shown.name) &&
+                (note.words.empty() || std::ranges::max(runs, {}, fit).shown.name == of.shown.name))
+                chosen.back().notes.push_back(note);
+        }
+    }
+    for (const RunStills& each : chosen)
+        for (const RunStills::Still& still : each.stills)
+            if (still.subject) still.subject->setLeastScale(scales[still.key]);
+    return chosen;
+}
+
+std::vector<std::string> stillsOf(const Lesson& lesson, const LessonStop& stop, const std::vector<StillRun>& runs) {
+    std::vector<std::string> html;
+    for (const RunStills& each : chooseStills(stop, runs)) {
+        const picture::Typeface typeface =
+            picture::svgTypeface(pageLanguage(lesson), lesson.aliasesOf(runs[html.size()].shown.name));
+        std::string svg;
+        for (const RunStills::Still& still : each.stills)
+            svg += each.svg(still, still.subject ? picture::pictureStill(*still.subject, still.at, typeface)
+                                                 : picture::clusterStill(each.run, still.at, typeface, still.key == "network"));
+        html.push_back(svg.empty() ? svg : "<div class=\"wide\">" + svg + "</div>");
     }
     return html;
 }

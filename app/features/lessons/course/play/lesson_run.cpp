@@ -7,6 +7,7 @@
 #include <thread>
 #include <utility>
 
+#include "core/base/os/browser.h"
 #include "core/base/ranges.h"
 #include "sim/loop/clocks.h"
 #include "sim/real/real_run.h"
@@ -23,7 +24,10 @@ class RunWatchdog {
 public:
     RunWatchdog(const Progress* outer, RunLimit limit, bool real) : limit_(real ? limit.real : limit.simulated), real_(real) {
         if (outer != nullptr) control_.progress.isPartOf(*outer);
-        thread_ = std::jthread([this](const std::stop_token& stop) { watch(stop); });
+        if (kInBrowser)
+            control_.progress.whenPolled([this] { cancelBeyondLimits(seconds()); });
+        else
+            thread_ = std::jthread([this](const std::stop_token& stop) { watch(stop); });
     }
 
     RunControl& control() { return control_; }
@@ -44,13 +48,16 @@ private:
     void watch(const std::stop_token& stop) {
         constexpr std::chrono::duration<double> kTick{0.02};
         std::unique_lock lock(mutex_);
-        for (std::uint64_t ticks = 1; !wake_.wait_for(lock, stop, kTick, [&] { return stop.stop_requested(); }); ++ticks) {
-            const double used = real_ ? static_cast<double>(ticks) * kTick.count() : seconds();
-            if (used <= limit_ && (trace_ == nullptr || trace_->size() <= kMaxLessonRecords)) continue;
-            cause_ = used > limit_ ? Message("it takes too long for a lesson and was stopped")
-                                   : Message("it has too many events for a lesson and was stopped");
-            return control_.progress.cancel();
-        }
+        for (std::uint64_t ticks = 1; !wake_.wait_for(lock, stop, kTick, [&] { return stop.stop_requested(); }); ++ticks)
+            if (cancelBeyondLimits(real_ ? static_cast<double>(ticks) * kTick.count() : seconds())) return;
+    }
+    // Returns whether it has cancelled.
+    bool cancelBeyondLimits(double used) {
+        if (used <= limit_ && (trace_ == nullptr || trace_->size() <= kMaxLessonRecords)) return false;
+        cause_ = used > limit_ ? Message("it takes too long for a lesson and was stopped")
+                               : Message("it has too many events for a lesson and was stopped");
+        control_.progress.cancel();
+        return true;
     }
 
     RunControl control_;
@@ -126,6 +133,7 @@ Result<LessonRunPtr> makeLessonRun(RunSetup setup, const Progress* progress, Run
     if (!scenario) return scenario.error();
     if (const Status going = watchdog.status(); !going) return going.error();
     if (setup.real) {
+        if (kInBrowser) return failure("a web page cannot make real runs");
         const Result<RealReport> report = runReal(*scenario, watchdog.control());
         if (const Status going = watchdog.status(); !going) return going.error();
         if (!report) return report.error();

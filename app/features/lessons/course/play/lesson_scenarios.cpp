@@ -93,11 +93,16 @@ Error scenarioFault(const Lesson& lesson, const ScenarioBlock& block, const Erro
     return lesson.faultAt(block.line + lineOfJsonPath(block.json, error.place), error.message());
 }
 
-Result<ScenarioFile> scenarioOfBlock(const Lesson& lesson, const ScenarioBlock& block) {
-    const std::filesystem::path folder = std::filesystem::path(lesson.file).parent_path();
+std::string pathOfBlock(const Lesson& lesson, const ScenarioBlock& block) {
     std::string path = block.file;
     std::replace(path.begin(), path.end(), '\\', '/');
-    Result<ScenarioFile> file = block.fileLine != 0 ? loadScenarioFile((folder / path).string()) : parseScenario(block.json, "");
+    return std::filesystem::path(lesson.file).parent_path() / path;
+}
+
+Result<ScenarioFile> scenarioOfBlock(const Lesson& lesson, const ScenarioBlock& block) {
+    const std::filesystem::path folder = std::filesystem::path(lesson.file).parent_path();
+    Result<ScenarioFile> file =
+        block.fileLine != 0 ? loadScenarioFile(pathOfBlock(lesson, block)) : parseScenario(block.json, "");
     if (!file) return scenarioFault(lesson, block, file.error());
     if (const Status fits = checkGeneratedSize(*file); !fits) return scenarioFault(lesson, block, fits.error());
     if (block.fileLine == 0) file->baseFolder = folder.string();

@@ -6,6 +6,8 @@
 
 namespace loom {
 
+// The file that a block names instead of JSON.
+std::string pathOfBlock(const Lesson& lesson, const ScenarioBlock& block);
 // Parses the block's scenario without resolving it.
 Result<ScenarioFile> scenarioOfBlock(const Lesson& lesson, const ScenarioBlock& block);
 // An error of reading or resolving that scenario, at the line of the key that it names.

@@ -18,7 +18,7 @@ constexpr const char* kPlayerScripts[]{"dom.js",    "words.js",   "model.js", "s
 
 constexpr const char* kPlayerHead = R"(<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; worker-src blob:; style-src 'unsafe-inline'; img-src data:">
 )";
 
 // The totals cover the whole run, even if the page ends earlier.

@@ -1,0 +1,46 @@
+// The row written here is read at the top of resources/player/lab.js.
+#include "app/features/programs/cli/lab_page.h"
+
+#include <filesystem>
+
+#include "app/common/markdown/markdown.h"
+#include "app/features/lessons/course/pages/page_engine.h"
+#include "core/base/hash.h"
+#include "core/features/formats/export/player/player_data.h"
+#include "core/features/formats/export/player/player_files.h"
+#include "core/features/programs/scenario/protocol_scenario.h"
+
+namespace loom::cli {
+
+Result<LabPage> labPage(const GradedAssignment& assignment, const std::string& path, const std::string& language,
+                        double timeLimit) {
+    constexpr const char* kScripts[]{"dom.js",    "words.js",    "live_words.js", "outer_page.js",
+                                     "engine.js", "live_run.js", "lab.js"};
+    const Result<std::string> editor = engineFile("editor.js"), reference = engineFile("reference.md");
+    if (!editor || !reference) return (editor ? reference : editor).error();
+    ScenarioFile file = assignment.scenario->file;
+    file.programs = programsWithSources(*assignment.scenario);
+    const ProgramSpec& skeleton = file.programs[assignment.skeleton];
+    Hasher identity;  // the parts of a sequence share their skeleton, and so the student's work
+    identity.add(skeleton.source);
+    PlayerList sources, all;
+    for (const ProgramSpec& program : file.programs) {
+        if (&program != &skeleton && !program.source.empty()) sources.addRow(program.run.name, program.source);
+        if (!program.invariantSource.empty()) sources.addRow(program.invariants, program.invariantSource);
+    }
+    const Language spoken = language == "zh" ? Language::chinese : Language::english;
+    const ScenarioWords words = wordsIn(file, language);
+    all.add(words.description, std::filesystem::path(skeleton.run.name).filename().replace_extension(".lua").string(),
+            skeleton.source, hex64(identity.value()), timeLimit, sources, markdownHtml(*reference), *editor,
+            playerPage({}, spoken, {}));
+    const std::string opening =
+        pageOpening(words.name, spoken, {"style.css", "prose.css", "lesson.css", "lab.css"}).append(playerFile("lab.html"));
+    const std::string closing = pageClosing("lab", playerValue(all), kScripts);
+    EngineInput input{path, formatScenario(file), {assignment.scenario}};
+    for (const GradedAssignment::Test& test : assignment.tests) input.scenarios.push_back(test.scenario);
+    const Result<EmbeddedEngine> engine = embedEngine(std::move(input), opening.size() + closing.size());
+    if (!engine) return engine.error();
+    return LabPage{opening + engine->html + closing, engine->note};
+}
+
+}  // namespace loom::cli

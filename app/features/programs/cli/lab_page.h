@@ -1,0 +1,16 @@
+// An assignment as one web page, with an editor and the engine.
+#pragma once
+
+#include "sim/features/programs/grading/grading.h"
+
+namespace loom::cli {
+
+struct LabPage {
+    std::string html;
+    Message note;  // a sentence for the teacher; may be empty
+};
+// `path` is the assignment's file or name. `language` is "en" or "zh". `timeLimit` is that of a test, in seconds.
+Result<LabPage> labPage(const GradedAssignment& assignment, const std::string& path, const std::string& language,
+                        double timeLimit);
+
+}  // namespace loom::cli
