@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
 #   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's;
-#                the properties of the schedulers draw 100 cases instead of 25
-#   LOOM_ALL=1   the same, with all tests, the window and the Python module under the sanitizers
+#                the properties of the schedulers draw 100 cases instead of 25, and Chromium plays the recorded pages
+#   LOOM_ALL=1   the same, with all tests, the window and the Python module under the sanitizers, and the live pages
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
@@ -50,6 +50,14 @@ run_third_of_short_tests() {  # PRESET
   share=$(python3 tests/ci/share.py "build/$1") && run_short_tests "$1" -I "$share"
 }
 
+drive_pages() {  # BROWSER SCRIPT...
+  local script status=0
+  for script in "${@:2}"; do
+    LOOM_BROWSER=$1 node "tests/player/$script.js" build/release/bin/clusterloom "build/pages/$1/$script" || status=1
+  done
+  return $status
+}
+
 sanitize() {  # RUNNER PRESET [-DNAME=VALUE...]
   part "$2: build" resources/cmake/build.sh "${@:2}" && part "$2: tests" "$1" "$2"
 }
@@ -64,13 +72,18 @@ build_in_background() {  # PRESET...
 }
 
 # shellcheck disable=SC2086
-part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} || exit 1
+part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} \
+  ${LOOM_ALL:+firefox-esr} || exit 1
 part "release: build" resources/cmake/build.sh release -DLOOM_TESTS=ON -DLOOM_QUICK_TESTS="$([ -n "$ci" ] && echo OFF || echo ON)" \
   ${ci:+-DLOOM_GUI_ASSERTIONS=ON} || exit 1
 if [ -n "$ci" ] && [ -z "${LOOM_ALL:-}" ]; then build_in_background asan tsan; fi
 part "release: tests" run_tests release || true
 if [ -n "$ci" ]; then
+  part "recorded pages in Chromium" drive_pages chromium drive drive_lessons || true
   if [ -n "${LOOM_ALL:-}" ]; then
+    if part "browser: build" app/features/browser/build.sh; then
+      for browser in chromium firefox; do part "live pages in $browser" drive_pages $browser drive_live drive_lab || true; done
+    fi
     sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_PYTHON=ON -DLOOM_SANITIZE_EXCEPT= || true
     sanitize run_tests_in_turn tsan -DLOOM_GUI=ON -DLOOM_PYTHON=ON || true
     part "dev: build" resources/cmake/build.sh dev || true
@@ -79,6 +92,7 @@ if [ -n "$ci" ]; then
     sanitize run_short_tests tsan || true
   fi
   part "fingerprints of g++ and clang" tests/compilers.sh || true
+  part "the engine compiles for 32 bits" python3 tests/ci/wasm32.py build/release || true
   part "format and lint" python3 tests/ci/lint.py build/release || true  # last, since it needs as much memory as a build
 fi
 echo "== how long each part took"

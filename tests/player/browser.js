@@ -2,7 +2,7 @@
 const { spawn } = require("child_process");
 const fs = require("fs");
 
-exports.launch = async (profile) => {
+exports.launch = async (profile, downloadPath) => {
   const flags = ["--headless", "--remote-debugging-pipe", "--disable-gpu", "--disable-background-networking", "--no-first-run",
     "--disable-component-update", "--disable-quic", "--disable-sync",
     "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND", `--user-data-dir=${profile}`];
@@ -32,6 +32,7 @@ exports.launch = async (profile) => {
   ({ sessionId } = await send("Target.attachToTarget", { targetId, flatten: true }));
   await send("Runtime.enable");
   await send("Page.enable");
+  await send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath });
 
   // The value of an expression after the next frame.
   const read = async (code) => {
@@ -42,8 +43,9 @@ exports.launch = async (profile) => {
   };
   return {
     read,
-    async open(file, { phone = false, dark = false, still = true } = {}) {
-      const [width, height] = phone ? [390, 844] : [1280, 720];
+    async open(file, { phone = false, dark = false, still = true, size = [1280, 720] } = {}) {
+      const [width, height] = phone ? [390, 844] : size;
+      errors.length = 0;
       await send("Emulation.setDeviceMetricsOverride", { width, height, mobile: phone, deviceScaleFactor: phone ? 2 : 1 });
       await send("Emulation.setTouchEmulationEnabled", { enabled: phone, maxTouchPoints: 2 });
       await send("Emulation.setEmulatedMedia", { features: [
@@ -54,19 +56,15 @@ exports.launch = async (profile) => {
     async click(place) {
       for (const type of ["mousePressed", "mouseReleased"]) await send("Input.dispatchMouseEvent", { type, ...place, button: "left", clickCount: 1 });
     },
-    async clickOn(selector) {
-      await read(`document.querySelector("${selector}").scrollIntoView({ block: "center" })`);
-      const box = await read(`document.querySelector("${selector}").getBoundingClientRect().toJSON()`);
-      await this.click({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
-    },
-    downloadInto: (downloadPath) => send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath }),
     // Each step lists the places of all fingers.
     async touch(...steps) {
       for (const [index, touchPoints] of steps.entries()) await send("Input.dispatchTouchEvent", { type: index ? "touchMove" : "touchStart", touchPoints });
       await send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
     },
     async press(key, shift = false) {
-      for (const type of ["keyDown", "keyUp"]) await send("Input.dispatchKeyEvent", { type, key, modifiers: shift ? 8 : 0 });
+      // The browser's own handling of these keys needs their codes.
+      const event = { key, modifiers: shift ? 8 : 0, windowsVirtualKeyCode: { Tab: 9, Enter: 13 }[key], text: { Enter: "\r" }[key] };
+      for (const type of ["keyDown", "keyUp"]) await send("Input.dispatchKeyEvent", { type, ...event });
     },
     type: (text) => send("Input.insertText", { text }),
     async picture(file) {

@@ -1,22 +1,17 @@
-// The player in Chromium, by mouse, touch and keys. Pages and pictures stay in FOLDER.
-//   node tests/player/drive.js PATH/TO/clusterloom FOLDER
+// The player in Chromium, by mouse, touch and keys; see suite.js.
 const { equal, match, ok } = require("assert/strict");
 const { execFileSync } = require("child_process");
 const fs = require("fs");
 const path = require("path");
-const { launch } = require("./browser.js");
+const { browser, inFolder, program, runTests, textOf } = require("./suite.js");
 
-const [program, folder] = process.argv.slice(2);
-const inFolder = (name) => path.resolve(folder, name);
 const examples = path.join(__dirname, "../../examples");
-let browser;
 
 function pageOf(name, scenario = path.join(examples, name, "scenario.json")) {
   execFileSync(program, ["run", scenario, "--player", inFolder(`${name}.html`)], { stdio: "ignore" });
   return inFolder(`${name}.html`);
 }
 
-const textOf = (id) => browser.read(`byId("${id}").textContent`);
 const onTimeline = (x, y) => browser.read(`{ x: canvas.getBoundingClientRect().x + ${x}, y: canvas.getBoundingClientRect().y + ${y} }`);
 
 async function aCrashByMouseAndKeys() {
@@ -80,13 +75,4 @@ async function everyExampleFitsAPhone() {
   }
 }
 
-(async () => {
-  fs.mkdirSync(folder, { recursive: true });
-  browser = await launch(inFolder("profile"));
-  for (const test of [aCrashByMouseAndKeys, aCrashOnAPhone, raft, markupInNames, everyExampleFitsAPhone]) {
-    const failure = await test().catch((error) => error);
-    console.log(`${test.name}: ${failure?.stack ?? "passed"}`);
-    if (failure) process.exitCode = 1;
-  }
-  await browser.close();
-})();
+runTests([aCrashByMouseAndKeys, aCrashOnAPhone, raft, markupInNames, everyExampleFitsAPhone]);

@@ -1,28 +1,13 @@
-// Exported lessons in Chromium. Pages, pictures and answers stay in FOLDER. Each LESSON, a number or a file, is played on a phone.
-//   node tests/player/drive_lessons.js PATH/TO/clusterloom FOLDER [LESSON...]
+// Recorded lessons in Chromium; see suite.js. Further arguments name the lessons that are played on a phone.
 const { deepEqual, doesNotMatch, equal, match, ok } = require("assert/strict");
 const { execFileSync } = require("child_process");
 const fs = require("fs");
 const path = require("path");
-const { launch } = require("./browser.js");
-
-const [program, folder, ...lessons] = process.argv.slice(2);
-const inFolder = (name) => path.resolve(folder, name);
-let browser;
-
-async function until(holds) {
-  for (let tries = 0; !(await holds()); ++tries) {
-    ok(tries < 300, `never: ${holds}`);
-    await new Promise((done) => setTimeout(done, 100));
-  }
-}
-
-const settled = () => until(() => browser.read(`byId("stage").ariaBusy !== "true" && [...document.querySelectorAll("iframe")].every((each) => each.style.height)`));
-const pageText = () => browser.read("[window, ...Array.from(frames)].map((each) => each.document.body.innerText).join()");
+const { browser, choices, downloaded, has, inFolder, pageText, program, runTests, settled } = require("./suite.js");
 
 async function open(lesson, options) {
   const file = inFolder(`${path.basename(lesson)}.html`);
-  execFileSync(program, ["lesson", "export", lesson, "--no-real", "--out", file]);
+  execFileSync(program, ["lesson", "export", lesson, "--no-real", "--recorded", "--out", file]);
   await browser.open(file, options);
   await browser.clickOn("#again");
   await browser.clickOn("#forget");
@@ -48,20 +33,16 @@ async function aGuessByKeysReachesTheTeacher() {
   await browser.open(file);
   await browser.press("PageUp");
   ok(await browser.read(`byId("choices").disabled`));
-  const saved = inFolder("answers/06-shortest-first-Ada.answers.json");
-  fs.rmSync(saved, { force: true });
-  await browser.downloadInto(inFolder("answers"));
   await browser.clickOn("#save");
   await browser.type("Ada");
   await browser.clickOn("#download");
-  await until(() => fs.existsSync(saved));
+  const saved = await downloaded("06-shortest-first-Ada.answers.json");
   deepEqual(JSON.parse(fs.readFileSync(saved)).answers, [{ ask: "closing-time", first: 4.1, sure: 3, tries: 1 }]);
-  match(execFileSync(program, ["lesson", "results", inFolder("answers")], { encoding: "utf8" }), /Ada/);
+  match(execFileSync(program, ["lesson", "results", path.dirname(saved)], { encoding: "utf8" }), /Ada/);
 }
 
 async function playOnAPhone(lesson) {
   await open(lesson, { phone: true, dark: true });
-  const has = (selector) => browser.read(`document.querySelector("${selector}") !== null`);
   for (let stop = 0; stop < (await browser.read("stops.length")); ++stop) {
     equal(await browser.read("record.stop"), stop);
     if (await has("#choices")) {
@@ -79,13 +60,4 @@ async function playOnAPhone(lesson) {
   ok(await has("#saving[open]"));
 }
 
-(async () => {
-  fs.mkdirSync(folder, { recursive: true });
-  browser = await launch(inFolder("profile"));
-  for (const [test, lesson = ""] of [[aGuessByKeysReachesTheTeacher], ...(lessons.length > 0 ? lessons : ["1.zh", "10"]).map((each) => [playOnAPhone, each])]) {
-    const failure = await test(lesson).catch((error) => error);
-    console.log(`${test.name} ${lesson}: ${failure?.stack ?? "passed"}`);
-    if (failure) process.exitCode = 1;
-  }
-  await browser.close();
-})();
+runTests([aGuessByKeysReachesTheTeacher, ...(choices.length > 0 ? choices : ["1.zh", "10"]).map((lesson) => [playOnAPhone, lesson])]);
