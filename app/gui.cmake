@@ -73,7 +73,8 @@ endif()
 # English has a file for its plural forms only. `ninja update_translations` reads the sources again.
 set(LOOM_TRANSLATIONS ${PROJECT_SOURCE_DIR}/resources/translations/clusterloom_zh_CN.ts
                       ${PROJECT_SOURCE_DIR}/resources/translations/clusterloom_en.ts)
-qt_add_lupdate(loom_gui TS_FILES ${LOOM_TRANSLATIONS} SOURCES ${LOOM_APP_SOURCES} ${bootstrap})
+list(GET LOOM_TRANSLATIONS 0 chinese)
+qt_add_lupdate(loom_gui TS_FILES ${chinese} SOURCES ${LOOM_APP_SOURCES} ${bootstrap} OPTIONS -locations none -no-obsolete)
 qt_add_lrelease(loom_gui_resources TS_FILES ${LOOM_TRANSLATIONS}
                 QM_FILES_OUTPUT_VARIABLE LOOM_QM_FILES)
 qt_add_resources(loom_gui_resources loom_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${LOOM_QM_FILES})
