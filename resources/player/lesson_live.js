@@ -9,7 +9,7 @@ const changeKey = () => JSON.stringify(staged.request);
 const tell = (words) => (byId("trouble").textContent = words);
 
 async function startEngine() {
-  [isLive, byId("busy").textContent] = [false, say("engineStarts")];
+  byId("busy").textContent = say("engineStarts");
   try {
     await engine.ready();
     isLive = true;
@@ -34,7 +34,7 @@ function stageRuns(runs, graph, request) {
 function changeRun(change, extra = {}) {
   staged = { ...staged, change, extra };
   tell("");
-  if (isLive) restage();
+  restage();
 }
 
 function setControl(path, value) {
@@ -43,7 +43,6 @@ function setControl(path, value) {
 
 const restage = oneAtATime(async () => {
   const wanted = staged;
-  if (!isLive) return;
   byId("stage").ariaBusy = true;
   const slow = setTimeout(() => byId("busy").replaceChildren(say("simulating"), " ", button(say("stop"), () => engine.stop())), 500);
   const answer = await engine.ask("show", { ...wanted.request, ...wanted.change }).catch((error) => error);

@@ -8,7 +8,7 @@ const { browser, choices, downloaded, has, inFolder, program, runTests, settled,
 const assignments = path.join(__dirname, "../../resources/assignments");
 
 async function open(name, language = "en", options = {}) {
-  const file = inFolder(`${name}.html`);
+  const file = inFolder(`${path.basename(name)}.html`);
   execFileSync(program, ["assignment", name, "--page", file, "--language", language]);
   ok(fs.statSync(file).size < 8e6);
   await browser.open(file, options);
@@ -30,6 +30,12 @@ async function gradesAlike(name, file) {
   const marks = await browser.read(`[...document.querySelectorAll("#marks b")].map((each) => each.textContent)`);
   deepEqual(marks, marks.map((mark) => `${native[mark.slice(2)] === "pass" ? "✓" : "✕"} ${mark.slice(2)}`));
   return native.points;
+}
+
+async function runsAlike(scenario) {
+  await press("run");
+  const { stdout } = spawnSync(program, ["run", scenario, "--json"]);
+  equal(await browser.read("frames[0].frameElement.playerSetup.live.fingerprint"), JSON.parse(stdout).fingerprint);
 }
 
 async function fromSkeletonToFullMarks() {
@@ -67,6 +73,7 @@ async function mistakesLeaveThePageUsable() {
   const skeleton = await browser.read("skeleton");
   for (const [code, said] of [["end", /\.lua.*\d+/], ["function on.echo() while true do end end", /loop|steps|instructions/],
     ["function on.echo() local function f() return string.gsub('a', 'a', f) end f() end", /stack/],
+    ["function on.echo() local function f() after(0, f) end f() end", /events/],
     ["function on.echo() local s = 'x' while true do s = s .. s end end", /more than 256 MB/]]) {
     await paste(skeleton + code);
     await press("run");
@@ -75,26 +82,28 @@ async function mistakesLeaveThePageUsable() {
 }
 
 async function raftIsStoppedAndGraded() {
-  const solution = inFolder("raft.lua");
-  fs.writeFileSync(solution, fs.readFileSync(path.join(assignments, "raft-lab.lua"), "utf8") + fs.readFileSync(path.join(__dirname, "../grading/raft.lua")));
-  await open("raft-1", "zh", { size: [1180, 820], dark: true });
+  const [scenario, solution] = [inFolder("raft/raft-2.json"), inFolder("raft/raft-lab.lua")];
+  fs.rmSync(inFolder("raft"), { recursive: true, force: true });
+  execFileSync(program, ["assignment", "raft-2", inFolder("raft")]);
+  await open(scenario, "zh", { size: [1180, 820], dark: true });
+  fs.appendFileSync(solution, fs.readFileSync(path.join(__dirname, "../grading/raft.lua")));
   await paste(fs.readFileSync(solution, "utf8"));
-  await press("run");
+  await runsAlike(scenario);
+  await browser.clickElement(`frames[0].document.getElementById("scrubber")`);
   await browser.picture(inFolder("raft.png"));
   await browser.clickOn("#grade");
   await until(() => textOf("busy"));
   await press("stop");
   equal(await textOf("verdict"), "仿真已停止。");
-  equal(await gradesAlike("raft-1", solution), 10);
+  await gradesAlike("raft-2", solution);
+  ok(!(await has("#marks .wrong")));
 }
 
 async function aSkeletonHasTheNativeRunAndMarks(name) {
   await open(name);
   await paste(await browser.read("skeleton"));
   await gradesAlike(name, path.join(assignments, await browser.read("fileName")));
-  await press("run");
-  const { stdout } = spawnSync(program, ["run", path.join(assignments, `${name}.json`), "--json"]);
-  equal(await browser.read("frames[0].frameElement.playerSetup.live.fingerprint"), JSON.parse(stdout).fingerprint);
+  await runsAlike(path.join(assignments, `${name}.json`));
 }
 
 const all = fs.readdirSync(assignments).filter((file) => file.endsWith(".json")).map((file) => path.parse(file).name);

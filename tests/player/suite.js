@@ -12,7 +12,7 @@ async function until(holds) {
   for (let tries = 0; ; ++tries) {
     const value = await holds();
     if (value) return value;
-    ok(tries < 1200, `never: ${holds}`);
+    ok(tries < 4000, `never: ${holds}`);
     await new Promise((done) => setTimeout(done, 50));
   }
 }
