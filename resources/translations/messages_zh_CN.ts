@@ -5995,7 +5995,7 @@
 <message><source>a web page</source>
   <translation>网页</translation></message>
 <message><source>a web page cannot make real runs</source>
-  <translation>网页无法进行真实运行</translation></message>
+  <translation>网页无法进行实际运行</translation></message>
 <message><source>a web page cannot read saved runs</source>
   <translation>网页无法读取已保存的运行</translation></message>
 <message><source>a whole number as the key</source>
@@ -16724,6 +16724,8 @@
   <translation>最大数据量</translation></message>
 <message><source>max circuits</source><comment>parameter</comment>
   <translation>最大线路数</translation></message>
+<message><source>max cudagraph capture size</source><comment>parameter</comment>
+  <translation>CUDA 图的最大捕获大小</translation></message>
 <message><source>max failures</source><comment>parameter</comment>
   <translation>最大失败次数</translation></message>
 <message><source>max imbalance</source><comment>parameter</comment>
