@@ -58,6 +58,12 @@ endif()
 if(LOOM_GUI AND LOOM_TEST_PYTHON)
   add_subdirectory(extension)
 endif()
+# The lint needs the compile commands of the engine for browsers.
+file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/app/features/browser/*.cpp)
+add_library(loom_browser OBJECT EXCLUDE_FROM_ALL ${sources})
+target_link_libraries(loom_browser PRIVATE loom_options)
+loom_unite(loom_browser)
+
 file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/base/os/*.cpp)
 add_executable(os_fallback_tests ${sources} ${CMAKE_CURRENT_SOURCE_DIR}/core/base/os/os_test.cpp)
 target_compile_definitions(os_fallback_tests PRIVATE LOOM_POSIX_ONLY)

@@ -12,10 +12,10 @@ import sys
 from pathlib import Path
 
 from changes import ROOT
-from lint import LAST_CLEAN, check_units, known_clean, report, run, written_unit
+from lint import LAST_CLEAN, check_units, known_clean, report, run
 from units import files_read, units_of
 
-OF_ENGINE = re.compile(r"(?!.*/(api|real)/)(core/|sim/|app/.*/(course|picture)/)")
+OF_ENGINE = re.compile(r"(?!.*/(api|real)/)(core/|sim/|app/.*/(browser|course|picture)/)")
 
 
 def main() -> int:
@@ -32,8 +32,6 @@ def main() -> int:
     # Of the warnings, only these two find a number that no longer fits.
     target += ["-Wno-everything", "-Werror=shift-count-overflow", "-Werror=constant-conversion", "-fsyntax-only"]
     units = [unit for unit in units_of(Path(sys.argv[1])) if all(map(OF_ENGINE.match, unit.sources))]
-    own = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "app/features/browser").glob("*.cpp"))
-    units.append(written_unit(folder / "browser.cxx", own, units[0].words))
     clean = known_clean((ROOT / LAST_CLEAN).read_text(encoding="utf-8"))
     commands = [(unit, ["clang++", *unit.words, *target, unit.file]) for unit in units if not files_read(unit.sources) <= clean]
     return int(not report(check_units("compiled for 32 bits", commands, set())))

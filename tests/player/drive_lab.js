@@ -73,7 +73,7 @@ async function mistakesLeaveThePageUsable() {
   const skeleton = await browser.read("skeleton");
   for (const [code, said] of [["end", /\.lua.*\d+/], ["function on.echo() while true do end end", /loop|steps|instructions/],
     ["function on.echo() local function f() return string.gsub('a', 'a', f) end f() end", /stack/],
-    ["function on.echo() local function f() after(0, f) end f() end", /events/],
+    ["function on.echo() local function f() after(1e-7, f) end f() end", /events/],
     ["function on.echo() local s = 'x' while true do s = s .. s end end", /more than 256 MB/]]) {
     await paste(skeleton + code);
     await press("run");

@@ -1,5 +1,5 @@
-// std::from_chars for doubles, which libc++ lacks before version 20. The build for browsers includes this in every source.
-#pragma once
+// std::from_chars for doubles, which libc++ lacks before version 20. The build for browsers puts this before every source,
+// and no file includes it.
 
 #include <cerrno>
 #include <charconv>

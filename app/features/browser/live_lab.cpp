@@ -57,11 +57,10 @@ Result<ReportValue> LiveLab::show(const ScenarioPtr& scenario, const std::option
     for (const picture::PictureKind& kind : pictureKinds())
         if (kind.name != std::string_view("messages")) stop.views.emplace_back(kind.name);  // the player's diagram can be zoomed
     if (bug) stop.rest = bug->at.seconds();
+    auto live = std::make_unique<LiveRun>(std::move(chooseStills(stop, {{{}, *made}}).front()), language_, picture::Aliases(),
+                                          OfferedChanges{.faults = true});
     stage_.clear();
-    return ReportValue::object(
-        {{"html", html},
-         {"failed", bug.has_value()},
-         {"run", stage_.add(std::move(chooseStills(stop, {{{}, *made}}).front()), language_, {}, {.faults = true}, true)}});
+    return ReportValue::object({{"html", html}, {"failed", bug.has_value()}, {"run", stage_.add(std::move(live), true)}});
 }
 
 Result<ReportValue> LiveLab::run(const JsonValue& request) {

@@ -136,7 +136,9 @@ Result<ReportValue> LiveLesson::show(const JsonValue& request) {
         const bool isOwn = exercise_ != nullptr || changed == i;
         ReportValue row;
         if (runs[i].run && runs[i].shown.sight != RunSight::hidden)
-            row = stage_.add(std::move(stills[i]), language, played_.lesson().aliasesOf(runs[i].shown.name), offered, isOwn);
+            row = stage_.add(std::make_unique<LiveRun>(std::move(stills[i]), language,
+                                                       played_.lesson().aliasesOf(runs[i].shown.name), offered),
+                             isOwn);
         if (isOwn) row["failure"] = made[i]->failure;
         if (isOwn) row["chart"] = chartsBelowPlayer(stop, *runs[i].run, {&made[i], 1}, language);
         shownRuns.add(std::move(row));

@@ -132,17 +132,16 @@ std::string LiveRun::selectedName() const {
     return thing.node().valid() ? scenario().platform->node(thing.node()).name : "";
 }
 
-ReportValue LiveStage::add(RunStills stills, Language language, picture::Aliases aliases, OfferedChanges offered,
-                           bool withPlayer) {
-    ReportValue value = runs_.try_emplace(++lastId_, std::move(stills), language, std::move(aliases), std::move(offered))
-                            .first->second.description(withPlayer);
+ReportValue LiveStage::add(std::unique_ptr<LiveRun> run, bool withPlayer) {
+    ReportValue value = run->description(withPlayer);
+    runs_[++lastId_] = std::move(run);
     value["id"] = lastId_;
     return value;
 }
 
 LiveRun* LiveStage::find(const JsonValue& request) {
     const auto found = runs_.find(request["id"].whole().value_or(0));
-    return found == runs_.end() ? nullptr : &found->second;
+    return found == runs_.end() ? nullptr : found->second.get();
 }
 
 }  // namespace loom::browser

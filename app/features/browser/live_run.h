@@ -51,12 +51,12 @@ class LiveStage {
 public:
     void clear() { runs_.clear(); }
     // Returns its description, with its number as `id`.
-    ReportValue add(RunStills stills, Language language, picture::Aliases aliases, OfferedChanges offered, bool withPlayer);
+    ReportValue add(std::unique_ptr<LiveRun> run, bool withPlayer);
     // Null if the run with the request's `id` has left the screen.
     [[nodiscard]] LiveRun* find(const JsonValue& request);
 
 private:
-    std::map<std::uint64_t, LiveRun> runs_;
+    std::map<std::uint64_t, std::unique_ptr<LiveRun>> runs_;
     std::uint64_t lastId_ = 0;
 };
 
