@@ -78,10 +78,6 @@ TestResult runTestOf(const SubmittedProgram& solution, const Scenario& test, Bug
     // Every step of shrinking a process that hangs would wait for it, so only a second search shrinks.
     const std::optional<Counterexample> first = result ? result->found : std::nullopt;
     search.shrinks = shrinks && first && !first->run->failure.contains(kProcessHangs);
-    // Invariants over the whole cluster assume quorums. With one or two nodes, they may break for a reason that no test asks
-    // about.
-    for (const ProgramInstance& each : test.population->programs)
-        if (!each.invariantFile.empty()) search.fewestNodes = 3;
     if (search.shrinks)
         if (Result<BugSearchResult> again = searchForBug(*scenario, search, part); again && again->found)
             result = std::move(again);

@@ -19,7 +19,6 @@ struct BugSearchOptions {
     double timeLimit = 0;  // s of wall-clock time after which the search cancels itself; 0: none
     // Runs a trial in place of the simulator. May be empty.
     Function<Result<RunPtr>(const ScenarioPtr&, RunControl&)> execute = {};
-    std::size_t fewestNodes = 0;  // shrinking keeps so many of the nodes under test
 };
 
 // The rules of a trial that ends before its checks can be made.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/features/programs/results/progress_rule.h"
 #include "sim/features/programs/search/random_faults.h"
 #include "sim/features/programs/search/smaller_scenarios.h"
@@ -16,18 +17,23 @@ constexpr std::int64_t kShrinkRecords = 30'000'000;
 constexpr std::int64_t kRecordsOfSetUp = 2000;  // what a trial costs before its first record; assumed
 constexpr std::size_t kSeedsOfEdit = 12;
 
+// An assignment's invariants may assume quorums. With one or two nodes, they can break for a reason that no test asks about.
+std::size_t fewestNodesToKeep(const Scenario& scenario) {
+    const auto hasInvariantFile = [](const ProgramInstance& each) { return !each.invariantFile.empty(); };
+    if (ranges::none_of(scenario.population->programs, hasInvariantFile)) return 0;
+    return std::min<std::size_t>(3, nodesUnderTest(scenario).size());
+}
+
 class RunShrinker {
 public:
-    RunShrinker(Counterexample found, const TrialRunner& runner, std::size_t fewestNodes)
-        : best_(std::move(found)), runner_(runner), fewestNodes_(std::min(fewestNodes, nodesUnderTest(scenario()).size())) {}
+    RunShrinker(Counterexample found, const TrialRunner& runner)
+        : best_(std::move(found)), runner_(runner), fewestNodes_(fewestNodesToKeep(scenario())) {}
 
     // Leaving a node out of a failing run changes its quorums and its timing, so a new search of a small scenario does better.
     void searchSmaller(ScenarioPtr base, std::uint32_t trials) {
         const std::vector<NodeId> nodes = nodesUnderTest(*base);
         for (const std::size_t count : {3U, 5U})
-            if (count >= fewestNodes_ && count < nodes.size() &&
-                searchAgain(withoutNodes(*base, std::span(nodes).subspan(count)), base, trials))
-                break;
+            if (count < nodes.size() && searchAgain(withoutNodes(*base, std::span(nodes).subspan(count)), base, trials)) break;
         if (withListedOperations(*best_.run) != scenario().file) return;  // those can be removed one by one
         std::vector<ScenarioFile> lower = withLowerSizes(*base);
         while (!lower.empty() && searchAgain(lower.front(), base, trials)) lower = withLowerSizes(*base);
@@ -119,8 +125,8 @@ private:
 }  // namespace
 
 Counterexample shrinkCounterexample(const Counterexample& found, std::uint32_t trials, const ScenarioPtr& base,
-                                    const TrialRunner& runner, std::size_t fewestNodes) {
-    RunShrinker shrinker(found, runner, fewestNodes);
+                                    const TrialRunner& runner) {
+    RunShrinker shrinker(found, runner);
     shrinker.searchSmaller(base, trials);
     return shrinker.minimise();
 }

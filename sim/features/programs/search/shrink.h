@@ -7,6 +7,6 @@ namespace loom {
 
 // Returns a run that fails like `found`, which took so many `trials` of `base`. An interrupted call returns the smallest so far.
 Counterexample shrinkCounterexample(const Counterexample& found, std::uint32_t trials, const ScenarioPtr& base,
-                                    const TrialRunner& runner, std::size_t fewestNodes);
+                                    const TrialRunner& runner);
 
 }  // namespace loom
