@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <utility>
 
 #include <QCoreApplication>
@@ -268,9 +269,13 @@ void ProcessRows::annotate(TimeScene& scene) const {
     // The overlay writes its notice along the lower edge.
     if (scene.isCrowded) scene.notes.occupy(fromQt(layout.plot).takeBottom(layout.lineHeight + 10));
     std::vector<picture::MessageArrow> arrows;
-    for (const auto& [arrow, line] : scene.arrows)
-        if (MessagePath path; records_->paths().pathOf(arrow.thing.message().value, path))
-            arrows.push_back({path, fromQt(line.p1()), fromQt(line.p2())});
+    std::set<std::uint32_t> seen;
+    for (const auto& [arrow, line] : scene.arrows) {
+        MessagePath path;  // the first of its message
+        if (!records_->paths().pathOf(arrow.thing.message().value, path)) continue;
+        path.isDuplicate = arrow.end > path.ended || !seen.insert(path.number).second;
+        arrows.push_back({path, fromQt(line.p1()), fromQt(line.p2())});
+    }
     diagramIn(layout).annotate(scene.notes, arrows);
 }
 

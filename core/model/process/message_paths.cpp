@@ -97,6 +97,7 @@ MessagePath MessagePaths::path(std::uint32_t sent, std::uint32_t ended) const {
     if (ended == Record::kNone) return path;
     const Record& end = (*trace_)[ended];
     path.ended = end.time;
+    path.isDuplicate = ended != fates_[path.number].ended;
     path.lost = end.kind == RecordKind::messageLost;
     if (path.lost) path.reason = static_cast<Reason>(end.extra);
     return path;

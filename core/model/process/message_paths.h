@@ -25,6 +25,7 @@ struct MessagePath {
     Time sent, ended;  // `ended` is never() while the message is in flight
     bool lost = false;
     Reason reason = Reason::none;  // why it was lost
+    bool isDuplicate = false;      // another path of this message has ended before
 };
 
 // A message that arrives twice has two paths. Follows a growing trace. Not thread-safe.

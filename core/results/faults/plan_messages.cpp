@@ -77,7 +77,7 @@ std::string messagesInWords(const MessageFault& fault) {
     std::string text = "of the messages";
     if (fault.from != "*") text += " from " + fault.from;
     if (fault.to != "*") text += " to " + fault.to;
-    text += ", " + faultChance(fault.loss) + " are lost";
+    if (fault.loss > 0 || fault.duplicate + fault.delay + fault.jitter == 0) text += ", " + faultChance(fault.loss) + " are lost";
     if (fault.duplicate > 0) text += ", " + faultChance(fault.duplicate) + " arrive twice";
     if (fault.delay + fault.jitter > 0) text += ", all are " + faultTime(fault.delay) + " late";
     if (fault.jitter > 0) text += " plus up to " + faultTime(fault.jitter);

@@ -83,6 +83,14 @@ private slots:
         QVERIFY(textsOf(messagesPictureKind(), run, 7).contains("paused for 3 s"));
     }
 
+    void aDuplicateHasItsOwnLabel() {
+        const std::string chat =
+            "'until': 2, 'platform': 'star[nodes=3]', 'programs': [{'name': 'chat', 'run': 'lamport-clocks[count=2]'}]";
+        QVERIFY(!textsOf(messagesPictureKind(), runOf(chat), 2).contains("note ×2"));
+        QVERIFY(textsOf(messagesPictureKind(), runOf(chat + ", 'failures': {'messages': [{'duplicate': 1}]}"), 2)
+                    .contains("note ×2"));
+    }
+
     void foldingKeepsEveryLoss() {
         for (const std::string program : {"raft", "primary-backup"}) {
             MessageIndex index(

@@ -148,10 +148,13 @@ public:
         constexpr std::size_t kFewArrows = 30;
         if (arrows_.size() > kMaxLabelled) return;
         std::vector<const MessageArrow*> left;
-        for (const bool minor : {false, true})
+        // Duplicates come first: their arrows may coincide with the originals, so that only a label shows them.
+        const auto turnOf = [this](const MessagePath& each) {
+            return each.isDuplicate ? 0 : diagram_.index.isMinor(each) ? 2 : 1;
+        };
+        for (const int turn : {0, 1, 2})
             for (const MessageArrow& arrow : arrows_)
-                if (arrow.message.from.valid() && diagram_.index.isMinor(arrow.message) == minor && !label(arrow, false))
-                    left.push_back(&arrow);
+                if (arrow.message.from.valid() && turnOf(arrow.message) == turn && !label(arrow, false)) left.push_back(&arrow);
         for (const MessageArrow* arrow : left)
             if (arrows_.size() <= kFewArrows ||
                 ranges::none_of(placed_, [&](const Placed& each) { return each.kind == arrow->message.kind; }))
@@ -162,6 +165,7 @@ private:
     static constexpr std::size_t kMaxLabelled = 250;
     struct Placed {
         std::uint16_t kind;
+        bool isDuplicate;
         Rect surroundings;
     };
 
@@ -180,7 +184,7 @@ private:
 
     bool label(const MessageArrow& arrow, bool mayCover) {
         const MessagePath& message = arrow.message;
-        const std::string text = out_.say(diagram_.index.typeOf(message, out_.aliases()));
+        const std::string text = out_.say(diagram_.index.typeOf(message, out_.aliases())) + (message.isDuplicate ? " ×2" : "");
         const double line = out_.lineHeight(), step = message.from.value < message.to.value ? diagram_.pitch : -diagram_.pitch;
         const double upper = std::min(arrow.tail.y, arrow.tip.y), lower = std::max(arrow.tail.y, arrow.tip.y);
         const double spare = std::min(line + 1, (diagram_.pitch - diagram_.barHeight - line) / 2 - 4);
@@ -198,14 +202,15 @@ private:
                     Rect plate = plateAt({xAt(arrow, y), y}, text);
                     // One label serves a broadcast, and a few serve a row of heartbeats.
                     const auto serves = [&](const Placed& each) {
-                        return each.kind == message.kind && each.surroundings.meets(plate);
+                        return each.kind == message.kind && each.isDuplicate == message.isDuplicate &&
+                               each.surroundings.meets(plate);
                     };
                     if (ranges::any_of(placed_, serves)) return true;
                     plate.x += side * (plate.w / 2 + 2);
                     if (!out_.isFree(plate) || hides(plate)) continue;
                     const Ink ink = diagram_.index.inkOf(message);
                     drawDiagramPlate(out_, plate, text, {ink, 0.16}, {ink}, MessageKey(message.number));
-                    placed_.push_back({message.kind, plate.inset(-line, 0)});
+                    placed_.push_back({message.kind, message.isDuplicate, plate.inset(-line, 0)});
                     return true;
                 }
         return false;

@@ -153,6 +153,17 @@ TEST(MessagePaths, CountsWhatEachSentAndLost) {
     EXPECT_EQ(lost, recordedLost);
 }
 
+TEST(MessagePaths, TheSecondArrivalIsADuplicate) {
+    const Population all = population();
+    Trace trace;
+    for (const RecordKind kind : {RecordKind::messageSent, RecordKind::messageArrived, RecordKind::messageArrived})
+        trace.append({Time::zero(), kind, 0, 0, 0, 0, 1});
+    MessagePaths paths(all, trace);
+    paths.update();
+    EXPECT_FALSE(paths.pathEndedBy(1).isDuplicate);
+    EXPECT_TRUE(paths.pathEndedBy(2).isDuplicate);
+}
+
 TEST(MessagePaths, SkipsWhatADamagedFileSays) {
     const Population all = population();
     Trace trace;
