@@ -198,7 +198,11 @@ private:
     void addRunCells(const SweepRow& row, ReportRow& cells) const {
         cells.insert(cells.end(), {row.records, row.fingerprint, cellIf(options_.times, row.cpuSeconds),
                                    cellIf(!row.failure.empty(), row.failure)});
-        for (const TimeColumn& time : kTimeColumns) cells.push_back(ofFinished(row, row.*time.value));
+        for (const TimeColumn& time : kTimeColumns) {
+            const double value = row.*time.value;
+            const bool sharesUnit = !row.makespans.empty() && value * 100 > longest_;  // with the makespans
+            cells.push_back(sharesUnit ? ReportCell(value, secondsBeside(value, longest_, 4)) : ofFinished(row, value));
+        }
     }
 
     // Only a row that has a value of a metric knows its unit. A column with several currencies has none.
