@@ -222,17 +222,22 @@ void DiagramPainter::paintLabel(std::size_t index, const QPolygonF& path, const 
     QPainterPath curve;
     curve.addPolygon(path);
     const QPointF lift(0, selected && path.boundingRect().height() < rect.height() ? rect.height() : 0);
-    bool placed = false;
-    for (const double along : {0.5, 0.33, 0.67, 0.22, 0.78, 0.5}) {
-        rect.moveCenter(curve.pointAtPercent(along) - lift);
-        const auto crosses = [&](const auto& other) {
-            return other.first != index && distanceToPath(rect.center(), other.second) < 6;
-        };
-        placed = (selected || ranges::none_of(lines, crosses)) &&
-                 ranges::none_of(covered_, [&](const QRectF& other) { return other.intersects(rect); });
-        if (placed) break;
-    }
-    if (!placed && !selected) return;
+    const auto moveToRoom = [&](QPointF aside) {
+        for (const double along : {0.5, 0.33, 0.67, 0.22, 0.78, 0.5}) {
+            rect.moveCenter(curve.pointAtPercent(along) - lift +
+                            QPointF(aside.x() * rect.width(), aside.y() * rect.height()) / 2);
+            const auto crosses = [&](const auto& other) {
+                return other.first != index && distanceToPath(rect.center(), other.second) < 6;
+            };
+            if ((selected || ranges::none_of(lines, crosses)) &&
+                ranges::none_of(covered_, [&](const QRectF& other) { return other.intersects(rect); }))
+                return true;
+        }
+        return false;
+    };
+    // A label that has no room on its line may touch it with a side or a corner.
+    constexpr QPointF kBeside[]{{0, 1}, {0, -1}, {-1, 1}, {1, -1}, {1, 1}, {-1, -1}};
+    if (!moveToRoom({}) && !selected && ranges::none_of(kBeside, moveToRoom)) return;
     painter_.setPen(selected ? colors_.accent : colors_.border);
     painter_.setBrush(colors_.panel);
     painter_.drawRoundedRect(rect, 4, 4);
