@@ -954,6 +954,10 @@
         <source>Your scenario was saved without the changes that the study made. To keep those, choose Redo and then Save scenario as.</source>
         <translation>场景已保存，但不含研究所做的改动。如需保留这些改动，请先选择“重做”，再选择“场景另存为”。</translation>
     </message>
+    <message>
+        <source>Save leaves out the changes that the study made. To keep those, cancel and choose Save scenario as.</source>
+        <translation>保存的内容不含研究所做的改动。如需保留这些改动，请取消并选择“场景另存为”。</translation>
+    </message>
 </context>
 <context>
     <name>Draft</name>
@@ -14264,6 +14268,14 @@ every %2</source>
     <message>
         <source>Exports the plan as a one-page summary</source>
         <translation>将规划导出为单页摘要</translation>
+    </message>
+    <message>
+        <source>Watch the new policy</source>
+        <translation>观看新策略</translation>
+    </message>
+    <message>
+        <source>Watch today&apos;s policy</source>
+        <translation>观看现行策略</translation>
     </message>
 </context>
 <context>

@@ -114,6 +114,8 @@
   <translation>%1 可 %2，费用 %3</translation></message>
 <message><source>%1 %2, for %3.</source><comment>not enough</comment>
   <translation>%1 %2，费用 %3。</translation></message>
+<message><source>%1 %2, which gives %3</source>
+  <translation>%1，%2，结果为 %3</translation></message>
 <message><source>%1 %2.</source><comment>not enough</comment>
   <translation>%1 %2。</translation></message>
 <message><source>%1 %3 %plural{GPU|GPUs}1 for %2</source>
@@ -538,8 +540,6 @@
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
 <message><source>%1 %plural{year|years}1</source>
   <translation>%1 年</translation></message>
-<message><source>%1 %select{at no cost|without a known price|for %3 a month}2, which gives %4</source>
-  <translation>%1，%select{不增加费用|价格未知|每月增加 %3}2，结果为 %4</translation></message>
 <message><source>%1 %select{is pending|fires}2, value %3</source>
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
 <message><source>%1 %select{more |}2%plural{task runs|tasks run}1 again</source>
@@ -3056,6 +3056,8 @@
   <translation>按公式计算每个类别的第一个任务；加速比相对于单核：</translation></message>
 <message><source>Bytes moved</source>
   <translation>传输的字节数</translation></message>
+<message><source>CPU speed</source><comment>assumed</comment>
+  <translation>CPU 速度</translation></message>
 <message><source>CPUs in use</source>
   <translation>已占用的 CPU</translation></message>
 <message><source>Calibration</source>
@@ -5078,6 +5080,8 @@
   <translation>任务产生的数据以消息的形式在进程之间传递；工作负载的输入由各进程自行读取。</translation></message>
 <message><source>What the last task waited for, back to the start: each attempt began when the one above it let it.</source>
   <translation>从最后一个任务回溯到起点的等待链：每次尝试都要等上一行送来数据或让出核心才能开始。</translation></message>
+<message><source>What would change the answer most (%1 %plural{run|runs}1 each):</source>
+  <translation>最影响答案的假设（各运行 %1 次）：</translation></message>
 <message><source>What would change the answer most:</source>
   <translation>最影响答案的假设：</translation></message>
 <message><source>What would change the answer:</source>
@@ -6448,6 +6452,8 @@
   <translation>最多 %1，结束时 %2 个</translation></message>
 <message><source>at most %1, %2 at the end; some for %3</source>
   <translation>最多 %1，结束时 %2 个；累计持续 %3</translation></message>
+<message><source>at no cost</source>
+  <translation>不增加费用</translation></message>
 <message><source>at the edge</source>
   <translation>边缘</translation></message>
 <message><source>at the end</source>
@@ -7748,6 +7754,8 @@
   <translation>，等待 %1</translation></message>
 <message><source>for %1 %plural{step|steps}1</source><comment>training</comment>
   <translation>共 %1 步</translation></message>
+<message><source>for %1 a month%select{| plus the nodes that have no price}2</source>
+  <translation>每月增加 %1%select{|（不含没有价格的节点）}2</translation></message>
 <message><source>for %1 an hour</source>
   <translation>每小时费用为 %1</translation></message>
 <message><source>for a call that is awaited, on the node of its owner</source>
@@ -14020,6 +14028,8 @@
   <translation>按初始并行度，瓶颈是%select{算子|通往以下算子的网络：}1“%2”</translation></message>
 <message><source>within %1</source>
   <translation>%1 内完成</translation></message>
+<message><source>without a known price</source>
+  <translation>价格未知</translation></message>
 <message><source>without crashes</source><comment>player</comment>
   <translation>没有崩溃时</translation></message>
 <message><source>without lineage, a lost output starts its workload again</source>

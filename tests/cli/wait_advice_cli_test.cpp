@@ -158,6 +158,17 @@ TEST_F(WaitAdviceCli, APriceHoldsForTheGpuTypeThatItNames) {
     EXPECT_THAT(sentenceWith(R"({"on": "v100", "perHour": 2})"), testing::HasSubstr("add 1 'a100' node without a known price"));
 }
 
+TEST_F(WaitAdviceCli, APartlyPricedPurchaseSaysSo) {
+    for (; now_ < 3600; now_ += 180)
+        for (const int start : {0, 60}) {
+            job(0, start, start + 60, "cpu=4,gres/gpu=4,gres/gpu:a100=4,node=1", "a1");
+            job(0, start, start + 60, "cpu=4,gres/gpu=4,gres/gpu:v100=4,node=1", "v1");
+        }
+    folder_.write("prices.json", R"({"date": "2026-03", "currency": "EUR", "nodes": [{"on": "a100", "perHour": 2}]})");
+    EXPECT_THAT(plan("--prices prices.json --goal 'p95(wait) < 10 min'")["sentence"],
+                testing::HasSubstr("for 1460 EUR a month plus the nodes that have no price"));
+}
+
 TEST_F(WaitAdviceCli, ALimitIsRaisedForAnyGoalThatIsMissed) {
     for (; now_ < 3600; now_ += 180)
         for (const int start : {0, 60}) {

@@ -108,6 +108,12 @@ void PlanPage::makeTools() {
     });
     badRun_ = addTool("watchBadNight", tr("Watch a bad night"), [this] { watchRun(true); });
     typicalRun_ = addTool("watchUsualNight", tr("Watch a typical night"), [this] { watchRun(false); });
+    policyRun_ = addTool("watchPolicy", tr("Watch the new policy"), [this] {
+        const PlanAnswerPtr answer = planner_->answer();
+        if (!answer || answer->policies.empty()) return;
+        const PolicyChange& change = answer->policies.front();
+        planner_->watch(change.outcome.point, change.outcome.usualRun, messageText(change.action));
+    });
     keep_ = addSentenceAction("keepPlan", tr("Keep this answer"),
                               [this] { planner_->keepAnswer(sentenceToKeep(*planner_->answer(), planner_->selected())); });
     summary_ = addSentenceAction("planReport", tr("Summary…"), [this] {
@@ -266,9 +272,10 @@ void PlanPage::showAnswer() {
     showFigures();
     showPast();
     for (QAction* action : {badRun_, typicalRun_, summary_}) action->setEnabled(answer != nullptr);
+    policyRun_->setVisible(answer && !answer->policies.empty());
     if (answer) {
-        badRun_->setText(answer->steady() ? tr("Watch this run")
-                                          : tr("Watch a bad %1").arg(messageText(runNoun(answer->question, false))));
+        const QString onlyRun = answer->policies.empty() ? tr("Watch this run") : tr("Watch today's policy");
+        badRun_->setText(answer->steady() ? onlyRun : tr("Watch a bad %1").arg(messageText(runNoun(answer->question, false))));
         typicalRun_->setText(tr("Watch a typical %1").arg(messageText(runNoun(answer->question, false))));
         typicalRun_->setVisible(!answer->steady());
     }

@@ -67,7 +67,7 @@ private:
     QWidget *inputs_ = nullptr, *tables_ = nullptr;
     QScrollArea *heatArea_ = nullptr, *reportArea_ = nullptr;
     Segments* axes_ = nullptr;
-    QAction *badRun_ = nullptr, *typicalRun_ = nullptr, *summary_ = nullptr;
+    QAction *badRun_ = nullptr, *typicalRun_ = nullptr, *policyRun_ = nullptr, *summary_ = nullptr;
     QAction *advice_ = nullptr, *open_ = nullptr, *back_ = nullptr, *keep_ = nullptr;
     bool waitsShown_ = false;  // their panel opens by itself only once for each file
     bool heatWanted_ = false;  // the heat map was requested before its axis could be chosen

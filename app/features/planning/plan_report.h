@@ -33,6 +33,9 @@ private:
     // The height of everything above and below the chart.
     [[nodiscard]] double textHeight(double room) const;
     [[nodiscard]] double tablesHeight() const;
+    [[nodiscard]] QFont sentenceFont() const;
+    // Paints the chart's table and the frontier at the top of the box, and returns their height.
+    double paintSizes(QPainter& painter, const QRectF& box);
     void paintPage(QPainter& painter, QRectF box);
 
     QString title_, assumptions_;
@@ -40,7 +43,7 @@ private:
     BandFigure figure_;
     FrontierFigure frontier_;
     CostBars waitBars_;  // only painted, and never shown
-    CellTable waits_;    // why the jobs of a log waited
+    CellTable waits_;    // why the jobs of a log waited; it takes the room of the chart's table and the frontier
     CellTable weights_;  // the sensitivity table
 };
 

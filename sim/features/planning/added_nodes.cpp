@@ -11,6 +11,7 @@
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/scenario/cluster/node_kinds.h"
+#include "core/scenario/operations/billing_tariff.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
 
@@ -138,6 +139,17 @@ Message purchasePhrase(const PlanSubject& subject, const PlanOutcome& cell) {
                                           : Message("%1 '%2' %plural{node|nodes}1%select{| (assumed to have the GPU type '%4')}3",
                                                     {count, key.first, !key.second.empty(), key.second}));
     return {add, {joinAsList(parts)}};
+}
+
+bool addsUnpricedNodes(const PlanSubject& subject, const PlanOutcome& cell) {
+    assert(cell.nodes > subject.cluster.nodes);
+    const Scenario& scenario = *subject.scenario;
+    const std::vector<AddedNodes> list = addedNodesOf(cell);
+    if (list.empty() || !scenario.tariff || !scenario.tariff->prices) return false;
+    return ranges::any_of(originalsOfAdded(list, cell.nodes - subject.cluster.nodes), [&](const AddedNodes* each) {
+        const NodeId like = scenario.platform->find(each->like);
+        return each->type.cores == 0 && like.valid() && scenario.tariff->priceRow[like.index()] == Tariff::kNoRow;
+    });
 }
 
 Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell) {

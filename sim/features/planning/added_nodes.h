@@ -15,6 +15,8 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner);
 
 // "add 2 a100 nodes", of a configuration that is larger than today's cluster.
 Message purchasePhrase(const PlanSubject& subject, const PlanOutcome& cell);
+// Whether such a configuration adds copies of a node that the scenario's prices leave out.
+bool addsUnpricedNodes(const PlanSubject& subject, const PlanOutcome& cell);
 // A sentence for each kind of node that the configuration adds to today's cluster.
 Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell);
 

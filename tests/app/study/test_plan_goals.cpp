@@ -310,10 +310,35 @@ private slots:
         QTest::mouseClick(chart, Qt::LeftButton, {}, chart->twinRect(1).center().toPoint());  // today's two nodes
         QVERIFY2(cell("planGroups", 0, 2).startsWith("60 min"), qPrintable(cell("planGroups", 0, 2)));
 
+        const QSizeF summary = canvas("plan-report")->size();
+        QVERIFY(qAbs(summary.height() / summary.width() - 297.0 / 210) < 0.01);
+        QVERIFY(!page_->findChild<QAction*>("watchPolicy")->isVisible());
+
         page_->resize(1000, 380);
         QCoreApplication::processEvents();
         QVERIFY(chart->height() >= 10 * chart->fontMetrics().height());
         QTRY_VERIFY(chart->geometry().bottom() < page_->findChild<QLabel*>("planEvidence")->y());
+    }
+
+    // Ann may use two of the four cores, so the second of her two jobs always waits for the first.
+    void theRunWithARaisedLimitCanBeWatched() {
+        QString log = "JobID|User|Submit|Start|End|AllocTRES\n";
+        for (int id = 0; id < 40; ++id) {
+            const int submit = 1772442000 + id / 2 * 10'800, start = submit + id % 2 * 3600;
+            log += QString("%1|ann|%2|%3|%4|cpu=2,node=1\n").arg(id + 1).arg(submit).arg(start).arg(start + 3600);
+        }
+        const std::string path = folder_.filePath("limited.txt").toStdString();
+        QVERIFY(writeFileAtomically(path, log.toStdString()));
+        Result<ScenarioFile> file = parseScenario(R"({"clusterloom": 1, "scheduler": "easy-count", "workload": {"file": "LOG"},
+            "platform": "star[nodes=1,cores=4]", "users": [{"name": "ann", "cores": 2}]})",
+                                                  "");
+        QVERIFY(file);
+        file->workload = FileReference{path};
+        open(std::make_shared<const ScenarioFile>(*file));
+        QVERIFY2(said().contains("raise the limit"), qPrintable(said()));
+        QCOMPARE(page_->findChild<QAction*>("watchBadNight")->text(), "Watch today's policy");
+        page_->findChild<QAction*>("watchPolicy")->trigger();
+        QTRY_VERIFY(QString::fromStdString(formatScenario(*studio_->document().effective())).contains(R"("ann", "cores": 4)"));
     }
 
     void aCrowdIsPlannedAndItsWaysAreOpened() {

@@ -81,6 +81,12 @@ Message factorPhrase(double factor) {
     return {kInPercent, {(factor > 1 ? "+" : "-") + formatNumber(std::abs(factor - 1) * 100, 3)}};
 }
 
+Text assumptionTitle(AssumptionKind kind, const Platform& platform) {
+    for (std::size_t n = 0; kind == AssumptionKind::speed && n < platform.nodeCount(); ++n)
+        if (!platform.node(NodeId(n)).accelerators.empty()) return Text("CPU speed", "assumed");  // devices keep their speed
+    return assumptionName(kind);
+}
+
 }  // namespace
 
 Report describeAnswer(const PlanResult& result, const std::optional<PlanLimit>& limit, const Messages& notes,
@@ -137,12 +143,18 @@ ReportTable planAssumptionsTable(const PlanQuestion& question, const std::vector
         table.columns.push_back({.title = Text("smallest sufficient size")});
     table.columns.push_back(planCostColumn(question));
     table.caption = Text("What would change the answer most:");
+    // The cases have fewer runs than the answer, so even one without effect gives other figures.
+    if (!assumptions.empty() && !assumptions.front().cases[0].outcome.fixed)
+        table.caption = Message("What would change the answer most (%1 %plural{run|runs}1 each):",
+                                {assumptions.front().cases[0].outcome.runs});
     double longest = 0;
     for (const PlanAssumption& assumption : assumptions)
         for (const AssumptionCase& each : assumption.cases) longest = longerMedian(longest, each.outcome);
     for (const PlanAssumption& assumption : assumptions)
         for (const AssumptionCase& each : assumption.cases) {
-            ReportRow row{&each == assumption.cases.data() ? assumptionName(assumption.kind) : Message(),
+            ReportRow row{&each == assumption.cases.data()
+                              ? assumptionTitle(assumption.kind, *question.subject->scenario->platform)
+                              : Message(),
                           ReportCell(each.factor, factorPhrase(each.factor)),
                           planTimeCell(question, each.outcome.median(), longest), planShareCell(each.outcome)};
             const auto nodes = static_cast<std::uint32_t>(each.nodes.value_or(0));

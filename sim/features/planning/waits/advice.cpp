@@ -123,14 +123,19 @@ Message timeWithRange(const Prediction& time) {
     return Message("%1 (range: %2 to %3)", {roughDuration(time.value), roughDuration(time.low), roughDuration(time.high)});
 }
 
+Message addedCostPhrase(const PlanOption& option, const PlanQuestion& question) {
+    if (option.outcome->nodes <= question.subject->cluster.nodes) return Message("at no cost");
+    if (!(option.addedCost > 0)) return Message("without a known price");
+    return Message("for %1 a month%select{| plus the nodes that have no price}2",
+                   {planCostText(option.addedCost, question), addsUnpricedNodes(*question.subject, *option.outcome)});
+}
+
 Message optionsPhrase(const std::vector<PlanOption>& options, bool promised, const PlanResult& result) {
     Messages phrases;
     for (const PlanOption& option : options) {
         if (option.isPromised != promised) continue;
-        const bool buys = option.outcome->nodes > result.question.subject->cluster.nodes;
-        phrases.push_back(Message("%1 %select{at no cost|without a known price|for %3 a month}2, which gives %4",
-                                  {option.action, option.addedCost > 0 ? 2 : static_cast<int>(buys),
-                                   planCostText(option.addedCost, result.question), timeWithRange(option.time)}));
+        phrases.push_back(Message("%1 %2, which gives %3",
+                                  {option.action, addedCostPhrase(option, result.question), timeWithRange(option.time)}));
         if (option.outcome == &result.answer()) phrases.back() = withReservations(phrases.back(), result, {});
     }
     return joinMessages(phrases, Text("%1; or %2"));
