@@ -76,8 +76,11 @@ bool DocumentSaver::mayDiscard() {
     for (WindowExtension* extension : navigator_.extensions())
         if (!extension->mayReplaceDocument()) return false;
     if (navigator_.pages().applyEdits() && !studio_.document().modified()) return true;
-    const auto button = QMessageBox::question(navigator_.window(), tr("Unsaved changes"),
-                                              tr("%1 has changes that are not saved. Save them?").arg(studio_.document().title()),
+    QString question = tr("%1 has changes that are not saved. Save them?").arg(studio_.document().title());
+    if (showsVariant(studio_))
+        question +=
+            "\n\n" + tr("Save leaves out the changes that the study made. To keep those, cancel and choose Save scenario as.");
+    const auto button = QMessageBox::question(navigator_.window(), tr("Unsaved changes"), question,
                                               QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
     if (button == QMessageBox::Save) return save();
     return button == QMessageBox::Discard;

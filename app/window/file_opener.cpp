@@ -38,7 +38,7 @@ FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, Remembe
                                "differ for that reason alone."));
     });
     connect(&studio_, &Studio::platformOpened, this, [this] {
-        navigator_.messages().hide();  // it may describe the cluster that was assumed
+        navigator_.messages().withdraw(studio_.assumedClusterNotice());
         if (std::exchange(oneFileFromStart_, false) && findView("build") != nullptr) navigator_.showView("build");
     });
     connect(&studio_, &Studio::openFailed, this, &FileOpener::showOpenFailure);

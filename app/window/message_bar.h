@@ -17,7 +17,7 @@ public:
 
     // An empty sentence changes nothing.
     void say(const QString& sentence);
-    // Hides the bar if it still shows this sentence.
+    // Hides the bar if it still shows this sentence. As the last of several, only the sentence goes.
     void withdraw(const QString& sentence);
     // The button stays beside the message until it is deleted.
     void addButton(QWidget* button);

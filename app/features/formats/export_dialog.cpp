@@ -188,7 +188,7 @@ void ExportDialog::itemChosen() {
     if (chosen == nullptr) return;
     if (chosen->exporter != nullptr && chosen->missing.isEmpty())
         exports_.askLosses(*chosen->exporter, exportSourceFor(*studio_, chosen->exporter->subject));
-    if (chosen->view != nullptr) bringIntoSight(*chosen->view);
+    if (chosen->view != nullptr && chosen->missing.isEmpty()) bringIntoSight(*chosen->view);
 }
 
 void ExportDialog::say(const QString& sentence, bool wrong) {

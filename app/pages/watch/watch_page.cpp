@@ -335,6 +335,11 @@ void WatchPage::reveal(const QString& key) {
     Page::reveal(isPart ? key : QString(scene_->focus != nullptr ? scene_->focus : scene_->key));
 }
 
+// The views beside a comparison show only one of its runs.
+QString WatchPage::captionOf(const QString& key) const {
+    return (showsSeveralRuns() && key != scene_->key ? runHeadline(studio()) : sentence()).text;
+}
+
 void WatchPage::showSentence() {
     if (!isMade_) return;
     const auto own = sceneTexts_.find(scene_->key);

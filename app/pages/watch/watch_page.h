@@ -33,6 +33,7 @@ public:
 
     // If the view cannot be shown for this run, a message says why.
     void reveal(const QString& key) override;
+    [[nodiscard]] QString captionOf(const QString& key) const override;
     [[nodiscard]] bool idle() const override;
     void finishRendering() override;
 

@@ -201,8 +201,8 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
         emit opened(files->path);
         if (files->workload) {
             emit imported();
-            QStringList lines{importWarningsText(files->scenario->warnings),
-                              files->platform.isEmpty() ? assumedCluster(*files->scenario) : QString()};
+            assumedClusterNotice_ = files->platform.isEmpty() ? assumedCluster(*files->scenario) : QString();
+            QStringList lines{importWarningsText(files->scenario->warnings), assumedClusterNotice_};
             lines.removeAll(QString());
             if (!lines.isEmpty()) emit notice(lines.join(QStringLiteral(" · ")));
         }

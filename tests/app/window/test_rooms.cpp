@@ -1,4 +1,5 @@
 // The five rooms, their folds and their keys.
+#include <QLabel>
 #include <QLineEdit>
 #include <QTabBar>
 
@@ -108,6 +109,25 @@ private slots:
         QFile saved(path);
         QVERIFY(saved.open(QFile::ReadOnly));
         QCOMPARE(saved.readAll().toStdString(), formatScenario(*own));
+        QVERIFY(child<QLabel>("messageText")->text().contains("saved without the changes that the study made"));
+    }
+
+    void openingAClusterKeepsTheWarningsOfTheLog() {
+        QVERIFY(show());
+        const auto* message = child<QLabel>("messageText");
+        studio().open({write("tasks.csv", "task,duration,colour\na,5,red\n")});
+        QTRY_VERIFY(message->text().contains(" · Assumed: "));
+        studio().usePlatform(write("slurm.conf", "NodeName=n[1-2] CPUs=8\n"));
+        QTRY_VERIFY(!message->text().contains("Assumed: "));
+        QVERIFY(message->isVisible() && !message->text().isEmpty());
+    }
+
+    void aFigureBesideAComparisonHasTheCaptionOfItsRun() {
+        QVERIFY(show());
+        const QString ofRun = window_->page().sentence().text;
+        window_->showView("compare");
+        QTRY_VERIFY(window_->page().captionOf("compare") != ofRun);
+        QCOMPARE(window_->page().captionOf("graph"), ofRun);
     }
 
     void nothingPlaysByItselfWhereTheDesktopAsksForLessMotion() {
