@@ -96,6 +96,9 @@ public:
                 for (const double time : deadlineFiguresOf(row, *options.deadline).done)
                     if (std::isfinite(time)) longest_ = std::max(longest_, time);
         }
+        for (const TimeColumn& time : kTimeColumns)
+            isNearMakespan_.push_back(
+                ranges::any_of(result.rows, [&](const SweepRow& row) { return 10 * (row.*time.value) > longest_; }));
         const Scenario& base = *plan.base;
         showsMakespan_ = !options.deadline && !hasNoTasks(base.file);
         showsPrograms_ = !options.deadline && hasNoTasks(base.file);
@@ -198,9 +201,9 @@ private:
     void addRunCells(const SweepRow& row, ReportRow& cells) const {
         cells.insert(cells.end(), {row.records, row.fingerprint, cellIf(options_.times, row.cpuSeconds),
                                    cellIf(!row.failure.empty(), row.failure)});
-        for (const TimeColumn& time : kTimeColumns) {
-            const double value = row.*time.value;
-            const bool sharesUnit = !row.makespans.empty() && value * 100 > longest_;  // with the makespans
+        for (std::size_t i = 0; i < std::size(kTimeColumns); ++i) {
+            const double value = row.*kTimeColumns[i].value;
+            const bool sharesUnit = !row.makespans.empty() && isNearMakespan_[i];
             cells.push_back(sharesUnit ? ReportCell(value, secondsBeside(value, longest_, 4)) : ofFinished(row, value));
         }
     }
@@ -264,6 +267,7 @@ private:
     std::optional<RecordedWaits> recorded_;
     double best_ = std::numeric_limits<double>::infinity();  // s, the shortest makespan
     double longest_ = 0;                                     // s; it gives all times of a column their unit
+    std::vector<bool> isNearMakespan_;                       // by time column; such a column has the unit of the makespans
     bool showsMakespan_ = false, showsTasks_ = false, showsPrograms_ = false;
 };
 
