@@ -25,7 +25,7 @@ part() {  # NAME COMMAND...: runs it, keeps how long it took, and goes on when i
 # A test of CTest is a whole file, so the cases are counted from what GoogleTest and Qt Test printed.
 run_tests() {  # PRESET [OPTION...]
   local status=0 log=build/$1/Testing/Temporary/LastTest.log
-  ctest --progress -j $(($(nproc) + 1)) --preset "$@" || status=$?  # one more than the cores, as some tests mostly wait
+  ctest --progress -j $(($(nproc) + 2)) --preset "$@" || status=$?  # two more than the cores, as some tests mostly wait
   awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
        /^Totals: / { passed += $2; failed += $4; skipped += $6 }
        END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log"
