@@ -239,6 +239,7 @@ void PlanPage::selectColumn(int column) {
 void PlanPage::reveal(const QString& key) {
     reportArea_->setVisible(key == "plan-report");
     heatWanted_ = key == "plan-heat-map";
+    if (key == "plan-waits") panelBar()->offer(key, true);
     askForExtras();
     Page::reveal(key);
 }
@@ -286,6 +287,7 @@ void PlanPage::showAnswer() {
     if (!next.isEmpty()) advice_->setText(next);
     setNotice(answer ? PlanLabels::caveats(*answer).value(0) : QString());
     showKeptAnswer();
+    panelBar()->offer("plan-waits", planner_->waits() || panelBar()->opened() == "plan-waits");
     if (planner_->waits() && !std::exchange(waitsShown_, true) && !reporting && panelBar()->opened().isEmpty())
         panelBar()->open("plan-waits");
 }

@@ -1,12 +1,40 @@
 #include "sim/features/planning/kept_answer.h"
 
+#include <algorithm>
 #include <cassert>
+#include <cmath>
 #include <set>
+#include <sstream>
 
 #include "core/base/join.h"
 #include "core/base/units.h"
+#include "sim/features/planning/round_values.h"
 
 namespace loom {
+
+namespace {
+
+// The window and the command line may draw different numbers of runs, so their estimates need only be close.
+bool isSameMember(const std::string& kept, const std::string& present, const PlanOutcome& outcome) {
+    constexpr double kSamplingError = 0.02;  // of a mean or a median, relative; assumed
+    if (kept == present) return true;
+    const std::size_t begin = present.rfind('=') + 1, end = std::min(present.find(' ', begin), present.size());
+    const std::string name = present.substr(0, begin), unit = present.substr(end);
+    if (outcome.fixed || !kept.starts_with(name) || !kept.ends_with(unit)) return false;
+    const double before = settingNumber(kept.substr(begin, kept.size() - begin - unit.size()));
+    if (name == "share=") return before >= outcome.interval.low && before <= outcome.interval.high;
+    const double now = settingNumber(present.substr(begin, end - begin));
+    return (name == "cost=" || name.starts_with("median(")) && std::abs(now - before) <= kSamplingError * std::abs(now);
+}
+
+std::vector<std::string> membersOfResult(const std::string& text) {
+    std::vector<std::string> members;
+    std::istringstream in(text);
+    for (std::string member; std::getline(in >> std::ws, member, ';');) members.push_back(member);
+    return members;
+}
+
+}  // namespace
 
 std::string resultToKeep(const PlanResult& result, std::size_t cell) {
     assert(cell < result.outcomes.size());
@@ -35,8 +63,10 @@ std::string resultToKeep(const PlanResult& result, std::size_t cell) {
 }
 
 std::optional<std::size_t> cellOfKeptResult(const PlanResult& result, const std::string& kept) {
-    for (std::size_t cell = 0; cell < result.outcomes.size(); ++cell)
-        if (resultToKeep(result, cell) == kept) return cell;
+    for (std::size_t cell = 0; cell < result.outcomes.size(); ++cell) {
+        const auto isSame = [&](const std::string& a, const std::string& b) { return isSameMember(a, b, result.outcomes[cell]); };
+        if (std::ranges::equal(membersOfResult(kept), membersOfResult(resultToKeep(result, cell)), isSame)) return cell;
+    }
     return std::nullopt;
 }
 

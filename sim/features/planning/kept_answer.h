@@ -11,7 +11,7 @@ namespace loom {
 // The member "result" of the key "plan". Saved files hold this text, so its form must stay:
 // "value=5; nodes=5; chosen=1; enough=1; share=1; cost=15 EUR; makespan<=10800; median(makespan)=10800".
 std::string resultToKeep(const PlanResult& result, std::size_t cell);
-// The configuration that still has the kept result, if any.
+// The configuration that still has the kept result, if any. Figures of random runs may differ by their sampling error.
 std::optional<std::size_t> cellOfKeptResult(const PlanResult& result, const std::string& kept);
 // All that can be said of an answer that was kept without a result.
 Message earlierAnswerSentence(const std::string& sentence);

@@ -220,6 +220,20 @@ private slots:
         QVERIFY(!cellOfKeptResult(*ask("end within 20 min", "nodes=2,5,8"), resultToKeep(*none, none->chosen)));
     }
 
+    // The command line keeps the first of these results after 700 runs, and the window draws 900.
+    void aKeptResultOfRandomRunsHoldsWithinItsSamplingError() {
+        const Result<std::string> text = readWholeFile(test::sourcePath("examples/22-night-report/scenario.json"), 1 << 20);
+        open(std::make_shared<const ScenarioFile>(parseScenario(text.value(), "").value()));
+        const auto holds = [&](const std::string& figures) {
+            return cellOfKeptResult(*studio_->part<Planner>().answer(), "value=13; nodes=13; chosen=1; enough=1; " + figures)
+                .has_value();
+        };
+        QVERIFY(holds("share=0.986; cost=38.7 EUR; makespan<=28800"));
+        QVERIFY(!holds("share=0.96; cost=38.7 EUR; makespan<=28800") && !holds("share=0.986; cost=41 EUR; makespan<=28800"));
+        QVERIFY(!holds("share=0.986; cost=38.7 USD; makespan<=28800") && !holds("share=0.986; cost=38.7 EUR; makespan<=28900"));
+        QVERIFY(page_->findChild<QPushButton*>("fold/plan-waits")->isHidden());
+    }
+
     // Forty jobs of 100 s, 10 s apart, that ran on four nodes. The scenario's are half as fast.
     void aLogIsReplayedFittedAndAskedForItsWaits() {
         std::string log;
