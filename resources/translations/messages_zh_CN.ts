@@ -1466,6 +1466,8 @@
   <translation>%1；系统的这项指标名为 'system.%2'</translation></message>
 <message><source>%1; the value comes from '%2'%select{|, which was reported as failed}3</source>
   <translation>%1；该值来自“%2”%select{|，而该操作被报告为失败}3</translation></message>
+<message><source>%1; today's cluster costs %2.</source>
+  <translation>%1；现有集群的费用为 %2。</translation></message>
 <message><source>%1; under the network model max-min, transfers share it</source>
   <translation>%1；在网络模型 max-min 下，各传输会共享该链路</translation></message>
 <message><source>%1=%2</source>

@@ -201,9 +201,9 @@ TEST_F(WaitAdviceCli, AWaitUnderMoreDemandIsNotCalledTodays) {
 TEST_F(WaitAdviceCli, TheDefaultGoalHalvesTheRecordAndFiguresAreSaidOnce) {
     const std::string command = "plan '" + sourcePath("tests/cases/jobs/files/given-up.txt") + "' --no-assumptions";
     EXPECT_THAT(clusterloom(command, folder_.path()).output, testing::HasSubstr("To keep p95(wait) below 1 h ("));
-    EXPECT_THAT(
-        clusterloom(command + " --goal 'p95(wait) < 20 h'", folder_.path()).output,
-        testing::HasSubstr("8.5 h (range: 5 h to 10 h).\n3 nodes keep p95(wait) below 20 h, for 2190 node-hours a month.\n"));
+    EXPECT_THAT(clusterloom(command + " --goal 'p95(wait) < 20 h'", folder_.path()).output,
+                testing::HasSubstr("8.5 h (range: 5 h to 10 h).\n3 nodes keep p95(wait) below 20 h, for 2190 node-hours a month; "
+                                   "today's cluster costs 1460 node-hours.\n"));
 }
 
 TEST_F(WaitAdviceCli, ALongLogTakesFewRuns) {

@@ -97,8 +97,10 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
     // The advice has the reservations, and a promise has the value on today's nodes too.
     const bool isRivalSaid = advised && cell.fixed && result.promises() && result.rival &&
                              result.outcomes[*result.rival].nodes == question.subject->cluster.nodes;
-    return Message(
-        "%1%2.", {advised ? text : withReservations(text, result, names), isRivalSaid ? Message() : rivalPhrase(result, names)});
+    if (isRivalSaid)
+        return Message("%1; today's cluster costs %2.",
+                       {text, planCostText(result.outcomes[*result.rival].comparedCost, question)});
+    return Message("%1%2.", {advised ? text : withReservations(text, result, names), rivalPhrase(result, names)});
 }
 
 Message nothingEnoughSentence(const PlanResult& result, const SettingNames& names) {
