@@ -34,8 +34,12 @@ void MessageBar::say(const QString& sentence) {
 
 void MessageBar::withdraw(const QString& sentence) {
     if (text_->text() == sentence) hide();
-    if (const QString ending = " · " + sentence; text_->text().endsWith(ending))
-        text_->setText(text_->text().chopped(ending.size()));
+}
+
+void MessageBar::keepOnlyBefore(const QString& last) {
+    const QString ending = " · " + last;
+    if (!text_->text().endsWith(ending)) return hide();
+    text_->setText(text_->text().chopped(ending.size()));
 }
 
 void MessageBar::addButton(QWidget* button) { static_cast<QBoxLayout*>(layout())->insertWidget(1, button); }

@@ -166,11 +166,13 @@ void ExportDialog::fillTree(const QString& chosen) {
 // Runs come and go while the dialog is open; what is chosen and typed stays.
 void ExportDialog::follow() {
     const QString key = item() == nullptr ? QString() : item()->key;
+    const bool wasMissing = item() != nullptr && !item()->missing.isEmpty();
     fillTree(key);
     if (item()->key != key) {
         if (gathering_.isActive()) stop();
         return itemChosen();
     }
+    if (wasMissing && item()->missing.isEmpty() && item()->view != nullptr) bringIntoSight(*item()->view);
     details_->updateItem(item());
     showState();
 }
