@@ -7756,7 +7756,7 @@
   <translation>，等待 %1</translation></message>
 <message><source>for %1 %plural{step|steps}1</source><comment>training</comment>
   <translation>共 %1 步</translation></message>
-<message><source>for %1 a month%select{| plus the nodes that have no price}2</source>
+<message><source>for %1 a month%select{| (excluding nodes without a price)}2</source>
   <translation>每月增加 %1%select{|（不含没有价格的节点）}2</translation></message>
 <message><source>for %1 an hour</source>
   <translation>每小时费用为 %1</translation></message>

@@ -166,7 +166,7 @@ TEST_F(WaitAdviceCli, APartlyPricedPurchaseSaysSo) {
         }
     folder_.write("prices.json", R"({"date": "2026-03", "currency": "EUR", "nodes": [{"on": "a100", "perHour": 2}]})");
     EXPECT_THAT(plan("--prices prices.json --goal 'p95(wait) < 10 min'")["sentence"],
-                testing::HasSubstr("for 1460 EUR a month plus the nodes that have no price"));
+                testing::HasSubstr("for 1460 EUR a month (excluding nodes without a price)"));
 }
 
 TEST_F(WaitAdviceCli, ALimitIsRaisedForAnyGoalThatIsMissed) {
@@ -189,7 +189,8 @@ TEST_F(WaitAdviceCli, OtherLoadsKeepTodaysNodesAndAddTheScarceKind) {
                   "NodeName=v1 CPUs=8 Gres=gpu:v100:4\nNodeName=a1 CPUs=8 Gres=gpu:a100:4\n"
                   "NodeName=v[2-3] CPUs=8 Gres=gpu:v100:4\nPartitionName=all Nodes=ALL\n");
     EXPECT_THAT(clusterloom("plan log.txt --platform four.conf --price '1 EUR' --goal 'p95(wait) < 1 h'", folder_.path()).output,
-                testing::ContainsRegex("load [^\n]* 5 nodes +3650 EUR\n[^\n]* 4 nodes +2920 EUR\n"));
+                testing::AllOf(testing::ContainsRegex("load [^\n]* 5 nodes +3650 EUR\n[^\n]* 4 nodes +2920 EUR\n"),
+                               testing::HasSubstr("\nCPU speed ")));
 }
 
 TEST_F(WaitAdviceCli, AWaitUnderMoreDemandIsNotCalledTodays) {
@@ -203,7 +204,9 @@ TEST_F(WaitAdviceCli, TheDefaultGoalHalvesTheRecordAndFiguresAreSaidOnce) {
     EXPECT_THAT(clusterloom(command, folder_.path()).output, testing::HasSubstr("To keep p95(wait) below 1 h ("));
     EXPECT_THAT(clusterloom(command + " --goal 'p95(wait) < 20 h'", folder_.path()).output,
                 testing::HasSubstr("8.5 h (range: 5 h to 10 h).\n3 nodes keep p95(wait) below 20 h, for 2190 node-hours a month; "
-                                   "today's cluster costs 1460 node-hours.\n"));
+                                   "today's cluster costs 1460 node-hours a month.\n"));
+    EXPECT_THAT(clusterloom(command + " --goal 'p95(wait) < 2 h'", folder_.path()).output,
+                testing::ContainsRegex("; 3 give [^;]*; today's cluster costs 1460"));
 }
 
 TEST_F(WaitAdviceCli, ALongLogTakesFewRuns) {

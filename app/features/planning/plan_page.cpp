@@ -27,6 +27,7 @@
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"
+#include "sim/features/planning/waits/advice.h"
 #include "sim/features/planning/waits/wait_report.h"
 
 namespace loom {
@@ -110,9 +111,8 @@ void PlanPage::makeTools() {
     typicalRun_ = addTool("watchUsualNight", tr("Watch a typical night"), [this] { watchRun(false); });
     policyRun_ = addTool("watchPolicy", tr("Watch the new policy"), [this] {
         const PlanAnswerPtr answer = planner_->answer();
-        if (!answer || answer->policies.empty()) return;
-        const PolicyChange& change = answer->policies.front();
-        planner_->watch(change.outcome.point, change.outcome.usualRun, messageText(change.action));
+        if (const std::optional<PlanOption> option = answer ? advisedPolicy(*answer) : std::nullopt)
+            planner_->watch(option->outcome->point, option->outcome->usualRun, messageText(option->action));
     });
     keep_ = addSentenceAction("keepPlan", tr("Keep this answer"),
                               [this] { planner_->keepAnswer(sentenceToKeep(*planner_->answer(), planner_->selected())); });
@@ -273,9 +273,9 @@ void PlanPage::showAnswer() {
     showFigures();
     showPast();
     for (QAction* action : {badRun_, typicalRun_, summary_}) action->setEnabled(answer != nullptr);
-    policyRun_->setVisible(answer && !answer->policies.empty());
+    policyRun_->setVisible(answer && advisedPolicy(*answer));
     if (answer) {
-        const QString onlyRun = answer->policies.empty() ? tr("Watch this run") : tr("Watch today's policy");
+        const QString onlyRun = policyRun_->isVisible() ? tr("Watch today's policy") : tr("Watch this run");
         badRun_->setText(answer->steady() ? onlyRun : tr("Watch a bad %1").arg(messageText(runNoun(answer->question, false))));
         typicalRun_->setText(tr("Watch a typical %1").arg(messageText(runNoun(answer->question, false))));
         typicalRun_->setVisible(!answer->steady());
@@ -308,7 +308,8 @@ void PlanPage::showKeptAnswer() {
     kept_->setForegroundRole(outdated ? QPalette::BrightText : QPalette::PlaceholderText);
     // The kept sentence may be in another language. The present one is shown in its place if both have the same result and the
     // same seeds; other seeds give another interval.
-    const QString quoted = column && !planner_->keptOtherSeeds() ? sentenceToKeep(*answer, *column) : sentence;
+    const bool isSame = column && !planner_->keptOtherSeeds() && resultToKeep(*answer, *column) == result;
+    const QString quoted = isSame ? sentenceToKeep(*answer, *column) : sentence;
     kept_->setToolTip(quoted == sentence ? QString() : plainTip(sentence));
     if (result.empty()) return kept_->setText(messageText(earlierAnswerSentence(sentence.toStdString())));
     kept_->setText((outdated ? tr("⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)")

@@ -25,7 +25,9 @@ void PlanReport::setAnswer(const PlanAnswerPtr& answer) {
     frontier_ = answer ? PlanCharts::frontier(answer, figure_) : FrontierFigure{};
     figure_.table.marked = figure_.answer;
     headline_ = answer ? headlineOf(answer->describe(answer->chosen, PlanLabels::settingNames(*answer))) : Headline{};
-    weights_ = answer ? cellTableOf(planAssumptionsTable(answer->question, answer->assumptions)) : CellTable{};
+    const ReportTable weights = answer ? planAssumptionsTable(answer->question, answer->assumptions) : ReportTable();
+    weights_ = cellTableOf(weights);
+    weightsCaption_ = messageText(weights.caption);
     const WaitSplitPtr split = answer ? answer->basis->waits : nullptr;
     waits_ = split ? cellTableOf(waitCausesTable(*split, ReportMedium::window)) : CellTable{};
     if (split) waitBars_.setStacks({stackOfWaits(*split, std::nullopt)});
@@ -47,7 +49,7 @@ QFont PlanReport::sentenceFont() const {
 }
 
 double PlanReport::tablesHeight() const {
-    const double weights = weights_.rows > 0 ? cellTableHeight(font(), weights_) + kPageGap : 0;
+    const double weights = weights_.rows > 0 ? fontMetrics().height() + cellTableHeight(font(), weights_) + kPageGap : 0;
     if (waits_.rows > 0) return cellTableHeight(font(), waits_) + waitBars_.figureHeight(0) + kPageGap + weights;
     return std::max<double>(cellTableHeight(font(), figure_.table), kLeastFrontierHeight) + weights;
 }
@@ -105,6 +107,7 @@ void PlanReport::paintPage(QPainter& painter, QRectF box) {
     advance(chartHeight + kPageGap);
     if (waits_.rows == 0) advance(paintSizes(painter, box) + kPageGap);
     if (weights_.rows > 0) {
+        advance(paintWrapped(painter, box, weightsCaption_, colors.mutedText));
         paintCellTable(painter, box, weights_);
         advance(cellTableHeight(font(), weights_) + kPageGap);
     }

@@ -38,7 +38,7 @@ private:
     double paintSizes(QPainter& painter, const QRectF& box);
     void paintPage(QPainter& painter, QRectF box);
 
-    QString title_, assumptions_;
+    QString title_, weightsCaption_, assumptions_;
     Headline headline_;
     BandFigure figure_;
     FrontierFigure frontier_;

@@ -17,12 +17,13 @@ namespace {
 // The window and the command line may draw different numbers of runs, so their estimates need only be close.
 bool isSameMember(const std::string& kept, const std::string& present, const PlanOutcome& outcome) {
     constexpr double kSamplingError = 0.02;  // of a mean or a median, relative; assumed
+    constexpr double kRounding = 0.001;      // the last kept digit of a share
     if (kept == present) return true;
     const std::size_t begin = present.rfind('=') + 1, end = std::min(present.find(' ', begin), present.size());
     const std::string name = present.substr(0, begin), unit = present.substr(end);
     if (outcome.fixed || !kept.starts_with(name) || !kept.ends_with(unit)) return false;
     const double before = settingNumber(kept.substr(begin, kept.size() - begin - unit.size()));
-    if (name == "share=") return before >= outcome.interval.low && before <= outcome.interval.high;
+    if (name == "share=") return before + kRounding >= outcome.interval.low && before - kRounding <= outcome.interval.high;
     const double now = settingNumber(present.substr(begin, end - begin));
     return (name == "cost=" || name.starts_with("median(")) && std::abs(now - before) <= kSamplingError * std::abs(now);
 }

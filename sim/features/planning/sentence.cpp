@@ -1,6 +1,7 @@
 #include "sim/features/planning/sentence.h"
 
 #include <algorithm>
+#include <cassert>
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
@@ -94,13 +95,14 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
     Message text = goalsMetClause(question, name, cell, advised);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += Message(", with the least %1 (%2)", {question.titleOf(*least), planValueText(cell.objective, *least, question)});
+    if (!advised) return Message("%1%2.", {withReservations(text, result, names), rivalPhrase(result, names)});
     // The advice has the reservations, and a promise has the value on today's nodes too.
-    const bool isRivalSaid = advised && cell.fixed && result.promises() && result.rival &&
-                             result.outcomes[*result.rival].nodes == question.subject->cluster.nodes;
-    if (isRivalSaid)
-        return Message("%1; today's cluster costs %2.",
-                       {text, planCostText(result.outcomes[*result.rival].comparedCost, question)});
-    return Message("%1%2.", {advised ? text : withReservations(text, result, names), rivalPhrase(result, names)});
+    const auto today = ranges::find(result.outcomes, question.subject->cluster.nodes, &PlanOutcome::nodes);
+    assert(today != result.outcomes.end());
+    const bool isRivalSaid =
+        cell.fixed && result.promises() && result.rival && result.outcomes[*result.rival].nodes == today->nodes;
+    if (!isRivalSaid) text += rivalPhrase(result, names);
+    return Message("%1; today's cluster costs %2.", {text, costWithPeriod(question, *today)});
 }
 
 Message nothingEnoughSentence(const PlanResult& result, const SettingNames& names) {

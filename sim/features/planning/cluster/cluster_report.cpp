@@ -187,7 +187,7 @@ Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
     const std::string sentence = kept.at("answer").substr(0, 300);
     if (!kept.contains("result"))
         notes.push_back(earlierAnswerSentence(sentence));
-    else if (kept.at("result") != resultToKeep(result, result.chosen))
+    else if (cellOfKeptResult(result, kept.at("result")) != result.chosen)
         notes.push_back(Message("The scenario keeps: %1", {sentence}));
     return notes;
 }

@@ -126,7 +126,7 @@ Message timeWithRange(const Prediction& time) {
 Message addedCostPhrase(const PlanOption& option, const PlanQuestion& question) {
     if (option.outcome->nodes <= question.subject->cluster.nodes) return Message("at no cost");
     if (!(option.addedCost > 0)) return Message("without a known price");
-    return Message("for %1 a month%select{| plus the nodes that have no price}2",
+    return Message("for %1 a month%select{| (excluding nodes without a price)}2",
                    {planCostText(option.addedCost, question), addsUnpricedNodes(*question.subject, *option.outcome)});
 }
 
@@ -219,6 +219,14 @@ std::optional<std::size_t> goalOfAdvisedPurchase(const PlanResult& result) {
     if (options.empty() || options.front().outcome != &result.answer()) return std::nullopt;
     if (!options.front().isPromised && ranges::any_of(options, &PlanOption::isPromised)) return std::nullopt;
     return goalToAdviseOn(result.question, *today);
+}
+
+std::optional<PlanOption> advisedPolicy(const PlanResult& result) {
+    const std::vector<PlanOption> options = optionsOf(result);
+    for (const PlanOption& option : options)
+        if (option.outcome != &result.answer() && (option.isPromised || ranges::none_of(options, &PlanOption::isPromised)))
+            return option;
+    return std::nullopt;
 }
 
 Message adviceSentence(const PlanResult& result) {

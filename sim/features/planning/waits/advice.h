@@ -27,6 +27,8 @@ std::vector<PlanOption> optionsOf(const PlanResult& result);
 Message adviceSentence(const PlanResult& result);
 // If that sentence offers the answer, the goal whose value and range it states. Later sentences do not repeat them.
 std::optional<std::size_t> goalOfAdvisedPurchase(const PlanResult& result);
+// The first change of policy that the sentence offers.
+std::optional<PlanOption> advisedPolicy(const PlanResult& result);
 
 // The recorded and the predicted wait of the groups that are shown, for a configuration. It may have no rows.
 ReportTable groupForecastTable(const PlanResult& result, std::size_t cell);
