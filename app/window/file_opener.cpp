@@ -38,7 +38,7 @@ FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, Remembe
                                "differ for that reason alone."));
     });
     connect(&studio_, &Studio::platformOpened, this, [this] {
-        navigator_.messages().keepOnlyBefore(studio_.assumedClusterNotice());  // only the warnings of the import still hold
+        navigator_.messages().hide();
         if (std::exchange(oneFileFromStart_, false) && findView("build") != nullptr) navigator_.showView("build");
     });
     connect(&studio_, &Studio::openFailed, this, &FileOpener::showOpenFailure);

@@ -36,12 +36,6 @@ void MessageBar::withdraw(const QString& sentence) {
     if (text_->text() == sentence) hide();
 }
 
-void MessageBar::keepOnlyBefore(const QString& last) {
-    const QString ending = " · " + last;
-    if (!text_->text().endsWith(ending)) return hide();
-    text_->setText(text_->text().chopped(ending.size()));
-}
-
 void MessageBar::addButton(QWidget* button) { static_cast<QBoxLayout*>(layout())->insertWidget(1, button); }
 
 void MessageBar::changeEvent(QEvent* event) {

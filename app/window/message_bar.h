@@ -19,8 +19,6 @@ public:
     void say(const QString& sentence);
     // Hides the bar if it still shows this sentence.
     void withdraw(const QString& sentence);
-    // If this is the last of several sentences, the others stay. Any other message is hidden.
-    void keepOnlyBefore(const QString& last);
     // The button stays beside the message until it is deleted.
     void addButton(QWidget* button);
 

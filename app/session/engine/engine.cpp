@@ -57,7 +57,7 @@ quint64 Engine::check(FilePtr file) {
         if (control.progress.cancelled()) return {};
         return [this, request, file, scenario = *scenario] {
             resolved_ = {file, scenario};
-            emit checked(request);
+            emit checked(request, scenario);
         };
     });
     return request;

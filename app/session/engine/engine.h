@@ -61,7 +61,7 @@ public:
 
 signals:
     void opened(quint64 request, const loom::OpenedFilesPtr& files);
-    void checked(quint64 request);
+    void checked(quint64 request, const loom::ScenarioPtr& scenario);
     void runStarted(quint64 request, const loom::RunPtr& run);
     void runFinished(quint64 request, const loom::RunPtr& run, const loom::DigestPtr& digest);
     void realStarted(quint64 request, const loom::RealAnswerPtr& answer);

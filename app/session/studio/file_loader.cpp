@@ -62,7 +62,7 @@ void FileLoader::check() {
     request_ = engine_.check(Document::effectiveOf(edit_.after));
 }
 
-void FileLoader::checked(quint64 request) {
+void FileLoader::checked(quint64 request, const ScenarioPtr& scenario) {
     if (!isNewest(request)) return;
     assert(edit_.after.file);
     // The document was edited during the check, so the check is repeated.
@@ -71,7 +71,7 @@ void FileLoader::checked(quint64 request) {
     const PendingEdit edit = std::exchange(edit_, {});
     const QString editedPath = path_;  // a slot connected to the edit may open another file
     document_.edit(edit.after, edit.what);
-    if (edit.isPlatform) emit platformOpened(editedPath);
+    if (edit.isPlatform) emit platformOpened(editedPath, scenario);
 }
 
 }  // namespace loom

@@ -37,7 +37,7 @@ public:
     void assume(const QString& workloadPath, const Assumptions& assumptions);
 
 signals:
-    void platformOpened(const QString& path);
+    void platformOpened(const QString& path, const loom::ScenarioPtr& scenario);
     void failed(const QString& path, const loom::Error& error);
 
 private:
@@ -48,7 +48,7 @@ private:
         Model before = {}, after = {};
     };
     void check();
-    void checked(quint64 request);
+    void checked(quint64 request, const ScenarioPtr& scenario);
 
     Document& document_;
     Engine& engine_;

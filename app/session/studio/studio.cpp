@@ -49,7 +49,10 @@ Studio::Studio(QObject* parent)
     connect(&real_, &RealRunner::answersChanged, this, &Studio::answersChanged);
     connect(&real_, &RealRunner::notice, this, &Studio::notice);
     connect(&faults_, &FaultEditor::notice, this, &Studio::notice);
-    connect(&loader_, &FileLoader::platformOpened, this, &Studio::platformOpened);
+    connect(&loader_, &FileLoader::platformOpened, this, [this](const QString& path, const ScenarioPtr& resolved) {
+        emit platformOpened(path);
+        if (!resolved->warnings.empty()) emit notice(importWarningsText(resolved->warnings));
+    });
     connect(&loader_, &FileLoader::failed, this, &Studio::openFailed);
 
     connect(&document_, &Document::modelChanged, this, &Studio::followScript);
@@ -201,8 +204,8 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
         emit opened(files->path);
         if (files->workload) {
             emit imported();
-            assumedClusterNotice_ = files->platform.isEmpty() ? assumedCluster(*files->scenario) : QString();
-            QStringList lines{importWarningsText(files->scenario->warnings), assumedClusterNotice_};
+            QStringList lines{importWarningsText(files->scenario->warnings)};
+            if (files->platform.isEmpty()) lines << assumedCluster(*files->scenario);
             lines.removeAll(QString());
             if (!lines.isEmpty()) emit notice(lines.join(QStringLiteral(" · ")));
         }

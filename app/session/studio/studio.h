@@ -80,8 +80,6 @@ public:
     void setMayReplace(Function<bool()> ask) { mayReplace_ = std::move(ask); }
     // Puts a platform's file into the document: one undoable edit once it is known that the document's tasks can run on it.
     void usePlatform(const QString& path);
-    // What `notice` said of the cluster that was assumed for the workload opened last. It may be empty.
-    [[nodiscard]] const QString& assumedClusterNotice() const { return assumedClusterNotice_; }
     // Reads the document's workload again, with this in place of what its file leaves out: the same.
     void assume(const Assumptions& assumptions);
     // The document resolved, with what its importer reports; null until that is done.
@@ -174,7 +172,6 @@ private:
     StudyVariants variants_;
 
     bool cameOfARun_ = false;
-    QString assumedClusterNotice_;
     Function<bool()> mayReplace_;
     // These use the studio as the window does, so they go first.
     std::unique_ptr<RecentFiles> recent_;
