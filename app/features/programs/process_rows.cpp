@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
 #include <utility>
 
 #include <QCoreApplication>
@@ -252,7 +251,7 @@ bool ProcessRows::placeArrows(const TimeLayout& layout, std::size_t most, std::v
         const std::uint8_t look =
             causality_ ? static_cast<std::uint8_t>(causality_->of(path.number)) : messageLook(diagram.index, path);
         out.push_back({{(path.from.valid() ? path.from : path.to).value, path.to.value, path.sent,
-                        std::min(path.ended, diagram.until), look, path.lost, MessageKey(path.number)},
+                        std::min(path.ended, diagram.until), look, path.lost, MessageKey(path.number), path.isDuplicate},
                        {toQt(placed.tail), toQt(placed.tip)}});
     }
     return true;
@@ -269,11 +268,10 @@ void ProcessRows::annotate(TimeScene& scene) const {
     // The overlay writes its notice along the lower edge.
     if (scene.isCrowded) scene.notes.occupy(fromQt(layout.plot).takeBottom(layout.lineHeight + 10));
     std::vector<picture::MessageArrow> arrows;
-    std::set<std::uint32_t> seen;
     for (const auto& [arrow, line] : scene.arrows) {
         MessagePath path;  // the first of its message
         if (!records_->paths().pathOf(arrow.thing.message().value, path)) continue;
-        path.isDuplicate = arrow.end > path.ended || !seen.insert(path.number).second;
+        path.isDuplicate = arrow.isDuplicate;
         arrows.push_back({path, fromQt(line.p1()), fromQt(line.p2())});
     }
     diagramIn(layout).annotate(scene.notes, arrows);

@@ -213,6 +213,20 @@ private slots:
         QCOMPARE(lookOf(canvas(), 3), CausalOrder::concurrent);
     }
 
+    void theCanvasLabelsADuplicate() {
+        const auto labelsDuplicate = [&] {
+            return std::ranges::count(canvas()->scene().notes.shapes(), std::string("token ×2"), &picture::Shape::text) > 0;
+        };
+        openProgram(kTokenRelay);
+        settle();
+        QVERIFY(!labelsDuplicate());
+        auto file = std::make_shared<ScenarioFile>(*studio().document().effective());
+        file->failures.messages.push_back({.duplicate = 1});
+        studio().adopt(file, {});
+        settle();
+        QVERIFY(labelsDuplicate());
+    }
+
     void aBugIsFoundShownSavedAndMended() {
         openProgram(kForgetfulIds);
         settle();
