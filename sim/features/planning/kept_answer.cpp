@@ -64,9 +64,10 @@ std::string resultToKeep(const PlanResult& result, std::size_t cell) {
 }
 
 std::optional<std::size_t> cellOfKeptResult(const PlanResult& result, const std::string& kept) {
+    const std::vector<std::string> members = membersOfResult(kept);
     for (std::size_t cell = 0; cell < result.outcomes.size(); ++cell) {
         const auto isSame = [&](const std::string& a, const std::string& b) { return isSameMember(a, b, result.outcomes[cell]); };
-        if (std::ranges::equal(membersOfResult(kept), membersOfResult(resultToKeep(result, cell)), isSame)) return cell;
+        if (std::ranges::equal(members, membersOfResult(resultToKeep(result, cell)), isSame)) return cell;
     }
     return std::nullopt;
 }

@@ -97,8 +97,8 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
         text += Message(", with the least %1 (%2)", {question.titleOf(*least), planValueText(cell.objective, *least, question)});
     if (!advised) return Message("%1%2.", {withReservations(text, result, names), rivalPhrase(result, names)});
     // The advice has the reservations, and a promise has the value on today's nodes too.
-    const auto today = ranges::find(result.outcomes, question.subject->cluster.nodes, &PlanOutcome::nodes);
-    assert(today != result.outcomes.end());
+    const PlanOutcome* today = todayIn(result);
+    assert(today != nullptr);
     const bool isRivalSaid =
         cell.fixed && result.promises() && result.rival && result.outcomes[*result.rival].nodes == today->nodes;
     if (!isRivalSaid) text += rivalPhrase(result, names);

@@ -19,16 +19,6 @@ namespace {
 constexpr double kLeastShareOfRemedy = 0.05;  // of the waiting; no runs are spent on a smaller cause
 constexpr std::size_t kRunsOfPolicy = 100;
 
-// Null unless the question is which size keeps the jobs of a log in time, and today's size is among those tried.
-const PlanOutcome* todayIn(const PlanResult& result) {
-    const PlanQuestion& question = result.question;
-    if (!result.settled || !question.subject->waits || !question.variesOnlyNodes() || !question.countsMonths() ||
-        question.timeGoal() == nullptr)
-        return nullptr;
-    const auto found = ranges::find(result.outcomes, question.subject->cluster.nodes, &PlanOutcome::nodes);
-    return found == result.outcomes.end() || !std::isfinite(found->median()) ? nullptr : &*found;
-}
-
 // The goal that the advice gives figures for: the first on a time that is missed today, or else the first on a time.
 std::size_t goalToAdviseOn(const PlanQuestion& question, const PlanOutcome& today) {
     for (std::size_t i = 0; i < question.goals.size(); ++i)
@@ -130,10 +120,9 @@ Message addedCostPhrase(const PlanOption& option, const PlanQuestion& question) 
                    {planCostText(option.addedCost, question), addsUnpricedNodes(*question.subject, *option.outcome)});
 }
 
-Message optionsPhrase(const std::vector<PlanOption>& options, bool promised, const PlanResult& result) {
+Message optionsPhrase(const std::vector<PlanOption>& options, const PlanResult& result) {
     Messages phrases;
     for (const PlanOption& option : options) {
-        if (option.isPromised != promised) continue;
         phrases.push_back(Message("%1 %2, which gives %3",
                                   {option.action, addedCostPhrase(option, result.question), timeWithRange(option.time)}));
         if (option.outcome == &result.answer()) phrases.back() = withReservations(phrases.back(), result, {});
@@ -164,7 +153,24 @@ Message hiddenGroupClause(const PlanQuestion& question, const PlanOutcome& cell)
     return Message("; but the p95 wait of the %1 is still %2", {worst->group.title(), roughDuration(wait->value)});
 }
 
+// The advice names an option without a promise only if no option has one.
+std::vector<PlanOption> advisedOptions(const PlanResult& result) {
+    std::vector<PlanOption> options = optionsOf(result);
+    if (ranges::any_of(options, &PlanOption::isPromised))
+        std::erase_if(options, [](const PlanOption& option) { return !option.isPromised; });
+    return options;
+}
+
 }  // namespace
+
+const PlanOutcome* todayIn(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    if (!result.settled || !question.subject->waits || !question.variesOnlyNodes() || !question.countsMonths() ||
+        question.timeGoal() == nullptr)
+        return nullptr;
+    const auto found = ranges::find(result.outcomes, question.subject->cluster.nodes, &PlanOutcome::nodes);
+    return found == result.outcomes.end() || !std::isfinite(found->median()) ? nullptr : &*found;
+}
 
 Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, RunCache& cache, Progress& progress) {
     std::vector<PolicyChange> changes;
@@ -215,17 +221,14 @@ std::vector<PlanOption> optionsOf(const PlanResult& result) {
 std::optional<std::size_t> goalOfAdvisedPurchase(const PlanResult& result) {
     const PlanOutcome* today = todayIn(result);
     if (today == nullptr || today->enough) return std::nullopt;
-    const std::vector<PlanOption> options = optionsOf(result);
+    const std::vector<PlanOption> options = advisedOptions(result);
     if (options.empty() || options.front().outcome != &result.answer()) return std::nullopt;
-    if (!options.front().isPromised && ranges::any_of(options, &PlanOption::isPromised)) return std::nullopt;
     return goalToAdviseOn(result.question, *today);
 }
 
 std::optional<PlanOption> advisedPolicy(const PlanResult& result) {
-    const std::vector<PlanOption> options = optionsOf(result);
-    for (const PlanOption& option : options)
-        if (option.outcome != &result.answer() && (option.isPromised || ranges::none_of(options, &PlanOption::isPromised)))
-            return option;
+    for (const PlanOption& option : advisedOptions(result))
+        if (option.outcome != &result.answer()) return option;
     return std::nullopt;
 }
 
@@ -239,15 +242,15 @@ Message adviceSentence(const PlanResult& result) {
     }
     if (today->enough && result.promises())
         return Message("No purchase is needed to %1%2.", {goalsPhrase(question), hiddenGroupClause(question, *today)});
-    const std::vector<PlanOption> options = optionsOf(result);
-    if (const auto first = ranges::find_if(options, &PlanOption::isPromised); first != options.end())
+    const std::vector<PlanOption> options = advisedOptions(result);
+    if (!options.empty() && options.front().isPromised)
         return Message("To %1 (%2), %3%select{; more nodes alone are not enough|}4%5.",
-                       {goalsPhrase(question), presentTimePhrase(question, *today), optionsPhrase(options, true, result),
-                        result.answer().enough, hiddenGroupClause(question, *first->outcome)});
+                       {goalsPhrase(question), presentTimePhrase(question, *today), optionsPhrase(options, result),
+                        result.answer().enough, hiddenGroupClause(question, *options.front().outcome)});
     const Message verdict = waitVerdict(waitsOfGoal(question, goalToAdviseOn(question, *today)));
     if (options.empty()) return Message("%1. Nothing that was tried is sure to %2.", {verdict, goalsPhrase(question)});
     return Message("%1. The best chance to %2 is to %3. The log cannot confirm that.",
-                   {verdict, goalsPhrase(question), optionsPhrase(options, false, result)});
+                   {verdict, goalsPhrase(question), optionsPhrase(options, result)});
 }
 
 ReportTable groupForecastTable(const PlanResult& result, std::size_t cell) {

@@ -9,6 +9,9 @@
 
 namespace loom {
 
+// Null unless the question is which size keeps the jobs of a log in time, and today's size is among those tried.
+const PlanOutcome* todayIn(const PlanResult& result);
+
 // The changes of policy that meet the goals on fewer nodes than the answer has. It tries those that the causes of the recorded
 // waiting suggest. Empty for a question about anything but the size of a log's cluster, and after a cancel.
 Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, RunCache& cache, Progress& progress);
