@@ -22,9 +22,10 @@ one() {  # NAME SECONDS
   local found=build/fuzz/found/$1 seeds=tests/fuzz/corpus/$1
   mkdir -p "$found/corpus"
   [ -d "$seeds" ] || seeds=
+  # libFuzzer's entropic schedule is off, because it can take two fifths of the time in a program of this size.
   # shellcheck disable=SC2086
   if ! "build/fuzz/bin/$1_fuzz" -max_total_time="$2" -timeout=10 -rss_limit_mb=2048 -artifact_prefix="$found/" -print_final_stats=1 -print_funcs=0 \
-       "$found/corpus" $seeds >"$found/log" 2>&1; then
+       -entropic=0 "$found/corpus" $seeds >"$found/log" 2>&1; then
     echo "$1: FOUND something: $(grep -m1 -E 'ERROR|SUMMARY' "$found/log")"
     return 1
   fi
