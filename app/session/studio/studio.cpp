@@ -1,5 +1,7 @@
 #include "app/session/studio/studio.h"
 
+#include <algorithm>
+
 #include <QDir>
 #include <QFileInfo>
 
@@ -51,7 +53,11 @@ Studio::Studio(QObject* parent)
     connect(&faults_, &FaultEditor::notice, this, &Studio::notice);
     connect(&loader_, &FileLoader::platformOpened, this, [this](const QString& path, const ScenarioPtr& resolved) {
         emit platformOpened(path);
-        if (!resolved->warnings.empty()) emit notice(importWarningsText(resolved->warnings));
+        // The notice has room for few warnings, and those of the workload must not give way to the cluster's.
+        Messages warnings = resolved->warnings;
+        std::stable_partition(warnings.begin(), warnings.end(),
+                              [&](const Message& each) { return ranges::count(resolved->platform->warnings(), each) == 0; });
+        if (!warnings.empty()) emit notice(importWarningsText(warnings));
     });
     connect(&loader_, &FileLoader::failed, this, &Studio::openFailed);
 

@@ -119,7 +119,7 @@ private slots:
         QTRY_VERIFY(message->text().contains(" · Assumed: "));
         studio().usePlatform(write("slurm.conf", "NodeName=n[1-2] CPUs=8\n"));
         QTRY_VERIFY(!message->text().contains("Assumed: "));
-        QVERIFY(message->isVisible() && !message->text().isEmpty());
+        QVERIFY(message->isVisible() && message->text().contains("'colour'"));
     }
 
     void aFigureBesideAComparisonHasTheCaptionOfItsRun() {
