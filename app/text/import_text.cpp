@@ -1,5 +1,7 @@
 #include "app/text/import_text.h"
 
+#include <algorithm>
+
 #include <QCoreApplication>
 #include <QStringList>
 
@@ -33,6 +35,13 @@ QString importWarningsText(const Messages& warnings) {
         if (lines.size() < 2) lines << messageText(warning);
     if (warnings.size() > 2) lines << ImportText::tr("and %1 more").arg(warnings.size() - 2);
     return lines.join(QStringLiteral(" · "));
+}
+
+QString importWarningsText(const Scenario& scenario) {
+    Messages warnings = scenario.warnings;
+    std::stable_partition(warnings.begin(), warnings.end(),
+                          [&](const Message& each) { return ranges::count(scenario.platform->warnings(), each) == 0; });
+    return importWarningsText(warnings);
 }
 
 QString importCounts(const Scenario& scenario) {

@@ -16,5 +16,7 @@ QString importReportHtml(const Scenario& scenario);
 QString importReportText(const QString& title, const Scenario& scenario);
 // The first two, and how many more there are; empty for none.
 QString importWarningsText(const Messages& warnings);
+// The same with the cluster's warnings last, so that they do not displace those of the workload.
+QString importWarningsText(const Scenario& scenario);
 
 }  // namespace loom

@@ -1,7 +1,5 @@
 #include "app/session/studio/studio.h"
 
-#include <algorithm>
-
 #include <QDir>
 #include <QFileInfo>
 
@@ -53,11 +51,7 @@ Studio::Studio(QObject* parent)
     connect(&faults_, &FaultEditor::notice, this, &Studio::notice);
     connect(&loader_, &FileLoader::platformOpened, this, [this](const QString& path, const ScenarioPtr& resolved) {
         emit platformOpened(path);
-        // The notice has room for few warnings, and those of the workload must not give way to the cluster's.
-        Messages warnings = resolved->warnings;
-        std::stable_partition(warnings.begin(), warnings.end(),
-                              [&](const Message& each) { return ranges::count(resolved->platform->warnings(), each) == 0; });
-        if (!warnings.empty()) emit notice(importWarningsText(warnings));
+        if (!resolved->warnings.empty()) emit notice(importWarningsText(*resolved));
     });
     connect(&loader_, &FileLoader::failed, this, &Studio::openFailed);
 
@@ -210,7 +204,7 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
         emit opened(files->path);
         if (files->workload) {
             emit imported();
-            QStringList lines{importWarningsText(files->scenario->warnings)};
+            QStringList lines{importWarningsText(*files->scenario)};
             if (files->platform.isEmpty()) lines << assumedCluster(*files->scenario);
             lines.removeAll(QString());
             if (!lines.isEmpty()) emit notice(lines.join(QStringLiteral(" · ")));

@@ -53,8 +53,9 @@ InputWatch::InputWatch(Studio* studio) : studio_(studio) {
         readAt_ = files->began;
         look();
     });
-    connect(&studio->engine(), &Engine::checked, this,
-            [this](quint64 request) { request == request_ ? adoptChange() : resumeCheck(); });
+    connect(&studio->engine(), &Engine::checked, this, [this](quint64 request, const ScenarioPtr& resolved) {
+        request == request_ ? adoptChange(*resolved) : resumeCheck();
+    });
     connect(&studio->engine(), &Engine::failed, this, [this](quint64 request, const Error& error) {
         if (request != request_) return resumeCheck();
         request_ = 0;
@@ -120,11 +121,11 @@ void InputWatch::compare(Marks marks, const QStringList& rewritten) {
     request_ = studio_->engine().check(after_);
 }
 
-void InputWatch::adoptChange() {
+void InputWatch::adoptChange(const Scenario& resolved) {
     request_ = 0;
     if (studio_->document().model().file != before_) return look();
     marks_ = found_;
-    const QString warnings = importWarningsText(studio_->engine().resolved(after_)->warnings);
+    const QString warnings = importWarningsText(resolved);
     studio_->document().renewFiles(after_);
     const QString said = tr("%1 has changed and was read again.").arg(changed_);
     emit studio_->notice(warnings.isEmpty() ? said : said + QStringLiteral(" · ") + warnings);

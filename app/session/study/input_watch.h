@@ -30,7 +30,7 @@ private:
 
     void resumeCheck();
     void compare(Marks marks, const QStringList& rewritten);
-    void adoptChange();
+    void adoptChange(const Scenario& resolved);
     [[nodiscard]] FilePtr ownFile() const;
 
     Studio* studio_;

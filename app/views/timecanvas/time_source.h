@@ -130,7 +130,7 @@ struct TimeArrow {
     std::uint8_t look = 0;
     bool lost = false;  // the message never arrived
     Selection thing{};
-    bool isDuplicate = false;  // another copy of the message has arrived before
+    bool isDuplicate = false;  // another copy of the message has ended before
 };
 
 struct PlacedTimeArrow {

@@ -122,6 +122,13 @@ private slots:
         QVERIFY(message->isVisible() && message->text().contains("'colour'"));
     }
 
+    void aLogThatOpensWithAClusterShowsItsOwnWarnings() {
+        QVERIFY(show());
+        studio().open({write("tasks.csv", "task,duration,colour\na,5,red\n"), write("slurm.conf", "NodeName=n[1-2] CPUs=8\n")});
+        QTRY_VERIFY(child<QLabel>("messageText")->text().contains("'colour'"));
+        QVERIFY(child<QLabel>("messageText")->text().endsWith(" more"));
+    }
+
     void aFigureBesideAComparisonHasTheCaptionOfItsRun() {
         QVERIFY(show());
         const QString ofRun = window_->page().sentence().text;
