@@ -62,11 +62,23 @@ sanitize() {  # RUNNER PRESET [-DNAME=VALUE...]
   part "$2: build" resources/cmake/build.sh "${@:2}" && part "$2: tests" "$1" "$2"
 }
 
+# These options shorten CI's builds and leave what a sanitizer detects unchanged. Its stack traces have no line numbers.
+sanitizer_flags() {  # PRESET
+  local flags="-g0 -fno-sanitize-ignorelist"  # matching every name with clang's list of exemptions is slow
+  case $1:$(clang++ -dumpversion) in
+    # Before version 15, clang emits the code that finds a use after return, but does not run it by default.
+    asan:14.*) flags+=" -fsanitize-address-use-after-return=never" ;;
+    # The asan build checks the warnings. These tests mostly run in the sanitizer's library, so LLVM's fast code generator suffices.
+    tsan:14.*) flags+=" -w -mllvm --fast-isel -mllvm --optimize-regalloc=0" ;;
+  esac
+  echo "-DCMAKE_CXX_FLAGS_DEBUG=$flags"
+}
+
 # Many tests wait, so these presets are built meanwhile at the lowest priority. A later build of the same preset waits for this one,
 # does what is left and reports the errors.
 build_in_background() {  # PRESET...
   set -m  # a process group of its own lets the compilers end with this script
-  for preset; do nice -n 19 resources/cmake/build.sh "$preset" || true; done </dev/null &>/dev/null &
+  for preset; do nice -n 19 resources/cmake/build.sh "$preset" "$(sanitizer_flags "$preset")" || true; done </dev/null &>/dev/null &
   set +m
   trap 'for job in $(jobs -pr); do kill -- "-$job" || true; done' EXIT
 }
@@ -88,11 +100,12 @@ if [ -n "$ci" ]; then
     sanitize run_tests_in_turn tsan -DLOOM_GUI=ON -DLOOM_PYTHON=ON || true
     part "dev: build" resources/cmake/build.sh dev || true
   else
-    sanitize run_third_of_short_tests asan || true
-    sanitize run_short_tests tsan || true
+    ASAN_OPTIONS+=:malloc_context_size=10  # the frames kept of each allocation for a report; the usual 30 slow the tests
+    sanitize run_third_of_short_tests asan "$(sanitizer_flags asan)" || true
   fi
   part "fingerprints of g++ and clang" tests/compilers.sh || true
   part "the engine compiles for 32 bits" python3 tests/ci/wasm32.py build/release || true
+  [ -n "${LOOM_ALL:-}" ] || sanitize run_short_tests tsan "$(sanitizer_flags tsan)" || true  # late, so that its build fills idle cores
   part "format and lint" python3 tests/ci/lint.py build/release || true  # last, since it needs as much memory as a build
 fi
 echo "== how long each part took"
