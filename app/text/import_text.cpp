@@ -7,6 +7,7 @@
 
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
