@@ -68,8 +68,8 @@ sanitizer_flags() {  # PRESET
   case $1:$(clang++ -dumpversion) in
     # Before version 15, clang emits the code that finds a use after return, but does not run it by default.
     asan:14.*) flags+=" -fsanitize-address-use-after-return=never" ;;
-    # The asan build checks the warnings. These tests mostly run in the sanitizer's library, so LLVM's fast code generator suffices.
-    tsan:14.*) flags+=" -w -mllvm --fast-isel -mllvm --optimize-regalloc=0" ;;
+    # The asan build checks the warnings.
+    tsan:*) flags+=" -w" ;;
   esac
   echo "-DCMAKE_CXX_FLAGS_DEBUG=$flags"
 }
