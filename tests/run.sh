@@ -102,10 +102,10 @@ if [ -n "$ci" ]; then
   else
     ASAN_OPTIONS+=:malloc_context_size=10  # the frames kept of each allocation for a report; the usual 30 slow the tests
     sanitize run_third_of_short_tests asan "$(sanitizer_flags asan)" || true
+    sanitize run_short_tests tsan "$(sanitizer_flags tsan)" || true
   fi
   part "fingerprints of g++ and clang" tests/compilers.sh || true
   part "the engine compiles for 32 bits" python3 tests/ci/wasm32.py build/release || true
-  [ -n "${LOOM_ALL:-}" ] || sanitize run_short_tests tsan "$(sanitizer_flags tsan)" || true  # late, so that its build fills idle cores
   part "format and lint" python3 tests/ci/lint.py build/release || true  # last, since it needs as much memory as a build
 fi
 echo "== how long each part took"
