@@ -1,4 +1,4 @@
-# What `cmake --install` puts where, and the packages that `cpack` makes of it. README.md says how each was tried.
+# What `cmake --install` puts where, and the packages that `cpack` makes of it.
 if(EMSCRIPTEN)
   return()
 endif()

@@ -2,7 +2,7 @@
 # Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
 #   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's;
 #                the properties of the schedulers draw 100 cases instead of 25, and Chromium plays the recorded pages
-#   LOOM_ALL=1   the same, with all tests, the window and the Python module under the sanitizers, and the live pages
+#   LOOM_ALL=1   the same, with all tests of the sanitizer presets, the window and the Python module under both, and the live pages
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
