@@ -40,11 +40,11 @@ void declareScenarioVersion(FieldDef field) {
 }
 
 void describeScenarioWords(Fields& f, ScenarioWords& words) {
-    f.key("name").names(Referent::text).text(words.name);
-    f.key("description").names(Referent::text).text(words.description);
-    f.key("question").names(Referent::text).since(kWithSites).text(words.question);
-    f.key("answer").names(Referent::text).since(kWithSites).text(words.answer);
-    f.key("sources").names(Referent::text).since(kWithSites).text(words.sources);
+    f.key("name", "the scenario's name in this language").names(Referent::text).text(words.name);
+    f.key("description", "the scenario's description in this language").names(Referent::text).text(words.description);
+    f.key("question", "question.text in this language").names(Referent::text).since(kWithSites).text(words.question);
+    f.key("answer", "question.answer in this language").names(Referent::text).since(kWithSites).text(words.answer);
+    f.key("sources", "question.sources in this language").names(Referent::text).since(kWithSites).text(words.sources);
 }
 
 void describeScenarioQuestion(Fields& f, ScenarioQuestion& question) {
@@ -182,8 +182,11 @@ void declareCapacityQuestion(FieldDef field, std::map<std::string, std::string>&
 }
 
 void describeScenarioTexts(Fields& f, ScenarioFile& file) {
-    f.key("name").names(Referent::text).text(file.name);
-    f.key("description").mayHaveNoEffect("it is text for readers").names(Referent::text).text(file.description);
+    f.key("name", "title of the scenario").names(Referent::text).text(file.name);
+    f.key("description", "what the scenario shows, for its readers; no run depends on it")
+        .mayHaveNoEffect("it is text for readers")
+        .names(Referent::text)
+        .text(file.description);
     f.key("question", "what the scenario was written to find out, with a slider and the answer; no run depends on it")
         .since(kWithSites)
         .mayHaveNoEffect("only sweep, plan and the window read it")
@@ -290,7 +293,9 @@ void describeScenarioRun(Fields& f, ScenarioFile& file) {
         .notZero(Text("must be later than the start"))
         .slider(Text("End of the run"), kPositiveTime)
         .time(file.until);
-    f.key("failures").writtenIf(file.failures != absent.failures).object("failures", file.failures, describeFailurePlan);
+    f.key("failures", "the faults to inject, such as crashes, slowdowns and network partitions")
+        .writtenIf(file.failures != absent.failures)
+        .object("failures", file.failures, describeFailurePlan);
     describeAttempts(f, file);
     f.key("information", "what schedulers know of task times: exact (default), noisy[sigma=0.3], mean or blind")
         .byDefault(absent.information)
@@ -303,10 +308,10 @@ void describeScenarioRun(Fields& f, ScenarioFile& file) {
         .seconds(file.viewDelay);
     f.key("fetch", "when online schedulers fetch inputs: at assignment, or as soon as a task is ready (ahead)")
         .choice(file.fetchAhead, {"assignment", "ahead"});
-    f.key("disks")
+    f.key("disks", "how inputs and transfers use the nodes' disks")
         .writtenIf(file.disks.inputsOnDisk || file.disks.transfers != absent.disks.transfers || file.disks.encryption > 0)
         .object("disks", file.disks, describeDiskModel);
-    f.key("real")
+    f.key("real", "settings of a real run, which executes the tasks on this computer's threads")
         .mayHaveNoEffect("only real runs read it")
         .writtenIf(file.real != absent.real)
         .title(Text("Real run"))
@@ -338,7 +343,10 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
                                              {"power", describeScenarioBilling}},
                                             [](const auto& group) { return group.name; });
     for (const KeyGroup<ScenarioFile>& group : groups) group.describe(f, file);
-    declareCapacityQuestion(f.key("plan").since(kWithJobs).mayHaveNoEffect("only plans read it"), file.plan);
+    declareCapacityQuestion(f.key("plan", "goals and options of 'clusterloom plan', and its saved answer")
+                                .since(kWithJobs)
+                                .mayHaveNoEffect("only plans read it"),
+                            file.plan);
 }
 
 const FormatOutline& scenarioOutline() {

@@ -62,7 +62,7 @@ void describePrivacyMembers(Fields& f, Privacy& privacy) {
     declareTaskPatterns(
         f.key("anonymisers", "names or kinds of tasks whose outputs inherit no rule").names(Referent::taskPattern),
         privacy.anonymisers);
-    f.key("enclaves")
+    f.key("enclaves", "which nodes have a trusted enclave, and how much it slows a task")
         .writtenIf(privacy.enclaves != Enclaves())
         .slidersIf(ranges::any_of(privacy.rules, &PrivacyRule::enclave))
         .object("enclaves", privacy.enclaves, describeEnclaves);

@@ -17,7 +17,10 @@ constexpr double kLargestStoredFile = 1e21;  // B
 
 void describeStoredFile(Fields& f, StoredFileSpec& file) {
     f.title(Text("%1"), {file.name});
-    f.key("name").required().schemaPatch(R"({"minLength": 1})").text(file.name);
+    f.key("name", "name of the file, by which 'reads' refers to it")
+        .required()
+        .schemaPatch(R"({"minLength": 1})")
+        .text(file.name);
     f.key("size", "size of each file")
         .required()
         .slider(Text("size"))
@@ -35,7 +38,7 @@ void describeStoredFile(Fields& f, StoredFileSpec& file) {
 void describeStoredRead(Fields& f, StoredReadSpec& read) {
     f.key("file", "a name of storage.files").required().text(read.file);
     f.key("by", "the node that reads").names(Referent::place, IfDeleted::dropEntry).required().text(read.by);
-    f.key("at").slider(Text("time of read %1")).time(read.at);
+    f.key("at", "when the read starts; default 0").slider(Text("time of read %1")).time(read.at);
 }
 
 // The parameter "placement" is a registry text with parameters of its own.

@@ -16,14 +16,14 @@ constexpr std::uint32_t kMaxStreamKeys = 1'000'000'000;
 constexpr JobDefaults kStreamJobDefaults{.system = "streaming"};
 
 void describeSourceRateChange(Fields& f, SourceRateChange& change) {
-    f.key("at").required().seconds(change.at, 0, kMaxStreamSeconds);
+    f.key("at", "when the rate changes").required().seconds(change.at, 0, kMaxStreamSeconds);
     f.key("factor", "multiplies the rate from then until the next change")
         .required()
         .quantity(change.factor, Dimension::number, 0, 1e6);
 }
 
 void describeStreamOperator(Fields& f, StreamOperatorSpec& op) {
-    f.key("name").required().notEmpty().text(op.name);
+    f.key("name", "name by which later operators refer to it in 'inputs'").required().notEmpty().text(op.name);
     f.key("inputs", "earlier operators, whose whole output it reads; default: the one before it").orOne().texts(op.inputs);
     f.key("rate", "events per second that arrive; it makes the operator a source")
         .quantity(op.rate, Dimension::number, 0, kMaxSourceRate);
@@ -56,7 +56,7 @@ void describeStreamSpec(Fields& f, StreamSpec& spec) {
     f.key("duration", "time for which events arrive").required().seconds(spec.duration, 1e-3, kMaxStreamSeconds);
     f.key("variability", "none: even arrivals and constant service times; exponential: every subtask is an M/M/1 queue")
         .choice(spec.isExponential, {"none", "exponential"});
-    f.key("operators")
+    f.key("operators", "the operators, each after those that it reads")
         .required()
         .notEmpty()
         .atMost(200, Text("a stream job may have at most %1 operators"))

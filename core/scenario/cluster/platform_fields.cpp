@@ -40,7 +40,10 @@ void describeProcessorRates(Fields& f, ProcessorRates& rates) {
 void describeAccelerator(Fields& f, AcceleratorInfo& device) {
     f.title(Text("%1"), {device.kind});
     f.key("kind", "name by which tasks ask for the device, such as gpu").required().text(device.kind);
-    f.key("count").byDefault(1).slider(Text("devices")).whole(device.count, 1, kMostDevices);
+    f.key("count", "number of such devices in the node")
+        .byDefault(1)
+        .slider(Text("devices"))
+        .whole(device.count, 1, kMostDevices);
     f.key("speed", "speed of one device; without it, the device runs only the classes in 'rates'")
         .slider(Text("speed"), kSpeedRange)
         .slidersIf(device.speed > 0)
@@ -79,7 +82,7 @@ void describeAccelerator(Fields& f, AcceleratorInfo& device) {
 
 void describeNodeDisk(Fields& f, DiskInfo& disk) {
     f.title(Text("disk %1"));
-    f.key("name").text(disk.name);
+    f.key("name", "name of the disk, as in NODE/DISK of a failure").text(disk.name);
     f.key("read", "read bandwidth")
         .required()
         .slider(Text("read bandwidth"), kRateRange)
@@ -133,7 +136,7 @@ void describeInlineNode(Fields& f, InlineNode& node) {
     // The key "storage" is written after "cores", whose default and range it decides.
     const bool isStorage = node.storage || (f.has("storage") && *f.find("storage") != false);
     f.title(Text("Node %1"), {node.id});
-    f.key("id").required().text(node.id);
+    f.key("id", "unique name").required().text(node.id);
     f.key("speed", "speed of one core; default 1 Gf")
         .byDefault(InlineNode().speed)
         .notZero()
@@ -247,7 +250,7 @@ void describeRegularNetwork(Fields& f, InlinePlatform& platform, bool isStar) {
 }
 
 void describeInlineSwitch(Fields& f, InlineSwitch& each) {
-    f.key("id").required().notEmpty(Text("a switch needs a name")).text(each.id);
+    f.key("id", "name by which cables refer to the switch").required().notEmpty(Text("a switch needs a name")).text(each.id);
     f.key("group", "the editor draws such a switch as a rack, and gives this group to the nodes put into it")
         .mayHaveNoEffect("only the editor reads it")
         .text(each.group);
@@ -258,23 +261,27 @@ void describeInlineCable(Fields& f, InlineCable& cable) {
     f.key("id", "its links are ID.up and ID.down; absent: FROM-TO and TO-FROM").text(cable.id);
     f.key("from", "a node or a switch").required().text(cable.from);
     f.key("to", "a node or a switch; the same as 'from' for a loopback or a backplane").required().text(cable.to);
-    f.key("bandwidth").required().notZero().slider(Text("bandwidth"), kRateRange).quantity(cable.bandwidth, Dimension::bandwidth);
+    f.key("bandwidth", "bandwidth from 'from' to 'to'")
+        .required()
+        .notZero()
+        .slider(Text("bandwidth"), kRateRange)
+        .quantity(cable.bandwidth, Dimension::bandwidth);
     f.key("backBandwidth", "bandwidth from 'to' to 'from'; absent: the same as 'bandwidth'")
         .notZero()
         .slider(Text("bandwidth back"), kRateRange)
         .slidersIf(cable.backBandwidth > 0)
         .quantity(cable.backBandwidth, Dimension::bandwidth);
-    f.key("latency").slider(Text("latency")).seconds(cable.latency);
+    f.key("latency", "latency in each direction; default 0").slider(Text("latency")).seconds(cable.latency);
     f.key("halfDuplex", "both directions share one link").boolean(cable.halfDuplex);
     f.key("sharing", "fatpipe: every transfer gets the whole bandwidth").choice(cable.sharing, {"shared", "fatpipe"});
 }
 
 void describeLinkGraph(Fields& f, InlineLinkGraph& graph) {
-    f.key("switches")
+    f.key("switches", "the switches, which forward data and run no tasks")
         .atMost(kMostNodes, Text("more than %1 switches"))
         .schemaPatch(kSchemaWithoutMaxItems)
         .objects("switch", graph.switches, describeInlineSwitch);
-    f.key("cables").objects("cable", graph.cables, describeInlineCable);
+    f.key("cables", "the cables between nodes and switches").objects("cable", graph.cables, describeInlineCable);
 }
 
 void describeLinkProfiles(Fields& f, InlineLinkProfiles& profiles) {
@@ -283,8 +290,9 @@ void describeLinkProfiles(Fields& f, InlineLinkProfiles& profiles) {
         .names(Referent::link, IfDeleted::dropEntry)
         .required()
         .text(profiles.link);
-    declareProfile(f.key("bandwidth"), Text("bandwidth"), profiles.bandwidth, {Dimension::bandwidth});
-    declareProfile(f.key("latency"), Text("latency"), profiles.latency, kAnyTime);
+    declareProfile(f.key("bandwidth", "the link's bandwidth over time"), Text("bandwidth"), profiles.bandwidth,
+                   {Dimension::bandwidth});
+    declareProfile(f.key("latency", "the link's latency over time"), Text("latency"), profiles.latency, kAnyTime);
     declareProfile(f.key("state", "state over time; at 0 the link is off and transfers stall"), Text("state"), profiles.state,
                    kStateRange);
 }
@@ -306,8 +314,8 @@ void describeInlineLinks(Fields& f, InlinePlatform& platform) {
 
 void describeInlinePosition(Fields& f, InlinePosition& position) {
     f.key("id", "the node or switch that the editor draws here; positions do not affect a run").required().text(position.id);
-    f.key("x").required().number(position.x, -kMaxCoordinate, kMaxCoordinate);
-    f.key("y").required().number(position.y, -kMaxCoordinate, kMaxCoordinate);
+    f.key("x", "horizontal coordinate in the editor").required().number(position.x, -kMaxCoordinate, kMaxCoordinate);
+    f.key("y", "vertical coordinate in the editor").required().number(position.y, -kMaxCoordinate, kMaxCoordinate);
 }
 
 Status readPlatformText(const Json& value, PlatformSource& source) {
@@ -337,12 +345,13 @@ void describeNodeEquipment(Fields& f, InlineNode& node) {
         .slider(Text("memory"), kMemoryRange)
         .quantity(node.memory, Dimension::memory);
     describeProcessorRates(f, node.rates);
-    f.key("accelerators").objects("accelerator", node.accelerators, describeAccelerator);
+    f.key("accelerators", "devices of a node, such as GPUs or FPGAs")
+        .objects("accelerator", node.accelerators, describeAccelerator);
 }
 
 void describeInlinePlatform(Fields& f, InlinePlatform& platform) {
     // An editor may hold a platform without nodes, so checkFinished() refuses that, and not the reader.
-    f.key("nodes")
+    f.key("nodes", "the computers of the cluster")
         .required()
         .atMost(kMostNodes, Text("more than %1 nodes"))
         .schemaPatch(R"({"minItems": 1})")
@@ -353,10 +362,10 @@ void describeInlinePlatform(Fields& f, InlinePlatform& platform) {
         platform.bandwidth = {kBandwidthOfPeople};
         platform.latency = {0};
     }
-    f.key("links")
+    f.key("links", "the network; required with several nodes, unless one of them is a crowd worker")
         .writtenIf(platform.graph.has_value() || !platform.bandwidth.empty())
         .object("links", platform, describeInlineLinks);
-    f.key("positions")
+    f.key("positions", "where the editor draws nodes and switches")
         .since(kWithJobs)
         .mayHaveNoEffect("only the editor reads them")
         .objects("position", platform.positions, describeInlinePosition);

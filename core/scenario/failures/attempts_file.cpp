@@ -262,7 +262,7 @@ void describeAttempts(Fields& f, ScenarioFile& file) {
         .shortFor("count")
         .writtenIf(file.copies != TaskReplication())
         .object("copies", file.copies, describeTaskReplication);
-    f.key("checksums")
+    f.key("checksums", "checks results and transfers for corruption; true: with the defaults")
         .since(kWithFailures)
         .orFlag()
         .title(Text("Checksums"))

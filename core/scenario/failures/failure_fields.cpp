@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::uint32_t kMaxInFaultCounts = 1'000'000;
 constexpr const char* kFaultNodesHelp = "names, labels, groups or FIRST..LAST; default all";
+constexpr const char* kSpellStartHelp = "when it starts, or with 'every' when the random faults may begin; default 0";
 
 // In the order of FaultScope.
 struct FaultScopeKey {
@@ -59,7 +60,7 @@ void describeFaultScope(Fields& f, FaultSubject subject, FaultScope& scope, std:
 
 template <class Outage>
 void describeFaultOutage(Fields& f, Outage& outage, const char* repairHelp) {
-    declareFaultStart(f.key("at").required(), outage.at, outage.moment);
+    declareFaultStart(f.key("at", "when the failure occurs").required(), outage.at, outage.moment);
     f.key("repair", repairHelp).byDefault(Time::never()).slider(Text("time to repair")).time(outage.repair);
     declareFaultRepeat(f, outage.moment, outage.repair, "repair");
 }
@@ -107,7 +108,7 @@ void describeRandomFailures(Fields& f, RandomFailures& random) {
 void describeSlowdown(Fields& f, Slowdown& slowdown) {
     f.title(Text("Slowdown of %1"), {slowdown.node});
     describeFaultScope(f, FaultSubject::oneButNoDisk, slowdown.scope, slowdown.node);
-    declareFaultStart(f.key("at"), slowdown.at, slowdown.moment);
+    declareFaultStart(f.key("at", kSpellStartHelp), slowdown.at, slowdown.moment);
     declareSpellDuration(f.key("duration", "how long it lasts; with 'every', the mean"), spellMembersOf(slowdown));
     f.key("factor", "how many times slower, at least 1")
         .required()
@@ -120,7 +121,7 @@ void describeNodePause(Fields& f, NodePause& pause) {
     f.about("a node freezes, and later continues with its state intact");
     f.title(Text("Pause of %1"), {pause.node});
     describeFaultScope(f, FaultSubject::oneButNoDisk, pause.scope, pause.node);
-    declareFaultStart(f.key("at"), pause.at, pause.moment);
+    declareFaultStart(f.key("at", kSpellStartHelp), pause.at, pause.moment);
     declareSpellDuration(
         f.key("duration", "how long it lasts; with 'every', the mean").required().writtenIf(!pause.duration.isNever()),
         spellMembersOf(pause), kPositiveTime);
@@ -132,7 +133,7 @@ void describeRollingRestart(Fields& f, RollingRestart& restart) {
     const RollingRestart absent;
     f.title(Text("Rolling restart %1"));
     f.key("nodes", kFaultNodesHelp).names(Referent::selection, IfDeleted::dropEntry).byDefault(absent.nodes).text(restart.nodes);
-    declareFaultStart(f.key("at").alwaysWritten(), restart.at, restart.moment);
+    declareFaultStart(f.key("at", "when the first batch goes down; default 0").alwaysWritten(), restart.at, restart.moment);
     f.key("batch", "number of nodes that restart at a time")
         .byDefault(absent.batch)
         .slider(Text("nodes at a time"))
@@ -175,7 +176,7 @@ void describeMessageFault(Fields& f, MessageFault& fault) {
         .names(Referent::process, IfDeleted::dropEntry)
         .byDefault("*")
         .text(fault.to);
-    f.key("at").slider(Text("start time")).time(fault.at);
+    f.key("at", "when the fault starts; default 0").slider(Text("start time")).time(fault.at);
     f.key("duration", "how long the fault lasts; absent: for ever")
         .byDefault(Time::never())
         .slider(Text("duration", "slider"))
@@ -195,7 +196,7 @@ void describeMessageFault(Fields& f, MessageFault& fault) {
 void describePartition(Fields& f, Partition& partition) {
     f.about("nodes of different groups cannot reach each other");
     f.title(Text("Partition %1"));
-    declareFaultStart(f.key("at"), partition.at, partition.moment);
+    declareFaultStart(f.key("at", kSpellStartHelp), partition.at, partition.moment);
     declareSpellDuration(f.key("duration", "how long it lasts; with 'every', the mean"), spellMembersOf(partition));
     const std::size_t sides = partition.groups.size();
     f.key("groups", "the nodes on each side of the partition")
@@ -219,7 +220,7 @@ void describeAttemptChoice(Fields& f, AttemptChoice& choice, Corruption::Of what
         .byDefault("*")
         .text(choice.tasks);
     f.key("nodes", kFaultNodesHelp).names(Referent::selection, IfDeleted::dropEntry).byDefault("*").text(choice.nodes);
-    declareFaultStart(f.key("at"), choice.at, choice.moment);
+    declareFaultStart(f.key("at", "when the fault starts; default 0"), choice.at, choice.moment);
     f.key("duration", "how long the fault lasts; absent: for ever")
         .byDefault(Time::never())
         .slider(Text("duration", "slider"))
@@ -286,7 +287,7 @@ void describeCorruption(Fields& f, Corruption& corruption) {
 
 void describeFaultDomain(Fields& f, FaultDomain& domain) {
     f.about("nodes that fail together");
-    f.key("name").required().text(domain.name);
+    f.key("name", "name by which failures refer to the domain").required().text(domain.name);
     f.key("nodes", "names, labels, groups or FIRST..LAST")
         .names(Referent::selection, IfDeleted::dropEntry)
         .required()
@@ -328,21 +329,37 @@ void followPlacesInDomains(FailurePlan& plan, const NameChange& change) {
 void describeNodeFailureLists(Fields& f, FailurePlan& plan) {
     f.key("crashes", "crashes at fixed times").objects("crash", plan.crashes, describeNodeCrash);
     f.key("random", "crashes at random times").objects("randomFailures", plan.random, describeRandomFailures);
-    f.key("slowdowns").objects("slowdown", plan.slowdowns, describeSlowdown);
-    f.key("pauses").since(kWithFailures).objects("pause", plan.pauses, describeNodePause);
-    f.key("restarts").since(kWithFailures).objects("rollingRestart", plan.restarts, describeRollingRestart);
+    f.key("slowdowns", "periods in which a node computes more slowly").objects("slowdown", plan.slowdowns, describeSlowdown);
+    f.key("pauses", "periods in which a node freezes without losing its state")
+        .since(kWithFailures)
+        .objects("pause", plan.pauses, describeNodePause);
+    f.key("restarts", "rolling restarts, which take nodes down in batches")
+        .since(kWithFailures)
+        .objects("rollingRestart", plan.restarts, describeRollingRestart);
 }
 
 void describeOtherFailureLists(Fields& f, FailurePlan& plan) {
-    f.key("cuts").alias("linkFailures").objects("cut", plan.cuts, describeLinkCut);
-    f.key("randomCuts").alias("randomLinkFailures").objects("randomCuts", plan.randomCuts, describeRandomCuts);
-    f.key("messages").since(kWithPrograms).objects("messageFault", plan.messages, describeMessageFault);
+    f.key("cuts", "link failures at fixed times").alias("linkFailures").objects("cut", plan.cuts, describeLinkCut);
+    f.key("randomCuts", "link failures at random times")
+        .alias("randomLinkFailures")
+        .objects("randomCuts", plan.randomCuts, describeRandomCuts);
+    f.key("messages", "loss, duplication and delay of messages between processes")
+        .since(kWithPrograms)
+        .objects("messageFault", plan.messages, describeMessageFault);
     f.key("partitions", "network partitions").since(kWithPrograms).objects("partition", plan.partitions, describePartition);
-    f.key("taskErrors").since(kWithFailures).objects("taskErrors", plan.taskErrors, describeTaskErrors);
-    f.key("stragglers").since(kWithFailures).objects("stragglers", plan.stragglers, describeStragglers);
-    f.key("corruption").since(kWithFailures).objects("corruption", plan.corruption, describeCorruption);
+    f.key("taskErrors", "errors that make an attempt of a task fail")
+        .since(kWithFailures)
+        .objects("taskErrors", plan.taskErrors, describeTaskErrors);
+    f.key("stragglers", "attempts that take longer than schedulers expect")
+        .since(kWithFailures)
+        .objects("stragglers", plan.stragglers, describeStragglers);
+    f.key("corruption", "silent corruption of results, transfers or disks")
+        .since(kWithFailures)
+        .objects("corruption", plan.corruption, describeCorruption);
     if (const NameChange* change = f.nameChange()) followPlacesInDomains(plan, *change);
-    f.key("domains").since(kWithFailures).objects("faultDomain", plan.domains, describeFaultDomain);
+    f.key("domains", "fault domains: named sets of nodes that fail together")
+        .since(kWithFailures)
+        .objects("faultDomain", plan.domains, describeFaultDomain);
 }
 
 }  // namespace

@@ -301,13 +301,15 @@ void describePriceList(Fields& f, PriceList& list) {
     NodePrice common;
     f.key("minimum", "minimum billed duration of a lease").time(common.minimum);
     f.key("step", "a lease is rounded up to whole steps").time(common.step);
-    f.key("nodes").atMost(kMaxSheetRows, kTooManySheetRows).objects("nodePrice", list.nodes, [&](Fields& row, NodePrice& price) {
-        describeNodePrice(row, price, common);
-    });
+    f.key("nodes", "prices of nodes, and instance types that 'plan' may add")
+        .atMost(kMaxSheetRows, kTooManySheetRows)
+        .objects("nodePrice", list.nodes, [&](Fields& row, NodePrice& price) { describeNodePrice(row, price, common); });
     // No row for all nodes may hide an instance type.
     if (f.reads()) stableSort(list.nodes, {}, [](const NodePrice& row) { return row.type.cores == 0; });
-    f.key("traffic").atMost(kMaxSheetRows, kTooManySheetRows).objects("trafficPrice", list.traffic, describeTrafficPrice);
-    f.key("storage").object("storagePrice", list.storage, describeStoragePrice);
+    f.key("traffic", "prices of data transfers")
+        .atMost(kMaxSheetRows, kTooManySheetRows)
+        .objects("trafficPrice", list.traffic, describeTrafficPrice);
+    f.key("storage", "prices of stored data and of requests").object("storagePrice", list.storage, describeStoragePrice);
     declareDayCurve(f.key("electricity", "price of a kWh"), list.electricity);
     if (list.nodes.empty() && list.traffic.empty() && !list.storage && list.electricity.empty())
         f.fail(Message("names no price: nodes, traffic, storage or electricity"));
@@ -326,7 +328,7 @@ void describePowerSheet(Fields& f, PowerSheet& sheet) {
     f.key("pue", kPueHelp).byDefault(1).number(sheet.pue, 1, kGreatestPue);
     declareDayCurve(f.key("carbon", "carbon intensity in g CO2e per kWh"), sheet.carbon);
     std::vector<std::string> credits;
-    f.key("nodes")
+    f.key("nodes", "power of the nodes, with a row for each kind of node")
         .required()
         .notEmpty(Text("names no node"))
         .atMost(kMaxSheetRows, kTooManySheetRows)

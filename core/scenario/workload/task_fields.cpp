@@ -38,7 +38,7 @@ void describeTaskTerms(Fields& f, TaskTerms& terms) {
         .alias("gang")
         .since(kWithShapes)
         .text(terms.together);
-    f.key("save")
+    f.key("save", "periodic checkpoints, from which the task resumes after a failure")
         .alias("checkpoint")
         .since(kWithShapes)
         .presentIf(terms.save.isOn())
@@ -125,31 +125,35 @@ void describeInlineEdge(Fields& f, InlineEdge& edge) {
     f.title(Text("Edge %1 → %2"), {edge.from, edge.to});
     f.key("from", "the task that produces the data").required().text(edge.from);
     f.key("to", "the task that waits for it").required().text(edge.to);
-    f.key("bytes").slider(Text("size")).quantity(edge.bytes, Dimension::bytes);
+    f.key("bytes", "size of the data; default 0").slider(Text("size")).quantity(edge.bytes, Dimension::bytes);
 }
 
 void describeInlineFile(Fields& f, InlineFile& file) {
     f.title(Text("File %1"), {file.id});
-    f.key("id").required().text(file.id);
-    f.key("bytes").slider(Text("size")).quantity(file.bytes, Dimension::bytes);
+    f.key("id", "name of the file").required().text(file.id);
+    f.key("bytes", "size of the file; default 0").slider(Text("size")).quantity(file.bytes, Dimension::bytes);
     f.key("producer", "the task that writes the file; absent: a workflow input").text(file.producer);
     f.key("consumers", "the tasks that read the file").texts(file.consumers);
 }
 
 void describeTaskPosition(Fields& f, InlinePosition& position) {
     f.key("id", "the task that the editor draws here; positions do not affect a run").required().text(position.id);
-    f.key("x").required().number(position.x, -kMaxCoordinate, kMaxCoordinate);
-    f.key("y").required().number(position.y, -kMaxCoordinate, kMaxCoordinate);
+    f.key("x", "horizontal coordinate in the editor").required().number(position.x, -kMaxCoordinate, kMaxCoordinate);
+    f.key("y", "vertical coordinate in the editor").required().number(position.y, -kMaxCoordinate, kMaxCoordinate);
 }
 
 }  // namespace
 
 void describeInlineWorkload(Fields& f, InlineWorkload& workload) {
     // An editor may hold a workload without tasks, so checkFinished() refuses that, and not the reader.
-    f.key("tasks").required().schemaPatch(R"({"minItems": 1})").objects("task", workload.tasks, describeInlineTask);
-    f.key("edges").objects("edge", workload.edges, describeInlineEdge);
-    f.key("files").objects("file", workload.files, describeInlineFile);
-    f.key("positions")
+    f.key("tasks", "the tasks of the graph")
+        .required()
+        .schemaPatch(R"({"minItems": 1})")
+        .objects("task", workload.tasks, describeInlineTask);
+    f.key("edges", "dependencies between two tasks, each with its own data").objects("edge", workload.edges, describeInlineEdge);
+    f.key("files", "data that at most one task writes and any number of tasks read")
+        .objects("file", workload.files, describeInlineFile);
+    f.key("positions", "where the editor draws tasks")
         .since(kWithSlotSharing)
         .mayHaveNoEffect("only the editor reads them")
         .objects("taskPosition", workload.positions, describeTaskPosition);

@@ -109,7 +109,10 @@ Status readWorkloadText(const Json& value, WorkloadSource& source) {
 
 void describeWorkloadFile(Fields& f, FileReference& file) {
     describeFileReference(f, file);
-    f.key("assume").writtenIf(!file.assume.empty()).title(Text("Workflow")).object("assume", file.assume, describeAssumptions);
+    f.key("assume", "values that the file leaves out, and factors for its sizes and arrival rate")
+        .writtenIf(!file.assume.empty())
+        .title(Text("Workflow"))
+        .object("assume", file.assume, describeAssumptions);
 }
 
 // A job is read by the declaration of its kind, and then writes itself. `given` is the kind that the file has, or null.

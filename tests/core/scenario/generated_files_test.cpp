@@ -76,6 +76,7 @@ std::string sectionOf(const std::string& name, const Json& definition) {
     const auto required = definition.value("required", std::set<std::string>());
     text += "| key | value | default | meaning |\n| --- | --- | --- | --- |\n";
     for (const auto& [key, schema] : definition["properties"].items()) {
+        EXPECT_TRUE(schema.contains("description")) << name << "." << key << " has no meaning; give it to Fields::key()";
         const std::string usual = required.contains(key)       ? "required"
                                   : schema.contains("default") ? "`" + plainValue(schema["default"]) + "`"
                                                                : "";

@@ -273,7 +273,7 @@ void describeMonitor(Fields& f, Monitoring& monitoring) {
         .list(monitoring.rules,
               [](FieldDef& each, AlertRuleSpec& rule) { each.textFor("when").object("alertRule", rule, describeAlertRule); });
     f.key("goals", "service level objectives").unnamedAs("goal").objects("serviceGoal", monitoring.goals, describeServiceGoal);
-    f.key("notify")
+    f.key("notify", "grouping, inhibition and silencing of alerts, as in Alertmanager")
         .writtenIf(monitoring.notify != NotifySpec())
         .title(Text("notifications"))
         .object("notify", monitoring.notify, describeNotify);

@@ -69,7 +69,7 @@ void describeStageCauses(Fields& f, StageCauses& causes) {
     f.key("input", "bytes read from storage or the cache").writtenWithoutUnit().quantity(causes.input, Dimension::bytes);
     f.key("cached", "bytes that must be in the cache").writtenWithoutUnit().quantity(causes.cached, Dimension::bytes);
     declareRecordedTime(f.key("missCost", "time that a cache miss adds to a task"), causes.missCost);
-    f.key("readsCache").boolean(causes.readsCache);
+    f.key("readsCache", "whether the stage reads a dataset that an earlier stage cached").boolean(causes.readsCache);
     declareRecordedTimes(f.key("missed", "time that each task lost to a cache miss"), causes.missed);
 }
 
@@ -83,13 +83,15 @@ void describeRecordedStage(Fields& f, RecordedStage& stage) {
     f.key("fetched", "shuffle bytes that a task reads")
         .writtenWithoutUnit()
         .quantities(stage.fetched, Dimension::bytes, kMaxOfPartition);
-    f.key("causes").since(kWithSites).object("stageCauses", stage.causes, describeStageCauses);
+    f.key("causes", "the parts of these times that depend on the recorded cluster, which a what-if run replaces")
+        .since(kWithSites)
+        .object("stageCauses", stage.causes, describeStageCauses);
 }
 
 void describeRecordedAction(Fields& f, RecordedAction& times) {
     f.about("when the first task of the job began and its last ended, in a log");
-    f.key("firstTask").alwaysWritten().writtenAsFloat().seconds(times.firstTask);
-    f.key("lastTask").alwaysWritten().writtenAsFloat().seconds(times.lastTask, times.firstTask);
+    f.key("firstTask", "when the job's first task started").alwaysWritten().writtenAsFloat().seconds(times.firstTask);
+    f.key("lastTask", "when the job's last task ended").alwaysWritten().writtenAsFloat().seconds(times.lastTask, times.firstTask);
 }
 
 void describeRecordedCluster(Fields& f, RecordedCluster& cluster) {
@@ -101,9 +103,9 @@ void describeRecordedCluster(Fields& f, RecordedCluster& cluster) {
 
 void describeRecordedExecutor(Fields& f, RecordedExecutor& executor) {
     f.about("the node of this name gets new tasks only between the two times");
-    f.key("node").required().text(executor.node);
-    declareRecordedTime(f.key("added"), executor.added);
-    f.key("removed")
+    f.key("node", "the node that stands for the executor").required().text(executor.node);
+    declareRecordedTime(f.key("added", "when the executor was added; default 0"), executor.added);
+    f.key("removed", "when the executor was removed; absent: never")
         .byDefault(std::numeric_limits<double>::infinity())
         .writtenAsFloat()
         .seconds(executor.removed, executor.added, kLatestSubmission);
@@ -122,7 +124,9 @@ void describeRecordedApplication(Fields& f, RecordedApplication& recorded) {
     f.about("what a log says of the whole application");
     f.key("version", "version of Spark, such as 3.5.1").text(recorded.version);
     f.key("settings", "NAME=VALUE, as logged").list(recorded.settings, declareRecordedSetting);
-    f.key("cluster").since(kWithSites).object("recordedCluster", recorded.cluster, describeRecordedCluster);
+    f.key("cluster", "size of the cluster on which the log was recorded")
+        .since(kWithSites)
+        .object("recordedCluster", recorded.cluster, describeRecordedCluster);
     f.key("executors", "the executors that came late or left early")
         .objects("recordedExecutor", recorded.executors, describeRecordedExecutor);
 }
@@ -156,15 +160,17 @@ public:
 
     void describe(Fields& f) {
         f.about("datasets made from each other, and the jobs that ask for them; every system but pregel runs it");
-        f.key("datasets")
+        f.key("datasets", "the datasets, each after those that it reads")
             .required()
             .notEmpty(Text("names no dataset"))
             .objects("dataset", spec_.datasets, [&](Fields& each, DatasetSpec& set) { describeDataset(each, set); });
         f.key("actions", "the jobs; default: one that stores the last dataset")
             .objects("dataflowAction", spec_.actions, [&](Fields& each, DataflowAction& job) { describeAction(each, job); });
-        f.key("pools").objects("dataflowPool", spec_.pools, [&](Fields& each, DataflowPool& pool) { describePool(each, pool); });
+        f.key("pools", "fair scheduling pools, which actions name in 'pool'")
+            .objects("dataflowPool", spec_.pools, [&](Fields& each, DataflowPool& pool) { describePool(each, pool); });
         f.key("taskCores", "cores of each task").byDefault(1).whole(spec_.taskCores, 1, kMaxDataflowCores);
-        f.key("recorded").object("recordedApplication", spec_.recorded, describeRecordedApplication);
+        f.key("recorded", "version, settings and executors from an imported Spark log")
+            .object("recordedApplication", spec_.recorded, describeRecordedApplication);
     }
 
 private:
@@ -184,7 +190,7 @@ private:
 
     void describeDataset(Fields& f, DatasetSpec& set) {
         f.about("a dataset; its input is what it reads by partition and by shuffle, or its own bytes if it is a source");
-        f.key("name").required().schemaPatch(R"({"minLength": 1})").text(set.name);
+        f.key("name", "unique name").required().schemaPatch(R"({"minLength": 1})").text(set.name);
         f.key("from", "earlier datasets; a name alone is read partition by partition")
             .orOne()
             .writtenShortIf(set.from.size() == 1)
@@ -205,7 +211,8 @@ private:
             .choice(set.cache, {"none", "memory", "disk", "memory-and-disk"});
         f.key("fixedPartitions", "adaptive execution may not merge or split the partitions").boolean(set.fixedPartitions);
         f.key("sharesShuffle", "all shuffles of this dataset fetch the same map output").boolean(set.sharesShuffle);
-        f.key("recorded").object("recordedStage", set.recorded, describeRecordedStage);
+        f.key("recorded", "task times and shuffle sizes from an imported Spark log")
+            .object("recordedStage", set.recorded, describeRecordedStage);
         datasets_.add(f, set.name);
     }
 
@@ -234,13 +241,14 @@ private:
         f.key("uncache", "datasets that are evicted from the cache when the action ends")
             .orOne()
             .list(job.uncache, [&](FieldDef& each, std::uint32_t& dataset) { declareDatasetName(each, dataset); });
-        f.key("recorded").object("recordedAction", job.recorded, describeRecordedAction);
+        f.key("recorded", "the job's times in an imported Spark log")
+            .object("recordedAction", job.recorded, describeRecordedAction);
         actions_.add(f, nameOfAction(job, number));
     }
 
     void describePool(Fields& f, DataflowPool& pool) {
         f.about("a pool of fair scheduling");
-        f.key("name").required().text(pool.name);
+        f.key("name", "name by which actions refer to the pool").required().text(pool.name);
         f.key("weight", "relative share of the pool").byDefault(1).quantity(pool.weight, Dimension::number, 1e-6, 1e9);
         f.key("minShare", "minimum share, in cores").whole(pool.minShare, 0, kMaxDataflowCores);
         f.key("fair", "whether the pool's own jobs share fairly or run in FIFO order").boolean(pool.fair);

@@ -73,7 +73,7 @@ void declareInlineGraphEdge(FieldDef& field, InlineGraph::Edge& edge) {
 }
 
 void describeInlineGraph(Fields& f, InlineGraph& graph) {
-    f.key("directed").byDefault(true).boolean(graph.directed);
+    f.key("directed", "false: every edge leads both ways").byDefault(true).boolean(graph.directed);
     f.key("vertices", "default: the ends of the edges").list(graph.vertices, [](FieldDef& each, std::string& id) {
         each.readBy([&](const Json& value) { return readVertexId(value, id); })
             .schema(R"({"type": ["integer", "string"]})")

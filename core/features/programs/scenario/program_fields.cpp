@@ -20,7 +20,7 @@ void describeProgramInput(Fields& f, ProgramInput& input) {
         input.word = value.dump();
         return Done{};
     };
-    f.key("at").required().slider(Text("time of input %1")).time(input.at);
+    f.key("at", "when the process receives the input").required().slider(Text("time of input %1")).time(input.at);
     f.key("to", "the process that receives the input").names(Referent::process, IfDeleted::dropEntry).required().text(input.to);
     f.key("word", "a number, or text that the program understands: x=7")
         .required()
@@ -43,7 +43,7 @@ void describeProgramSpec(Fields& f, ProgramSpec& program) {
         .since(kWithShapes)
         .slider(Text("cores", "slider"))
         .whole(program.cores, 1, kMostTaskCores);
-    f.key("inputs").objects("input", program.inputs, describeProgramInput);
+    f.key("inputs", "inputs that are given to processes at fixed times").objects("input", program.inputs, describeProgramInput);
     f.key("source", "lines of Lua that are used in place of what 'run' names").since(kWithJsonPrograms).lines(program.source);
     f.key("invariants", "a Lua file that returns invariants over the program's shown variables")
         .since(kWithJsonPrograms)

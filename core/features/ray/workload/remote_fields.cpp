@@ -105,7 +105,7 @@ void describeRemoteStep(Fields& f, RemoteStep& step) {
 }
 
 void describeRemoteCallee(Fields& f, RemoteFunction& function) {
-    declareRemoteName(f.key("name").required(), function.name);
+    declareRemoteName(f.key("name", "name by which steps refer to it").required(), function.name);
     f.key("time", "runtime on a core of 1 Gflop/s").seconds(function.time, 0, 1e9);
     f.key("variation", "standard deviation of the time over its mean").number(function.variation, 0, 10);
     describeRemoteResources(f, function.needs);
@@ -146,7 +146,7 @@ void describeRemoteBundles(Fields& f, std::vector<RemoteResources>& bundles) {
     RemoteResources bundle;
     std::uint32_t count = 1;
     describeRemoteResources(f, bundle);
-    f.key("count").byDefault(1).whole(count, 1, kMaxRemoteBundles);
+    f.key("count", "number of such bundles").byDefault(1).whole(count, 1, kMaxRemoteBundles);
     if (bundle.cpus + bundle.gpus + bundle.memory == 0) f.fail(Message("a bundle needs cpus, gpus or memory"));
     if (bundles.size() + count > kMaxRemoteBundles) f.fail(Message("a placement group has at most 10,000 bundles"));
     if (f.reads()) bundles.insert(bundles.end(), count, bundle);
@@ -154,20 +154,23 @@ void describeRemoteBundles(Fields& f, std::vector<RemoteResources>& bundles) {
 
 void describeRemoteGroup(Fields& f, RemoteGroup& group) {
     f.about("a placement group");
-    declareRemoteName(f.key("name").required(), group.name);
+    declareRemoteName(f.key("name", "name by which the step 'reserve' refers to the group").required(), group.name);
     f.key("strategy",
           "bundles go to few nodes (PACK) or to different ones (SPREAD); STRICT_PACK demands one node, STRICT_SPREAD a node for "
           "each")
         .choice(group.strategy, bundleStrategyNames());
-    f.key("bundles").required().each([&](FieldDef& each) { each.object("remoteBundle", group.bundles, describeRemoteBundles); });
+    f.key("bundles", "the resources to reserve; each bundle lies on one node").required().each([&](FieldDef& each) {
+        each.object("remoteBundle", group.bundles, describeRemoteBundles);
+    });
     if (group.bundles.empty()) f.fail("bundles", Message("a placement group needs a bundle"));
 }
 
 void describeRemoteProgram(Fields& f, RemoteDescription& program) {
     f.about("a program of remote calls");
-    f.key("functions").objects("remoteFunction", program.functions, describeRemoteFunction);
-    f.key("actors").objects("remoteActor", program.actors, describeRemoteActor);
-    f.key("groups").objects("remoteGroup", program.groups, describeRemoteGroup);
+    f.key("functions", "remote functions and methods of actors")
+        .objects("remoteFunction", program.functions, describeRemoteFunction);
+    f.key("actors", "classes of actors").objects("remoteActor", program.actors, describeRemoteActor);
+    f.key("groups", "placement groups").objects("remoteGroup", program.groups, describeRemoteGroup);
     f.key("calls", "the steps of the driver").required().objects("remoteStep", program.calls, describeRemoteStep);
 }
 
