@@ -24,16 +24,6 @@ else()
   set(qcustomplot loom_qcustomplot)
 endif()
 
-list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
-if(LOOM_LESS_OPTIMISED AND LOOM_LARGE_UNITS)
-  # This saves 6 % of these units' compile time. An exception that reaches the window's code ends the program in any case.
-  list(APPEND LOOM_COLD_LEVEL -fno-exceptions)
-endif()
-# Large units have no precompiled header, and no type's layout depends on NDEBUG, so they may differ in it from the engine.
-option(LOOM_GUI_ASSERTIONS "Keep the assertions in the window's large cold units of a release" OFF)
-if(LOOM_GUI_ASSERTIONS AND LOOM_LARGE_UNITS)
-  list(APPEND LOOM_COLD_LEVEL -UNDEBUG)
-endif()
 loom_take(bootstrap LOOM_APP_SOURCES ^app/features/bootstrap/)
 set(meta_objects_of_loom_gui_shared ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
 set(meta_objects_of_loom_gui ${CMAKE_CURRENT_BINARY_DIR}/features/meta_objects.cpp)

@@ -3,7 +3,6 @@
 set(LOOM_TEST_FOLDERS "cli;core;course;examples;include;sim;tidy" CACHE STRING "The folders and files of GoogleTest cases in tests/ that are built")
 option(LOOM_QUICK_TESTS "The properties of all schedulers draw a quarter of their cases" OFF)
 
-list(APPEND LOOM_COLD_LEVEL ${LOOM_LESS_OPTIMISED})
 
 add_library(loom_test_paths STATIC support/paths.cpp)
 target_link_libraries(loom_test_paths PRIVATE loom_options)

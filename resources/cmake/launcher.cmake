@@ -4,14 +4,17 @@ set(LOOM_GIVEN_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})  # such as sccache or di
 
 # Huge pages save the compiler most of its page faults, and a larger cache of freed blocks much of its time in malloc.
 set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000:glibc.malloc.mxfast=0)
-set(LOOM_HUGE_PAGES ${PROJECT_BINARY_DIR}/huge_pages.so)
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND LINUX AND NOT CMAKE_CROSSCOMPILING AND NOT LOOM_HUGE_PAGES MATCHES "[ :]")  # separators of LD_PRELOAD
-  if(${CMAKE_CURRENT_LIST_DIR}/huge_pages.cpp IS_NEWER_THAN ${LOOM_HUGE_PAGES})
-    execute_process(COMMAND ${CMAKE_CXX_COMPILER} -shared -fPIC -fno-threadsafe-statics -Wl,--as-needed
-                            ${CMAKE_CURRENT_LIST_DIR}/huge_pages.cpp -o ${LOOM_HUGE_PAGES} ERROR_QUIET)
-  endif()
-  if(EXISTS ${LOOM_HUGE_PAGES})
-    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER LD_PRELOAD=${LOOM_HUGE_PAGES})
+option(LOOM_HUGE_PAGES "Preload a library into g++ that asks Linux for huge pages" OFF)
+if(LOOM_HUGE_PAGES)
+  set(preloaded ${PROJECT_BINARY_DIR}/huge_pages.so)
+  if(NOT CMAKE_CXX_COMPILER_ID STREQUAL GNU OR NOT LINUX OR preloaded MATCHES "[ :]")  # separators of LD_PRELOAD
+    message(WARNING "LOOM_HUGE_PAGES needs g++, Linux and a build folder whose path has no space or colon, so it has no effect.")
+  else()
+    if(${CMAKE_CURRENT_LIST_DIR}/huge_pages.cpp IS_NEWER_THAN ${preloaded})
+      execute_process(COMMAND ${CMAKE_CXX_COMPILER} -shared -fPIC -fno-threadsafe-statics -Wl,--as-needed
+                              ${CMAKE_CURRENT_LIST_DIR}/huge_pages.cpp -o ${preloaded} COMMAND_ERROR_IS_FATAL ANY)
+    endif()
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER LD_PRELOAD=${preloaded})
   endif()
 endif()
 

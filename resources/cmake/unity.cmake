@@ -3,6 +3,7 @@
 # UNITY_BUILD offers neither options for single units nor an order of them.
 
 set(LOOM_UNIT_FILES 32 CACHE STRING "A unit takes at most so many files of one folder; 0 takes the large units of resources/cmake/units.cmake")
+option(LOOM_ASSERTIONS "Keep the assertions in the cold units of a release" OFF)
 
 # Inside another project, and in other build types, every file gets the flags of the build type.
 if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
@@ -12,21 +13,15 @@ if(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release)
     # g++ compiles -Og faster than -O0, because it inlines the smallest functions and never emits them. With a wider limit of
     # "smallest" it emits a quarter fewer functions. Its search for uninitialised values errs at this level.
     set(LOOM_COLD_LEVEL -Og -ftree-sra --param=early-inlining-insns=30 -Wno-maybe-uninitialized)
-    # These passes take a twentieth of the time and only polish single instructions.
-    list(APPEND LOOM_COLD_LEVEL -fno-forward-propagate -fno-cprop-registers -fno-shrink-wrap -fno-dce -fno-tree-fre -fno-tree-sink
-         -fno-tree-slsr -fno-tree-copy-prop -fno-ipa-reference -fno-reorder-blocks -fira-algorithm=priority -fno-strict-aliasing
-         -fno-ipa-pure-const -fno-guess-branch-probability)
     # These passes take a sixth of the time of -O3, and no benchmark gains from them.
     list(APPEND LOOM_HOT_LEVEL -fno-schedule-insns2 -fno-ipa-icf -fno-ipa-cp-clone -fno-ipa-vrp -fno-ipa-bit-cp -fno-gcse -fno-tree-pta
          -fno-gcse-after-reload -fno-rerun-cse-after-loop -fno-split-paths -fno-predictive-commoning -fno-tree-slp-vectorize
          -fno-tree-tail-merge -fno-crossjumping -fno-devirtualize-speculatively)
-    # These spare g++ from tracking where the life of each temporary ends, which memory a function touches, and which macro a token
-    # came from. Stack frames get larger.
-    foreach(level LOOM_HOT_LEVEL LOOM_COLD_LEVEL)
-      list(APPEND ${level} -fstack-reuse=none -fno-lifetime-dse -fno-ipa-modref -ftrack-macro-expansion=0)
-    endforeach()
-    # The window and the tests spend their time in Qt and in the engine, so they add these options, which compile faster still.
-    set(LOOM_LESS_OPTIMISED --param=early-inlining-insns=6 -fno-ipa-profile -fno-tree-ccp -fno-tree-forwprop)
+  endif()
+  if(LOOM_ASSERTIONS)
+    # No type's layout depends on these macros, so cold units may differ in them from hot ones. The last two options make every call
+    # go through the linker, so that tests/ci/sanitize_changes.py can replace single files of a unit.
+    list(APPEND LOOM_COLD_LEVEL -UNDEBUG -D_GLIBCXX_ASSERTIONS -fPIC -fsemantic-interposition)
   endif()
 elseif(LOOM_UNITY AND PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL MinSizeRel)
   set(LOOM_HOT_LEVEL -Os)
