@@ -13,7 +13,6 @@ namespace loom {
 struct CoreFeature : RegistryHooks, ScenarioHooks, TraceHooks, ResultHooks {};
 
 RowMakers<CoreFeature> linkedCoreFeatures();
-bool linksAllFeatures();  // of features.txt; generated with that list
 std::span<const CoreFeature> coreFeatures();
 
 }  // namespace loom

@@ -4,7 +4,8 @@
 
 namespace loom {
 
-std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::span<const std::string_view> after) {
+std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::span<const std::string_view> after,
+                                    [[maybe_unused]] bool complete) {
     assert(names.size() == after.size());
     // The items form a forest with two further roots, which is read in preorder.
     const std::size_t front = names.size(), end = front + 1;
@@ -13,6 +14,7 @@ std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::spa
         std::size_t parent = after[item] == kAtFront ? front : end;
         for (std::size_t other = 0; after[item] != kAtEnd && other < names.size(); ++other)
             if (names[other] == after[item] && (other < item || names[item] != after[item])) parent = other;
+        assert((parent != end || after[item] == kAtEnd || !complete) && "an item follows a name that its list lacks");
         followers[parent].push_back(item);
     }
     std::vector<std::size_t> order, pending{end, front};

@@ -17,6 +17,8 @@ namespace loom {
 template <class Row>
 using RowMakers = std::span<Row (*const)()>;
 
+bool linksAllFeatures();  // of features.txt; generated with those lists
+
 template <class Row>
 std::vector<Row> makeRows(RowMakers<Row> makers) {
     std::vector<Row> rows;
@@ -78,8 +80,8 @@ std::span<const Hooks> typedHooks() {
 inline constexpr std::string_view kAtFront = "^", kAtEnd;
 
 // The indices of a list's items, each behind the last item whose name is its `after`. Items with the same `after` keep their
-// order. A name that is missing, because its feature is not linked, counts as kAtEnd.
-std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::span<const std::string_view> after);
+// order. If the list is `complete`, every name must exist. Otherwise its feature may not be linked, and it counts as kAtEnd.
+std::vector<std::size_t> orderAfter(std::span<const std::string> names, std::span<const std::string_view> after, bool complete);
 
 // A list whose order users see, such as that of the schedulers, while the features add to it.
 template <class Item>
@@ -94,13 +96,13 @@ public:
     }
 
     template <class NameOf>
-    [[nodiscard]] std::vector<Item> ordered(NameOf nameOf) const {
+    [[nodiscard]] std::vector<Item> ordered(NameOf nameOf, bool complete = linksAllFeatures()) const {
         std::vector<std::string> names;
         names.reserve(items_.size());
         for (const Item& item : items_) names.emplace_back(nameOf(item));
         std::vector<Item> all;
         all.reserve(items_.size());
-        for (const std::size_t index : orderAfter(names, after_)) all.push_back(items_[index]);
+        for (const std::size_t index : orderAfter(names, after_, complete)) all.push_back(items_[index]);
         return all;
     }
 

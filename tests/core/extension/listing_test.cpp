@@ -10,8 +10,8 @@ namespace {
 
 std::string nameOfListedLetter(char letter) { return {letter}; }
 
-std::string listedLetters(const Listing<char>& listing) {
-    const std::vector<char> letters = listing.ordered(nameOfListedLetter);
+std::string listedLetters(const Listing<char>& listing, bool complete = true) {
+    const std::vector<char> letters = listing.ordered(nameOfListedLetter, complete);
     return {letters.begin(), letters.end()};
 }
 
@@ -28,9 +28,15 @@ TEST(Listing, ItemsFollowTheOneTheyNameInTheOrderOfAdding) {
 TEST(Listing, AnItemStandsAtTheEndUntilTheOneItNamesIsAdded) {
     Listing<char> listing({'A', 'B'});
     listing.add("p", {'q'});
-    EXPECT_EQ(listedLetters(listing), "ABq");
+    EXPECT_EQ(listedLetters(listing, false), "ABq");
     listing.add("A", {'p', 'r'});
     EXPECT_EQ(listedLetters(listing), "ApqrB");
+}
+
+TEST(Listing, AMissingNameBreaksAnAssertionWhereAllFeaturesAreLinked) {
+    Listing<char> listing({'A', 'B'});
+    listing.add("p", {'q'});
+    EXPECT_DEBUG_DEATH(static_cast<void>(listing.ordered(nameOfListedLetter)), "follows a name that its list lacks");
 }
 
 TEST(Listing, TheLastOfEqualNamesCounts) {
