@@ -5,7 +5,9 @@
 #include <cmath>
 #include <csignal>
 #include <cstdio>
+#include <cstdlib>
 #include <string>
+#include <string_view>
 
 #include "app/cli/common/launched.h"
 #include "core/base/file.h"
@@ -56,6 +58,8 @@ Watched::~Watched() {
 void Watched::watch() {
     using std::chrono::milliseconds;
     const bool terminal = isTerminal(stderr);
+    const char* setting = std::getenv("CLUSTERLOOM_PROGRESS");
+    const bool silent = !isFirstRank() || (setting != nullptr && std::string_view(setting) == "off");
     const auto begin = std::chrono::steady_clock::now();
     auto nextLine = begin + milliseconds(500);
     bool shown = false;
@@ -70,7 +74,7 @@ void Watched::watch() {
         if (progress_.done() == 0 || progress_.done() < counted) since = now;
         const bool advanced = progress_.done() > counted;
         counted = progress_.done();
-        if (now < nextLine || !isFirstRank()) continue;
+        if (now < nextLine || silent) continue;
         const double elapsed = std::chrono::duration<double>(now - since).count();
         const double left = secondsLeft(progress_, elapsed);
         // The parts may take longer and longer: said again when it has doubled. While one part lasts, the estimate only grows.
