@@ -4,13 +4,17 @@
 #include <algorithm>
 #include <cassert>
 #include <cstdio>
+#include <exception>
+#include <new>
 #include <string_view>
 #include <vector>
 
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
+#include <QException>
 #include <QFontDatabase>
+#include <QMessageBox>
 #include <QProcess>
 #include <QSettings>
 
@@ -188,6 +192,31 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
     return QApplication::exec();
 }
 
+// Why the window had to close.
+QString causeOfClosing(const std::exception_ptr& thrown) {
+    try {
+        std::rethrow_exception(thrown);
+    } catch (const QUnhandledException& ofThread) {
+        return causeOfClosing(ofThread.exception());
+    } catch (const std::bad_alloc&) {
+        return QCoreApplication::translate("loom::MainWindow", "Clusterloom has run out of memory and must close.");
+    } catch (const std::exception& problem) {
+        return QCoreApplication::translate("loom::MainWindow", "Clusterloom must close after an error: %1.").arg(problem.what());
+    }
+}
+
+// Qt cannot go on after an exception has passed through its event loop. The window has been destroyed by now, which has freed its
+// memory and written its unsaved work. Returns the exit status.
+int reportClosing(const std::exception_ptr& thrown, bool picture) {
+    const QString cause = causeOfClosing(thrown);
+    const int status = fail(cause);
+    if (!picture) {
+        const QString kept = QCoreApplication::translate("loom::MainWindow", "The next start offers your unsaved work.");
+        QMessageBox::critical(nullptr, QStringLiteral("Clusterloom"), cause + QLatin1Char('\n') + kept);
+    }
+    return status;
+}
+
 }  // namespace
 
 int desktopMain(int argc, char** argv, const char* version) {
@@ -219,7 +248,11 @@ int desktopMain(int argc, char** argv, const char* version) {
     QApplication::setApplicationVersion(QString::fromLatin1(version));
     if (words) parser.process(arguments);  // prints them and ends
     addOwnFonts();
-    return runWindow(parser, picture);
+    try {
+        return runWindow(parser, picture);
+    } catch (const std::exception&) {
+        return reportClosing(std::current_exception(), picture);
+    }
 }
 
 }  // namespace loom

@@ -10,6 +10,7 @@
 #include "app/frame/feature.h"
 #include "app/frame/status_line.h"
 #include "app/frame/top_row.h"
+#include "app/session/engine/memory_watch.h"
 #include "app/session/study/input_watch.h"
 #include "app/style/icons.h"
 #include "app/style/input_guard.h"
@@ -92,6 +93,7 @@ void MainWindow::connectStudio() {
         const bool inTheSentence = pages_->current().tab == MainTab::build && studio_.document().problem();
         if (!inTheSentence) parts_->navigator.say(sentence);
     });
+    connect(&MemoryWatch::instance(), &MemoryWatch::exhausted, &studio_, [this] { emit studio_.failed(errorText(MemoryWatch::error())); });
     MessageBar* messages = &parts_->navigator.messages();
     connect(&studio_.view(), &ViewState::ghostChanged, messages, [this, messages] {
         if (const RunPtr& replaced = studio_.view().ghost()) messages->withdraw(messageText(replaced->failure));

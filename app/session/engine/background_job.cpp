@@ -1,6 +1,7 @@
 #include "app/session/engine/background_job.h"
 
 #include "app/session/engine/lane.h"
+#include "app/session/engine/memory_watch.h"
 #include "core/base/function.h"
 
 namespace loom {
@@ -8,7 +9,8 @@ namespace loom {
 BackgroundJob::BackgroundJob() = default;
 BackgroundJob::~BackgroundJob() = default;
 
-void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work) {
+void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work, Action outOfMemory) {
+    if (!outOfMemory) outOfMemory = [] { emit MemoryWatch::instance().exhausted(); };
     const Post post = [this, request = ++request_](Action action) {
         const auto unlessStale = [this, request, action = std::move(action)] {
             if (request == request_) action();
@@ -16,8 +18,10 @@ void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work) {
         QMetaObject::invokeMethod(this, unlessStale, Qt::QueuedConnection);
     };
     if (!lane_) lane_ = std::make_unique<Lane>();
-    lane_->submit([this, post, work = std::move(work)](RunControl& control) {
-        post([this, finish = work(control, post)] {
+    lane_->submit([this, post, work = std::move(work), outOfMemory = std::move(outOfMemory)](RunControl& control) {
+        Action result;
+        const bool fits = MemoryWatch::fits([&] { result = work(control, post); });
+        post([this, finish = fits ? std::move(result) : outOfMemory] {
             busy_ = false;
             if (finish) finish();
             emit busyChanged();

@@ -1,5 +1,6 @@
 #include "app/session/engine/engine.h"
 
+#include "app/session/engine/memory_watch.h"
 #include "app/session/engine/real_answer.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
@@ -24,6 +25,10 @@ Engine::Action Engine::failing(quint64 request, const Error& error) {
     return [this, request, error] { emit failed(request, error); };
 }
 
+void Engine::compute(BackgroundJob& job, quint64 request, Function<Action(RunControl&, const Post&)> work) {
+    job.compute(std::move(work), failing(request, MemoryWatch::error()));
+}
+
 ScenarioPtr Engine::resolved(const FilePtr& file) const { return resolved_.first == file ? resolved_.second : nullptr; }
 
 Function<Result<ScenarioPtr>()> Engine::resolving(const FilePtr& file, const std::shared_ptr<ImportCache>& imports) const {
@@ -37,7 +42,7 @@ Function<Result<ScenarioPtr>()> Engine::resolving(const FilePtr& file, const std
 
 quint64 Engine::load(const QStringList& paths) {
     const quint64 request = ++last_;
-    load_.compute([this, request, paths](RunControl& control, const Post&) -> Action {
+    compute(load_, request, [this, request, paths](RunControl& control, const Post&) -> Action {
         Result<OpenedFiles> files = openFiles(paths);
         if (!files) return failing(request, files.error());
         if (control.progress.cancelled()) return {};
@@ -51,7 +56,7 @@ quint64 Engine::load(const QStringList& paths) {
 
 quint64 Engine::check(FilePtr file) {
     const quint64 request = ++last_;
-    load_.compute([this, request, file = std::move(file)](RunControl& control, const Post&) -> Action {
+    compute(load_, request, [this, request, file = std::move(file)](RunControl& control, const Post&) -> Action {
         const Result<ScenarioPtr> scenario = resolveScenario(*file);
         if (!scenario) return failing(request, scenario.error());
         if (control.progress.cancelled()) return {};
@@ -71,7 +76,8 @@ void Engine::stopLoading() {
 quint64 Engine::simulate(FilePtr file, int drag) {
     if (std::exchange(drag_, drag) != drag) dragImports_ = drag < 0 ? nullptr : std::make_shared<ImportCache>();
     const quint64 request = ++last_;
-    run_.compute([this, request, file, resolve = resolving(file, dragImports_)](RunControl& control, const Post& post) -> Action {
+    const auto resolve = resolving(file, dragImports_);
+    compute(run_, request, [this, request, file, resolve](RunControl& control, const Post& post) -> Action {
         const Result<ScenarioPtr> scenario = resolve();
         if (!scenario) return failing(request, scenario.error());
         if (control.progress.cancelled()) return {};
@@ -90,7 +96,7 @@ quint64 Engine::simulate(FilePtr file, int drag) {
 
 quint64 Engine::runReal(FilePtr file, const RealOrder& order) {
     const quint64 request = ++last_;
-    real_.compute([this, request, order, resolve = resolving(file)](RunControl& control, const Post& post) -> Action {
+    compute(real_, request, [this, request, order, resolve = resolving(file)](RunControl& control, const Post& post) -> Action {
         const Result<ScenarioPtr> scenario = resolve();
         if (!scenario) return failing(request, scenario.error());
         if (control.progress.cancelled()) return {};

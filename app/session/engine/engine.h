@@ -80,6 +80,8 @@ private:
     using Told = void (Engine::*)(quint64, int, const RunPtr&, const DigestPtr&, const QString&);
 
     [[nodiscard]] Action failing(quint64 request, const Error& error);
+    // The request fails if its work runs out of memory.
+    void compute(BackgroundJob& job, quint64 request, Function<Action(RunControl&, const Post&)> work);
     quint64 simulateInTurn(BackgroundJob& job, std::vector<FilePtr> files, WithFormulas formulas, Told told);
     // Resolves `file`, on any thread, with what is known of it or of the one before.
     [[nodiscard]] Function<Result<ScenarioPtr>()> resolving(const FilePtr& file, const std::shared_ptr<ImportCache>& imports = {}) const;

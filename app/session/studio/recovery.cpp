@@ -9,6 +9,7 @@
 #include <QTextDocument>
 #include <QUuid>
 
+#include "app/session/engine/memory_watch.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -123,7 +124,8 @@ void Recovery::keep() {
     writing_ = true;
     behind_ = false;
     pool_.start([this, kept = kept_, workspace = std::move(workspace)] {
-        const Status written = kept->writer.write(workspace);
+        Status written = Done{};
+        if (!MemoryWatch::fits([&] { written = kept->writer.write(workspace); })) written = failure("out of memory");
         const QString cause = written ? QString() : messageText(written.error().cause);
         QMetaObject::invokeMethod(
             this,
@@ -213,7 +215,8 @@ void Recovery::take(const QString& folder) {
         return;
     }
     pool_.start([this, next, runs] {
-        const auto workspace = std::make_shared<const Result<Workspace>>(readWorkspace(next->folder));
+        const auto workspace = std::make_shared<Result<Workspace>>(MemoryWatch::error());
+        static_cast<void>(MemoryWatch::fits([&] { *workspace = readWorkspace(next->folder); }));
         QMetaObject::invokeMethod(
             this,
             [this, next, workspace, runs] {

@@ -3,6 +3,8 @@
 #include <QFutureWatcher>
 #include <QtConcurrent/QtConcurrentRun>
 
+#include "app/session/engine/memory_watch.h"
+
 namespace loom {
 
 LatestWork::LatestWork() : watcher_(std::make_unique<QFutureWatcher<void>>()) {
@@ -32,7 +34,7 @@ void LatestWork::wait() {
 void LatestWork::start(std::unique_ptr<Piece> piece) {
     running_ = std::move(piece);
     progress_ = std::make_unique<Progress>();
-    watcher_->setFuture(QtConcurrent::run([this] { running_->compute(*progress_); }));
+    watcher_->setFuture(QtConcurrent::run([this] { fits_ = MemoryWatch::fits([this] { running_->compute(*progress_); }); }));
 }
 
 void LatestWork::finish() {
@@ -40,8 +42,11 @@ void LatestWork::finish() {
     const std::unique_ptr<Piece> done = std::move(running_);
     const bool cancelled = progress_->cancelled();
     watcher_->waitForFinished();  // an exception of the pool thread must not pass unnoticed
+    const bool fits = fits_;
     if (pending_) start(std::move(pending_));
-    if (!cancelled) done->deliver();
+    if (cancelled) return;
+    if (!fits) return emit MemoryWatch::instance().exhausted();
+    done->deliver();
 }
 
 }  // namespace loom

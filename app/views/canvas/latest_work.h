@@ -33,6 +33,7 @@ private:
     std::unique_ptr<Progress> progress_;  // cancels the running piece
     std::unique_ptr<Piece> running_;
     std::unique_ptr<Piece> pending_;
+    bool fits_ = true;  // the running piece had enough memory; the pool thread writes this
 };
 
 }  // namespace loom
