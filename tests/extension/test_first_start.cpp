@@ -7,6 +7,7 @@
 #include "app/pages/watch/watch_page.h"
 #include "app/session/document/examples.h"
 #include "app/window/main_window.h"
+#include "tests/app/support/waiting.h"
 
 using namespace loom;
 

@@ -29,7 +29,7 @@ class TestAdversary : public QObject {
         QTest::mouseClick(find<QPushButton>("adversaryStart"), Qt::LeftButton);
     }
     bool waitForEnd() {
-        return QTest::qWaitFor([&] { return !dialog_->searching(); }, 60'000);
+        return test::waitUntil([&] { return !dialog_->searching(); });
     }
 
 private slots:
@@ -70,7 +70,7 @@ private slots:
         const Model before = studio_->document().model();
         const RunPtr run = studio_->view().run();
         QTest::mouseClick(find<QPushButton>("adversaryOpen"), Qt::LeftButton);
-        QVERIFY(QTest::qWaitFor([&] { return studio_->view().run() != run && test::waitForRun(*studio_); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return studio_->view().run() != run && test::waitForRun(*studio_); }));
         QCOMPARE(studio_->document().model().file, dialog_->find()->instance);
         QCOMPARE(fingerprint(*studio_->view().run()->trace), fingerprint(*dialog_->find()->loser->trace));
         studio_->document().undoStack().undo();
@@ -80,7 +80,7 @@ private slots:
 
     void stoppingKeepsTheBestSoFar() {
         start(1'000'000);
-        QVERIFY(QTest::qWaitFor([&] { return dialog_->find() != nullptr; }, 20'000));
+        QVERIFY(test::waitUntil([&] { return dialog_->find() != nullptr; }));
         QVERIFY(find<QPushButton>("adversaryStop")->isVisible());
         QTest::mouseClick(find<QPushButton>("adversaryStop"), Qt::LeftButton);
         QVERIFY(waitForEnd());
@@ -94,7 +94,7 @@ private slots:
         dialog_->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(dialog_.get()));
         start(1'000'000);
-        QVERIFY(QTest::qWaitFor([&] { return dialog_->find() != nullptr; }, 20'000));
+        QVERIFY(test::waitUntil([&] { return dialog_->find() != nullptr; }));
         QVERIFY(find<QPushButton>("adversaryStop")->hasFocus());
         QTest::keyClick(find<QPushButton>("adversaryStop"), Qt::Key_Space);
         QVERIFY(waitForEnd());
@@ -115,7 +115,7 @@ private slots:
     void closingEndsTheSearch() {
         start(1'000'000);
         dialog_.reset();
-        QVERIFY(QTest::qWaitFor([&] { return studio_->part<AdversaryJob>().progress().second == 0; }, 20'000));
+        QVERIFY(test::waitUntil([&] { return studio_->part<AdversaryJob>().progress().second == 0; }));
     }
 };
 

@@ -43,7 +43,7 @@ class TestAnswersPage : public QObject {
         return QTest::qWaitForWindowActive(page_.get());
     }
     bool settle() {
-        const bool settled = QTest::qWaitFor([&] { return !studio_->engine().busy() && page_->idle(); }, 60'000);
+        const bool settled = test::waitUntil([&] { return !studio_->engine().busy() && page_->idle(); });
         page_->finishRendering();
         return settled;
     }

@@ -8,6 +8,7 @@
 #include "app/frame/controls.h"
 #include "app/window/main_window.h"
 #include "core/features/storage/storage.h"
+#include "tests/app/support/waiting.h"
 
 namespace loom::test {
 
@@ -24,12 +25,10 @@ protected:
         return window_->page().findChild<Widget*>(name);
     }
     bool settle() {
-        return QTest::qWaitFor(
-            [&] {
-                return window_->page().idle() && !studio().engine().busy() &&
-                       (studio().simulated() != nullptr || document().problem());
-            },
-            120'000);
+        return waitUntil([&] {
+            return window_->page().idle() && !studio().engine().busy() &&
+                   (studio().simulated() != nullptr || document().problem());
+        });
     }
     QString sentence() { return settle() ? window_->page().sentence().text : "not settled"; }
     double makespan() {

@@ -37,7 +37,7 @@ class TestCompareView : public QObject {
         return window_->findChild<Widget*>(QLatin1String(name));
     }
     bool waitForRuns() {
-        return QTest::qWaitFor([&] { return comparison().idle() && window_->ready(); }, 20'000);
+        return test::waitUntil([&] { return comparison().idle() && window_->ready(); });
     }
     ScheduleCanvas* gantt(const char* pane) { return child<TimelineView>(pane)->canvas(); }
     CompareView* view() { return child<CompareView>("compareView"); }
@@ -56,7 +56,7 @@ class TestCompareView : public QObject {
     }
     // A pane that was just made has no height until its row is laid out, and nobody clicks on what is not there.
     bool takeOut(const char* button) {
-        if (!QTest::qWaitFor([&] { return child<QToolButton>(button)->height() > 0; }, 5000)) return false;
+        if (!test::waitUntil([&] { return child<QToolButton>(button)->height() > 0; })) return false;
         QTest::mouseClick(child<QToolButton>(button), Qt::LeftButton);
         return true;
     }
@@ -184,9 +184,9 @@ private slots:
         const Time at = Time::fromNanoseconds(comparison().sides()[0]->view.end().nanoseconds() / 3);
         QCOMPARE(gantt("comparePaneD")->position(NodeId(0), 0, at).x(), gantt("comparePaneA")->position(NodeId(0), 0, at).x());
         QVERIFY(takeOut("compareRemoveC"));
-        QVERIFY(QTest::qWaitFor([&] { return comparison().sides().size() == 3; }, 5000));
+        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 3; }));
         QVERIFY(takeOut("compareRemoveC"));
-        QVERIFY(QTest::qWaitFor([&] { return comparison().sides().size() == 2; }, 5000));
+        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 2; }));
         QVERIFY(!child<QToolButton>("compareRemoveA")->isVisible());
     }
 
@@ -194,17 +194,17 @@ private slots:
         QTest::mouseClick(child<QPushButton>("compareAdd"), Qt::LeftButton);
         QVERIFY(waitForRuns());
         QVERIFY(takeOut("compareRemoveB"));
-        QVERIFY(QTest::qWaitFor([&] { return comparison().sides().size() == 2; }, 5000));
+        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 2; }));
         window_->showView("timeline");
         QTest::keyClick(window_.get(), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(child<CompareView>("compareView")->isVisible());
         QVERIFY(waitForRuns());
         QCOMPARE(comparison().sides().size(), std::size_t{3});
-        QVERIFY(QTest::qWaitFor([&] { return child<TimelineView>("comparePaneC")->isVisible(); }, 5000));
+        QVERIFY(test::waitUntil([&] { return child<TimelineView>("comparePaneC")->isVisible(); }));
         key(Qt::Key_Z, Qt::ControlModifier);
-        QVERIFY(QTest::qWaitFor([&] { return comparison().sides().size() == 2; }, 5000));
+        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 2; }));
         key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(QTest::qWaitFor([&] { return comparison().sides().size() == 3; }, 5000));
+        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 3; }));
         QVERIFY(!studio().document().modified());
     }
 
@@ -237,10 +237,10 @@ private slots:
         QVERIFY(child<QLabel>("partingWords")->text().contains(QStringLiteral("went home")));
         auto* state = child<QLabel>("compareTitleB");
         QVERIFY(state->toolTip().contains(QStringLiteral("broken.lua:2")));
-        QVERIFY(QTest::qWaitFor([&] { return state->text().contains(QStringLiteral("broken.lua:2")); }, 5000));
+        QVERIFY(test::waitUntil([&] { return state->text().contains(QStringLiteral("broken.lua:2")); }));
         window_->resize(1000, 700);
-        QVERIFY(QTest::qWaitFor(
-            [&] { return state->text().contains("twice") && state->heightForWidth(state->width()) <= state->height(); }, 5000));
+        QVERIFY(test::waitUntil(
+            [&] { return state->text().contains("twice") && state->heightForWidth(state->width()) <= state->height(); }));
         key(Qt::Key_N);  // leads nowhere and says no more than that
         QVERIFY(child<QLabel>("partingWords")->text().contains(QStringLiteral("went home")));
     }
@@ -343,7 +343,7 @@ private slots:
         child<QSpinBox>("ratioSeeds")->setValue(4);
         QTest::mouseClick(child<QPushButton>("ratioMeasure"), Qt::LeftButton);
         QVERIFY(!child<QPushButton>("ratioMeasure")->isEnabled());
-        QVERIFY(QTest::qWaitFor([&] { return !comparison().measuring(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return !comparison().measuring(); }));
         auto* table = child<QTableView>("ratioTable");
         QCOMPARE(table->model()->rowCount(), 2);
         QVERIFY(table->model()->index(0, 2).data().toString().contains(QStringLiteral("±")));
@@ -361,7 +361,7 @@ private slots:
         QTest::mouseClick(child<QPushButton>("ratioMeasure"), Qt::LeftButton);
         QVERIFY(child<QPushButton>("ratioStop")->isVisible());
         QTest::mouseClick(child<QPushButton>("ratioStop"), Qt::LeftButton);
-        QVERIFY(QTest::qWaitFor([&] { return !comparison().measuring(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return !comparison().measuring(); }));
         QVERIFY(comparison().ratios()->seeds < 1000);
     }
 
@@ -369,13 +369,13 @@ private slots:
         key(Qt::Key_N);
         QVERIFY(waitForRuns());
         window_->setLanguage(QStringLiteral("zh_CN"));
-        QVERIFY(QTest::qWaitFor([&] { return child<QCheckBox>("compareLink")->text() != QStringLiteral("&Linked"); }, 5000));
+        QVERIFY(test::waitUntil([&] { return child<QCheckBox>("compareLink")->text() != QStringLiteral("&Linked"); }));
         QVERIFY(child<CompareView>("compareView")->isVisible());
         QVERIFY(child<QTableView>("partingTableA")->isVisible());
         window_->parts().preferences.setDark(true);
         window_->parts().preferences.setDark(false);
         window_->setLanguage(QStringLiteral("en"));
-        QVERIFY(QTest::qWaitFor([&] { return child<QCheckBox>("compareLink")->text() == QStringLiteral("&Linked"); }, 5000));
+        QVERIFY(test::waitUntil([&] { return child<QCheckBox>("compareLink")->text() == QStringLiteral("&Linked"); }));
     }
 
     void everyControlHasANameForScreenReaders() {

@@ -40,7 +40,7 @@ class TestComparison : public QObject {
     std::unique_ptr<Studio> studio_;
     Comparison& comparison() { return studio_->part<Comparison>(); }
     bool waitForRuns() {
-        return QTest::qWaitFor([&] { return comparison().idle() && !studio_->engine().busy(); }, 20'000);
+        return test::waitUntil([&] { return comparison().idle() && !studio_->engine().busy(); });
     }
     CompareSide& side(std::size_t i) { return *comparison().sides()[i]; }
 
@@ -219,7 +219,7 @@ private slots:
         QString error;
         QVERIFY(studio_->setNetwork(QStringLiteral("no-such-network"), &error));
         comparison().add();
-        QVERIFY(QTest::qWaitFor([&] { return failed.count() == 1; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return failed.count() == 1; }));
         QVERIFY(studio_->document().problem());
         studio_->document().goBackTo(studio_->document().changes().back().index);
         QVERIFY(studio_->document().model() == before);
@@ -251,7 +251,7 @@ private slots:
     void aRunOfTheWorkspaceStandsAsItIs() {
         const int serial = studio_->runs().current();
         studio_->injectFault({NodeId(2), Time::fromSeconds(studio_->view().end().seconds() / 3)});
-        QVERIFY(QTest::qWaitFor([&] { return studio_->runs().entries().size() == 2 && !studio_->engine().busy(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return studio_->runs().entries().size() == 2 && !studio_->engine().busy(); }));
         comparison().setActive(true);
         QVERIFY(waitForRuns());
         QCOMPARE(comparison().choosable().size(), std::size_t{2});
@@ -366,13 +366,13 @@ private slots:
         QVERIFY(waitForRuns());
         comparison().measure(Comparison::kMostSeeds);
         QVERIFY(comparison().measuring());
-        QVERIFY(QTest::qWaitFor([&] { return comparison().measured().first > 3; }, 20'000));
+        QVERIFY(test::waitUntil([&] { return comparison().measured().first > 3; }));
         comparison().stopMeasuring();
-        QVERIFY(QTest::qWaitFor([&] { return !comparison().measuring(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return !comparison().measuring(); }));
         QVERIFY(comparison().ratios()->seeds < static_cast<std::size_t>(Comparison::kMostSeeds));
         comparison().measure(2);
         comparison().stopMeasuring();  // before it has begun, perhaps
-        QVERIFY(QTest::qWaitFor([&] { return !comparison().measuring(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return !comparison().measuring(); }));
     }
 
     void anotherDocumentForgetsAll() {

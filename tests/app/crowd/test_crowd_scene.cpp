@@ -56,7 +56,7 @@ class TestCrowdScene : public test::OpeningTest {
             studio().playback().setPlaying(false);
             return studio().simulated() != nullptr && window_->ready() && window_->page().idle();
         };
-        if (!QTest::qWaitFor(isThere, 60'000)) return false;
+        if (!test::waitUntil(isThere)) return false;
         window_->finishRendering();
         QTest::qWait(0);
         return true;
@@ -66,7 +66,7 @@ class TestCrowdScene : public test::OpeningTest {
         std::ranges::replace(keys, '\'', '"');
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->openPaths({write("scenario.json", QByteArray::fromStdString("{\"clusterloom\": 1, " + keys + "}"))});
-        if (!opened.wait(20'000) || !settle()) return false;
+        if (!opened.wait(test::kHangTimeout) || !settle()) return false;
         view().setCursor(view().end());
         return true;
     }

@@ -58,10 +58,10 @@ class TestParticipantAndLabels : public OpeningTest {
     bool openScenario(const QString& path) {
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->openPaths({path});
-        return opened.wait(60'000) && waitForRun();
+        return opened.wait(kHangTimeout) && waitForRun();
     }
     bool awaitDigit(std::size_t answers) {
-        return QTest::qWaitFor([&] { return given().size() == answers && participant().turn().has_value(); }, 60'000);
+        return waitUntil([&] { return given().size() == answers && participant().turn().has_value(); });
     }
     bool sitDown() {
         participant().setPatience(std::chrono::hours(1));
@@ -79,7 +79,7 @@ class TestParticipantAndLabels : public OpeningTest {
     }
     bool openLabels(const QString& path) {
         window_->openPaths({path});
-        return QTest::qWaitFor([&] { return !sheet().busy(); }, 60'000);
+        return waitUntil([&] { return !sheet().busy(); });
     }
 
 private slots:
@@ -134,7 +134,7 @@ private slots:
     void keysAreNeitherLostNorRepeatedNorGivenToUnseenDigits() {
         QVERIFY(openScenario(write("digits.json", kPaidParticipantScenario)) && sitDown());
         for (const int key : {Qt::Key_1, Qt::Key_2, Qt::Key_H, Qt::Key_4, Qt::Key_Backspace, Qt::Key_5}) type(key);
-        QTRY_VERIFY_WITH_TIMEOUT(given().size() == 4 && given().back().label == "5" && participant().turn(), 60'000);
+        QTRY_VERIFY(given().size() == 4 && given().back().label == "5" && participant().turn());
         QVERIFY(given()[0].label == "1" && given()[1].label == "2" && given()[2].label.empty());
         QVERIFY2(text("seatScore").contains("Earned: 0.30"), qPrintable(text("seatScore")));
         QCOMPARE(colorBy(), ColorBy::state);
@@ -214,7 +214,7 @@ private slots:
 
         QSignalSpy opened(&studio(), &Studio::opened);
         child<QAction>("replayLabels")->trigger();
-        QVERIFY(opened.wait(60'000) && waitForRun() && sheet().crowdOnShow());
+        QVERIFY(opened.wait(kHangTimeout) && waitForRun() && sheet().crowdOnShow());
     }
 
     void aBadFileGivesItsCause() {

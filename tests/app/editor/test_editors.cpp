@@ -37,7 +37,7 @@ class TestEditors : public QObject {
     void openRacks() { open<ClusterPage>(R"("platform": "two-tier[bandwidth=1Gbps]", "workload": "map-reduce")"); }
     void settle() {
         page_->finishRendering();
-        QVERIFY(QTest::qWaitFor([&] { return page_->idle() && !studio_->engine().busy(); }, 60'000));
+        QVERIFY(test::waitUntil([&] { return page_->idle() && !studio_->engine().busy(); }));
         QCoreApplication::processEvents();
     }
     template <class Widget = QWidget>

@@ -17,7 +17,7 @@ class TestNewScenario : public test::OpeningTest {
     const ScenarioFile& file() { return *document().effective(); }
     const InlineWorkload& drawn() { return std::get<InlineWorkload>(file().workload); }
     void settle() {
-        QVERIFY(QTest::qWaitFor([&] { return window_->page().idle() && !studio().engine().busy(); }, 60'000));
+        QVERIFY(test::waitUntil([&] { return window_->page().idle() && !studio().engine().busy(); }));
         QCoreApplication::processEvents();
     }
     QRect box(int task) { return canvas()->twinRect(task).toRect(); }

@@ -9,6 +9,7 @@
 
 #include "core/files/export/exporter.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/waiting.h"
 
 namespace loom::test {
 
@@ -32,7 +33,7 @@ protected:
         return found.isEmpty() ? nullptr : found.first();
     }
     bool choose(const QString& title) {
-        if (line(title) == nullptr && !QTest::qWaitFor([&] { return line(title) != nullptr; }, 5000)) return false;
+        if (line(title) == nullptr && !waitUntil([&] { return line(title) != nullptr; })) return false;
         QTreeWidgetItem* wanted = line(title);
         tree()->scrollToItem(wanted);
         QTest::mouseClick(tree()->viewport(), Qt::LeftButton, {}, tree()->visualItemRect(wanted).topLeft() + QPoint(5, 5));
@@ -45,8 +46,7 @@ protected:
     bool write(const QString& path) {
         child<QLineEdit>("exportFile")->setText(path);
         click("exportWrite");
-        return QTest::qWaitFor(
-            [&] { return said().startsWith(QStringLiteral("Saved")) || said().startsWith(QStringLiteral("⚠")); }, 20'000);
+        return waitUntil([&] { return said().startsWith(QStringLiteral("Saved")) || said().startsWith(QStringLiteral("⚠")); });
     }
     static const Exporter& exporter(const char* name) {
         for (const Exporter& each : exporters())
@@ -74,12 +74,12 @@ protected:
         QProcess process;
         process.setWorkingDirectory(folder_->path());
         process.start("sh", {"-c", "PATH=$0:$PATH; " + command, QCoreApplication::applicationDirPath()});
-        return process.waitForFinished(120'000) ? QString::fromUtf8(process.readAllStandardError()) : "timed out";
+        return process.waitForFinished(kHangTimeout) ? QString::fromUtf8(process.readAllStandardError()) : "timed out";
     }
     // Writes the chosen figure, then writes it again by the dialog's command. Empty where both files are equal.
     QString repeat(const QString& name) {
         const auto* command = child<QLineEdit>("figureCommand");
-        if (!write(file(name)) || !QTest::qWaitFor([&] { return command->text().contains(name); }, 20'000)) return said();
+        if (!write(file(name)) || !waitUntil([&] { return command->text().contains(name); })) return said();
         const QByteArray first = bytesOf(file(name));
         QFile::rename(file(name), file("first-" + name));
         const QString errors = shell(command->text());

@@ -50,13 +50,13 @@ private slots:
         QCOMPARE(chosen(), QStringLiteral("Timeline"));
         QVERIFY(close("exportDialog"));
         window_->showView("laws");
-        QVERIFY(QTest::qWaitFor([&] { return child<QTableView>("lawsTable")->isVisible(); }, 5000));
+        QVERIFY(waitUntil([&] { return child<QTableView>("lawsTable")->isVisible(); }));
         child<QTableView>("lawsTable")->setFocus();
         QVERIFY(open());
         QCOMPARE(chosen(), QStringLiteral("Formulas"));
         QCOMPARE(child<QComboBox>("exportFormat")->currentText(), QStringLiteral("CSV"));
         QTest::keyClick(child<QDialog>("exportDialog"), Qt::Key_Escape);
-        QVERIFY(QTest::qWaitFor([&] { return child<QDialog>("exportDialog") == nullptr; }, 5000));
+        QVERIFY(waitUntil([&] { return child<QDialog>("exportDialog") == nullptr; }));
     }
 
     void everyFigureOfARunIsWrittenInEveryFormat() {
@@ -225,7 +225,7 @@ private slots:
         auto* filter = child<QLineEdit>("logFilter");
         filter->setText(QStringLiteral("start"));
         auto* table = child<QTableView>("logTable");
-        QVERIFY(QTest::qWaitFor([&] { return table->model()->rowCount() > 0; }, 5000));
+        QVERIFY(waitUntil([&] { return table->model()->rowCount() > 0; }));
         QVERIFY(open());
         QVERIFY(choose(QStringLiteral("Event log")));
         setFormat("json");
@@ -258,7 +258,7 @@ private slots:
         QVERIFY(!QApplication::clipboard()->image().isNull());
         QVERIFY(choose(QStringLiteral("Formulas")));
         click("exportCopy");
-        QVERIFY(QTest::qWaitFor([&] { return said() == QStringLiteral("Copied."); }, 5000));
+        QVERIFY(waitUntil([&] { return said() == QStringLiteral("Copied."); }));
         QVERIFY(QApplication::clipboard()->text().startsWith(QStringLiteral("Law,Value,")));
         QVERIFY(choose(QStringLiteral("GraphML")));
         QVERIFY(!child<QPushButton>("exportCopy")->isEnabled());
@@ -278,7 +278,7 @@ private slots:
         QVERIFY(choose(QStringLiteral("DOT with SimGrid's size attributes")));
         auto* losses = child<QLabel>("exportLosses");
         QVERIFY(losses->text().startsWith(QStringLiteral("kinds, cores, scaling")));
-        QVERIFY(QTest::qWaitFor([&] { return losses->text().contains(QStringLiteral("<li>1 task takes several cores</li>")); }, 5000));
+        QVERIFY(waitUntil([&] { return losses->text().contains(QStringLiteral("<li>1 task takes several cores</li>")); }));
         QVERIFY(choose(QStringLiteral("WfFormat 1.5 (WfCommons JSON)")));
         QVERIFY(!losses->text().contains(QStringLiteral("<li>")));
         QVERIFY(choose(QString::fromStdString(exporter("loom").title)));
@@ -317,7 +317,7 @@ private slots:
         QVERIFY(!child<QPushButton>("exportWrite")->isEnabled());
         QVERIFY2(said() == QStringLiteral("There is no run yet.") || said() == QStringLiteral("The run is still in progress."), qPrintable(said()));
         QVERIFY(waitForRun());
-        QVERIFY(QTest::qWaitFor([&] { return child<QPushButton>("exportWrite")->isEnabled(); }, 20'000));
+        QVERIFY(waitUntil([&] { return child<QPushButton>("exportWrite")->isEnabled(); }));
         QCOMPARE(chosen(), title);
         QVERIFY(!child<QLabel>("exportState")->isVisible());
     }
@@ -332,7 +332,7 @@ private slots:
         });
         QVERIFY(exports.busy());
         exports.stop();
-        QVERIFY(stopped.wait(5000));
+        QVERIFY(stopped.wait(kHangTimeout));
         QVERIFY(!exports.busy());
         QCOMPARE(written.size(), 0);
         QCOMPARE(bytesOf(path), QByteArray("old"));
@@ -340,7 +340,7 @@ private slots:
         exports.write(path, [&](const std::string& to, Progress& progress) {
             return exportTo(exporter("tasklist"), exportSource(*studio().scenario()), to, progress);
         });
-        QVERIFY(written.wait(5000));
+        QVERIFY(written.wait(kHangTimeout));
         QVERIFY(bytesOf(path) != "old");
     }
 
@@ -377,7 +377,7 @@ private slots:
     void theDialogIsChineseThroughout() {
         window_->showView("log");
         window_->setLanguage(QStringLiteral("zh_CN"));
-        QVERIFY(QTest::qWaitFor([&] { return child<QTableView>("logTable")->accessibleName() == QStringLiteral("事件日志"); }, 5000));
+        QVERIFY(waitUntil([&] { return child<QTableView>("logTable")->accessibleName() == QStringLiteral("事件日志"); }));
         QVERIFY(open());
         QCOMPARE(child<QDialog>("exportDialog")->windowTitle(), QStringLiteral("导出"));
         for (QTreeWidgetItemIterator each(tree()); *each != nullptr; ++each) {

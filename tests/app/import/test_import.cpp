@@ -31,13 +31,13 @@ class TestImport : public OpeningTest {
     Planner& planner() { return studio().part<Planner>(); }
     bool waitForPlan() {
         window_->showView("plan-chart");
-        return QTest::qWaitFor([&] { return planner().answer() && !planner().busy(); }, 60'000);
+        return waitUntil([&] { return planner().answer() && !planner().busy(); });
     }
     bool openPlan(const QByteArray& table) {
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->resize(1280, 720);
         window_->openPaths({write("night.csv", table)});
-        return opened.wait() && waitForPlan();
+        return opened.wait(kHangTimeout) && waitForPlan();
     }
     bool ask(const char* field, const QByteArray& text) {
         type(field, text + '\r');
@@ -48,7 +48,7 @@ class TestImport : public OpeningTest {
         QWidget other;
         other.show();
         other.activateWindow();
-        if (!QTest::qWaitForWindowActive(&other) || !QTest::qWaitFor([&] { return !studio().part<InputWatch>().looking(); })) return false;
+        if (!QTest::qWaitForWindowActive(&other) || !waitUntil([&] { return !studio().part<InputWatch>().looking(); })) return false;
         write("night.csv", table);
         return activate();
     }
@@ -88,7 +88,7 @@ private slots:
         type("assumeRuntime", "10 s");
         QVERIFY(child<QPushButton>("importApply")->isEnabled());
         click("importApply");
-        QVERIFY(QTest::qWaitFor([&] { return document().undoStack().count() == 1; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().undoStack().count() == 1; }));
         QVERIFY(waitForRun());
         QCOMPARE(assumed().runtime->seconds, 10.0);
         QVERIFY(studio().view().run() != before);
@@ -101,7 +101,7 @@ private slots:
         QTest::keyClick(rule, Qt::Key_Down);
         QVERIFY(!child<QLineEdit>("assumeRuntime")->isEnabled());
         QTest::keyClick(child<QDialog>("importDialog"), Qt::Key_Return);
-        QVERIFY(QTest::qWaitFor([&] { return document().undoStack().count() == 2; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().undoStack().count() == 2; }));
         QVERIFY(waitForRun());
         QCOMPARE(studio().view().run()->scenario->graph->work(TaskId(1)), 3e9);
         document().undoStack().undo();
@@ -145,7 +145,7 @@ private slots:
         QVERIFY(saveScenarioFile(*plainScenario(), path.toStdString()).ok());
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->openPaths({path});
-        QVERIFY(opened.wait());
+        QVERIFY(opened.wait(kHangTimeout));
         QVERIFY(waitForRun());
         QVERIFY(child<QDialog>("importDialog") == nullptr);
         QTest::keyClick(window_.get(), Qt::Key_I, Qt::ControlModifier);
@@ -215,7 +215,7 @@ private slots:
         // The document changes after the load has read the file, and before the file is hashed.
         connect(&document(), &Document::modelChanged, this, rewrite, Qt::SingleShotConnection);
         window_->openPaths({write("night.csv", "task,hours\na,1\n")});
-        QTRY_VERIFY_WITH_TIMEOUT(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."), 60'000);
+        QTRY_VERIFY(child<QLabel>("messageText")->text().startsWith("night.csv has changed and was read again."));
         QVERIFY(waitForRun());
         QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 5 * 3600.0);
     }

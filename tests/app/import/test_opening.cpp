@@ -60,7 +60,7 @@ private slots:
         const Model before = document().model();
         const RunPtr run = studio().view().run();
         drop({write(QStringLiteral("two.xml"), kPlatform)});
-        QVERIFY(QTest::qWaitFor([&] { return document().undoStack().count() == 1; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().undoStack().count() == 1; }));
         QVERIFY(waitForRun());
         QCOMPARE(studio().view().run()->scenario->platform->nodeCount(), std::size_t{2});
         QCOMPARE(document().title(), QStringLiteral("before"));
@@ -91,18 +91,18 @@ private slots:
         const auto shown = [&] { return studio().view().run()->scenario->file.modelRevision; };
         QVERIFY(shown() == ModelRevision::version18);
         document().editFile("seed", [](ScenarioFile& file) { ++file.seed; });
-        QTRY_VERIFY_WITH_TIMEOUT(shown() == ModelRevision::current, 60'000);
+        QTRY_VERIFY(shown() == ModelRevision::current);
     }
 
     void aDroppedLogRunsOnAClusterOfItsOwnSize() {
         drop({write(QStringLiteral("sacct.txt"), "JobID|Elapsed|AllocCPUS|NNodes\n1|00:10:00|48|6\n2|00:05:00|8|1\n")});
-        QVERIFY(QTest::qWaitFor([&] { return document().model().file->scheduler.name == "easy-count"; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().model().file->scheduler.name == "easy-count"; }));
         QVERIFY(waitForRun());
         QCOMPARE(studio().view().run()->scenario->platform->nodeCount(), std::size_t{6});
         QCOMPARE(studio().view().run()->scenario->platform->totalCores(), 48u);
         QVERIFY(close("importDialog"));
         drop({write(QStringLiteral("nodes.txt"), "NODELIST CPUS\nn[1-9] 8\n")});
-        QVERIFY(QTest::qWaitFor([&] { return !platformFile().empty(); }, 10'000));
+        QVERIFY(waitUntil([&] { return !platformFile().empty(); }));
         QVERIFY(waitForRun());
         QCOMPARE(studio().view().run()->scenario->platform->nodeCount(), std::size_t{9});
     }
@@ -116,7 +116,7 @@ private slots:
             QTest::keyClick(name, Qt::Key_Return);
         });
         QTest::keyClick(window_.get(), Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(QTest::qWaitFor([&] { return document().undoStack().count() == 1; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().undoStack().count() == 1; }));
         QCOMPARE(platformFile(), path.toStdString());
     }
 
@@ -133,7 +133,7 @@ private slots:
         for (const char* pattern : {"*.json", "*.json.gz", "*.loom", "*.dax.gz", "*.xml.zst", "*.dot", "*.stg", "*.dag", "*.swf.gz", "*.csv.zst",
                                     "*eventlog*", "*.txt", "*.gv"})
             QVERIFY2(filters.first().contains(QLatin1String(pattern)), pattern);
-        QVERIFY(QTest::qWaitFor([&] { return document().path() == graph; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().path() == graph; }));
         QCOMPARE(platformFile(), platform.toStdString());
     }
 
@@ -141,7 +141,7 @@ private slots:
     void recordedMachinesAreAPlatform() {
         if (!QFileInfo::exists(referenceFolder())) QSKIP("reference data absent");
         studio().usePlatform(referenceFolder() + QStringLiteral("/wfformat/1000genome-chameleon-22ch-250k-001.json"));
-        QVERIFY(QTest::qWaitFor([&] { return document().undoStack().count() == 1; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().undoStack().count() == 1; }));
         QVERIFY(waitForRun());
         QCOMPARE(document().title(), QStringLiteral("before"));
     }
@@ -164,7 +164,7 @@ private slots:
         QVERIFY(!document().undoStack().canUndo() && !document().undoStack().canRedo());
         QCOMPARE(studio().view().run(), run);
         QTest::keyClick(child<QDialog>("openFailure"), Qt::Key_Escape);
-        QVERIFY(QTest::qWaitFor([&] { return child<QDialog>("openFailure") == nullptr; }, 5000));
+        QVERIFY(waitUntil([&] { return child<QDialog>("openFailure") == nullptr; }));
     }
 
     // Tasks that no node of it can run.
@@ -226,11 +226,11 @@ private slots:
         QSignalSpy idle(&studio().engine(), &Engine::busyChanged);
         whenAsked<QMessageBox>(press(QMessageBox::Cancel));
         drop({path});
-        QVERIFY(QTest::qWaitFor([&] { return idle.count() >= 2 && !studio().engine().busy(); }, 10'000));
+        QVERIFY(waitUntil([&] { return idle.count() >= 2 && !studio().engine().busy(); }));
         QVERIFY(document().model() == before);
         whenAsked<QMessageBox>(press(QMessageBox::Discard));
         drop({path});
-        QVERIFY(QTest::qWaitFor([&] { return document().path() == path; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().path() == path; }));
     }
 
     void whatIsBeingReadCanBeCancelled() {
@@ -247,7 +247,7 @@ private slots:
         QVERIFY(child<QLabel>("messageText")->text().contains(QStringLiteral("Cancelled")));
         // Another file waits for the reader to be free, and nothing of the first is heard.
         window_->openPaths({write(QStringLiteral("g.dot"), kGraph)});
-        QVERIFY(QTest::qWaitFor([&] { return document().model() != before; }, 30'000));
+        QVERIFY(waitUntil([&] { return document().model() != before; }));
         QCOMPARE(document().title(), QStringLiteral("g"));
     }
 
@@ -264,14 +264,14 @@ private slots:
         QCoreApplication::setOrganizationName(QStringLiteral("clusterloom-test"));
         QVERIFY(show(Remember::yes));
         drop({write(QStringLiteral("two.xml"), kPlatform)});
-        QVERIFY(QTest::qWaitFor([&] { return document().undoStack().count() == 1; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().undoStack().count() == 1; }));
         auto* recent = child<QMenu>("recentMenu");
         emit recent->aboutToShow();
         QCOMPARE(recent->actions().size(), 1);
         QVERIFY(recent->actions().first()->text().endsWith(QStringLiteral("/two.xml")));
         document().undoStack().undo();
         recent->actions().first()->trigger();
-        QVERIFY(QTest::qWaitFor([&] { return !platformFile().empty(); }, 10'000));
+        QVERIFY(waitUntil([&] { return !platformFile().empty(); }));
         document().undoStack().undo();  // nothing is asked when the window goes
     }
 
@@ -292,7 +292,7 @@ private slots:
             // The call returns before anything is known of the file, because another thread reads it.
             QVERIFY2(studio().engine().loading() && document().model() == before, qPrintable(name));
             const auto answered = [&] { return child<QDialog>("openFailure") != nullptr || document().model() != before; };
-            QVERIFY2(QTest::qWaitFor([&] { return !studio().engine().loading() && answered(); }, 60'000), qPrintable(name));
+            QVERIFY2(waitUntil([&] { return !studio().engine().loading() && answered(); }), qPrintable(name));
             const bool bad = name.startsWith(QStringLiteral("bad/")) && !name.contains(QStringLiteral("utf8-bom"));
             const bool none = name.startsWith(QStringLiteral("platform/profiles")) || name.endsWith(QStringLiteral(".md")) ||
                               name == QStringLiteral("facts.json") || name.endsWith(QStringLiteral(".trace"));

@@ -52,13 +52,13 @@ class TestJobs : public QObject {
     }
     [[nodiscard]] bool open(const QString& path) {
         studio().open({path});
-        if (!QTest::qWaitFor([&] { return view().run() != nullptr; }, 20'000)) return false;
+        if (!test::waitUntil([&] { return view().run() != nullptr; })) return false;
         window_->showView("timeline");
         return window_->settle();
     }
     [[nodiscard]] bool openMorning() { return open(test::sourceFile("examples/19-backfilling/scenario.json")); }
     [[nodiscard]] bool rerun() {
-        return QTest::qWaitFor([&] { return studio().simulated() != nullptr; }, 20'000) && window_->settle();
+        return test::waitUntil([&] { return studio().simulated() != nullptr; }) && window_->settle();
     }
     static QStringList labelsOf(const std::vector<TimeTick>& ticks) {
         QStringList labels;

@@ -11,6 +11,7 @@
 #include "app/views/timeline/schedule_canvas.h"
 #include "tests/app/support/drawn_text.h"
 #include "tests/app/support/opening_test.h"
+#include "tests/app/support/waiting.h"
 
 namespace loom::test {
 
@@ -21,7 +22,7 @@ protected:
 
     // QTest::qWaitFor() would sleep 10 ms at a time, which is longer than most jobs of a lesson take.
     void settle() {
-        const QDeadlineTimer deadline(120'000);
+        const QDeadlineTimer deadline(kHangTimeout);
         for (int round = 0; round < 2 || !window_->ready(); ++round) {
             for (; !window_->ready(); QTest::qWait(0)) {
                 QVERIFY(!deadline.hasExpired());
@@ -186,7 +187,7 @@ protected:
     void finishPlaying() {
         const Playback& playback = player().stage().studio().playback();
         if (playback.playing() && pictures_.isEmpty()) press("End");
-        QTRY_VERIFY_WITH_TIMEOUT(!playback.playing(), 60'000);
+        QTRY_VERIFY(!playback.playing());
         settle();
     }
     void guessSomething() {

@@ -27,7 +27,7 @@ private slots:
         dialog->findChild<QComboBox*>()->setCurrentText("echo[nodes=1,count=3,timeout=99s,initTimeout=99s,hangTimeout=99s]");
         command->setText("sh -c 'echo broken >&2'");
         start->click();
-        QTRY_VERIFY_WITH_TIMEOUT(dialog->findChild<QLabel*>("externalStatus")->text().endsWith("broken"), 60'000);
+        QTRY_VERIFY(dialog->findChild<QLabel*>("externalStatus")->text().endsWith("broken"));
 
         const QTemporaryDir folder;
         const QString starts = folder.filePath("starts");
@@ -38,7 +38,7 @@ private slots:
         for (const int confirmations : {1, 2}) {
             const RunPtr before = studio.view().run();
             start->click();
-            QTRY_VERIFY_WITH_TIMEOUT(!dialog->isVisible() && studio.simulated() != nullptr && window.ready(), 60'000);
+            QTRY_VERIFY(!dialog->isVisible() && studio.simulated() != nullptr && window.ready());
             const RunPtr run = studio.view().run();
             QVERIFY(run != before && run->world == WorldKind::real && run->complete());
             QVERIFY(!studio.view().ghost());

@@ -45,7 +45,7 @@ private:
     }
     void settle() {
         const auto there = [&] { return studio().simulated() != nullptr && !studio().engine().busy() && window_->ready(); };
-        QVERIFY(QTest::qWaitFor(there, 20'000));
+        QVERIFY(test::waitUntil(there));
         studio().playback().setPlaying(false);
         window_->finishRendering();
         QCoreApplication::processEvents();  // what has come to the front gets its place
@@ -215,7 +215,7 @@ private slots:
         QVERIFY(again.lost);
         QCOMPARE(again.sent, path.sent);
         // And back: it had arrived.
-        QTRY_COMPARE_WITH_TIMEOUT(lose->text(), QStringLiteral("this message had arrived"), 20'000);
+        QTRY_COMPARE(lose->text(), QStringLiteral("this message had arrived"));
         QTest::keyClick(window_.get(), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(studio().document().model() == before);
     }
@@ -272,7 +272,7 @@ private slots:
             QCoreApplication::processEvents();
             run(kServers);
             studio().playback().toEnd();
-            QTest::qWait(20);
+            test::settleLayouts();
             QCOMPARE(window_->size(), QSize(1280, 720));
             for (const QWidget* widget : view()->findChildren<QWidget*>()) {
                 if (!widget->isVisible()) continue;

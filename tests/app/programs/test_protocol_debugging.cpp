@@ -63,7 +63,7 @@ private:
     CodeEdit* editor() { return child<CodeEdit>("programEdit"); }
     Validity validity() { return studio().part<RunVerdict>().worst().value().validity; }
     void settle() {
-        QVERIFY2(QTest::qWaitFor([&] { return studio().simulated() != nullptr && window_->ready(); }, 120'000),
+        QVERIFY2(test::waitUntil([&] { return studio().simulated() != nullptr && window_->ready(); }),
                  qPrintable(window_->page().sentence().detail));
         studio().playback().setPlaying(false);
         QCoreApplication::processEvents();

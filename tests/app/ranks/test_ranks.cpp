@@ -47,7 +47,7 @@ class TestRanks : public test::OpeningTest {
             studio().playback().setPlaying(false);
             return studio().simulated() != nullptr && window_->ready() && window_->page().idle();
         };
-        if (!QTest::qWaitFor(isThere, 20'000)) return false;
+        if (!test::waitUntil(isThere)) return false;
         QTest::qWait(0);
         window_->finishRendering();
         QTest::qWait(0);
@@ -56,7 +56,7 @@ class TestRanks : public test::OpeningTest {
     [[nodiscard]] bool openFile(const QString& name, const QByteArray& text) {
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->openPaths({write(name, text)});
-        return opened.wait(20'000) && settle();
+        return opened.wait(test::kHangTimeout) && settle();
     }
     [[nodiscard]] bool open(std::string keys) {
         std::ranges::replace(keys, '\'', '"');
@@ -188,7 +188,7 @@ private slots:
         window_->showView("answers");
         QVERIFY(settle());
         press("measure");
-        QTRY_VERIFY_WITH_TIMEOUT(studio().real().answer() && studio().real().answer()->state == RealAnswer::State::done, 60'000);
+        QTRY_VERIFY(studio().real().answer() && studio().real().answer()->state == RealAnswer::State::done);
         QTRY_VERIFY2(sentence().contains("to the last bit"), qPrintable(sentence()));
     }
 
@@ -196,7 +196,7 @@ private slots:
         window_->resize(1280, 720);
         window_->showView("training-sizes");
         auto* table = child<QTableView>("trainingSizes");
-        QTRY_VERIFY_WITH_TIMEOUT(table->currentIndex().isValid(), 60'000);
+        QTRY_VERIFY(table->currentIndex().isValid());
         const QString split = table->currentIndex().siblingAtColumn(table->model()->columnCount() - 1).data().toString();
         QVERIFY2(split.contains("pipeline") && !split.contains("<-"), qPrintable(split));
         QBuffer drawn;
@@ -214,7 +214,7 @@ private slots:
         QTest::mouseClick(child<QAbstractButton>("trainingTile"), Qt::LeftButton);
         studio().part<TrainingPlanStudy>().type(TrainingPlanStudy::kGpu, "h200");
         studio().part<TrainingPlanStudy>().type("budget", "100M USD");
-        QTRY_VERIFY_WITH_TIMEOUT(sentence().contains("is assumed for the h200"), 20'000);
+        QTRY_VERIFY(sentence().contains("is assumed for the h200"));
         QVERIFY(!sentence().contains("--price"));
     }
 
@@ -225,10 +225,10 @@ private slots:
         type(child<QLineEdit>("training-weights"), "1B");
         type(child<QLineEdit>("training-tokens"), "20B");
         type(child<QLineEdit>("training-deadline"), "2 d");
-        QTRY_VERIFY_WITH_TIMEOUT(!sheet.busy(), 20'000);
+        QTRY_VERIFY(!sheet.busy());
         const std::uint32_t fewer = sheet.plan()->answer.gpus();
         type(child<QLineEdit>("training-deadline"), "4 h");
-        QTRY_VERIFY_WITH_TIMEOUT(!sheet.busy(), 20'000);
+        QTRY_VERIFY(!sheet.busy());
         const std::uint32_t more = sheet.plan()->answer.gpus();
         QVERIFY(more > fewer && !document().modified());
         QVERIFY2(sentence().startsWith(QString::number(more) + " H100") && sentence().contains("largest term"),

@@ -20,7 +20,7 @@ namespace {
 const QString kScript = QStringLiteral("-- half a thought\n");
 
 bool settled(MainWindow& window) {
-    return QTest::qWaitFor([&] { return window.studio().simulated() != nullptr && window.ready(); }, 30'000);
+    return waitUntil([&] { return window.studio().simulated() != nullptr && window.ready(); });
 }
 
 // The process that is killed: it edits, names and pins, and says so once that is written down.
@@ -28,7 +28,7 @@ int work(const QString& scenario) {
     MainWindow window(Remember::yes);
     window.show();
     window.openPaths({scenario});
-    if (!QTest::qWaitFor([&] { return window.studio().document().path() == scenario; }, 30'000) || !settled(window)) return 1;
+    if (!waitUntil([&] { return window.studio().document().path() == scenario; }) || !settled(window)) return 1;
     QString error;
     if (!window.studio().setScheduler(QStringLiteral("fifo"), &error) || !settled(window)) return 1;
     window.studio().runs().setName(0, QStringLiteral("as it was"));
@@ -46,7 +46,7 @@ int work(const QString& scenario) {
         }
         return false;
     };
-    if (!QTest::qWaitFor(written, 30'000)) return 1;
+    if (!waitUntil(written)) return 1;
     std::puts("written");
     std::fflush(stdout);
     return QApplication::exec();
@@ -63,11 +63,11 @@ class TestRecovery : public OpeningTest {
     bool startOther(const QString& scenario) {
         other_ = std::make_unique<QProcess>();
         other_->start(QCoreApplication::applicationFilePath(), {QStringLiteral("recovery_worker"), scenario});
-        return QTest::qWaitFor([&] { return other_->readAllStandardOutput().contains("written"); }, 60'000);
+        return waitUntil([&] { return other_->readAllStandardOutput().contains("written"); });
     }
     bool killOther() {
         ::kill(static_cast<pid_t>(other_->processId()), SIGKILL);
-        return other_->waitForFinished();
+        return other_->waitForFinished(kHangTimeout);
     }
     bool offered() { return child<QFrame>("recoveryBar")->isVisible(); }
     QString onlyLeft() { return left().size() == 1 ? Recovery::root() + QLatin1Char('/') + left().first() : QString(); }
@@ -84,7 +84,7 @@ class TestRecovery : public OpeningTest {
             }
             return false;
         };
-        return waitForRun() && QTest::qWaitFor(kept, 10'000) ? folder : QString();
+        return waitForRun() && waitUntil(kept) ? folder : QString();
     }
     // As a machine whose locks are not seen here would: it was there so many seconds ago.
     static bool takeElsewhere(const QString& folder, int secondsAgo) {
@@ -119,7 +119,7 @@ private slots:
         QVERIFY(offered());
         QVERIFY(child<QLabel>("recoveryText")->text().contains(QStringLiteral("“before”")));
         click("recoveryRestore");
-        QVERIFY(QTest::qWaitFor([&] { return document().path() == path; }, 10'000));
+        QVERIFY(waitUntil([&] { return document().path() == path; }));
         QVERIFY(!offered());
         QVERIFY(document().modified() && document().canSaveInPlace());
         QCOMPARE(document().model().file->scheduler.name, std::string("fifo"));
@@ -130,7 +130,7 @@ private slots:
         QTRY_VERIFY(child<QLabel>("statusText")->text().contains(QStringLiteral("script not saved")));
         const auto& runs = studio().runs().entries();
         QCOMPARE(runs.size(), std::size_t{3});
-        QVERIFY(QTest::qWaitFor([&] { return runs[0].run && runs[1].run && runs[2].run; }, 20'000));
+        QVERIFY(waitUntil([&] { return runs[0].run && runs[1].run && runs[2].run; }));
         QCOMPARE(runs[0].name, QStringLiteral("as it was"));
         QVERIFY(runs[1].pinned && !runs[2].pinned);
         QCOMPARE(runs[2].run, studio().view().run());
@@ -148,12 +148,12 @@ private slots:
         const QString path = write(QStringLiteral("own.json"), QByteArray::fromStdString(formatScenario(*plainScenario())));
         QVERIFY(show(Remember::yes));
         window_->openPaths({path});
-        QVERIFY(QTest::qWaitFor([&] { return document().path() == path; }, 10'000) && waitForRun());
+        QVERIFY(waitUntil([&] { return document().path() == path; }) && waitForRun());
         studio().nextSeed();
-        QVERIFY(QTest::qWaitFor([&] { return left().size() == 1; }, 10'000));
+        QVERIFY(waitUntil([&] { return left().size() == 1; }));
         QVERIFY(waitForRun());
         QVERIFY(window_->parts().saver.save());
-        QVERIFY(QTest::qWaitFor([&] { return left().isEmpty(); }, 10'000));
+        QVERIFY(waitUntil([&] { return left().isEmpty(); }));
     }
 
     void aWindowThatIsNotClosedLeavesItsWorkAndLaterMeansLater() {
@@ -185,7 +185,7 @@ private slots:
             QVERIFY(show(Remember::yes));
             if (offered()) {  // well-formed, but nothing is in it
                 click("recoveryRestore");
-                QVERIFY(QTest::qWaitFor([&] { return child<QFrame>("messageBar")->isVisible(); }, 10'000));
+                QVERIFY(waitUntil([&] { return child<QFrame>("messageBar")->isVisible(); }));
             }
             QCOMPARE(document().title(), QStringLiteral("before"));
             window_.reset();
@@ -198,14 +198,14 @@ private slots:
         Recovery recovery(&studio());
         QSignalSpy failed(&recovery, &Recovery::failed);
         studio().nextSeed();
-        QVERIFY(QTest::qWaitFor([&] { return !failed.isEmpty(); }, 10'000) && waitForRun());
+        QVERIFY(waitUntil([&] { return !failed.isEmpty(); }) && waitForRun());
         QString error;
         QCOMPARE(recovery.handOver(&error), QString());
         QVERIFY(error.contains(QStringLiteral("Not a directory")));
         QVERIFY2(failed[0][0].toString().contains(QStringLiteral("Not a directory")), qPrintable(failed[0][0].toString()));
         QVERIFY(QFile::remove(state));
         recovery.renew();  // without another edit
-        QVERIFY(QTest::qWaitFor([&] { return !onlyLeft().isEmpty() && readWorkspace(onlyLeft()).ok(); }, 10'000));
+        QVERIFY(waitUntil([&] { return !onlyLeft().isEmpty() && readWorkspace(onlyLeft()).ok(); }));
         QCOMPARE(failed.size(), 1);
     }
 
@@ -221,7 +221,7 @@ private slots:
         QVERIFY(!third.isEmpty() && third != second);
         QCOMPARE(readWorkspace(second)->runs.size(), std::size_t{3});
         QVERIFY(window_->studio().document().save(folder_->filePath(QStringLiteral("saved.json")), nullptr));
-        QVERIFY(QTest::qWaitFor([&] { return onlyLeft() == second; }, 10'000));
+        QVERIFY(waitUntil([&] { return onlyLeft() == second; }));
     }
 
     void aWindowOnAnotherMachineIsNotTakenForADeadOne() {
@@ -255,7 +255,7 @@ private slots:
         QVERIFY(show(Remember::yes));
         QVERIFY(offered());
         click("recoveryRestore");
-        QVERIFY(QTest::qWaitFor([&] { return document().modified(); }, 10'000));
+        QVERIFY(waitUntil([&] { return document().modified(); }));
         const QString said = child<QLabel>("messageText")->text();
         QVERIFY(QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
         QCOMPARE(said, QStringLiteral("1 run could not be read."));

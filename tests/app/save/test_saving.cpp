@@ -33,7 +33,7 @@ class TestSaving : public OpeningTest {
     // Opens it and waits for its run.
     bool open(const QString& path) {
         window_->openPaths({path});
-        const bool there = QTest::qWaitFor([&] { return document().path() == path; }, 10'000) && waitForRun();
+        const bool there = waitUntil([&] { return document().path() == path; }) && waitForRun();
         (void)close("importDialog");
         return there && activate();
     }
@@ -146,7 +146,7 @@ private slots:
         const QString other = write(QStringLiteral("other.txt"), "x");
         QVERIFY(open(workload));
         studio().usePlatform(platform);
-        QVERIFY(QTest::qWaitFor([&] { return document().modified(); }, 10'000));
+        QVERIFY(waitUntil([&] { return document().modified(); }));
         QVERIFY(waitForRun());
         QString error;
         QVERIFY2(studio().runScript(script, &error), qPrintable(error));

@@ -44,7 +44,7 @@ class TestScript : public QObject {
     }
     CodeEdit* edit() { return child<CodeEdit>("scriptEdit"); }
     bool waitForRun(const RunPtr& before) {
-        return QTest::qWaitFor([&] { return studio().view().run() != before && window_->ready(); }, 20'000);
+        return test::waitUntil([&] { return studio().view().run() != before && window_->ready(); });
     }
     // A script saved in the folder and open in the editor.
     QString write(const char* name, const QString& text) {
@@ -93,7 +93,7 @@ private slots:
         QTest::keyClick(edit(), Qt::Key_S, Qt::ControlModifier);
         QVERIFY(waitForRun(example));
         QTest::mouseClick(lesson->findChild<QPushButton*>(QStringLiteral("lessonCompare")), Qt::LeftButton);
-        QVERIFY(QTest::qWaitFor([&] { return studio().part<Comparison>().idle() && window_->ready(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return studio().part<Comparison>().idle() && window_->ready(); }));
         const auto& sides = studio().part<Comparison>().sides();
         QVERIFY(QString::fromStdString(sides[0]->scheduler.name).endsWith(QStringLiteral("my-heft.lua")));
         QCOMPARE(sides[1]->scheduler.name, std::string("heft"));
@@ -192,7 +192,7 @@ private slots:
         const QString path = write("broken.lua", QStringLiteral("function react(ready)\n  local x = nil\n  x.y = 1\nend\n"));
         QString error;
         QVERIFY(studio().runScript(path, &error));
-        QVERIFY(QTest::qWaitFor([&] { return script().mistake().has_value(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return script().mistake().has_value(); }));
         QCOMPARE(edit()->wrongLine(), 3);
         QVERIFY(child<QLabel>("scriptWords")->text().contains(QStringLiteral("nil value")));
         QTest::mouseClick(child<QPushButton>("scriptGoTo"), Qt::LeftButton);
@@ -207,7 +207,7 @@ private slots:
         const RunPtr before = studio().view().run();
         QString error;
         QVERIFY(studio().runScript(path, &error));
-        QVERIFY(QTest::qWaitFor([&] { return script().mistake().has_value() && !studio().engine().busy(); }, 20'000));
+        QVERIFY(test::waitUntil([&] { return script().mistake().has_value() && !studio().engine().busy(); }));
         QCOMPARE(script().mistake()->line, 2);
         QVERIFY(studio().document().problem() && studio().document().model().file->scheduler.name.ends_with("syntax.lua"));
         QCOMPARE(studio().view().run(), before);
@@ -287,7 +287,7 @@ private slots:
         QVERIFY(studio().runScript(path, &error));
         // The window does not wait for the script, so the mistake can only come with a later event.
         QVERIFY(!script().mistake().has_value());
-        QVERIFY(QTest::qWaitFor([&] { return script().mistake().has_value() && !studio().engine().busy(); }, 60'000));
+        QVERIFY(test::waitUntil([&] { return script().mistake().has_value() && !studio().engine().busy(); }));
         QCOMPARE(script().mistake()->line, line);
         QVERIFY2(script().mistake()->text.contains(says), qPrintable(script().mistake()->text));
         QCOMPARE(edit()->wrongLine(), line);
@@ -302,7 +302,7 @@ private slots:
         QString error;
         QVERIFY(studio().runScript(path, &error));
         // The window handles this signal and the key while the engine is still busy.
-        QVERIFY(QTest::qWaitFor([&] { return !started.isEmpty(); }, 60'000));
+        QVERIFY(test::waitUntil([&] { return !started.isEmpty(); }));
         QVERIFY(studio().engine().busy() && cancelled.isEmpty());
         QTest::keyClick(edit(), Qt::Key_Period, Qt::ControlModifier);
         QVERIFY(!studio().engine().busy());
@@ -364,10 +364,10 @@ private slots:
     void theTextSurvivesAnotherLanguage() {
         script().start(QStringLiteral("-- mine\n"), {});
         window_->setLanguage(QStringLiteral("zh_CN"));
-        QVERIFY(QTest::qWaitFor([&] { return child<QPushButton>("scriptOpen")->text() != QStringLiteral("&Open…"); }, 5000));
+        QVERIFY(test::waitUntil([&] { return child<QPushButton>("scriptOpen")->text() != QStringLiteral("&Open…"); }));
         QCOMPARE(edit()->toPlainText(), QStringLiteral("-- mine\n"));
         window_->setLanguage(QStringLiteral("en"));
-        QVERIFY(QTest::qWaitFor([&] { return child<QPushButton>("scriptOpen")->text() == QStringLiteral("&Open…"); }, 5000));
+        QVERIFY(test::waitUntil([&] { return child<QPushButton>("scriptOpen")->text() == QStringLiteral("&Open…"); }));
     }
 };
 

@@ -32,7 +32,7 @@ class TestSearch : public OpeningTest {
         QVERIFY(line->hasFocus());
         QTest::keyClicks(line, typed);
         QTest::keyClick(line, Qt::Key_Return);
-        QVERIFY(QTest::qWaitFor([&] { return child<QLineEdit>("searchLine") == nullptr; }, 5000));
+        QVERIFY(waitUntil([&] { return child<QLineEdit>("searchLine") == nullptr; }));
     }
     ViewState& view() { return studio().view(); }
     static QStringList texts(const SearchModel& model) {
@@ -118,7 +118,7 @@ private slots:
         QVERIFY(window_->findChild<DagView*>()->showsCriticalPath());
         const RunPtr before = view().run();
         choose(QStringLiteral("scheduler min-min"));
-        QVERIFY(QTest::qWaitFor([&] { return view().run() != before && window_->ready(); }, 20'000));
+        QVERIFY(waitUntil([&] { return view().run() != before && window_->ready(); }));
         QCOMPARE(toQString(document().model().file->scheduler.text()), QStringLiteral("min-min"));
         choose(QStringLiteral("system ray"));  // not the scheduler ray, which the menus list under "named systems"
         QVERIFY(document().model().file->system.has_value());
@@ -234,7 +234,7 @@ private slots:
         QTest::keyClick(line, Qt::Key_Up);
         QCOMPARE(child<QTreeView>("searchList")->currentIndex().row(), 1);
         QTest::keyClick(line, Qt::Key_Escape);
-        QVERIFY(QTest::qWaitFor([&] { return child<QLineEdit>("searchLine") == nullptr; }, 5000));
+        QVERIFY(waitUntil([&] { return child<QLineEdit>("searchLine") == nullptr; }));
         QCOMPARE(QApplication::focusWidget(), before);
         QVERIFY(!document().modified());
     }

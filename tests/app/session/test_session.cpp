@@ -20,8 +20,7 @@ FilePtr scenario(const char* tiles = "6") {
 }
 
 bool waitForFirstRun(Studio& studio) {
-    return QTest::qWaitFor([&] { return studio.runs().byRun(studio.view().run()) != nullptr && !studio.engine().busy(); },
-                           20'000);
+    return test::waitUntil([&] { return studio.runs().byRun(studio.view().run()) != nullptr && !studio.engine().busy(); });
 }
 
 }  // namespace
@@ -62,9 +61,9 @@ private slots:
         Studio studio;
         studio.adopt(scenario(), {});
         const auto settled = [&] { return studio.simulated() != nullptr && !studio.engine().busy(); };
-        QVERIFY(QTest::qWaitFor(settled, 10'000));
+        QVERIFY(test::waitUntil(settled));
         studio.nextSeed();
-        QVERIFY(QTest::qWaitFor(settled, 10'000));
+        QVERIFY(test::waitUntil(settled));
         QVERIFY2(studio.simulated()->title.endsWith(QStringLiteral("seed 2")), qPrintable(studio.simulated()->title));
     }
 
@@ -128,7 +127,7 @@ private slots:
         QSignalSpy opened(&studio, &Studio::opened);
         QSignalSpy made(&studio.engine(), &Engine::runFinished);
         studio.open({path});
-        QVERIFY(opened.wait());
+        QVERIFY(opened.wait(test::kHangTimeout));
         QCOMPARE(opened.first().first().toString(), path);
         QVERIFY(waitForFirstRun(studio));
         QCOMPARE(made.count(), 0);
@@ -156,7 +155,7 @@ private slots:
         connect(&studio, &Studio::openFailed, this,
                 [&](const QString&, const Error& error) { sentence = QString::fromStdString(error.text()); });
         studio.open({path});
-        QVERIFY(QTest::qWaitFor([&] { return !sentence.isEmpty(); }, 10'000));
+        QVERIFY(test::waitUntil([&] { return !sentence.isEmpty(); }));
         QVERIFY2(sentence.contains(QStringLiteral("cut off")), qPrintable(sentence));
         QCOMPARE(studio.view().run(), before);
     }
@@ -181,7 +180,7 @@ private slots:
             connect(&engine, &Engine::runFinished, &engine,
                     [&](quint64, const RunPtr&, const DigestPtr& digest) { value = digest->metrics.makespan; });
             engine.simulate(std::make_shared<const ScenarioFile>(changed));
-            return QTest::qWaitFor([&] { return finished.count() > 0; }, 20'000) ? value : -1;
+            return test::waitUntil([&] { return finished.count() > 0; }) ? value : -1;
         };
         const double plain = makespan(*file);
         QVERIFY(plain > 0);
@@ -217,7 +216,7 @@ private slots:
         connect(&engine, &Engine::runFinished, this, [&](quint64 request) { finished << request; });
         quint64 last = 0;
         for (int i = 0; i < 30; ++i) last = engine.simulate(scenario(i < 29 ? "40" : "4"));
-        QVERIFY(QTest::qWaitFor([&] { return !engine.busy(); }, 30'000));
+        QVERIFY(test::waitUntil([&] { return !engine.busy(); }));
         QTest::qWait(20);
         QCOMPARE(finished.size(), 1);
         QCOMPARE(finished.first(), last);
@@ -241,7 +240,7 @@ private slots:
         QStringList sentences;
         connect(&engine, &Engine::failed, this, [&](quint64, const Error& error) { sentences << QString::fromStdString(error.text()); });
         engine.load({QStringLiteral("/no/such/file.json")});
-        QVERIFY(QTest::qWaitFor([&] { return !sentences.isEmpty(); }, 10'000));
+        QVERIFY(test::waitUntil([&] { return !sentences.isEmpty(); }));
         QVERIFY2(sentences.first().contains(QStringLiteral("/no/such/file.json")), qPrintable(sentences.first()));
         QVERIFY(!sentences.first().contains('\n'));
     }
@@ -254,7 +253,7 @@ private slots:
         QString error;
         QVERIFY2(studio.setScheduler(QStringLiteral("fifo"), &error), qPrintable(error));
         QVERIFY(waitForFirstRun(studio));
-        QVERIFY(QTest::qWaitFor([&] { return studio.view().run() != first; }, 20'000));
+        QVERIFY(test::waitUntil([&] { return studio.view().run() != first; }));
         QCOMPARE(studio.view().ghost(), first);
         studio.document().undoStack().undo();
         QCOMPARE(studio.view().run(), first);  // at once: nothing is computed

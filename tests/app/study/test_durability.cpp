@@ -21,8 +21,8 @@ class TestDurability : public QObject {
     std::unique_ptr<Page> page_;
 
     QString said() {
-        return QTest::qWaitFor([&] { return page_->idle(); }, 120'000) ? page_->sentence().text + " " + page_->sentence().detail
-                                                                       : QString();
+        return test::waitUntil([&] { return page_->idle(); }) ? page_->sentence().text + " " + page_->sentence().detail
+                                                              : QString();
     }
     FieldEdit* field(const QString& key) { return page_->findChild<FieldEdit*>("durability-" + key); }
     void type(const QString& key, const QString& text) {

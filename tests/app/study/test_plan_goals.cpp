@@ -48,7 +48,7 @@ class TestPlanGoals : public QObject {
         said();
     }
     QString said() {
-        const bool idle = QTest::qWaitFor([&] { return page_->idle(); }, 120'000);
+        const bool idle = test::waitUntil([&] { return page_->idle(); });
         QCoreApplication::processEvents();
         return idle ? page_->sentence().text : QString();
     }

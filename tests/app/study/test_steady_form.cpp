@@ -13,8 +13,8 @@ class TestSteadyForm : public test::OpeningTest {
     Q_OBJECT
 
     void settle() {
-        QVERIFY(QTest::qWaitFor([&] { return window_->page().idle(); }, 120'000));
-        QTest::qWait(20);
+        QVERIFY(test::waitUntil([&] { return window_->page().idle(); }));
+        test::settleLayouts();
     }
 
 private slots:

@@ -51,7 +51,7 @@ class TestStudy : public QObject {
         settle();
     }
     void settle() {
-        QVERIFY(QTest::qWaitFor([&] { return page_->idle(); }, 120'000));
+        QVERIFY(test::waitUntil([&] { return page_->idle(); }));
         QCoreApplication::processEvents();
     }
     void type(const char* name, const QString& text) {
@@ -76,7 +76,7 @@ class TestStudy : public QObject {
     // Of the run that is about to be opened.
     double watchedSeconds() {
         QSignalSpy wanted(studio_.get(), &Studio::viewWanted);
-        const bool there = wanted.wait(20'000) && QTest::qWaitFor([&] { return studio_->simulated() != nullptr; }, 20'000);
+        const bool there = wanted.wait(test::kHangTimeout) && test::waitUntil([&] { return studio_->simulated() != nullptr; });
         return there ? studio_->simulated()->run->totals.lastCommit.seconds() : -1;
     }
     static QImage figureOf(Canvas* view) {
@@ -231,7 +231,7 @@ private slots:
         const auto stops = [](const QToolButton* each) {
             return each->isVisible() && each->defaultAction() != nullptr && each->defaultAction()->objectName() == "stopPlan";
         };
-        QVERIFY(QTest::qWaitFor([&] { return std::ranges::any_of(page_->findChildren<QToolButton*>(), stops); }, 120'000));
+        QVERIFY(test::waitUntil([&] { return std::ranges::any_of(page_->findChildren<QToolButton*>(), stops); }));
         press("stopPlan");
         QVERIFY(said().startsWith("Stopped") || said().startsWith("So far"));
         open<PlanPage>(nullptr);
@@ -273,7 +273,7 @@ private slots:
         open<TournamentPage>(nullptr);
         QSignalSpy shown(studio_.get(), &Studio::viewWanted);
         studio_->open({TournamentStudy::earlier().at(0).filePath()});
-        QVERIFY(shown.wait());
+        QVERIFY(shown.wait(test::kHangTimeout));
         QCOMPARE(shown[0][0].toString(), "tournament");
         QCOMPARE(said(), verdict);
         press("startTournament");
@@ -368,7 +368,7 @@ private slots:
         TournamentStudy& study = studio_->part<TournamentStudy>();
         type("tournamentSeeds", "3000");
         press("startTournament");
-        QTRY_VERIFY_WITH_TIMEOUT(study.report(), 20'000);
+        QTRY_VERIFY(study.report());
         press("stopTournament");
         QVERIFY(said().startsWith("So far"));
         QCOMPARE(failed.size(), 1);
@@ -377,7 +377,7 @@ private slots:
         QVERIFY(!study.report()->unsaved);
         const std::size_t before = study.report()->runsDone;
         press("resumeTournament");
-        QTRY_VERIFY_WITH_TIMEOUT(study.report()->runsDone > before, 60'000);
+        QTRY_VERIFY(study.report()->runsDone > before);
     }
 
     void chartsHaveATwinAndExportWithoutCursor() {

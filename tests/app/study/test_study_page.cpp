@@ -87,7 +87,7 @@ struct EchoWindow {
     EchoPage page{&studio, &sheet};
 
     bool settle() {
-        return QTest::qWaitFor([this] { return page.idle(); });
+        return test::waitUntil([this] { return page.idle(); });
     }
     void ask(const QString& word) {
         auto* field = page.findChild<QLineEdit*>("echo-word");

@@ -28,7 +28,7 @@ class TestTournament : public QObject {
     TournamentStudy& study() { return studio_->part<TournamentStudy>(); }
     Canvas* canvas(const char* key) { return qobject_cast<Canvas*>(page_->view(key)); }
     void settle() {
-        QVERIFY(QTest::qWaitFor([&] { return page_->idle(); }, 120'000));
+        QVERIFY(test::waitUntil([&] { return page_->idle(); }));
         QCoreApplication::processEvents();
     }
     void press(const char* name) {

@@ -4,6 +4,7 @@
 #include <QtTest>
 
 #include "app/session/studio/studio.h"
+#include "tests/app/support/waiting.h"
 
 namespace loom::test {
 
@@ -18,7 +19,7 @@ inline FilePtr contendedScenario(const char* network = "max-min") {
 }
 
 inline bool waitForRun(Studio& studio) {
-    return QTest::qWaitFor([&] { return studio.runs().byRun(studio.view().run()) != nullptr && !studio.engine().busy(); }, 20'000);
+    return waitUntil([&] { return studio.runs().byRun(studio.view().run()) != nullptr && !studio.engine().busy(); });
 }
 
 // Opens the scenario, stops playing, and puts the cursor where the most transfers are under way.
@@ -41,12 +42,11 @@ inline bool openContended(Studio& studio, const char* network = "max-min") {
 }
 
 inline bool waitForNetwork(Studio& studio) {
-    return QTest::qWaitFor(
+    return waitUntil(
         [&] {
             const NetworkMomentPtr& moment = studio.network().moment();
             return studio.network().idle() && moment && moment->run == studio.view().run() && moment->at == studio.view().cursor();
-        },
-        20'000);
+        });
 }
 
 // The link that carries the largest part of what it can; among full ones the one with the most transfers.

@@ -10,6 +10,7 @@
 
 #include "app/text/language.h"
 #include "app/window/main_window.h"
+#include "tests/app/support/waiting.h"
 
 namespace loom::test {
 
@@ -65,12 +66,12 @@ protected:
         return path;
     }
     bool waitForRun() {
-        return QTest::qWaitFor([&] { return studio().simulated() != nullptr && window_->ready(); }, 120'000);
+        return waitUntil([&] { return studio().simulated() != nullptr && window_->ready(); });
     }
     // The dialog of that name, once it is there; dialogs that were closed go with the next round of events.
     QDialog* dialog(const char* name) {
         QDialog* found = nullptr;
-        (void)QTest::qWaitFor([&] { return (found = child<QDialog>(name)) != nullptr && found->isVisible(); }, 10'000);
+        (void)waitUntil([&] { return (found = child<QDialog>(name)) != nullptr && found->isVisible(); });
         return found;
     }
     // The report of the workload being opened does not come by itself: the message bar offers it.
@@ -78,13 +79,13 @@ protected:
         const auto offered = [&] {
             return child<QPushButton>("messageImportReport") != nullptr && child<QPushButton>("messageImportReport")->isVisible();
         };
-        if (!QTest::qWaitFor(offered, 10'000) || child<QDialog>("importDialog") != nullptr) return false;
+        if (!waitUntil(offered) || child<QDialog>("importDialog") != nullptr) return false;
         click("messageImportReport");
         return dialog("importDialog") != nullptr;
     }
     bool close(const char* name) {
         if (auto* open = child<QDialog>(name)) open->close();
-        return QTest::qWaitFor([&] { return child<QDialog>(name) == nullptr; }, 5000);
+        return waitUntil([&] { return child<QDialog>(name) == nullptr; });
     }
     void click(const char* name) { QTest::mouseClick(child<QPushButton>(name), Qt::LeftButton); }
 

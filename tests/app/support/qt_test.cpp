@@ -31,6 +31,8 @@ int main(int argc, char** argv) {
         for (const auto& test : tests) std::fprintf(stderr, "  %s\n", test.first.c_str());
         return 2;
     }
+    // Qt Test would abort a test function after five minutes, which a sweep may need on a busy computer.
+    if (!qEnvironmentVariableIsSet("QTEST_FUNCTION_TIMEOUT")) qputenv("QTEST_FUNCTION_TIMEOUT", "1200000");
     argv[1] = argv[0];
     return chosen->second(argc - 1, argv + 1);
 }

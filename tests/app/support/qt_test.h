@@ -5,6 +5,8 @@
 #include <QApplication>
 #include <QTest>
 
+#include "tests/app/support/waiting.h"
+
 namespace loom::test {
 
 using QtTestMain = int (*)(int argc, char** argv);

@@ -12,6 +12,7 @@
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/main_window.h"
 #include "tests/app/support/network_studio.h"
+#include "tests/app/support/waiting.h"
 
 namespace loom::test {
 

@@ -61,7 +61,7 @@ class TestServing : public test::OpeningTest {
         QVERIFY(answers.done());
     }
     Headline answer() {
-        (void)QTest::qWaitFor([&] { return window_->page().idle(); }, 300'000);
+        (void)test::waitUntil([&] { return window_->page().idle(); });
         return window_->page().sentence();
     }
 
@@ -163,7 +163,7 @@ private slots:
         QTest::keyClicks(window_->findChild<SearchPopup*>()->findChild<QLineEdit*>(), "latency against load\r");
         QTRY_VERIFY(window_->page().viewsInSight().contains("load"));
         const auto* chart = window_->findChild<LoadChart*>();
-        QTRY_VERIFY_WITH_TIMEOUT(chart->twinRowCount() > 5, 120'000);
+        QTRY_VERIFY(chart->twinRowCount() > 5);
         QVERIFY2(chart->summary().contains("knee"), qPrintable(chart->summary()));
         QVERIFY(chart->tipAt(chart->twinRect(2).center()).contains(chart->twinCell(2, 1).text));
         QVERIFY(activate());

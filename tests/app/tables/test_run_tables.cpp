@@ -64,7 +64,7 @@ private slots:
         panel.show();
         const auto* table = panel.findChild<QTableView*>();
         const QAbstractItemModel& model = *table->model();
-        QTRY_VERIFY_WITH_TIMEOUT(model.rowCount() > 1000, 20'000);
+        QTRY_VERIFY(model.rowCount() > 1000);
         for (int column = 0; column < model.columnCount(); ++column)
             QVERIFY(table->columnWidth(column) >= table->sizeHintForIndex(model.index(model.rowCount() - 1, column)).width());
     }

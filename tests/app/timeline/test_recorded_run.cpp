@@ -46,12 +46,12 @@ class TestRecordedRun : public QObject {
         if (!file.open(QIODevice::WriteOnly) || file.write(text) < 0) return false;
         file.close();
         window_->studio().open({path});
-        if (!QTest::qWaitFor([&] { return view().run() && window_->ready(); }, 10'000)) return false;
+        if (!test::waitUntil([&] { return view().run() && window_->ready(); })) return false;
         window_->studio().playback().setPlaying(false);
         for (QDialog* report : window_->findChildren<QDialog*>()) report->close();
         window_->activateWindow();
         window_->finishRendering();
-        return QTest::qWaitFor([&] { return !pane()->isVisible() || pane()->canvas()->height() >= 60; }, 5000);
+        return test::waitUntil([&] { return !pane()->isVisible() || pane()->canvas()->height() >= 60; });
     }
     // Two tasks of a second on one machine and the third, which took four, on another, when the first was done.
     bool openTrace() {
@@ -137,11 +137,11 @@ private slots:
         const RunPtr recorded = view().recorded(), before = view().run();
         QString error;
         QVERIFY(window_->studio().setScheduler(QStringLiteral("fifo"), &error));
-        QVERIFY(QTest::qWaitFor([&] { return window_->ready() && view().run() != before; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return window_->ready() && view().run() != before; }));
         QCOMPARE(view().recorded(), recorded);
         window_->studio().setMayReplace([] { return true; });
         window_->studio().openFirstExample();
-        QVERIFY(QTest::qWaitFor([&] { return window_->ready() && !view().run()->scenario->recorded; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return window_->ready() && !view().run()->scenario->recorded; }));
         QVERIFY(!pane()->isVisible() && !pane()->available() && !action()->isChecked());
         QVERIFY(!view().recorded());
         QCOMPARE(answersTable()->model()->rowCount(), 3);

@@ -16,7 +16,7 @@ class TestGallery : public test::OpeningTest {
 
     QString labelText(const char* name) { return child<QLabel>(name)->text(); }
     bool settles() {
-        return waitForRun() && QTest::qWaitFor([&] { return window_->page().idle(); }, 60'000);
+        return waitForRun() && test::waitUntil([&] { return window_->page().idle(); });
     }
 
 private slots:
@@ -45,7 +45,7 @@ private slots:
         QTRY_COMPARE(chart->twinRowCount(), 1);
         click("showAnswer");
         QVERIFY(child<QLabel>("questionAnswer")->isVisible() && labelText("questionAnswer").contains("About 8."));
-        QTRY_COMPARE_WITH_TIMEOUT(chart->twinRowCount(), 4, 60'000);
+        QTRY_COMPARE(chart->twinRowCount(), 4);
 
         studio().adopt(test::plainScenario(), {});
         QVERIFY(settles() && !child<QLabel>("questionAnswer")->isVisible());

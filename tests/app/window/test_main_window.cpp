@@ -47,10 +47,10 @@ class TestMainWindow : public QObject {
         return window_->findChild<Widget*>(QLatin1String(name));
     }
     bool waitForRun() {
-        return QTest::qWaitFor([&] { return window_->ready(); }, 20'000);
+        return test::waitUntil([&] { return window_->ready(); });
     }
     bool waitForAnotherRun(const RunPtr& before) {
-        return QTest::qWaitFor([&] { return view().run() != before && window_->ready(); }, 20'000);
+        return test::waitUntil([&] { return view().run() != before && window_->ready(); });
     }
     DagView* canvas() { return window_->findChild<DagView*>(); }
     void pauseAt(double seconds) {
@@ -75,7 +75,7 @@ private slots:
     void itPlaysAtOnce() {
         const Time first = view().cursor();
         QVERIFY(studio().playback().playing());
-        QVERIFY(QTest::qWaitFor([&] { return view().cursor() > first; }, 5000));
+        QVERIFY(test::waitUntil([&] { return view().cursor() > first; }));
     }
 
     void spacePausesAndPlays() {
@@ -119,8 +119,7 @@ private slots:
         QVERIFY(std::abs((view().cursor() - goal).seconds()) < view().end().seconds() / 50);
         window_->showView("log");
         auto* table = child<QTableView>("logTable");
-        QVERIFY(QTest::qWaitFor([&] { return table->currentIndex().row() == static_cast<int>(view().replay()->position()) - 1; },
-                                5000));
+        QVERIFY(test::waitUntil([&] { return table->currentIndex().row() == static_cast<int>(view().replay()->position()) - 1; }));
         timeline->setFocus();
         const Time before = view().cursor();
         QTest::keyClick(timeline, Qt::Key_Right);
@@ -210,8 +209,8 @@ private slots:
             QTest::qWait(30);
         }
         slider->setSliderDown(false);
-        QVERIFY(QTest::qWaitFor(
-            [&] { return window_->ready() && studio().runs().byModel(studio().document().model()) != nullptr; }, 20'000));
+        QVERIFY(test::waitUntil(
+            [&] { return window_->ready() && studio().runs().byModel(studio().document().model()) != nullptr; }));
         QCOMPARE(view().ghost(), first);
         QCOMPARE(studio().runs().entries().size(), std::size_t{2});
         QCOMPARE(studio().document().undoStack().count(), 1);
@@ -259,7 +258,7 @@ private slots:
         QCOMPARE(runs->model()->rowCount(), 2);
         QTest::mouseClick(runs->viewport(), Qt::LeftButton, {}, runs->visualRect(runs->model()->index(0, 1)).center());
         QTest::keyClick(runs, Qt::Key_Return);
-        QVERIFY(QTest::qWaitFor([&] { return view().run() == parent; }, 5000));
+        QVERIFY(test::waitUntil([&] { return view().run() == parent; }));
         QVERIFY(studio().document().model().file->failures.crashes.empty());
     }
 
@@ -270,7 +269,7 @@ private slots:
         QTRY_VERIFY(child<QAbstractButton>("whyCompared")->isVisible() && !studio().display().explaining());
         QTest::mouseClick(child<QAbstractButton>("whyCompared"), Qt::LeftButton);
         auto* table = child<QTableView>("whyTable");
-        QVERIFY(QTest::qWaitFor([&] { return table->isVisible() && table->model()->rowCount() == 4; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return table->isVisible() && table->model()->rowCount() == 4; }));
     }
 
     void theLogFilterCountsHonestly() {
@@ -280,7 +279,7 @@ private slots:
         QTest::keyClicks(filter, QStringLiteral("n2"));
         auto* table = child<QTableView>("logTable");
         const auto all = static_cast<int>(view().run()->trace->size());
-        QVERIFY(QTest::qWaitFor([&] { return table->model()->rowCount() > 0; }, 5000));
+        QVERIFY(test::waitUntil([&] { return table->model()->rowCount() > 0; }));
         QVERIFY(table->model()->rowCount() < all);
         const QString count = child<QLabel>("logCount")->text();
         QVERIFY2(count.contains(QLocale().toString(all)), qPrintable(count));
@@ -295,7 +294,7 @@ private slots:
         file.close();
         const RunPtr before = view().run();
         window_->openPaths({path});
-        QVERIFY(QTest::qWaitFor([&] { return child<QDialog>("openFailure") != nullptr; }, 10'000));
+        QVERIFY(test::waitUntil([&] { return child<QDialog>("openFailure") != nullptr; }));
         auto* dialog = child<QDialog>("openFailure");
         QVERIFY(dialog->isVisible());
         const QString cause = child<QLabel>("failureCause")->text();
@@ -320,7 +319,7 @@ private slots:
         QVERIFY(enter.isAccepted());
         QDropEvent drop(QPointF(50, 50), Qt::CopyAction, &mime, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(window_.get(), &drop);
-        QVERIFY(QTest::qWaitFor([&] { return studio().document().title() == QStringLiteral("dropped"); }, 10'000));
+        QVERIFY(test::waitUntil([&] { return studio().document().title() == QStringLiteral("dropped"); }));
         QVERIFY(window_->windowTitle().startsWith(QStringLiteral("dropped")));
         QVERIFY(waitForRun());
         QVERIFY(window_->parts().saver.save());
@@ -332,11 +331,11 @@ private slots:
         action("dark")->trigger();
         QVERIFY(Theme::instance().isDark());
         window_->setLanguage(QStringLiteral("zh_CN"));
-        QVERIFY(QTest::qWaitFor([&] { return window_->findChild<QMenuBar*>()->actions().first()->text() != QStringLiteral("&File"); }, 5000));
+        QVERIFY(test::waitUntil([&] { return window_->findChild<QMenuBar*>()->actions().first()->text() != QStringLiteral("&File"); }));
         QCOMPARE(view().cursor(), at);
         QCOMPARE(child<QComboBox>("sceneCombo")->itemText(1), QString::fromUtf8("集群"));
         window_->setLanguage(QStringLiteral("en"));
-        QVERIFY(QTest::qWaitFor([&] { return window_->findChild<QMenuBar*>()->actions().first()->text() == QStringLiteral("&File"); }, 5000));
+        QVERIFY(test::waitUntil([&] { return window_->findChild<QMenuBar*>()->actions().first()->text() == QStringLiteral("&File"); }));
         Theme::instance().setDark(false);
     }
 

@@ -25,7 +25,7 @@ class TestOverview : public test::OpeningTest {
     QString detail() { return window_->page().sentence().detail; }
     bool triggerAndWait(const char* name) {
         child<QAction>(name)->trigger();
-        return waitForRun() && QTest::qWaitFor([&] { return !studio().real().running(); }, 60'000);
+        return waitForRun() && test::waitUntil([&] { return !studio().real().running(); });
     }
     bool adoptWorkload(const char* workload) {
         ScenarioFile file = *test::plainScenario();

@@ -128,9 +128,9 @@ private slots:
         window.setProcessChannelMode(QProcess::MergedChannels);
         window.start(QCoreApplication::applicationDirPath() + "/clusterloom-gui", {"--at", "3", "--select", "t1"});
         QByteArray said;
-        while (!said.contains("--select") && window.waitForReadyRead(120'000)) said += window.readAll();
+        while (!said.contains("--select") && window.waitForReadyRead(loom::test::kHangTimeout)) said += window.readAll();
         window.kill();
-        window.waitForFinished();
+        window.waitForFinished(loom::test::kHangTimeout);
         QVERIFY2(said.contains("warning: --at has no effect without --screenshot"), said.constData());
         QVERIFY2(said.contains("warning: --select has no effect without --screenshot"), said.constData());
     }
@@ -164,7 +164,7 @@ private slots:
         process.setWorkingDirectory(loom::test::sourceFile(""));
         process.start(lupdate, {QStringLiteral("-silent"), QStringLiteral("-I"), QStringLiteral("."), QStringLiteral("app"),
                                 QStringLiteral("-ts"), copy});
-        QVERIFY(process.waitForFinished(120'000));
+        QVERIFY(process.waitForFinished(loom::test::kHangTimeout));
         QCOMPARE(process.exitCode(), 0);
         QCOMPARE(unfinished(copy), QStringList());
     }

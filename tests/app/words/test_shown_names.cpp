@@ -35,7 +35,7 @@ class TestShownNames : public test::OpeningTest {
     bool openExample(const QString& name) {
         if (!show()) return false;
         window_->openPaths(exampleFiles().filter(name));
-        return QTest::qWaitFor([&] { return document().title() != "before"; }, 60'000) && waitForRun();
+        return test::waitUntil([&] { return document().title() != "before"; }) && waitForRun();
     }
 
 private slots:
@@ -119,8 +119,7 @@ private slots:
     void aRunOfMinutesIsShownInMinutesAndExportedInSeconds() {
         QVERIFY(show());
         window_->openPaths(galleryFiles().filter("10-quantum"));
-        QTRY_VERIFY_WITH_TIMEOUT(
-            window_->page().sentence().text.startsWith("The loop takes 18.4 min. Its jobs queue for 9 min in all"), 60'000);
+        QTRY_VERIFY(window_->page().sentence().text.startsWith("The loop takes 18.4 min. Its jobs queue for 9 min in all"));
         QVERIFY(waitForRun());
         const TwinCell makespan = systemFigureCells(*studio().simulated()->run, *studio().simulated()->digest).table.cell(0, 1);
         QCOMPARE(makespan.text, "18.4 min");
@@ -133,7 +132,7 @@ private slots:
         QVERIFY(show());
         const LessonPlace exercise{4, 1};
         window_->findChild<LessonCommands*>()->open(toQString(*findLesson("29")), &exercise);
-        QTRY_VERIFY_WITH_TIMEOUT(child<QComboBox>("lessonControl/platform.cloudSpeed") != nullptr, 60'000);
+        QTRY_VERIFY(child<QComboBox>("lessonControl/platform.cloudSpeed") != nullptr);
         QCOMPARE(child<QComboBox>("lessonControl/platform.cloudSpeed")->itemText(0), "50 Gflop/s");
         QVERIFY(child<QLabel>("lessonSchedulerMeaning")->text().contains(' '));
     }
@@ -142,7 +141,7 @@ private slots:
         QVERIFY(show());
         const LessonPlace verdict{2, 2};
         window_->findChild<LessonCommands*>()->open(toQString(*findLesson("38")), &verdict);
-        QTRY_VERIFY_WITH_TIMEOUT(child<QLabel>("lessonAnswer") != nullptr, 60'000);
+        QTRY_VERIFY(child<QLabel>("lessonAnswer") != nullptr);
         QCOMPARE(child<QLabel>("lessonAnswer")->text(), "12 alarms");
     }
 
