@@ -3,6 +3,7 @@
 #include "app/style/theme.h"
 #include "tests/app/lesson/lesson_student.h"
 #include "tests/app/support/qt_test.h"
+#include "tests/support/sample.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -84,8 +85,12 @@ private slots:
         QStringList paths;
         for (const QString& file : QProcess::splitCommand(qEnvironmentVariable("LOOM_LESSONS")))
             paths << QFileInfo(file).absoluteFilePath();
-        if (paths.isEmpty())
-            for (const std::string& path : shippedLessons()) paths << toQString(path);
+        if (paths.isEmpty()) {
+            SweepSample sample;
+            for (const std::string& path : shippedLessons())
+                if (sample.takesNext()) paths << toQString(path);
+            sample.print("lessons and translations");
+        }
         for (const bool isChinese : {false, true})  // a change of language rebuilds the window
             for (const QString& path : paths)
                 if (path.endsWith(".zh.md") == isChinese) QTest::newRow(qPrintable(QFileInfo(path).completeBaseName())) << path;

@@ -5,6 +5,7 @@
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
+#include "tests/support/sample.h"
 
 using namespace loom;
 using namespace loom::test;
@@ -16,7 +17,7 @@ class TestReadability : public OpeningTest {
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->resize(1280, 720);
         window_->openPaths({test::sourceFile("examples/%1/scenario.json").arg(name)});
-        if (!opened.wait(20'000) || !waitForRun()) return false;
+        if (!opened.wait(kHangTimeout) || !waitForRun()) return false;
         studio().playback().setPlaying(false);
         studio().view().setCursor(Time::fromSeconds(studio().view().end().seconds() * 0.7));
         return true;
@@ -26,10 +27,11 @@ class TestReadability : public OpeningTest {
     void lookAtEveryView(const std::function<QStringList()>& look) {
         QStringList findings;
         const auto visit = [&](const QString& key) {
+            if (!sample_.takesNext()) return;
             window_->showView(key);
             if (key == "tournament") child<QAction>("startTournament")->trigger();
-            QVERIFY2(QTest::qWaitFor([&] { return window_->ready(); }, 60'000), qPrintable(key));
-            QTest::qWait(20);
+            QVERIFY2(waitUntil([&] { return window_->ready(); }), qPrintable(key));
+            settleLayouts();
             window_->finishRendering();
             QTest::qWait(0);
             QCOMPARE(window_->size(), QSize(1280, 720));
@@ -80,9 +82,12 @@ class TestReadability : public OpeningTest {
         return findings;
     }
 
+    SweepSample sample_;
+
 private slots:
     void init() { Theme::instance().setDark(false); }
     void cleanup() { closeWindow(); }
+    void cleanupTestCase() { sample_.print("views, counted in each language"); }
 
     void theMeasureFindsEachFault() {
         QWidget box;
@@ -130,7 +135,7 @@ private slots:
             return findings;
         });
         qInfo() << measured << "texts measured";
-        QVERIFY(measured > 3000);
+        QVERIFY(measured > 3000 * sample_.share());
     }
 };
 

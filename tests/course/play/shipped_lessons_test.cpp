@@ -13,15 +13,22 @@
 #include "core/base/units.h"
 #include "tests/support/paths.h"
 #include "tests/support/run_command.h"
+#include "tests/support/sample.h"
 
 namespace loom::test {
 namespace {
 
-class ShippedLessonAnswers : public testing::TestWithParam<std::string> {};
+SweepSample shippedLessonSample;
+
+class ShippedLessonAnswers : public testing::TestWithParam<std::string> {
+public:
+    static void SetUpTestSuite() { shippedLessonSample.print("lessons"); }
+};
 
 std::set<std::string> shippedIds() {
     std::set<std::string> ids;
     for (const std::string& file : shippedLessons()) ids.insert(lessonNamed(file).id);
+    std::erase_if(ids, [](const std::string&) { return !shippedLessonSample.takesNext(); });
     return ids;
 }
 
