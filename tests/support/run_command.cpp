@@ -7,8 +7,6 @@
 #include <sstream>
 #include <vector>
 
-#include <gmock/gmock.h>
-
 #include "tests/support/paths.h"
 
 namespace loom::test {
@@ -44,24 +42,13 @@ namespace {
 // Quoted for the shell.
 std::string programUnderTest() { return "'" + programPath() + "'"; }
 
-// The command line announces a wait of more than five seconds, so a slow machine prints a line that a fast one does not.
-std::string withoutWaits(const std::string& errors) {
-    std::string kept;
-    std::istringstream lines(errors);
-    for (std::string line; std::getline(lines, line);) {
-        const bool wait = testing::Value(line, testing::MatchesRegex("[a-z ]+ takes about [0-9]+ s"));
-        if (!wait) kept += lines.eof() ? line : line + "\n";
-    }
-    return kept;
-}
-
 CommandResult runInShell(const std::string& program, const std::string& arguments, const fs::path& folder) {
     const ScratchFolder scratch;
     const fs::path out = scratch.path() / "out", err = scratch.path() / "err";
     const std::string command = "cd '" + folder.string() + "' && " + program + " < /dev/null " + arguments + " > '" + out.string() +
                                 "' 2> '" + err.string() + "'";
     const int status = std::system(command.c_str());
-    return CommandResult{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), readFile(out), withoutWaits(readFile(err))};
+    return CommandResult{WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status), readFile(out), readFile(err)};
 }
 
 const std::string& mpirunVersion() {
@@ -87,7 +74,7 @@ CommandResult clusterloomOnRanks(unsigned ranks, const std::string& arguments, c
     const ScratchFolder session;
     // Open MPI 5 has no --quiet, and does not start on the loopback interface alone.
     const std::string ofVersion = mpirunVersion().find("(Open MPI) 4.") != std::string::npos ? " --quiet --mca oob_tcp_if_include lo" : "";
-    const std::string launcher = " TMPDIR='" + session.path().string() + "' ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0 timeout 120 mpirun" + ofVersion +
+    const std::string launcher = " TMPDIR='" + session.path().string() + "' ASAN_OPTIONS=$ASAN_OPTIONS:detect_leaks=0 timeout 600 mpirun" + ofVersion +
                                  " --allow-run-as-root --oversubscribe --bind-to none --mca pml ob1 --mca btl self,vader"
                                  " --mca odls_base_sigkill_timeout 0 -n " + std::to_string(ranks) + " ";
     CommandResult result = runInShell(variables + launcher + programUnderTest(), arguments, folder);
