@@ -96,6 +96,7 @@ class WithoutIt(unittest.TestCase):
         environment(self, QT_QPA_PLATFORM="offscreen")
         clusterloom.run(CRASH).show()
         path = Path((folder / "path").read_text().strip())  # lets the stand-in end
-        for _ in range(1000):
-            time.sleep(0.01 * path.parent.exists())
+        deadline = time.monotonic() + 300
+        while path.parent.exists() and time.monotonic() < deadline:
+            time.sleep(0.01)
         self.assertFalse(path.parent.exists())

@@ -174,8 +174,8 @@ class Episodes(unittest.TestCase):
 
         env = Env("chain[tasks=1,work=1e18]", failures={"random": [{"nodes": "n3", "mttf": "1 s", "mttr": "1 s"}]}, record="none")
         env.reset()
-        self.addCleanup(signal.signal, signal.SIGALRM, signal.signal(signal.SIGALRM, interrupt))
-        signal.setitimer(signal.ITIMER_REAL, 0.1)
+        self.addCleanup(signal.signal, signal.SIGVTALRM, signal.signal(signal.SIGVTALRM, interrupt))
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0.1)  # The timer counts processor time, so it cannot expire before the step.
         self.assertRaises(KeyboardInterrupt, env.step, 0)
         self.assertRaisesRegex(RuntimeError, "reset", env.step, 0)
         self.assertEqual(env.reset()[1]["time"], 0)
