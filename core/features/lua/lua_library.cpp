@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "core/features/lua/lua_math.h"
+#include "core/features/lua/lua_powers.h"
 #include "core/features/lua/lua_sandbox.h"
 
 namespace loom {
@@ -276,6 +277,7 @@ void addDeterministicLibrary(lua_State* state) {
     lua_setfield(state, -2, "dump");
     lua_pop(state, 1);
 
+    addPortableStringPower(state);
     lua_getglobal(state, LUA_MATHLIBNAME);
     addPortableMath(state);
     lua_pushcfunction(state, random);

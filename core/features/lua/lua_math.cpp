@@ -59,20 +59,24 @@ int luaAtan(lua_State* state) {
     return pushMathResult(state, portableAtan2(y, luaL_optnumber(state, 2, 1)));
 }
 
-int luaPow(lua_State* state) {
+}  // namespace
+
+int luaPortablePow(lua_State* state) {
     const double base = luaL_checknumber(state, 1), exponent = luaL_checknumber(state, 2);
-    if (base < 0 && std::isfinite(base))  // the first factor is 1, -1 or not a number
+    // Squares and the powers of two are the most frequent, and need no series.
+    if (exponent == 2) return pushMathResult(state, base * base);
+    if (base == 2 && std::fabs(exponent) < 2000 && exponent == std::floor(exponent))
+        return pushMathResult(state, std::ldexp(1.0, static_cast<int>(exponent)));
+    if (base < 0 && std::isfinite(base) && std::isfinite(exponent))  // the first factor is 1, -1 or not a number
         return pushMathResult(state, std::pow(-1.0, exponent) * portablePow(-base, exponent));
     return pushMathResult(state, portablePow(base, exponent));
 }
-
-}  // namespace
 
 void addPortableMath(lua_State* state) {
     constexpr luaL_Reg kFunctions[]{{"exp", luaUnary<portableExp>},
                                     {"log", luaLog},
                                     {"log10", luaUnary<decimalLog>},
-                                    {"pow", luaPow},
+                                    {"pow", luaPortablePow},
                                     {"sin", luaUnary<portableSin>},
                                     {"cos", luaUnary<portableCos>},
                                     {"tan", luaUnary<portableTan>},

@@ -8,4 +8,7 @@ namespace loom {
 // The table `math` must be on top of the stack.
 void addPortableMath(lua_State* state);
 
+// The Lua function `math.pow`.
+int luaPortablePow(lua_State* state);
+
 }  // namespace loom

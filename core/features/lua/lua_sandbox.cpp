@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "core/features/lua/lua_powers.h"
 #include "core/io/text/plain_text.h"
 #include "core/base/typed_text.h"
 
@@ -147,8 +148,8 @@ Result<std::unique_ptr<LuaSandbox>> LuaSandbox::load(const std::string& name, st
     if (!plain) return plain.error().in(name);
     // As Lua reads files: a first line with '#' names an interpreter.
     if (plain->starts_with("#")) plain->erase(0, std::min(plain->find('\n'), plain->size()));
-    // Text only: byte code is not checked by Lua.
-    if (luaL_loadbufferx(sandbox->state_, plain->data(), plain->size(), chunk.c_str(), "t") != LUA_OK) {
+    lua_pushglobaltable(sandbox->state_);
+    if (loadWithPortablePowers(sandbox->state_, *plain, chunk.c_str()) != LUA_OK) {
         const char* message = lua_tostring(sandbox->state_, -1);
         return errorOf(message != nullptr ? message : name + ": not a script");
     }

@@ -1,5 +1,5 @@
 // Trigonometric functions that give the same bits on every processor, as those of core/base/portable.h do. The result is nearly
-// always the closest double. Angles are in radians; beyond 1e15 they are left to the C library.
+// always the closest double. Angles are in radians.
 #pragma once
 
 namespace loom {

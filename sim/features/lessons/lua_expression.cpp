@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/features/lua/lua_powers.h"
 #include "core/features/lua/lua_sandbox.h"
 
 namespace loom {
@@ -95,9 +96,8 @@ int runExpression(lua_State* state) {
     luaL_newmetatable(state, kObjectType);
     luaL_setfuncs(state, kMethods, 0);
     lua_settop(state, 0);
-    if (luaL_loadbufferx(state, own.source.data(), own.source.size(), "@expression.lua", "t") != LUA_OK) return lua_error(state);
     pushExpressionValue(state);
-    lua_setupvalue(state, 1, 1);  // a chunk's one upvalue is its globals
+    if (loadWithPortablePowers(state, own.source, "@expression.lua") != LUA_OK) return lua_error(state);
     lua_call(state, 0, LUA_MULTRET);
     if (lua_gettop(state) > 1) return luaL_error(state, "a comma parts it into several values; decimals follow a point");
     own.value = expressionValueAt(state, 1);

@@ -46,6 +46,16 @@ TEST(PortableMath, GivesTheClosestDoubleForAngles) {
     }
 }
 
+TEST(PortableMath, ReducesHugeAngles) {
+    RandomStream stream(1, Purpose::test, 0);
+    for (int exponent = 48; exponent < 1024; ++exponent) {
+        const double angle = std::ldexp(stream.uniform(-2, 2), exponent);
+        EXPECT_DOUBLE_EQ(portableSin(angle), static_cast<double>(sinl(angle)));
+        EXPECT_DOUBLE_EQ(portableCos(angle), static_cast<double>(cosl(angle)));
+        EXPECT_DOUBLE_EQ(portableTan(angle), static_cast<double>(tanl(angle)));
+    }
+}
+
 TEST(PortableMath, IsExactWhereTheResultIs) {
     constexpr double kInfinite = std::numeric_limits<double>::infinity();
     EXPECT_EQ(portableLog(1), 0);
