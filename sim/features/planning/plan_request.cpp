@@ -29,7 +29,7 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
         if (!request.goals.empty() || !request.deadline.empty() || request.training.contains("budget") ||
             request.training.contains("gpus"))
             for (const char* key : {"goals", "deadline", "budget", "gpus"}) keys.erase(key);
-        if (keys.empty() && !countsGpus) keys["minimise"] = kPlanCost;
+        if (keys.empty() && !countsGpus) keys["minimise"] = kDefaultObjective;
     }
     for (const auto& [key, value] : request.training) keys[key] = value;
     for (const auto& [key, value] : {std::pair("goals", joinTexts(request.goals, "; ")),

@@ -168,7 +168,7 @@ private:
         const std::string word = text("minimise");
         std::vector<Axis>& axes = question_.axes;
         // More demand shortens the run of a log, so its cost tells nothing.
-        if (word.empty() || (word == kPlanCost && question_.variesOnlyDemand())) {
+        if (word.empty() || ((word == kPlanCost || word == kDefaultObjective) && question_.variesOnlyDemand())) {
             if (!axes.empty() && axes.front().path == kPlanScheduler) question_.objective = *planMeasureOf(kPlanEnd, subject_);
             // Choices have no smallest value.
             const std::optional<Axis> choice = usualSystemAxis(subject_);
@@ -176,7 +176,7 @@ private:
                 question_.objective = question_.costMeasure();
             return Done{};
         }
-        const Result<PlanMeasure> measure = planMeasureOf(word, subject_);
+        const Result<PlanMeasure> measure = word == kDefaultObjective ? question_.costMeasure() : planMeasureOf(word, subject_);
         const auto isNamed = [&](const Axis& axis) {
             return canonicalPath(axis.path) == canonicalPath(word) || (!measure && axis.path == "cluster." + word);
         };
@@ -185,7 +185,7 @@ private:
             return Done{};
         }
         if (!measure) return failureAt("minimise", measure.error().cause);
-        question_.objective = measure->name == kPlanCost ? question_.costMeasure() : *measure;
+        question_.objective = *measure;
         return Done{};
     }
 

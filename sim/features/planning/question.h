@@ -17,6 +17,8 @@ namespace loom {
 
 // As a path of the planner it puts every workload under the scheduler.
 inline constexpr const char* kPlanScheduler = "scheduler";
+// Stands under "minimise" if a request names nothing, and means PlanQuestion::costMeasure(). "cost" is always a run's bill.
+inline constexpr const char* kDefaultObjective = "default cost";
 inline constexpr std::size_t kMaxPlanCells = 100'000, kMaxRunsOfCell = 10'000;
 // The members of the key "plan" that hold an answer.
 inline constexpr const char* kKeptAnswerKeys[]{"answer", "result", "seeds", "version"};

@@ -102,7 +102,8 @@ CommandAction declarePlan(CLI::App& command) {
     addText(command, "--accuracy", options.accuracy,
             "for a crowd: the share of the items that must get the right label (default: 95 %)");
     addText(command, "--share", options.share, "share of the runs that must meet all goals (default: 95 %)");
-    addText(command, "--minimise,--minimize", options.minimise, "cost (default), nodes, any other metric, or a varied path");
+    addText(command, "--minimise,--minimize", options.minimise,
+            "cost (default; monthlyCost for a steady load), nodes, any other metric, or a varied path");
     addList(command, "--vary", options.vary,
             "PATH=a..b or PATH=a,b,c as in sweep; several make a grid (default: the number of nodes)");
     addText(

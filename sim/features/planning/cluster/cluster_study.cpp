@@ -182,6 +182,9 @@ private:
         if (!question && isStated && question.error().place == "goals")
             return Error{request_.input.name, "question.goal", question.error().cause};
         if (!question) return errorOfQuestion(question.error(), request_);
+        // A kept question names its objective, so that it is asked again in the same way.
+        if (const auto word = study_.keys.find("minimise"); word != study_.keys.end() && word->second == kDefaultObjective)
+            word->second = question->objective ? question->objective->name : kPlanCost;
         question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
         return question;
     }

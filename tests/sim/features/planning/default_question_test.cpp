@@ -87,6 +87,16 @@ TEST_F(OwnQuestion, TheCostOfAMonthDoesNotDependOnTheSample) {
     }
 }
 
+TEST_F(OwnQuestion, OnlyTheDefaultObjectiveOfASteadyLoadIsTheMonthlyCost) {
+    const std::string vary = "--vary platform.sites.west.cores=1,2";
+    EXPECT_EQ(plan(kCamera, vary)["minimise"], "monthlyCost");
+    for (const nlohmann::json& named :
+         {plan(kCamera, vary + " --minimise cost"), plan(kCamera + std::string(R"(, "plan": {"minimise": "cost"})"), vary)}) {
+        EXPECT_EQ(named["minimise"], "cost");
+        EXPECT_EQ(named["answer"]["objective"], named["answer"]["cost"]);
+    }
+}
+
 TEST_F(OwnQuestion, WithoutAPriceServersCountInNodeHours) {
     EXPECT_THAT(sentence(kCamera, "--vary platform.sites.west.cores=1"), HasSubstr("for 730 node-hours a month"));
     EXPECT_THAT(command("plan", R"("workload": "chain")", "--goal 'monthlyCost < 5 node-hours'").errors, HasSubstr("use 'cost'"));
