@@ -12518,6 +12518,8 @@
   <translation>算子 '%1' 是瓶颈</translation></message>
 <message><source>the optimiser</source>
   <translation>优化器</translation></message>
+<message><source>the output of squeue, which lists only unfinished jobs; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'</source>
+  <translation>squeue 的输出，其中只有尚未结束的作业；请改用 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList' 的输出</translation></message>
 <message><source>the output of task '%1'</source>
   <translation>任务“%1”的输出</translation></message>
 <message><source>the parameter server takes a rank of its own; start at least 2</source>

@@ -6,6 +6,7 @@
 #include "core/features/jobs/clusters/logged_failures.h"
 #include "core/features/jobs/clusters/slurm_cluster.h"
 #include "core/features/jobs/clusters/slurm_limits.h"
+#include "core/features/jobs/import/squeue_output.h"
 #include "core/features/jobs/import/workbook.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/schedule/batch_options.h"
@@ -88,7 +89,11 @@ CoreFeature jobsCoreFeature() {
     };
     feature.decodeBinary = decodeWorkbook;
     feature.foreignKind = [](std::string_view content) {
-        return slurmClusterKind(content).empty() ? Message() : Message("a platform; it is given with --platform");
+        if (!slurmClusterKind(content).empty()) return Message("a platform; it is given with --platform");
+        if (!isSqueueOutput(content)) return Message();
+        return Message(
+            "the output of squeue, which lists only unfinished jobs; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o "
+            "JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'");
     };
     feature.addPlatformFormats = [](Listing<PlatformFormat>& list) {
         list.add(kAtEnd, {{"log", readRecordedPlatform, nullptr, readLongLogAsPlatform},
