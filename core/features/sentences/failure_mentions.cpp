@@ -26,7 +26,7 @@ constexpr std::string_view kTypedDigits = "0123456789";
 constexpr std::string_view kTypedTimeUnits =
     "nanosecond*|microsecond*|millisecond*|second*|minute*|hour*|days|day|weeks|week|years|year|secs|sec|mins|min|hrs|hr|yrs|yr|"
     "ns|us|µs|μs|ms|s|h|d|w|y|纳秒|微秒|毫秒|秒钟|秒|分钟|分|个小时|小时|天|日|周|星期|年";
-constexpr std::string_view kCountedThings = "node*|machine*|server*|rack*|region*|disk*|link*|task*";
+constexpr std::string_view kCountedThings = "node*|machine*|server*|rack*|region*|zone*|site*|disk*|link*|task*";
 
 bool isInTypedName(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.'; }
 
@@ -74,7 +74,8 @@ private:
             for (NodeId node(0); node.index() < platform->nodeCount(); ++node.value)
                 offer(platform->node(node).name, MentionRole::node, {"node ", "Node ", "节点", "节点 "});
             for (NodeId node(0); node.index() < platform->nodeCount(); ++node.value) {
-                offer(regionOf(*platform, node), MentionRole::region, {"region ", "Region ", "区域", "区域 "});
+                offer(regionOf(*platform, node), MentionRole::region,
+                      {"region ", "Region ", "zone ", "Zone ", "site ", "Site ", "区域", "区域 ", "站点", "站点 "});
                 for (const std::string& label : platform->node(node).labels)
                     if (placeOfLabel(label) != label) offer(std::string(placeOfLabel(label)), MentionRole::region);
                 offer(rackOf(*platform, node), MentionRole::rack, {"rack ", "Rack ", "机架", "机架 "});
@@ -231,7 +232,7 @@ private:
             endsInPhrase(head(), "batches of|每次|每批|每次重启|一次重启"))
             return MentionRole::batch;
         if (behind(end, "times|attempt*|tries|retries|message*|次|条") > 0) return MentionRole::count;
-        if (behind(end, "node*|machine*|server*|rack*|region*|disk*|个|台|块") > 0) return MentionRole::several;
+        if (behind(end, "node*|machine*|server*|rack*|region*|zone*|site*|disk*|个|台|块") > 0) return MentionRole::several;
         if (endsInPhrase(head(), "chance|chance of|probability|probability of|概率|概率为")) return MentionRole::share;
         if (endsInPhrase(head(), "×|factor|factor of|倍数")) return MentionRole::factor;
         if (!found_.empty() && found_.back().role == MentionRole::distribution) return MentionRole::shape;

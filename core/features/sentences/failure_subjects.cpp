@@ -30,7 +30,7 @@ constexpr std::string_view kDiskNouns = "disk*|drive*|hard disk*|hard drive*|ssd
 constexpr std::pair<FaultScope, std::string_view> kNounsOfScopes[]{{FaultScope::disk, kDiskNouns},
                                                                    {FaultScope::node, kNodeNouns},
                                                                    {FaultScope::rack, "rack*|机架|机柜"},
-                                                                   {FaultScope::region, "region*|zone*|区域|可用区"},
+                                                                   {FaultScope::region, "region*|zone*|site*|区域|可用区|站点"},
                                                                    {FaultScope::domain, "domain*|fault domain*|故障域"}};
 
 std::optional<FaultScope> scopeOfNoun(const SentenceParts& said) {
@@ -106,7 +106,8 @@ std::vector<FailureSubject> chosenSubjects(SentenceParts& said, const Scenario& 
     std::vector<FailureSubject> all;
     for (const FailureSubject& subject : saidSubjects(said, scenario)) {
         const bool whole = !counted && (said.about(kAllOfThem) || (subject.name != "*" && !said.about(kOneOfThem)));
-        if (!whole && !counted && said.about("nodes|machines|servers|computers|hosts|workers|disks|drives|racks|regions|zones"))
+        if (!whole && !counted &&
+            said.about("nodes|machines|servers|computers|hosts|workers|disks|drives|racks|regions|zones|sites"))
             said.complain(Message("Say how many, such as “2 nodes” or “all nodes”."));
         const bool single =
             !scenario.platform || (subject.scope == FaultScope::node && scenario.platform->find(subject.name).valid());
@@ -126,6 +127,7 @@ std::vector<FailureSubject> chosenSubjects(SentenceParts& said, const Scenario& 
 
 std::string selectedNodes(SentenceParts& said, bool recurs) {
     said.accept(kNodeNouns);
+    if (said.has(SubjectRole::region)) acceptNouns(said, FaultScope::region);
     std::string names = said.names({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region});
     if (!recurs && said.about(kNodeNouns) && said.about(kOneOfThem)) said.complain(Message("Say which node, by its name."));
     return names;
@@ -135,7 +137,7 @@ std::vector<FailureMention> saidLinksBetween(SentenceParts& said, const Scenario
     const std::vector<FailureMention> ends =
         said.takeList({SubjectRole::node, SubjectRole::nodes, SubjectRole::rack, SubjectRole::region});
     if (ends.size() != 2 || !scenario.platform) return {};  // "between" stays unread
-    said.accept("between|site*|region*|之间|站点");
+    said.accept("between|site*|region*|zone*|之间|站点|区域|可用区");
     const Platform& platform = *scenario.platform;
     const std::vector<bool> one = verticesOfPlace(ends[0], platform), other = verticesOfPlace(ends[1], platform);
     std::vector<FailureMention> links;

@@ -12,8 +12,8 @@ namespace loom {
 inline constexpr std::string_view kNodeNouns =
     "node*|machine*|server*|computer*|host*|worker*|mttf|mtbf|节点|机器|服务器|计算机|电脑";
 inline constexpr std::string_view kAllOfThem =
-    "all|each|every node|every machine|every server|every rack|every region|every disk|every task|every attempt|every result|"
-    "every transfer|所有|全部|每个|每台|每块|每次尝试";
+    "all|each|every node|every machine|every server|every rack|every region|every zone|every site|every disk|every task|"
+    "every attempt|every result|every transfer|所有|全部|每个|每台|每块|每次尝试";
 inline constexpr std::string_view kOneOfThem = "a node|a spot node|a machine|a server|a worker|a host|a disk|一个|一台|一块";
 
 struct FailureSubject {

@@ -82,7 +82,9 @@ std::vector<FailureMention> SentenceParts::takeList(std::initializer_list<Role> 
     std::vector<FailureMention> names = takeAll(roles);
     for (std::size_t i = 1; i < names.size(); ++i) {
         std::string between = names[i].before;
-        blankPhrases(names[i].before, "and|the|of|node*|rack*|disk*|link*|task*|和|与|及|、|的|节点|磁盘|链路|任务", between);
+        blankPhrases(names[i].before,
+                     "and|the|of|node*|rack*|region*|zone*|site*|disk*|link*|task*|和|与|及|、|的|节点|区域|站点|磁盘|链路|任务",
+                     between);
         const bool adjacent = names[i].begin == names[i - 1].begin + names[i - 1].text.size() + between.size();
         // "n1 of rack0" and "rack0 node n1" name one node.
         const bool joined = saysPhrase(names[i].before, "and|,|&|和|与|及|、") || names[i].role == names[i - 1].role ||

@@ -263,7 +263,7 @@ private:
         period(split);
         split.oneWay = said_.accept("one way|one-way|单向");
         said_.accept(split.oneWay ? "first group|第一组发不出去" : "both ways|双向");
-        said_.accept("or|network|cannot|can't|can not|from|into|node*|网络|不通|节点");
+        said_.accept("or|network|cannot|can't|can not|from|into|node*|region*|zone*|site*|网络|不通|节点|区域|可用区|站点");
     }
 
     void messages() {

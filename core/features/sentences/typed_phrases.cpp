@@ -55,9 +55,9 @@ void replacePhrase(std::string& text, std::string_view phrases, const std::strin
 
 // "twenty-five minutes", "one in a hundred". A number word counts only before what it can count, so "one by one" stays.
 void replaceEnglishNumbers(std::string& text) {
-    const std::string counted =
-        std::string(kSpokenSpans) +
-        "|min|times|attempts|percent|at a time|at once|in|out of|and a half|node*|machine*|server*|rack*|disk*";
+    const std::string counted = std::string(kSpokenSpans) +
+                                "|min|times|attempts|percent|at a time|at once|in|out of|and a half|"
+                                "node*|machine*|server*|rack*|region*|zone*|site*|disk*";
     constexpr std::array kOnes{"one",     "two",     "three",     "four",     "five",    "six",      "seven",
                                "eight",   "nine",    "ten",       "eleven",   "twelve",  "thirteen", "fourteen",
                                "fifteen", "sixteen", "seventeen", "eighteen", "nineteen"};
@@ -201,6 +201,7 @@ std::string withNumerals(std::string_view typed) {
                                                             {"once in", "every"},
                                                             {"both nodes", "2 nodes"},
                                                             {"both racks", "2 racks"},
+                                                            {"both regions|both zones|both sites", "2 regions"},
                                                             {"retry once|retried once", "retry 1 times"},
                                                             {"no retries|不重试", " retry 0 times "},
                                                             {"慢一倍|慢了一倍", "慢 2 倍"},

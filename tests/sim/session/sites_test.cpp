@@ -149,6 +149,22 @@ TEST(Sites, ASentenceFailsAZoneOrAProviderAsAWhole) {
     }
 }
 
+TEST(Sites, ASentenceMaySaySiteOrZoneForRegion) {
+    const ScenarioPtr scenario = scenarioFromKeys(platformOfSites("{'name': 'west'}, {'name': 'east'}"));
+    for (const std::string noun : {"region", "zone", "site"}) {
+        for (const std::string& sentence :
+             {"the " + noun + " west fails at 5 s for 10 s", noun + " west and " + noun + " east fail at 5 s",
+              "two " + noun + "s fail at 5 s", "every " + noun + " fails at 5 s",
+              noun + " west cannot reach " + noun + " east at 5 s for 10 s"}) {
+            const Result<TypedFailure> typed = readFailureSentence(sentence, *scenario);
+            ASSERT_TRUE(typed) << sentence << ": " << typed.error().text();
+            ScenarioFile file;
+            typed->addTo(file);
+            EXPECT_TRUE(!file.failures.partitions.empty() || file.failures.crashes.at(0).scope == FaultScope::region) << sentence;
+        }
+    }
+}
+
 TEST(Sites, OnlyDeployedServersWorkAndCost) {
     EXPECT_EQ(valueIn(withSecondCloud(8, "'deployment': 'home'"), "makespan"), 400);
     EXPECT_EQ(valueIn(withSecondCloud(8, "'deployment': 'home'"), "cost"), 0);
