@@ -13288,6 +13288,28 @@ every %2</source>
     </message>
 </context>
 <context>
+    <name>loom::MainWindow</name>
+    <message>
+        <source>Clusterloom has run out of memory and must close.</source>
+        <translation>Clusterloom 内存不足，必须关闭。</translation>
+    </message>
+    <message>
+        <source>Clusterloom must close after an error: %1.</source>
+        <translation>Clusterloom 出错，必须关闭：%1。</translation>
+    </message>
+    <message>
+        <source>The next start offers your unsaved work.</source>
+        <translation>下次启动时可以恢复未保存的工作。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::MemoryWatch</name>
+    <message>
+        <source>There is not enough memory for this. Your work is kept. Try a smaller scenario, or close other programs.</source>
+        <translation>内存不足，无法完成此操作。你的工作仍然保留。请换一个较小的场景，或关闭其他程序。</translation>
+    </message>
+</context>
+<context>
     <name>loom::MessageBar</name>
     <message>
         <source>Close the message</source>

@@ -1,5 +1,6 @@
 // What is left of a window that was killed: a second process of this program works in one and is ended by SIGKILL.
 #include <csignal>
+#include <new>
 
 #include <QProcess>
 #include <QSettings>
@@ -8,6 +9,7 @@
 
 #include "app/session/studio/recovery.h"
 #include "app/session/workspace/workspace_file.h"
+#include "app/views/canvas/latest_job.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
@@ -142,6 +144,29 @@ private slots:
         answers.press(QMessageBox::Discard);
         QVERIFY(window_->close());
         QCOMPARE(left(), QStringList());
+    }
+
+    void workThatRunsOutOfMemoryIsReportedAndTheWindowGoesOn() {
+        QVERIFY(show(Remember::yes));
+        const QString folder = keepAnEdit();
+        const auto isReported = [&] {
+            const bool said = waitUntil([&] { return child<QFrame>("messageBar")->isVisible(); }) &&
+                              child<QLabel>("messageText")->text().contains(QStringLiteral("not enough memory"));
+            child<QFrame>("messageBar")->hide();
+            return said;
+        };
+        BackgroundJob job;
+        job.start([](Progress&, const BackgroundJob::Post&) { throw std::bad_alloc(); });
+        QVERIFY(isReported() && !job.busy());
+
+        int delivered = 0;
+        LatestJob<int> layout([&](int result) { delivered = result; });
+        layout.request([](const Progress*) -> int { throw std::bad_alloc(); }, false);
+        QVERIFY(isReported() && !layout.busy());
+        layout.request([](const Progress*) { return 7; }, false);
+        QTRY_COMPARE(delivered, 7);
+        QVERIFY(document().modified());
+        QCOMPARE(keepAnEdit(), folder);
     }
 
     void whatIsSavedIsNotKept() {
