@@ -72,6 +72,18 @@ check_tools() {
   return 1
 }
 
+# patient_apt COMMAND...: runs a command of apt-get as soon as no other program holds its locks, and keeps its output in $said.
+# apt's own DPkg::Lock::Timeout does not wait for the locks of the package lists and of the downloads.
+patient_apt() {
+  local told=
+  until said=$("$@" 2>&1); do
+    grep -q '^E: Could not get lock' <<<"$said" || return 1
+    [ -n "$told" ] || echo "Waiting for another program that uses apt. $(sed -n 's/^E: Could not get lock.*\. It is/The lock is/p' <<<"$said")"
+    told=yes
+    sleep 2
+  done
+}
+
 # ensure_packages NAME...: installs what is missing through apt. Without apt or root, or with LOOM_APT=no, the build goes on with
 # what is installed. A system that is too old gets nothing.
 ensure_packages() {
@@ -89,11 +101,11 @@ ensure_packages() {
     return
   fi
   check_versions && check_qt_version || return 1
-  local said apt=("${root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get)
-  if said=$("${apt[@]}" update 2>&1); then
+  local said apt=("${root[@]}" env LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get)
+  if patient_apt "${apt[@]}" update; then
     check_versions && check_qt_version || return 1  # a new system knows its packages only now
     echo "Installing ${#missing[@]} Debian packages that Clusterloom needs: ${missing[*]}"
-    said=$("${apt[@]}" install -y --no-install-recommends "${missing[@]}" 2>&1) && return
+    patient_apt "${apt[@]}" install -y --no-install-recommends "${missing[@]}" && return
   fi
   tail -n 5 <<<"$said" >&2
   echo "error: apt-get could not install: ${missing[*]}; with LOOM_APT=no, the build goes on with what is installed" >&2

@@ -36,6 +36,25 @@ class Libraries(unittest.TestCase):
         self.assertIn("missing: cmake ninja.", done.stderr)
         self.assertRegex(done.stderr, "dnf install .*ninja-build .*pugixml-devel")
 
+    def with_apt(self, failures, error):
+        """On a system whose apt-get fails so many times for each of its commands."""
+        scripts = {"sudo": 'exec "$@"', "sleep": "", "apt-get": f"""echo $1 >>{self.folder}/calls
+                   [ $(grep -c $1 {self.folder}/calls) -gt {failures} ] || {{ echo '{error}' >&2; exit 100; }}"""}
+        for name, text in scripts.items():
+            (self.folder / name).write_text(f"#!/bin/sh\n{text}\n")
+            (self.folder / name).chmod(0o755)
+        return self.ensure_packages("env", "tail", "true"), (self.folder / "calls").read_text().split()
+
+    def test_the_lock_of_apt_is_awaited(self):
+        done, calls = self.with_apt(2, "E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7 (apt)")
+        self.assertEqual((done.returncode, calls), (0, ["update"] * 3 + ["install"] * 3))
+        self.assertIn("Waiting for another program that uses apt. The lock is held by process 7 (apt)", done.stdout)
+
+    def test_another_error_of_apt_ends_at_once(self):
+        done, calls = self.with_apt(2, "E: The repository is not signed.")
+        self.assertEqual((done.returncode, calls), (1, ["update"]))
+        self.assertIn("not signed", done.stderr)
+
     def test_all_missing_libraries_are_named_at_once(self):
         done = self.configure(*(f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("pugixml", "Lua", "CLI11", "Qt6")))
         self.assertEqual(done.returncode, 1)
