@@ -1,8 +1,12 @@
 # Two programs hold the C++ tests: loom_tests (GoogleTest) and test_app (Qt Test, see gui.cmake). Each source file is one test of
 # CTest, with a process of its own.
 set(LOOM_TEST_FOLDERS "cli;core;course;examples;include;sim;tidy" CACHE STRING "The folders and files of GoogleTest cases in tests/ that are built")
-option(LOOM_QUICK_TESTS "The properties of all schedulers draw a quarter of their cases" OFF)
+option(LOOM_QUICK_TESTS "The exhaustive sweeps take a sample, and the properties of all schedulers a quarter of their cases" OFF)
 
+# The environment of all tests. Whether a line of progress appears depends on the computer's speed.
+file(GENERATE OUTPUT environment.cmake CONTENT "set(ENV{CLUSTERLOOM_PROGRESS} off)
+$<$<BOOL:${LOOM_QUICK_TESTS}>:set(ENV{LOOM_QUICK_TESTS} 1)>\n")
+set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/environment.cmake)
 
 add_library(loom_test_paths STATIC support/paths.cpp)
 target_link_libraries(loom_test_paths PRIVATE loom_options)
@@ -76,7 +80,7 @@ add_test(NAME "ci: its scripts" COMMAND python3 -m unittest WORKING_DIRECTORY ${
 add_test(NAME "cli: every option has an effect" COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/cli/options_test.py $<TARGET_FILE:clusterloom>)
 add_test(NAME "grading: assignments and marks" WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/grading
          COMMAND ${CMAKE_COMMAND} -E env CLUSTERLOOM=$<TARGET_FILE:clusterloom> python3 -B -m unittest)
-foreach(topic edge-streams grading jobs maelstrom mixed search serving window)
+foreach(topic edge-streams grading jobs maelstrom mixed search serving siblings window)
   add_test(NAME "cases: ${topic}" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cases/check.py $<TARGET_FILE:clusterloom> ${topic})
 endforeach()
 add_test(NAME "manual: commands and links" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/manual/pages_test.py $<TARGET_FILE:clusterloom>)
@@ -103,13 +107,15 @@ set_tests_properties("library: installed" "library: fetched" "packaging: install
 
 # What earlier releases did and saved. The suites name what they leave out, which only a build with LOOM_GUI or LOOM_PYTHON off may.
 add_test(NAME "compat: d013941" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/check.sh $<TARGET_FILE:clusterloom>)
-foreach(release 1.7 1.8)
+set(suites "compat: d013941")
+foreach(release 1.7 1.8 1.9)
+  list(APPEND suites "compat: ${release}.0")
   add_test(NAME "compat: ${release}.0"
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat-${release}/check.sh --headers ${PROJECT_SOURCE_DIR}/core/include $<TARGET_FILE:clusterloom>)
 endforeach()
-set_tests_properties("compat: d013941" "compat: 1.7.0" "compat: 1.8.0" PROPERTIES COST 10)
+set_tests_properties(${suites} PROPERTIES COST 10)
 if(LOOM_GUI AND LOOM_PYTHON)
-  set_tests_properties("compat: d013941" "compat: 1.7.0" "compat: 1.8.0" PROPERTIES FAIL_REGULAR_EXPRESSION "left out")
+  set_tests_properties(${suites} PROPERTIES FAIL_REGULAR_EXPRESSION "left out")
 endif()
 add_test(NAME "compat: files are unchanged" COMMAND sha256sum --check --quiet compat.sha256 WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Compares the command line of the presets asan (clang++, assertions) and release (g++, optimised), which must be built: the
+# Compares the command line of the presets dev (clang++, assertions) and release (g++, optimised), which must be built: the
 # fingerprints of every example under every network model, twelve schedulers (some: fewer, or their system) and three seeds, by one
-# thread and by two. An argument names another preset in place of release, a second one in place of asan.
+# thread and by two. An argument names another preset in place of release, a second one in place of dev.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-release=${1:-release} debug=${2:-asan}
+release=${1:-release} debug=${2:-dev}
 
 prints() {  # FOLDER JOBS
     local scenario schedulers cases

@@ -1,53 +1,49 @@
 #!/usr/bin/env bash
-# Installs what is missing, adds the tests to the release that app/start.sh builds, and runs them all. No argument.
-#   LOOM_CI=1    also format and lint, the sanitizers on the engine and the command line, and the fingerprints of g++ beside clang's;
-#                the properties of the schedulers draw 100 cases instead of 25, and Chromium plays the recorded pages
-#   LOOM_ALL=1   the same, with all tests of the sanitizer presets, the window and the Python module under both, and the live pages
+# Installs what is missing, adds the tests to the release that app/start.sh builds, and runs one of three levels of checks.
+#   tests/run.sh                        the unit tests, and samples of the window's tests and of the exhaustive sweeps
+#   LOOM_CI=1 tests/run.sh              those in full with assertions, the lint, and the changed sources under sanitizers
+#   LOOM_ALL=1 tests/run.sh [PART...]   everything, which takes hours, or the parts named; tests/README.md describes them
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 cd "$root"
 . app/packages.sh
 export QT_QPA_PLATFORM=offscreen
 export ASAN_OPTIONS=exitcode=99 UBSAN_OPTIONS=exitcode=99  # their usual status, 1, is also that of a run that failed as a test expects
-parts=()
+parts=(release lint 32-bits compilers live-pages asan-build asan-core asan-sim asan-cli asan-window tsan-build tsan-engine tsan-window)
+level=quick
+[ -z "${LOOM_CI:-}" ] || level=ci
+[ -z "${LOOM_ALL:-}" ] || level=all
+durations=()
 failed=0
-ci=${LOOM_CI:-}${LOOM_ALL:-}
 
-part() {  # NAME COMMAND...: runs it, keeps how long it took, and goes on when it fails
-  local name=$1 begin=$SECONDS state=done
+step() {  # NAME COMMAND...: runs it, and keeps how long it took and whether it failed
+  local name=$1 begin=$SECONDS state=
   shift
   echo "== $name"
-  "$@" || { state=FAILED; failed=1; }
-  parts+=("$(printf '%5d s  %s%s' $((SECONDS - begin)) "$name" "$([ $state = done ] || echo ': FAILED')")")
-  [ $state = done ]
+  "$@" || { state=": FAILED"; failed=1; }
+  durations+=("$(printf '%5d s  %s%s' $((SECONDS - begin)) "$name" "$state")")
+  [ -z "$state" ]
 }
 
-# A test of CTest is a whole file, so the cases are counted from what GoogleTest and Qt Test printed.
-run_tests() {  # PRESET [OPTION...]
-  local status=0 log=build/$1/Testing/Temporary/LastTest.log
-  ctest --progress -j $(($(nproc) + 2)) --preset "$@" || status=$?  # two more than the cores, as some tests mostly wait
-  awk '/^\[ +OK \]/ { passed++ } /^\[  SKIPPED \].* ms\)$/ { skipped++ } /^\[  FAILED  \].* ms\)$/ { failed++ }
-       /^Totals: / { passed += $2; failed += $4; skipped += $6 }
-       END { printf "cases in C++: %d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$log"
-  echo "the slowest tests:"
-  awk 'sub(/^[0-9]+\/[0-9]+ Test: /, "") { name = $0 } /^Test time = / { printf "%5d s  %s\n", $4 + 0.5, name }' "$log" |
-    sort -rn | sed -n 1,20p
-  return $status
+# Each preset is built once. Fails as its build did.
+declare -A build_status
+built() {  # PRESET
+  local settings=()
+  case $1:$level in
+    release:quick) settings=(-DLOOM_TESTS=ON -DLOOM_QUICK_TESTS=ON) ;;
+    release:*) settings=(-DLOOM_TESTS=ON -DLOOM_QUICK_TESTS=OFF -DLOOM_ASSERTIONS=ON -DLOOM_HUGE_PAGES=ON) ;;
+    asan:*) settings=(-DLOOM_GUI=ON -DLOOM_PYTHON=ON -DLOOM_SANITIZE_EXCEPT=) ;;
+    tsan:*) settings=(-DLOOM_GUI=ON -DLOOM_PYTHON=ON) ;;
+  esac
+  if [ -z "${build_status[$1]:-}" ]; then
+    step "$1: build" resources/cmake/build.sh "$1" "${settings[@]}"
+    build_status[$1]=$?
+  fi
+  return "${build_status[$1]}"
 }
 
-# Under a sanitizer, CI leaves out the long statistical tests.
-run_short_tests() {  # PRESET [OPTION...]
-  GTEST_FILTER=-$(grep -v '^#' tests/ci/long_tests.txt | paste -sd:) run_tests "$@"
-}
-
-# Under the thread sanitizer, the window needs all cores to answer before its tests give up.
-run_tests_in_turn() {  # PRESET
-  run_tests "$1" -j 1
-}
-
-run_third_of_short_tests() {  # PRESET
-  local share
-  share=$(python3 tests/ci/share.py "build/$1") && run_short_tests "$1" -I "$share"
+test_preset() {  # PRESET NAME [REGEX]
+  built "$1" && step "$2: tests" python3 tests/ci/levels.py "build/$1" $level "${@:3}"
 }
 
 drive_pages() {  # BROWSER SCRIPT...
@@ -58,56 +54,48 @@ drive_pages() {  # BROWSER SCRIPT...
   return $status
 }
 
-sanitize() {  # RUNNER PRESET [-DNAME=VALUE...]
-  part "$2: build" resources/cmake/build.sh "${@:2}" && part "$2: tests" "$1" "$2"
-}
-
-# These options shorten CI's builds and leave what a sanitizer detects unchanged. Its stack traces have no line numbers.
-sanitizer_flags() {  # PRESET
-  local flags="-g0 -fno-sanitize-ignorelist"  # matching every name with clang's list of exemptions is slow
-  case $1:$(clang++ -dumpversion) in
-    # Before version 15, clang emits the code that finds a use after return, but does not run it by default.
-    asan:14.*) flags+=" -fsanitize-address-use-after-return=never" ;;
-    # The asan build checks the warnings.
-    tsan:*) flags+=" -w" ;;
+run_part() {  # NAME
+  local browser
+  case $1 in
+    release)
+      test_preset release release
+      [ $level = quick ] || { built release && step "recorded pages in Chromium" drive_pages chromium drive drive_lessons; } ;;
+    changes) built release && step "changed sources under sanitizers" python3 tests/ci/sanitize_changes.py build/release ;;
+    lint) built release && step "format, lint and types" python3 tests/ci/lint.py build/release ${LOOM_ALL:+--all} ;;
+    32-bits) built release && step "the engine compiles for 32 bits" python3 tests/ci/wasm32.py build/release ;;
+    compilers) built release && built dev && step "fingerprints of g++ and clang" tests/compilers.sh ;;
+    live-pages)
+      built release && step "browser: build" app/features/browser/build.sh || return
+      for browser in chromium firefox; do step "live pages in $browser" drive_pages $browser drive_live drive_lab; done ;;
+    asan-build | tsan-build) built "${1%-*}" ;;
+    asan-core | asan-sim) test_preset asan "$1" "${1#*-}/" ;;
+    asan-cli) test_preset asan "$1" '(?!core/|sim/|app: |python: )' ;;
+    tsan-engine) test_preset tsan "$1" '(?!app: |python: )' ;;
+    asan-window | tsan-window) test_preset "${1%-*}" "$1" 'app: |python: ' ;;
   esac
-  echo "-DCMAKE_CXX_FLAGS_DEBUG=$flags"
 }
 
-# Many tests wait, so these presets are built meanwhile at the lowest priority. A later build of the same preset waits for this one,
-# does what is left and reports the errors.
-build_in_background() {  # PRESET...
-  set -m  # a process group of its own lets the compilers end with this script
-  for preset; do nice -n 19 resources/cmake/build.sh "$preset" "$(sanitizer_flags "$preset")" || true; done </dev/null &>/dev/null &
-  set +m
-  trap 'for job in $(jobs -pr); do kill -- "-$job" || true; done' EXIT
-}
-
+for name; do
+  [[ $level = all && " ${parts[*]} " == *" $name "* ]] && continue
+  echo "error: '$name' cannot be run; with LOOM_ALL=1, the parts are: ${parts[*]}" >&2
+  exit 2
+done
+packages="$LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES"
+case $level in
+  quick) chosen=(release) ;;
+  ci) chosen=(release changes lint) packages+=" $LOOM_CI_PACKAGES" ;;
+  all) chosen=("${@:-${parts[@]}}") packages+=" $LOOM_CI_PACKAGES firefox-esr" ;;
+esac
 # shellcheck disable=SC2086
-part "packages" ensure_packages $LOOM_BUILD_PACKAGES $LOOM_RUN_PACKAGES $LOOM_TEST_PACKAGES ${ci:+$LOOM_CI_PACKAGES} \
-  ${LOOM_ALL:+firefox-esr} || exit 1
-part "release: build" resources/cmake/build.sh release -DLOOM_TESTS=ON -DLOOM_QUICK_TESTS="$([ -n "$ci" ] && echo OFF || echo ON)" \
-  ${ci:+-DLOOM_GUI_ASSERTIONS=ON} || exit 1
-if [ -n "$ci" ] && [ -z "${LOOM_ALL:-}" ]; then build_in_background asan tsan; fi
-part "release: tests" run_tests release || true
-if [ -n "$ci" ]; then
-  part "recorded pages in Chromium" drive_pages chromium drive drive_lessons || true
-  if [ -n "${LOOM_ALL:-}" ]; then
-    if part "browser: build" app/features/browser/build.sh; then
-      for browser in chromium firefox; do part "live pages in $browser" drive_pages $browser drive_live drive_lab || true; done
-    fi
-    sanitize run_tests asan -DLOOM_GUI=ON -DLOOM_PYTHON=ON -DLOOM_SANITIZE_EXCEPT= || true
-    sanitize run_tests_in_turn tsan -DLOOM_GUI=ON -DLOOM_PYTHON=ON || true
-    part "dev: build" resources/cmake/build.sh dev || true
-  else
-    ASAN_OPTIONS+=:malloc_context_size=10  # the frames kept of each allocation for a report; the usual 30 slow the tests
-    sanitize run_third_of_short_tests asan "$(sanitizer_flags asan)" || true
-    sanitize run_short_tests tsan "$(sanitizer_flags tsan)" || true
-  fi
-  part "fingerprints of g++ and clang" tests/compilers.sh || true
-  part "the engine compiles for 32 bits" python3 tests/ci/wasm32.py build/release || true
-  part "format and lint" python3 tests/ci/lint.py build/release || true  # last, since it needs as much memory as a build
-fi
-echo "== how long each part took"
-printf '%s\n' "${parts[@]}" "$(printf '%5d s  in all' "$SECONDS")"
+step "packages" ensure_packages $packages || exit 1
+for name in "${chosen[@]}"; do run_part "$name" || true; done
+
+echo "== how long each step took"
+printf '%s\n' "${durations[@]}" "$(printf '%5d s  in all' "$SECONDS")"
+case $level in
+  quick) echo "Left out until LOOM_CI=1: the tests named above, assertions, the lint, the sanitizers and the web pages." ;;
+  ci) echo "Left out until LOOM_ALL=1: the whole sanitizer builds with the fuzzers' corpus, clang's fingerprints, 32 bits and live pages." ;;
+  all) [ $# -eq 0 ] || echo "Left out: $(printf '%s\n' "${parts[@]}" | grep -vxF "$(printf '%s\n' "$@")" | paste -sd' ')" ;;
+esac
+[ $level:$failed != ci:0 ] || python3 tests/ci/lint.py --record
 exit $failed

@@ -4,7 +4,7 @@
 usage: check.py PROGRAM TOPIC [NAME...]
 
 A case expects that its output `says` a regular expression, or that it is `json` whose keys lie in given ranges. `why` derives
-the right result, and tells what 1.8.0 gave instead.
+the right result, and tells what an earlier release gave instead.
 """
 import json
 import math

@@ -3,6 +3,7 @@ import subprocess
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent.parent
+LAST_CLEAN = "tests/ci/last_clean.txt"  # a commit that passed CI, and a hash of the lint's settings
 
 
 def git(*words: str) -> list[str]:
@@ -27,6 +28,12 @@ def differing_from(commit: str) -> list[str]:
 def unchanged_since(commit: str) -> set[str]:
     """The files that have the path and the content that they had in `commit`; none if this clone lacks it."""
     return set(git("ls-tree", "-r", "--name-only", commit)) - set(differing_from(commit))
+
+
+def changed_since_last_clean() -> list[str]:
+    """The files that differ from the commit in LAST_CLEAN; all files if this clone lacks it."""
+    commit = (ROOT / LAST_CLEAN).read_text(encoding="utf-8").split()[0]
+    return differing_from(commit) if has_commit(commit) else untracked() + git("ls-files")
 
 
 def latest_changes() -> list[str]:

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Checks format, lint and types of every file that is newer than STYLE_SINCE. Any finding fails the run.
 
-usage: lint.py BUILD
+usage: lint.py BUILD [--all]
+       lint.py --record
 
 BUILD is a built folder with the window, the Python module and the tests. Files that are older than STYLE_SINCE, or were only
 moved since, keep their style. A unit that was found clean is not read again until one of its files or the settings change; the
@@ -9,11 +10,12 @@ record of that is in ~/.cache/clusterloom/lint.
 
 Where that cache is empty, last_clean.txt saves most of the work. It names a commit that passed, and a hash of the settings and of
 clang-tidy's version. While that hash holds, clang-tidy reads only the files that differ from the commit, and those that include
-them. A run that passes on a commit prints the line to put there.
+them. With --all it trusts neither record. With --record it only prints the line for last_clean.txt, after a run of CI has passed.
 """
 import hashlib
 import os
 import re
+import shutil
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -21,15 +23,13 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
-from changes import ROOT, added_since, differing_from, git, has_commit, latest_changes, unchanged_since
+from changes import LAST_CLEAN, ROOT, added_since, differing_from, git, has_commit, latest_changes, unchanged_since
 from units import Unit, files_read, units_of
 
 STYLE_SINCE = "d013941"
-EXEMPT = ("tests/compat/", "tests/compat-1.7/", "tests/compat-1.8/")  # frozen copies of what was released
+EXEMPT = ("tests/compat/", "tests/compat-1.7/", "tests/compat-1.8/", "tests/compat-1.9/")  # frozen copies of what was released
 COMPILED_ALONE = 12  # so many of the sources and headers that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
-LAST_CLEAN = "tests/ci/last_clean.txt"
-SETTINGS = (".clang-tidy", "CMakeLists.txt", "tests/ci/lint.py", "tests/ci/units.py")  # the second lists the warnings
 DIAGNOSTIC = re.compile(r"^(\S.*?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
 
 
@@ -51,7 +51,8 @@ def run(words: list[str]) -> subprocess.CompletedProcess[str]:
 @cache
 def settings_hash() -> str:
     version = run(["clang-tidy", "--version"]).stdout.partition("Host CPU")[0]
-    return hashlib.sha256(version.encode() + b"".join((ROOT / path).read_bytes() for path in SETTINGS)).hexdigest()[:16]
+    warnings = re.findall(r"set\(LOOM_WARNINGS [^)]*", (ROOT / "CMakeLists.txt").read_text(encoding="utf-8"))[0]
+    return hashlib.sha256((version + warnings).encode() + (ROOT / ".clang-tidy").read_bytes()).hexdigest()[:16]
 
 
 def known_clean(record: str) -> set[str]:
@@ -161,7 +162,11 @@ def report(outcome: Outcome) -> bool:
 
 
 def main() -> int:
-    if len(sys.argv) != 2:
+    if sys.argv[1:] == ["--record"]:
+        if not differing_from("HEAD"):
+            print(f"The line for {LAST_CLEAN}:", *git("rev-parse", "HEAD"), settings_hash())
+        return 0
+    if len(sys.argv) < 2 or sys.argv[2:] not in ([], ["--all"]):
         sys.exit(__doc__)
     if not has_commit(STYLE_SINCE):
         sys.exit(f"error: this clone lacks the commit {STYLE_SINCE}, which tells new files from old; try git fetch --unshallow")
@@ -171,6 +176,9 @@ def main() -> int:
     source = [path for path in python if not path.startswith("tests/")]
     units = units_of(Path(sys.argv[1]))
     clean = known_clean((ROOT / LAST_CLEAN).read_text(encoding="utf-8"))
+    if "--all" in sys.argv:
+        clean = set()
+        shutil.rmtree(CLEAN, ignore_errors=True)
     passed = [
         report(check_with(["clang-format", "--dry-run", "--Werror"], cpp)),
         # A stub may use a name before its definition, and has a body on its line.
@@ -179,8 +187,6 @@ def main() -> int:
         report(check_alone(units)),
         report(check_changed(new_parts(units, set(cpp), Path(sys.argv[1], "lint").resolve()), set(cpp), clean)),
     ]
-    if all(passed) and not differing_from("HEAD"):
-        print(f"The line for {LAST_CLEAN}:", *git("rev-parse", "HEAD"), settings_hash())
     return int(not all(passed))
 
 

@@ -10,8 +10,7 @@ from pathlib import Path
 from changes import ROOT
 
 # The beginnings of the options for precompiled headers, for optimisation and for g++ alone.
-DROPPED_OPTIONS = ("-Xclang", "-include", "-DNDEBUG", "-O", "--param", "-fno-", "-fira-", "-ftree-", "-ftrack-", "-fstack-reuse",
-                   "-Wno-restrict", "-Wno-maybe")
+DROPPED_OPTIONS = ("-Xclang", "-include", "-DNDEBUG", "-O", "--param", "-fno-", "-ftree-", "-Wno-restrict", "-Wno-maybe")
 
 
 @dataclass
@@ -23,6 +22,13 @@ class Unit:
     words: list[str]  # its options for clang, with warnings and assertions, and without a precompiled header
 
 
+def sources_of(file: Path) -> list[str]:
+    """The sources that the compiler reads when it is given `file`."""
+    if file.parent.name == "Unity":
+        return re.findall(r'#include "(.*\.cpp)"', file.read_text(encoding="utf-8"))
+    return [os.path.relpath(file, ROOT)]
+
+
 def units_of(build: Path) -> list[Unit]:
     """A file that several programs compile stands once. Generated code is left out."""
     units = {}
@@ -30,15 +36,11 @@ def units_of(build: Path) -> list[Unit]:
     warnings = re.findall(r"^LOOM_WARNINGS:INTERNAL=(.+)", settings, re.MULTILINE)[0].split(";")
     for entry in json.loads((build / "compile_commands.json").read_text(encoding="utf-8")):
         file = Path(entry["directory"], entry["file"])
-        if file.parent.name == "Unity":
-            sources = re.findall(r'#include "(.*\.cpp)"', file.read_text(encoding="utf-8"))
-        elif file.is_relative_to(build.resolve()):
+        if file.parent.name != "Unity" and file.is_relative_to(build.resolve()):
             continue
-        else:
-            sources = [os.path.relpath(file, ROOT)]
         words = shlex.split(entry["command"])
         own = [word for word in words[1:words.index("-o")] if "cmake_pch" not in word and not word.startswith(DROPPED_OPTIONS)]
-        units[file] = Unit(str(file), sources, warnings + own)
+        units[file] = Unit(str(file), sources_of(file), warnings + own)
     return list(units.values())
 
 

@@ -3,17 +3,15 @@
 
 usage: wasm32.py BUILD
 
-Clang reads them for the target wasm32, with this computer's headers. Like lint.py, this skips the units that have passed before
-or are unchanged since the commit in last_clean.txt.
+Clang reads them for the target wasm32, with this computer's headers. Like lint.py, this skips the units that have passed before.
 """
 import platform
 import re
 import sys
 from pathlib import Path
 
-from changes import ROOT
-from lint import LAST_CLEAN, check_units, known_clean, report, run
-from units import files_read, units_of
+from lint import check_units, report, run
+from units import units_of
 
 OF_ENGINE = re.compile(r"(?!.*/(api|real)/)(core/|sim/|app/.*/(browser|course|picture)/)")
 
@@ -32,8 +30,7 @@ def main() -> int:
     # Of the warnings, only these two find a number that no longer fits.
     target += ["-Wno-everything", "-Werror=shift-count-overflow", "-Werror=constant-conversion", "-fsyntax-only"]
     units = [unit for unit in units_of(Path(sys.argv[1])) if all(map(OF_ENGINE.match, unit.sources))]
-    clean = known_clean((ROOT / LAST_CLEAN).read_text(encoding="utf-8"))
-    commands = [(unit, ["clang++", *unit.words, *target, unit.file]) for unit in units if not files_read(unit.sources) <= clean]
+    commands = [(unit, ["clang++", *unit.words, *target, unit.file]) for unit in units]
     return int(not report(check_units("compiled for 32 bits", commands, set())))
 
 
