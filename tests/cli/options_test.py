@@ -14,6 +14,9 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from sweeps import quick_sample  # noqa: E402
+
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
 FILES = {
     "jobs.csv": "id,submit,runtime,cores,user\n" + "".join(f"{n},{n * 50},{300 + n % 3 * 200},2,ann\n" for n in range(40)),
@@ -99,18 +102,20 @@ def outcome(words):
         return done.returncode, printed, errors, files
 
 
-def idle_options(command):
+def options_of(command):
+    """Each option that must change the command, as the words to append."""
     words = shlex.split(command)
-    usage = help_of(words[0])
-    usual = outcome(words)
-    assert usual[0] != 2 and usual == outcome(words), f"{command} is refused, or does not repeat itself: {usual[2]}"
-    idle = []
-    options = set(re.findall(r"^  (?:-\w,)?(--[a-z-]+)", usage, re.M))
+    options = set(re.findall(r"^  (?:-\w,)?(--[a-z-]+)", help_of(words[0]), re.M))
     for option in sorted(options - WITHOUT_EFFECT - TOO_LATE.get(words[0], set()) - set(words)):
         value = SAMPLES[f"{words[0]} {option}" if f"{words[0]} {option}" in SAMPLES else option]
-        if outcome(words + [option] + ([] if value is None else [value])) == usual:
-            idle.append(option)
-    return idle
+        yield [option] if value is None else [option, value]
+
+
+def idle_options(command, options):
+    words = shlex.split(command)
+    usual = outcome(words)
+    assert usual[0] != 2 and usual == outcome(words), f"{command} is refused, or does not repeat itself: {usual[2]}"
+    return [option[0] for option in options if outcome(words + option) == usual]
 
 
 @functools.cache
@@ -150,6 +155,7 @@ class Help(unittest.TestCase):
     def test_every_command_ends_with_examples_that_work(self) -> None:
         commands = commands_below() + commands_below("lesson")
         self.assertGreater(len(commands), 40)
+        commands = quick_sample(commands, "commands with examples")
         self.assertEqual([failure for command in commands for failure in failing_examples(command)], [])
 
     def test_earlier_names_keep_working(self) -> None:
@@ -183,8 +189,10 @@ class Options(unittest.TestCase):
     maxDiff = None
 
     def test_each_has_an_effect_or_is_reported(self):
+        cases = quick_sample([(command, option) for command in COMMANDS for option in options_of(command)], "options")
+        tried = [[option for owner, option in cases if owner == command] for command in COMMANDS]
         with ThreadPoolExecutor(2) as pool:
-            idle = dict(zip(COMMANDS, pool.map(idle_options, COMMANDS)))
+            idle = dict(zip(COMMANDS, pool.map(idle_options, COMMANDS, tried)))
         self.assertEqual({command: " ".join(options) for command, options in idle.items() if options}, {})
 
 

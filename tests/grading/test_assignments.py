@@ -3,8 +3,13 @@
 LOOM_LABS_IN_FULL=1 gives the Raft labs as many trials as students get.
 """
 import os
+import sys
+import unittest
 
 from course import DURABLE, HERE, VOLATILE, Course, changed
+
+sys.path.append(str(HERE.parent / "support"))
+from sweeps import quick_sample  # noqa: E402
 
 IN_FULL = "LOOM_LABS_IN_FULL" in os.environ
 GIVES_UP = "\nfunction recover() for type in pairs(on) do on[type] = function() end end end"
@@ -23,6 +28,10 @@ BY_THE_CLOCK = """
 function start()
   every(0.1, function() become(now() // 2 % #nodes + 1 == index and "leader" or "follower", now() // 2) end)
 end"""
+
+
+def load_tests(loader, suites, pattern):
+    return unittest.TestSuite(quick_sample([test for suite in suites for test in suite], "tests of assignments"))
 
 
 class RaftLabs(Course):

@@ -21,6 +21,9 @@ from typing import Any
 
 from reference import REFERENCE, Row, code, escaped, page, table
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from sweeps import IS_QUICK, quick_sample  # noqa: E402
+
 PROGRAM = Path(sys.argv[1]).absolute()
 WINDOW = PROGRAM.with_name("clusterloom-gui")
 Json = dict[str, Any]
@@ -122,7 +125,7 @@ class Trial:
 
     def text(self, command: str, keys: Json, *options: str, statuses: tuple[int, ...] = (0,)) -> str:
         Path("case.json").write_text(json.dumps({"clusterloom": 1, **self.kind.scenario, **keys}))
-        done = subprocess.run([PROGRAM, command, "case.json", *options], capture_output=True, text=True, timeout=120)
+        done = subprocess.run([PROGRAM, command, "case.json", *options], capture_output=True, text=True)
         self.messages += re.findall(r"^(?:warning|error): (?:case\.json: ?)?(.*)", done.stderr, re.M)
         if done.returncode == 2 and self.messages:
             raise Refused(done.stderr)
@@ -229,7 +232,7 @@ def row_of(kind: Kind, notes: dict[str, int]) -> Row:
             verdict, said = "**no**", trial.messages[-1:]
         except Exception as error:
             raise AssertionError(f"{kind.name}, {title}: {Path('case.json').read_text()}") from error
-        numbers = ", ".join(str(notes.setdefault(message, len(notes) + 1)) for message in said)
+        numbers = ", ".join(str(notes.setdefault(escaped(message), len(notes) + 1)) for message in said)
         cells.append(f"{verdict} ({numbers})" if numbers else verdict)
     return tuple(cells)
 
@@ -248,21 +251,28 @@ def main() -> None:
               for entry in json.loads(output(f"{noun}s", "--json"))[f"{noun}s"]}
     if missing := listed - {kind.name for kind in KINDS}:
         sys.exit(f"KINDS lacks {', '.join(sorted(missing))}")
-    notes: dict[str, int] = {}
+    path = REFERENCE / "combinations.md"
+    is_sample = IS_QUICK and "--write" not in sys.argv
+    kinds = quick_sample(KINDS, "kinds of work") if is_sample else KINDS
+    # A sample meets only some of the messages, so it takes their numbers from the page.
+    numbered = re.findall(r"^(\d+)\. (.*)", path.read_text(), re.M) if is_sample else []
+    notes = {message: int(number) for number, message in numbered}
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
         output("generate", JOBS, "jobs.swf")
-        rows = [row_of(kind, notes) for kind in KINDS]
+        rows = [row_of(kind, notes) for kind in kinds]
         variants = [variant_row(*variant) for variant in VARIANTS]
     text = page("Combinations", "runs of every kind of work with every feature.",
                 INTRODUCTION + table(("kind of work", *COLUMNS), rows)
                 + table(("feature", "effect"), [(title, str(attempt.__doc__)) for title, attempt in COLUMNS.items()])
-                + "## Messages\n\n" + "".join(f"{number}. {escaped(message)}\n" for message, number in notes.items())
+                + "## Messages\n\n" + "".join(f"{number}. {message}\n" for message, number in notes.items())
                 + "\n## Further limits\n\n" + table(("kind of work", "command", "message"), variants))
-    path = REFERENCE / "combinations.md"
     if "--write" in sys.argv:
         path.write_text(text)
-    elif changes := "\n".join(difflib.unified_diff(path.read_text().splitlines(), text.splitlines(), n=0, lineterm="")):
+        return
+    lines = text.splitlines()
+    expected = [line for line in path.read_text().splitlines() if line in lines or not is_sample]
+    if changes := "\n".join(difflib.unified_diff(expected, lines, n=0, lineterm="")):
         sys.exit(f"{changes}\nif these changes are intended, run {sys.argv[0]} {PROGRAM} --write")
 
 

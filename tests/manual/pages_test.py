@@ -14,6 +14,9 @@ import textwrap
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from sweeps import quick_sample  # noqa: E402
+
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL = ROOT / "resources/manual"
 PAGES = sorted(MANUAL.rglob("*.md"))
@@ -71,7 +74,7 @@ class Manual(unittest.TestCase):
     def test_commands_work(self) -> None:
         english = [page for page in [ROOT / "README.md", *PAGES] if not page.name.endswith(".zh.md")]
         self.assertGreater(sum(len(steps_of(page)) for page in english), 100)
-        for page in english:
+        for page in quick_sample([page for page in english if steps_of(page)], "pages with commands"):
             with self.subTest(page.name), tempfile.TemporaryDirectory() as folder:
                 Path(folder, "examples").symlink_to(ROOT / "examples")
                 printed = ""

@@ -18,8 +18,11 @@ import sys
 import unittest
 import warnings
 
-from corpus import FOLDER, PROGRAM, examples, inline, kinds
+from corpus import FOLDER, PROGRAM, ROOT, examples, inline, kinds
 from keys import NUMBER, all_keys, at, effect_of, outcome, replaced, survey
+
+sys.path.append(str(ROOT / "tests/support"))
+from sweeps import STEP, quick_sample  # noqa: E402
 
 # A list scheduler may lose time on a faster cluster, because tasks then meet in another order (Graham 1969). Changes by a factor
 # of four outweigh that, unless they hardly matter.
@@ -28,11 +31,11 @@ LOADS = ("rate", "load", "work", "bytes", "input", "items", "steps", "iterations
 TAKES_ALL = bool(os.environ.get("LOOM_PROPERTY_ALL"))
 
 
-def sample(items, count):
+def sample(items, count, noun):
     if TAKES_ALL:
         return items
     seed = os.environ.get("LOOM_PROPERTY_SEED", 1)
-    return sorted(items, key=lambda item: random.Random(f"{seed} {label(item)}").random())[:count]
+    return quick_sample(sorted(items, key=lambda item: random.Random(f"{seed} {label(item)}").random())[:count], noun)
 
 
 def label(item):
@@ -71,11 +74,11 @@ def times(value, factor):
 
 class Properties(unittest.TestCase):
     def test_every_key_matters(self):
-        self.assertEqual([str(key) for key in sample(all_keys(), 200) if not effect_of(key)], [])
+        self.assertEqual([str(key) for key in sample(all_keys(), 200, "keys") if not effect_of(key)], [])
 
     def test_faster_nodes_and_links_do_no_harm(self):
         compared = 0
-        for case in with_tasks(sample(kinds(), 16)):
+        for case in with_tasks(sample(kinds(), 16, "faster clusters")):
             name = time_metric(case)
             for path, slow in (("cluster.speed", "1Gf"), ("cluster.speed", "100Tf"), ("cluster.bandwidth", "1Gbps")):
                 with self.subTest(case.name, path=path, slow=slow):
@@ -87,11 +90,11 @@ class Properties(unittest.TestCase):
                     self.assertLessEqual(after, before * ANOMALY)
                     if slow == "1Gf" and computes_on_cores(case):
                         self.assertTrue(after != before or "speed" in runs[1].stderr, "the speed is ignored without a word")
-        self.assertGreater(compared, 20)
+        self.assertGreater(compared, 20 / STEP)
 
     def test_one_faster_node_does_no_harm(self):
         compared = 0
-        for case in with_tasks(sample([case for case in kinds() if "platform" not in case.scenario], 16)):
+        for case in with_tasks(sample([case for case in kinds() if "platform" not in case.scenario], 16, "faster nodes")):
             with self.subTest(case.name):
                 name = time_metric(case)
                 before, after = (metric(case, name, f"--platform=star[nodes=4,speeds=1Gf;1Gf;{each}Gf;1Gf]")
@@ -99,12 +102,12 @@ class Properties(unittest.TestCase):
                 if before is not None:
                     compared += 1
                     self.assertLessEqual(after, before * ANOMALY)
-        self.assertGreater(compared, 8)
+        self.assertGreater(compared, 8 / STEP)
 
     def test_more_load_does_no_good(self):
         compared = 0
         loads = [key for key in all_keys() if key.owner.startswith("workloads ") and key.name in LOADS]
-        for key in sample(loads, 16):
+        for key in sample(loads, 16, "loads"):
             case, path = survey().places[key.owner][0]
             text = at(case, path)
             if not NUMBER.fullmatch(key.read(text)) or not with_tasks([case]):
@@ -116,7 +119,7 @@ class Properties(unittest.TestCase):
                 if (after := metric(replaced(case, path, key.written(text, times(key.read(text), FACTOR))), name)) is not None:
                     compared += 1
                     self.assertGreaterEqual(after * ANOMALY, metric(case, name))
-        self.assertGreater(compared, 8)
+        self.assertGreater(compared, 8 / STEP)
 
     def check_plan(self, case):
         """Returns the plan, after repeating the run that it recommends."""
@@ -189,12 +192,12 @@ class Properties(unittest.TestCase):
             self.assertIsNone(plan["currency"])
 
     def test_every_plan_survives_its_own_run(self):
-        cases = sample([case for case in examples() if "question" not in case.scenario], 10)
+        cases = sample([case for case in examples() if "question" not in case.scenario], 10, "plans")
         cases = [case for case in cases if has_finished_tasks(outcome(case, 600))] if TAKES_ALL else with_tasks(cases)
         for case in cases:
             with self.subTest(case.name):
                 self.check_plan(case)
-        self.assertGreater(len(cases), 4)
+        self.assertGreater(len(cases), 4 / STEP)
 
     def test_the_other_planners_keep_their_promises(self):
         """A sample of the examples may have none of these."""
@@ -206,7 +209,7 @@ class Properties(unittest.TestCase):
 
     def test_plans_agree_with_the_gallery(self):
         gallery = [case for case in examples() if "gallery" in case.name]
-        for case in gallery:
+        for case in quick_sample(gallery, "questions of the gallery"):
             with self.subTest(case.name):
                 question, plan = case.scenario["question"], self.check_plan(case)
                 self.assertTrue(plan["met"] and not plan["shortcomings"], plan["sentence"])
@@ -217,7 +220,7 @@ class Properties(unittest.TestCase):
         self.assertGreaterEqual(len(gallery), 10)
 
     def test_one_number_has_one_value(self):
-        cases = with_tasks(sample(kinds() + examples(), 8))
+        cases = with_tasks(sample(kinds() + examples(), 8, "runs with all metrics"))
         for case in cases:
             with self.subTest(case.name):
                 case = case.having({"prices": "example:cloud", **case.scenario})
@@ -229,7 +232,7 @@ class Properties(unittest.TestCase):
                 self.check_commands(case, run["seed"], numbers)
                 self.check_python(case, saved, numbers)
                 self.check_window(case, run)
-        self.assertGreater(len(cases), 4)
+        self.assertGreater(len(cases), 4 / STEP)
 
     def check_commands(self, case, seed, numbers):
         """Asked for one metric, a command keeps as few records as it can."""
