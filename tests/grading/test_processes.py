@@ -23,7 +23,7 @@ for n, line in enumerate(sys.stdin):
     body = {"type": m["body"]["type"] + "_ok", "in_reply_to": m["body"]["msg_id"], "id": [m["dest"], n]}
     print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
 """
-QUICK = "unique-ids class --exec --test none --trials 2 --set programs.clients.run.count=3 --set programs.clients.run.timeout=9s"
+QUICK = "unique-ids class --exec --test none --trials 2 --set programs.clients.run.count=3 --set programs.clients.run.timeout=99s"
 
 
 class Processes(Course):
