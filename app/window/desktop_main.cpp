@@ -20,6 +20,7 @@
 
 #include "app/common/desktop_options.h"
 #include "app/frame/feature.h"
+#include "app/session/studio/recovery.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"
 #include "app/text/text.h"
@@ -211,7 +212,10 @@ int reportClosing(const std::exception_ptr& thrown, bool picture) {
     const QString cause = causeOfClosing(thrown);
     const int status = fail(cause);
     if (!picture) {
-        const QString kept = QCoreApplication::translate("loom::MainWindow", "The next start offers your unsaved work.");
+        // Restoring the work may fail in the same way, so the files are named, too.
+        const QString kept =
+            QCoreApplication::translate("loom::MainWindow", "The next start offers your unsaved work. Its scenario files are in %1.")
+                .arg(Recovery::root());
         QMessageBox::critical(nullptr, QStringLiteral("Clusterloom"), cause + QLatin1Char('\n') + kept);
     }
     return status;

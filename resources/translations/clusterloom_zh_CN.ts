@@ -13298,8 +13298,8 @@ every %2</source>
         <translation>Clusterloom 出错，必须关闭：%1。</translation>
     </message>
     <message>
-        <source>The next start offers your unsaved work.</source>
-        <translation>下次启动时可以恢复未保存的工作。</translation>
+        <source>The next start offers your unsaved work. Its scenario files are in %1.</source>
+        <translation>下次启动时可以恢复未保存的工作。其场景文件位于 %1。</translation>
     </message>
 </context>
 <context>
