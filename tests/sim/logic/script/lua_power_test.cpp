@@ -4,13 +4,13 @@
 #include <string>
 
 #include "core/base/portable.h"
-#include "core/features/lua/lua_sandbox.h"
 #include "sim/features/lessons/lua_expression.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 namespace loom::test::lua_power_test {
 
 std::string errorOfScript(const std::string& script) {
-    const auto loaded = LuaSandbox::load("my.lua", script, nullptr, nullptr);
+    const auto loaded = makeLuaScheduler("my.lua", script + "\nfunction react() end");
     return loaded ? std::string() : loaded.error().text();
 }
 
