@@ -8624,6 +8624,8 @@
   <translation>链路会发生故障，传输最多停顿 %1</translation></message>
 <message><source>lists %1 files; at most %2 are accepted</source>
   <translation>列出了 %1 个文件；最多允许 %2 个</translation></message>
+<message><source>lists only unfinished jobs; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'</source>
+  <translation>只列出尚未结束的作业；请改用 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList' 的输出</translation></message>
 <message><source>lives on %1</source>
   <translation>位于 %1 上</translation></message>
 <message><source>load</source><comment>assumed</comment>
@@ -12518,8 +12520,6 @@
   <translation>算子 '%1' 是瓶颈</translation></message>
 <message><source>the optimiser</source>
   <translation>优化器</translation></message>
-<message><source>the output of squeue, which lists only unfinished jobs; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'</source>
-  <translation>squeue 的输出，其中只有尚未结束的作业；请改用 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList' 的输出</translation></message>
 <message><source>the output of task '%1'</source>
   <translation>任务“%1”的输出</translation></message>
 <message><source>the parameter server takes a rank of its own; start at least 2</source>

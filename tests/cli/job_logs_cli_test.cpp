@@ -129,7 +129,8 @@ TEST(SqueueCli, PointsToSacct) {
     const ScratchFolder folder;
     for (const char* text : {"JOBID PARTITION NAME USER ST TIME NODES NODELIST(REASON)\n  7 batch a ann PD 0:00 1 (Resources)\n",
                              "Mon Mar  2 08:00:00 2026\nJOBID PARTITION NAME USER STATE TIME TIME_LIMI NODES NODELIST(REASON)\n",
-                             "  7 batch a ann  R 1:02:03 2 c[01-02]\n", "JOBID|USER|ST\n7|ann|R\n"}) {
+                             "  7 batch a ann  R 1:02:03 2 c[01-02]\n", "JOBID|USER|ST\n7|ann|R\n",
+                             "JOBID,NAME,STATE,TIME\n7,a,RUNNING,1:02:03\n"}) {
         folder.write("queue.txt", text);
         EXPECT_THAT(clusterloom("info queue.txt", folder.path()).errors, testing::ContainsRegex("squeue.*sacct -a")) << text;
     }

@@ -85,15 +85,12 @@ CoreFeature jobsCoreFeature() {
         for (const WorkloadImporter& other : recognisedOnly()) list.add(kAtEnd, {&other});
         list.add(kAtEnd, {&kCiJobsImporter, &kAirflowImporter});
         list.add(kAtEnd, {&kBatsimImporter, &kKubernetesPodsImporter, &kGoogleEventsImporter, &kPbsImporter, &kLsfImporter,
-                          &kGridEngineImporter, &kCondorImporter, &kPodListImporter, &kSacctImporter, &kJobTableImporter});
+                          &kGridEngineImporter, &kCondorImporter, &kPodListImporter, &kSacctImporter, &kSqueueOutput,
+                          &kJobTableImporter});
     };
     feature.decodeBinary = decodeWorkbook;
     feature.foreignKind = [](std::string_view content) {
-        if (!slurmClusterKind(content).empty()) return Message("a platform; it is given with --platform");
-        if (!isSqueueOutput(content)) return Message();
-        return Message(
-            "the output of squeue, which lists only unfinished jobs; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o "
-            "JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'");
+        return slurmClusterKind(content).empty() ? Message() : Message("a platform; it is given with --platform");
     };
     feature.addPlatformFormats = [](Listing<PlatformFormat>& list) {
         list.add(kAtEnd, {{"log", readRecordedPlatform, nullptr, readLongLogAsPlatform},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <initializer_list>
+#include <string_view>
 #include <vector>
 
 #include "core/base/ranges.h"
@@ -27,10 +28,12 @@ bool hasSqueueWord(const SqueueWords& words, std::initializer_list<std::string_v
     return ranges::any_of(wanted, [&](std::string_view word) { return ranges::count(words, word) > 0; });
 }
 
-// The headings of sacct are in mixed case, and LSF's bjobs has none of the second group.
-bool isSqueueHeading(const SqueueWords& words) {
-    return hasSqueueWord(words, {"JOBID", "STEPID", "ARRAY_JOB_ID"}) &&
-           hasSqueueWord(words, {"PARTITION", "ST", "STATE", "TIME", "NODES", "NODELIST", "NODELIST(REASON)", "REASON"});
+// The headings of sacct are in mixed case. A delimited table may be the user's own, so it needs more signs of squeue.
+bool isSqueueHeading(const SqueueWords& words, bool isDelimited) {
+    if (!hasSqueueWord(words, {"JOBID", "STEPID", "ARRAY_JOB_ID"})) return false;
+    if (hasSqueueWord(words, {"ST", "NODELIST(REASON)", "TIME_LEFT"})) return true;
+    if (isDelimited) return hasSqueueWord(words, {"STATE"}) && hasSqueueWord(words, {"TIME"});
+    return hasSqueueWord(words, {"PARTITION", "STATE", "NODELIST", "REASON"});
 }
 
 // A row begins with the job, its partition, name, user, state and time.
@@ -38,8 +41,6 @@ bool isSqueueRow(const SqueueWords& words) {
     return words.size() >= 8 && words[0][0] >= '0' && words[0][0] <= '9' && words[5].find(':') != std::string_view::npos &&
            hasSqueueWord({words[4]}, {"PD", "R", "CG", "CF", "S", "PENDING", "RUNNING", "COMPLETI", "CONFIGUR", "SUSPENDE"});
 }
-
-}  // namespace
 
 bool isSqueueOutput(std::string_view content) {
     content = content.substr(0, 1 << 16);
@@ -49,10 +50,19 @@ bool isSqueueOutput(std::string_view content) {
     for (int line = 0; line < 5 && !content.empty(); ++line) {
         const std::size_t end = std::min(content.find('\n'), content.size());
         const SqueueWords words = wordsOfSqueueLine(content.substr(0, end));
-        if (isSqueueHeading(words) || isSqueueRow(words)) return true;
+        if (isSqueueHeading(words, content.substr(0, end).find_first_of("\t|,;") != std::string_view::npos) || isSqueueRow(words))
+            return true;
         content.remove_prefix(std::min(end + 1, content.size()));
     }
     return false;
 }
+
+}  // namespace
+
+const WorkloadImporter kSqueueOutput{
+    .name = "Slurm squeue",
+    .recognises = isSqueueOutput,
+    .refusal = Text("lists only unfinished jobs; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o "
+                    "JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'")};
 
 }  // namespace loom
