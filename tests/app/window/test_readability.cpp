@@ -27,7 +27,7 @@ class TestReadability : public OpeningTest {
     void lookAtEveryView(const std::function<QStringList()>& look) {
         QStringList findings;
         const auto visit = [&](const QString& key) {
-            if (!sample_.takesNext()) return;
+            if (!sample_.takesNext() && key != "tournament") return;  // later views show the results of that tournament
             window_->showView(key);
             if (key == "tournament") child<QAction>("startTournament")->trigger();
             QVERIFY2(waitUntil([&] { return window_->ready(); }), qPrintable(key));
