@@ -17,6 +17,7 @@
 #include "core/scenario/operations/capacity_question.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/calibrate/past_sentences.h"
+#include "sim/features/planning/kept_answer.h"
 #include "sim/features/planning/sentence.h"
 
 namespace loom {
@@ -156,7 +157,10 @@ void Planner::followDocument() {
     QMap<QString, QString> options;
     for (const auto& [key, value] : stored_) options[toQString(key)] = toQString(value);
     options.insert(std::exchange(awaitedOptions_, {}));
-    take(planInputsOf(options, *basis_));
+    PlanInputs inputs = planInputsOf(options, *basis_);
+    if (keptDefaultAsCost(stored_) && inputs.minimise == kPlanCost && basis_->isSteadyLoad && inputs.deadline == 0)
+        inputs.minimise = kPlanMonthlyCost;
+    take(std::move(inputs));
 }
 
 // A crowd has no cluster to size.

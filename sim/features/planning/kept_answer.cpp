@@ -72,6 +72,12 @@ std::optional<std::size_t> cellOfKeptResult(const PlanResult& result, const std:
     return std::nullopt;
 }
 
+bool keptDefaultAsCost(const PlanKeys& plan) {
+    if (!plan.contains("version") || !plan.contains("minimise") || plan.at("minimise") != kPlanCost) return false;
+    const std::string& version = plan.at("version");
+    return version == "1.9.0" || version.starts_with("1.9.0 (39a9e016");  // a build from git names its commit
+}
+
 Message earlierAnswerSentence(const std::string& sentence) {
     return Message("An earlier version gave the kept answer: %1", {sentence});
 }

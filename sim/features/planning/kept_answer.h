@@ -13,6 +13,8 @@ namespace loom {
 std::string resultToKeep(const PlanResult& result, std::size_t cell);
 // The configuration that still has the kept result, if any. Figures of random runs may differ by their sampling error.
 std::optional<std::size_t> cellOfKeptResult(const PlanResult& result, const std::string& kept);
+// Release 1.9.0 kept a question's default objective as "cost", even where that was the monthly cost.
+bool keptDefaultAsCost(const PlanKeys& plan);
 // All that can be said of an answer that was kept without a result.
 Message earlierAnswerSentence(const std::string& sentence);
 

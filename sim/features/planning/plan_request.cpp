@@ -6,6 +6,7 @@
 
 #include "core/base/join.h"
 #include "sim/extension/sim_feature.h"
+#include "sim/features/planning/kept_answer.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom {
@@ -29,7 +30,7 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
         if (!request.goals.empty() || !request.deadline.empty() || request.training.contains("budget") ||
             request.training.contains("gpus"))
             for (const char* key : {"goals", "deadline", "budget", "gpus"}) keys.erase(key);
-        if (keys.empty() && !countsGpus) keys["minimise"] = kDefaultObjective;
+        if ((keys.empty() || keptDefaultAsCost(file.plan)) && !countsGpus) keys["minimise"] = kDefaultObjective;
     }
     for (const auto& [key, value] : request.training) keys[key] = value;
     for (const auto& [key, value] : {std::pair("goals", joinTexts(request.goals, "; ")),

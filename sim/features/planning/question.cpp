@@ -168,7 +168,8 @@ private:
         const std::string word = text("minimise");
         std::vector<Axis>& axes = question_.axes;
         // More demand shortens the run of a log, so its cost tells nothing.
-        if (word.empty() || ((word == kPlanCost || word == kDefaultObjective) && question_.variesOnlyDemand())) {
+        const bool namesCost = word == kPlanCost || word == kPlanMonthlyCost || word == kDefaultObjective;
+        if (word.empty() || (namesCost && question_.variesOnlyDemand())) {
             if (!axes.empty() && axes.front().path == kPlanScheduler) question_.objective = *planMeasureOf(kPlanEnd, subject_);
             // Choices have no smallest value.
             const std::optional<Axis> choice = usualSystemAxis(subject_);

@@ -97,6 +97,16 @@ TEST_F(OwnQuestion, OnlyTheDefaultObjectiveOfASteadyLoadIsTheMonthlyCost) {
     }
 }
 
+TEST_F(OwnQuestion, AKeptCostMeansWhatItsReleaseMeant) {
+    const auto objective = [&](const std::string& version, const std::string& options) {
+        const std::string kept = R"(, "plan": {"minimise": "cost", "version": ")" + version + R"("})";
+        return plan(kCamera + kept, "--vary platform.sites.west.cores=1,2" + options)["minimise"];
+    };
+    EXPECT_EQ(objective("1.8.0", ""), "cost");
+    EXPECT_EQ(objective("1.9.0 (39a9e016a3)", ""), "monthlyCost");
+    EXPECT_EQ(objective("1.9.0 (39a9e016a3)", " --minimise cost"), "cost");
+}
+
 TEST_F(OwnQuestion, WithoutAPriceServersCountInNodeHours) {
     EXPECT_THAT(sentence(kCamera, "--vary platform.sites.west.cores=1"), HasSubstr("for 730 node-hours a month"));
     EXPECT_THAT(command("plan", R"("workload": "chain")", "--goal 'monthlyCost < 5 node-hours'").errors, HasSubstr("use 'cost'"));
