@@ -136,6 +136,16 @@ TEST(SqueueCli, PointsToSacct) {
     }
 }
 
+TEST(SqueueCli, LeavesSimilarTablesOfJobsAlone) {
+    const ScratchFolder folder;
+    for (const char* text : {"id,queue,name,user,state,submit,runtime,cores\n1,batch,a,ann,RUNNING,2026-01-01T00:00:00,100,4\n",
+                             "id,user,queue,name,app,runtime,cores,submit\n1,ann,batch,a,R,01:00:00,4,0\n",
+                             "JOBID PARTITION SUBMIT RUNTIME CORES\n1 batch 0 100 4\n"}) {
+        folder.write("jobs.txt", text);
+        EXPECT_EQ(clusterloom("info jobs.txt", folder.path()).status, 0) << text;
+    }
+}
+
 TEST(JobLogsCli, ASweepShowsWaitsBesideTheRecordedOnes) {
     const std::string sweep = "sweep jobLog/github-jobs.json --scheduler fcfs --vary platform.nodes=";
     nlohmann::json rows = answerBesideCorpus(sweep + "1,2")["rows"];

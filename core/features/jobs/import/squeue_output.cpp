@@ -28,12 +28,11 @@ bool hasSqueueWord(const SqueueWords& words, std::initializer_list<std::string_v
     return ranges::any_of(wanted, [&](std::string_view word) { return ranges::count(words, word) > 0; });
 }
 
-// The headings of sacct are in mixed case. A delimited table may be the user's own, so it needs more signs of squeue.
-bool isSqueueHeading(const SqueueWords& words, bool isDelimited) {
+// The headings of sacct are in mixed case. A user's own table may be in capitals too, so JOBID alone is no sign of squeue.
+bool isSqueueHeading(const SqueueWords& words) {
     if (!hasSqueueWord(words, {"JOBID", "STEPID", "ARRAY_JOB_ID"})) return false;
-    if (hasSqueueWord(words, {"ST", "NODELIST(REASON)", "TIME_LEFT"})) return true;
-    if (isDelimited) return hasSqueueWord(words, {"STATE"}) && hasSqueueWord(words, {"TIME"});
-    return hasSqueueWord(words, {"PARTITION", "STATE", "NODELIST", "REASON"});
+    return hasSqueueWord(words, {"ST", "NODELIST(REASON)", "TIME_LEFT"}) ||
+           (hasSqueueWord(words, {"TIME"}) && hasSqueueWord(words, {"STATE", "NODELIST"}));
 }
 
 // A row begins with the job, its partition, name, user, state and time.
@@ -50,8 +49,7 @@ bool isSqueueOutput(std::string_view content) {
     for (int line = 0; line < 5 && !content.empty(); ++line) {
         const std::size_t end = std::min(content.find('\n'), content.size());
         const SqueueWords words = wordsOfSqueueLine(content.substr(0, end));
-        if (isSqueueHeading(words, content.substr(0, end).find_first_of("\t|,;") != std::string_view::npos) || isSqueueRow(words))
-            return true;
+        if (isSqueueHeading(words) || (line == 0 && isSqueueRow(words))) return true;
         content.remove_prefix(std::min(end + 1, content.size()));
     }
     return false;
