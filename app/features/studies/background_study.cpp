@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "app/session/engine/memory_watch.h"
 #include "app/session/studio/studio.h"
 #include "core/base/function.h"
 
@@ -54,8 +55,9 @@ void BackgroundStudy::start(Work next) {
                 if (question == question_) action();
             });
         };
-        if (const Status done = next(progress, post); !done && !progress.cancelled())
-            post([this, error = done.error()] { error_ = error; });
+        Status done = Done{};
+        if (!MemoryWatch::fits([&] { done = next(progress, post); })) done = MemoryWatch::error();
+        if (!done && !progress.cancelled()) post([this, error = done.error()] { error_ = error; });
     });
 }
 

@@ -1,5 +1,6 @@
 #include "app/session/engine/exports.h"
 
+#include "app/session/engine/memory_watch.h"
 #include "app/text/text.h"
 #include "sim/analysis/explain/background.h"
 
@@ -13,7 +14,8 @@ Exports::Write Exports::jobOf(const Exporter& exporter, ExportSource source) {
 void Exports::write(const QString& path, Write write) {
     Q_ASSERT(!busy());
     write_.compute([this, path, write = std::move(write)](RunControl& control, const BackgroundJob::Post&) {
-        const Result<Messages> done = write(path.toStdString(), control.progress);
+        Result<Messages> done = Messages();
+        if (!MemoryWatch::fits([&] { done = write(path.toStdString(), control.progress); })) done = MemoryWatch::error();
         return [this, path, done, cancelled = control.progress.cancelled()] {
             if (done) return emit written(path, messageTexts(*done));
             if (cancelled) return emit stopped(path);

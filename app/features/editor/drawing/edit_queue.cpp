@@ -7,6 +7,7 @@
 
 #include "app/features/editor/edits/read_back.h"
 #include "app/features/editor/edits/workflow_edits.h"
+#include "app/session/engine/memory_watch.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -60,7 +61,10 @@ void EditQueue::refresh() {
     watcher_.setFuture(QtConcurrent::run(
         [file, workload, known, make = make_, allowance = allowance_, next = applying_ ? waiting_.front() : Waiting()] {
             const DraftPtr before = known ? known : make(file, workload);
-            return next.edit.change ? apply(next, before, make, allowance) : EditOutcome{before};
+            EditOutcome outcome{before};
+            if (next.edit.change && !MemoryWatch::fits([&] { outcome = apply(next, before, make, allowance); }))
+                outcome.refusal = errorText(MemoryWatch::error());
+            return outcome;
         }));
 }
 
