@@ -94,7 +94,8 @@ echo "== how long each step took"
 printf '%s\n' "${durations[@]}" "$(printf '%5d s  in all' "$SECONDS")"
 case $level in
   quick) echo "Left out until LOOM_CI=1: the tests named above, assertions, the lint, the sanitizers and the web pages." ;;
-  ci) echo "Left out until LOOM_ALL=1: the whole sanitizer builds with the fuzzers' corpus, clang's fingerprints, 32 bits and live pages." ;;
+  ci) echo "Left out until LOOM_ALL=1: the whole sanitizer builds with the fuzzers' corpus, warnings and lint of unchanged files," \
+        "clang's fingerprints, 32 bits and the live pages." ;;
   all) [ $# -eq 0 ] || echo "Left out: $(printf '%s\n' "${parts[@]}" | grep -vxF "$(printf '%s\n' "$@")" | paste -sd' ')" ;;
 esac
 [ $level:$failed != ci:0 ] || python3 tests/ci/lint.py --record

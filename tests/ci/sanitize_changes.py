@@ -22,7 +22,7 @@ from pathlib import Path
 
 from changes import ROOT, changed_since_last_clean
 from levels import listed_tests, run_tests
-from units import includes, sources_of
+from units import files_read, includes, sources_of
 
 # The checks that guard every use of a pointer take long to compile, and the address sanitizer finds most of the same.
 OPTIONS = ["-fsanitize=address,undefined", "-fno-sanitize=null,alignment,vptr,object-size,pointer-overflow",
@@ -38,10 +38,11 @@ TESTS_A_SOURCE, MOST_TESTS = 12, 100
 
 
 def sources_for(changed: list[str], sources: list[str]) -> set[str]:
-    """A changed header is compiled with the source of its name, or else with the first source that includes it."""
+    """A changed header is compiled with the source of its name, or else with the first source that reads it."""
     chosen = set(changed).intersection(sources)
     for header in (path for path in changed if path.endswith(".h")):
         readers = [source for source in sources if header in includes(source)]
+        readers = readers or [source for source in sources if header in files_read([source])]
         if chosen.isdisjoint(readers):
             chosen.update(sorted(readers, key=lambda source: source != header.removesuffix(".h") + ".cpp")[:1])
     return chosen
@@ -71,8 +72,8 @@ def tests_about(sources: list[str], texts: dict[str, str]) -> list[str]:
 def texts_of_tests(build: Path) -> dict[str, str]:
     """The source of each test in C++, apart from those that would have to be compiled for the sanitizer themselves."""
     files = {f"app: {path.stem}": path for path in ROOT.glob("tests/app/*/test_*.cpp")}
-    files |= {str(path.relative_to(ROOT / "tests").with_suffix("")): path for path in ROOT.glob("tests/**/*_test.cpp")}
-    texts = {name: files[name].read_text(encoding="utf-8") for name in listed_tests(build) if name in files}
+    files = {name: files.get(name, ROOT / f"tests/{name}.cpp") for name in listed_tests(build)}
+    texts = {name: file.read_text(encoding="utf-8") for name, file in files.items() if file.exists()}
     return {name: text for name, text in texts.items() if "LOOM_SANITIZED" not in text and not name.startswith("tidy/")}
 
 
@@ -115,7 +116,7 @@ def main() -> int:
     product = [source for entry in entries for source in sources_of(Path(entry["file"])) if re.match("(core|sim|app)/", source)]
     changed = [path for path in changed_since_last_clean() if re.fullmatch(r"(core|sim|app)/.*\.(cpp|h)", path)]
     sources = sources_for(changed, product)
-    if others := [path for path in changed if path.endswith(".cpp") and path not in product and (ROOT / path).exists()]:
+    if others := sorted(path for path in set(changed) - files_read(product) if (ROOT / path).exists()):
         print("left out, as no program of these tests links them:", *others)
     if not sources:
         print("No source has changed.")

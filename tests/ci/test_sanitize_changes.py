@@ -4,16 +4,16 @@ from unittest import mock
 import sanitize_changes
 from sanitize_changes import MOST_TESTS, TESTS_A_SOURCE, sources_for, tests_about
 
-INCLUDES = {"a.cpp": ["b.h", "c.h"], "b.cpp": ["b.h"], "d.cpp": ["c.h"]}
+INCLUDES = {"a.cpp": ["b.h", "c.h"], "b.cpp": ["b.h"], "d.cpp": ["c.h"], "b.h": ["inner.h"], "c.h": [], "inner.h": []}
 TEXTS = {f"core/other/part{number}_test": "TEST(Core, RunsJobs)" for number in range(300)}
 
 
 class Sources(unittest.TestCase):
     def test_a_changed_header_is_compiled_once(self):
-        with mock.patch.object(sanitize_changes, "includes", INCLUDES.get):
+        with mock.patch.object(sanitize_changes, "includes", INCLUDES.get), mock.patch("units.includes", INCLUDES.get):
             for changed, chosen in ((["b.h"], {"b.cpp"}), (["c.h"], {"a.cpp"}), (["c.h", "d.cpp"], {"d.cpp"}),
-                                    (["deleted.cpp", "deleted.h"], set())):
-                self.assertEqual(sources_for(changed, list(INCLUDES)), chosen)
+                                    (["inner.h"], {"a.cpp"}), (["deleted.cpp", "deleted.h"], set())):
+                self.assertEqual(sources_for(changed, ["a.cpp", "b.cpp", "d.cpp"]), chosen)
 
 
 class Tests(unittest.TestCase):
