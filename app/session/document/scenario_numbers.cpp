@@ -49,8 +49,10 @@ std::size_t placeAmongNumbers(const FoundNumber& number) {
                                        "failures.random.", "failures",   "retry",    "copies",    "checksums",      "shedding",
                                        "giveUp",           "savePoints", "system",   "scheduler", "secondAttempts", "viewDelay",
                                        "information",      "network",    "compute",  "until"});
-        for (const auto& group :
-             collectItems(coreFeatures(), &CoreFeature::addScenarioKeys, {}, [](auto& each) { return each.name; }))
+        Listing<KeyGroup<ScenarioFile>> groups;
+        callEach(coreFeatures(), &CoreFeature::addScenarioKeys, groups);
+        // The shared groups of keys are not in this list, so some names that the features follow are missing.
+        for (const auto& group : groups.ordered([](const auto& each) { return each.name; }, false))
             if (group.slidersAfter != nullptr) all.add(group.slidersAfter, {group.name});
         return all.ordered([](std::string_view key) { return key; });
     }();
