@@ -135,7 +135,7 @@ private slots:
             return findings;
         });
         qInfo() << measured << "texts measured";
-        QVERIFY(measured > 3000 * sample_.share());
+        QVERIFY(static_cast<double>(measured) > 3000 * sample_.share());
     }
 };
 
