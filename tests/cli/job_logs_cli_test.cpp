@@ -138,7 +138,8 @@ TEST(SqueueCli, PointsToSacct) {
 
 TEST(SqueueCli, LeavesSimilarTablesOfJobsAlone) {
     const ScratchFolder folder;
-    for (const char* text : {"id,queue,name,user,state,submit,runtime,cores\n1,batch,a,ann,RUNNING,2026-01-01T00:00:00,100,4\n",
+    for (const char* text : {"id,queue,name,user,state,submit,runtime,cores\n1,batch,a,ann,RUNNING,2026-01-01T00:00:00,100,4\n"
+                             "2,batch,b,ann,COMPLETED,2026-01-01T00:00:00,100,4\n",
                              "id,user,queue,name,app,runtime,cores,submit\n1,ann,batch,a,R,01:00:00,4,0\n",
                              "JOBID PARTITION SUBMIT RUNTIME CORES\n1 batch 0 100 4\n"}) {
         folder.write("jobs.txt", text);
