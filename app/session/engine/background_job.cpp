@@ -20,8 +20,8 @@ void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work, Act
     if (!lane_) lane_ = std::make_unique<Lane>();
     lane_->submit([this, post, work = std::move(work), outOfMemory = std::move(outOfMemory)](RunControl& control) {
         Action result;
-        const bool fits = MemoryWatch::fits([&] { result = work(control, post); });
-        post([this, finish = fits ? std::move(result) : outOfMemory] {
+        if (!MemoryWatch::fits([&] { result = work(control, post); })) result = outOfMemory;
+        post([this, finish = std::move(result)] {
             busy_ = false;
             if (finish) finish();
             emit busyChanged();
