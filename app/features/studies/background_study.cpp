@@ -55,8 +55,7 @@ void BackgroundStudy::start(Work next) {
                 if (question == question_) action();
             });
         };
-        Status done = Done{};
-        if (!MemoryWatch::fits([&] { done = next(progress, post); })) done = MemoryWatch::error();
+        const Status done = MemoryWatch::attempt([&] { return next(progress, post); });
         if (!done && !progress.cancelled()) post([this, error = done.error()] { error_ = error; });
     });
 }

@@ -6,6 +6,7 @@
 #include <QRegularExpression>
 
 #include "app/features/studies/paced_checkpoint.h"
+#include "app/session/engine/memory_watch.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/recovery.h"
 #include "app/session/studio/studio.h"
@@ -241,7 +242,8 @@ void TournamentStudy::followDocument() {
 void TournamentStudy::work(Function<Status(Progress&, const BackgroundJob::Post&)> step) {
     error_.reset();
     job_.start([this, step = std::move(step)](Progress& progress, const BackgroundJob::Post& post) {
-        if (const Status done = step(progress, post); !done) post([this, done] { error_ = done.error(); });
+        const Status done = MemoryWatch::attempt([&] { return step(progress, post); });
+        if (!done) post([this, done] { error_ = done.error(); });
     });
 }
 

@@ -9,8 +9,8 @@ namespace loom {
 BackgroundJob::BackgroundJob() = default;
 BackgroundJob::~BackgroundJob() = default;
 
-void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work, Action outOfMemory) {
-    if (!outOfMemory) outOfMemory = [] { emit MemoryWatch::instance().exhausted(); };
+void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work, Function<void(const Error&)> failed) {
+    if (!failed) failed = [](const Error&) { emit MemoryWatch::instance().exhausted(); };
     const Post post = [this, request = ++request_](Action action) {
         const auto unlessStale = [this, request, action = std::move(action)] {
             if (request == request_) action();
@@ -18,12 +18,13 @@ void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work, Act
         QMetaObject::invokeMethod(this, unlessStale, Qt::QueuedConnection);
     };
     if (!lane_) lane_ = std::make_unique<Lane>();
-    lane_->submit([this, post, work = std::move(work), outOfMemory = std::move(outOfMemory)](RunControl& control) {
-        Action result;
-        if (!MemoryWatch::fits([&] { result = work(control, post); })) result = outOfMemory;
-        post([this, finish = std::move(result)] {
+    lane_->submit([this, post, work = std::move(work), failed = std::move(failed)](RunControl& control) {
+        post([this, failed, finish = MemoryWatch::attempt([&] { return Result<Action>(work(control, post)); })] {
             busy_ = false;
-            if (finish) finish();
+            if (!finish)
+                failed(finish.error());
+            else if (*finish)
+                (*finish)();
             emit busyChanged();
         });
     });

@@ -26,8 +26,8 @@ public:
     ~BackgroundJob() override;
 
     // The action that the work returns, if any, runs on the GUI thread as soon as busy() is false.
-    // If the work runs out of memory, `outOfMemory` runs in its place; without one, the window says so.
-    void compute(Function<Action(RunControl&, const Post&)> work, Action outOfMemory = {});
+    // If the work runs out of memory, `failed` gets that error in its place; without it, the window says so.
+    void compute(Function<Action(RunControl&, const Post&)> work, Function<void(const Error&)> failed = {});
     // For work that only posts its results.
     void start(Function<void(Progress&, const Post&)> work);
     // Asks the work to end early. Its results so far still arrive.

@@ -1,6 +1,5 @@
 #include "app/session/engine/engine.h"
 
-#include "app/session/engine/memory_watch.h"
 #include "app/session/engine/real_answer.h"
 #include "app/text/text.h"
 #include "core/base/function.h"
@@ -26,7 +25,7 @@ Engine::Action Engine::failing(quint64 request, const Error& error) {
 }
 
 void Engine::compute(BackgroundJob& job, quint64 request, Function<Action(RunControl&, const Post&)> work) {
-    job.compute(std::move(work), failing(request, MemoryWatch::error()));
+    job.compute(std::move(work), [this, request](const Error& error) { emit failed(request, error); });
 }
 
 ScenarioPtr Engine::resolved(const FilePtr& file) const { return resolved_.first == file ? resolved_.second : nullptr; }

@@ -14,8 +14,7 @@ Exports::Write Exports::jobOf(const Exporter& exporter, ExportSource source) {
 void Exports::write(const QString& path, Write write) {
     Q_ASSERT(!busy());
     write_.compute([this, path, write = std::move(write)](RunControl& control, const BackgroundJob::Post&) {
-        Result<Messages> done = Messages();
-        if (!MemoryWatch::fits([&] { done = write(path.toStdString(), control.progress); })) done = MemoryWatch::error();
+        const Result<Messages> done = MemoryWatch::attempt([&] { return write(path.toStdString(), control.progress); });
         return [this, path, done, cancelled = control.progress.cancelled()] {
             if (done) return emit written(path, messageTexts(*done));
             if (cancelled) return emit stopped(path);

@@ -1,7 +1,5 @@
 #include "app/session/engine/memory_watch.h"
 
-#include <new>
-
 #include "app/text/text.h"
 
 namespace loom {
@@ -9,15 +7,6 @@ namespace loom {
 MemoryWatch& MemoryWatch::instance() {
     static MemoryWatch watch;
     return watch;
-}
-
-bool MemoryWatch::fits(const Function<void()>& work) {
-    try {
-        work();
-        return true;
-    } catch (const std::bad_alloc&) {
-        return false;
-    }
 }
 
 Error MemoryWatch::error() {

@@ -1,9 +1,10 @@
 // Tells the window when work on another thread has run out of memory, so that the window can go on without that work.
 #pragma once
 
+#include <new>
+
 #include <QObject>
 
-#include "core/base/function.h"
 #include "core/base/result.h"
 
 namespace loom {
@@ -15,9 +16,15 @@ public:
     // The GUI thread must make the first call.
     static MemoryWatch& instance();
 
-    // Runs `work`, and returns false if it ran out of memory. Any thread may call this.
-    [[nodiscard]] static bool fits(const Function<void()>& work);
-    // What to tell the user when fits() has failed.
+    // Returns the Result of `work`, or error() if it runs out of memory. Any thread may call this.
+    template <class Work>
+    static auto attempt(const Work& work) -> decltype(work()) {
+        try {
+            return work();
+        } catch (const std::bad_alloc&) {
+            return error();
+        }
+    }
     [[nodiscard]] static Error error();
 
 signals:

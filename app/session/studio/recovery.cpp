@@ -124,8 +124,7 @@ void Recovery::keep() {
     writing_ = true;
     behind_ = false;
     pool_.start([this, kept = kept_, workspace = std::move(workspace)] {
-        Status written = Done{};
-        if (!MemoryWatch::fits([&] { written = kept->writer.write(workspace); })) written = failure("out of memory");
+        const Status written = MemoryWatch::attempt([&] { return kept->writer.write(workspace); });
         const QString cause = written ? QString() : messageText(written.error().cause);
         QMetaObject::invokeMethod(
             this,
@@ -215,8 +214,8 @@ void Recovery::take(const QString& folder) {
         return;
     }
     pool_.start([this, next, runs] {
-        const auto workspace = std::make_shared<Result<Workspace>>(MemoryWatch::error());
-        static_cast<void>(MemoryWatch::fits([&] { *workspace = readWorkspace(next->folder); }));
+        const auto workspace =
+            std::make_shared<Result<Workspace>>(MemoryWatch::attempt([&] { return readWorkspace(next->folder); }));
         QMetaObject::invokeMethod(
             this,
             [this, next, workspace, runs] {

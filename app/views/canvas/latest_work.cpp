@@ -34,7 +34,11 @@ void LatestWork::wait() {
 void LatestWork::start(std::unique_ptr<Piece> piece) {
     running_ = std::move(piece);
     progress_ = std::make_unique<Progress>();
-    watcher_->setFuture(QtConcurrent::run([this] { fits_ = MemoryWatch::fits([this] { running_->compute(*progress_); }); }));
+    const auto compute = [this]() -> Status {
+        running_->compute(*progress_);
+        return Done{};
+    };
+    watcher_->setFuture(QtConcurrent::run([this, compute] { fits_ = static_cast<bool>(MemoryWatch::attempt(compute)); }));
 }
 
 void LatestWork::finish() {

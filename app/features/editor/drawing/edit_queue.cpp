@@ -61,10 +61,9 @@ void EditQueue::refresh() {
     watcher_.setFuture(QtConcurrent::run(
         [file, workload, known, make = make_, allowance = allowance_, next = applying_ ? waiting_.front() : Waiting()] {
             const DraftPtr before = known ? known : make(file, workload);
-            EditOutcome outcome{before};
-            if (next.edit.change && !MemoryWatch::fits([&] { outcome = apply(next, before, make, allowance); }))
-                outcome.refusal = errorText(MemoryWatch::error());
-            return outcome;
+            if (!next.edit.change) return EditOutcome{before};
+            const auto outcome = MemoryWatch::attempt([&] { return Result<EditOutcome>(apply(next, before, make, allowance)); });
+            return outcome ? *outcome : EditOutcome{.draft = before, .refusal = errorText(outcome.error())};
         }));
 }
 
