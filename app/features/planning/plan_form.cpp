@@ -221,8 +221,7 @@ void PlanForm::addObjective() {
         planner_->edit([&](PlanInputs& inputs) { inputs.minimise = combo->currentData().toString().toStdString(); });
     });
     refreshers_.emplace_back([this, combo](const PlanInputs& inputs) {
-        const bool countsMonths = planner_->basis()->isSteadyLoad && inputs.deadline == 0;
-        combo->setItemData(combo->findText(tr("cheapest")), QString(countsMonths ? kPlanMonthlyCost : kPlanCost));
+        combo->setItemData(combo->findText(tr("cheapest")), QString(planner_->basis()->costMeasure(inputs)));
         const QString measure = toQString(inputs.minimise);
         const QString title = messageText(metricTitle(*planner_->basis()->scenario, inputs.minimise));
         if (!measure.isEmpty() && combo->findData(measure) < 0)

@@ -68,6 +68,11 @@ struct PlanBasis : PlanSubject {
     double noticeableMttf = 1;  // s; a node fails in about one night of three
     PlanInputs defaults{};
     std::optional<PlanPast> past{};
+
+    // The measure that "cheapest" stands for, which is PlanQuestion::costMeasure() once the inputs are a question.
+    [[nodiscard]] const char* costMeasure(const PlanInputs& inputs) const {
+        return isSteadyLoad && inputs.deadline == 0 ? kPlanMonthlyCost : kPlanCost;
+    }
 };
 using PlanBasisPtr = std::shared_ptr<const PlanBasis>;
 

@@ -158,8 +158,7 @@ void Planner::followDocument() {
     for (const auto& [key, value] : stored_) options[toQString(key)] = toQString(value);
     options.insert(std::exchange(awaitedOptions_, {}));
     PlanInputs inputs = planInputsOf(options, *basis_);
-    if (keptDefaultAsCost(stored_) && inputs.minimise == kPlanCost && basis_->isSteadyLoad && inputs.deadline == 0)
-        inputs.minimise = kPlanMonthlyCost;
+    if (keptDefaultAsCost(stored_) && inputs.minimise == kPlanCost) inputs.minimise = basis_->costMeasure(inputs);
     take(std::move(inputs));
 }
 
