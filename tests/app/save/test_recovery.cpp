@@ -65,7 +65,8 @@ class TestRecovery : public OpeningTest {
     bool startOther(const QString& scenario) {
         other_ = std::make_unique<QProcess>();
         other_->start(QCoreApplication::applicationFilePath(), {QStringLiteral("recovery_worker"), scenario});
-        return waitUntil([&] { return other_->readAllStandardOutput().contains("written"); });
+        const auto ended = [&] { return other_->state() == QProcess::NotRunning; };
+        return waitUntil([&] { return ended() || other_->readAllStandardOutput().contains("written"); }) && !ended();
     }
     bool killOther() {
         ::kill(static_cast<pid_t>(other_->processId()), SIGKILL);

@@ -21,10 +21,10 @@ inline void settleLayouts() {
 
 }  // namespace loom::test
 
-// Qt 6.4 has no setting for the 5 s after which these macros give up.
+// Qt 6.4 has no setting for the 5 s after which these macros give up. A macro that fails waits three times its limit.
 #undef QTRY_VERIFY
 #undef QTRY_VERIFY2
 #undef QTRY_COMPARE
-#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, loom::test::kHangTimeout)
-#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, loom::test::kHangTimeout)
-#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, loom::test::kHangTimeout)
+#define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, loom::test::kHangTimeout / 3)
+#define QTRY_VERIFY2(condition, message) QTRY_VERIFY2_WITH_TIMEOUT(condition, message, loom::test::kHangTimeout / 3)
+#define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, loom::test::kHangTimeout / 3)
