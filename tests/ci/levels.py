@@ -25,7 +25,7 @@ ON_CHANGE = {
     "packaging: installed by pip": r"packaging/|tests/packaging/|pyproject\.toml|app/python/|resources/python/",
     "systems: three hosts": r"tests/systems/|core/base/os/|sim/(parallel|real)/|sim/features/(\w+/real|studies/farm)/"
                             r"|app/cli/common/launched",
-    "systems: missing libraries": r"tests/systems/",
+    "systems: missing libraries": "|".join(["tests/systems/", *git("grep", "--files-with-matches", "LOOM_WITHOUT_")]),
     "bench: peers": r"tests/bench/peer|sim/world/flow/|core/features/formats/simgrid/",
 }
 OF_ALL = ("app: test_readability at 150 %",)
@@ -34,8 +34,8 @@ WINDOW_SWEEPS = ("app: test_lesson_course", "app: test_readability")
 WINDOW_SHARE = 4  # the quick level takes about one in so many
 
 
-def why_left_out(name: str, level: str, changed: list[str], optional: set[str]) -> str:
-    """Empty if the test runs. `optional` has the sources that depend on whether a library is missing."""
+def why_left_out(name: str, level: str, changed: list[str]) -> str:
+    """Empty if the test runs."""
     if level == "all":
         return ""
     if name in OF_ALL:
@@ -47,7 +47,7 @@ def why_left_out(name: str, level: str, changed: list[str], optional: set[str]) 
         return "until LOOM_CI=1" if code or outside_sample else ""
     if not code or any(re.match(f"{code}|{BUILD}", path) for path in changed):
         return ""
-    return "" if "missing libraries" in name and optional.intersection(changed) else "as their code and the build are unchanged"
+    return "as their code and the build are unchanged"
 
 
 def listed_tests(build: Path) -> list[str]:
@@ -89,10 +89,9 @@ def main() -> int:
         sys.exit(__doc__)
     build, level, pattern = Path(sys.argv[1]), sys.argv[2], "".join(sys.argv[3:])
     changed = changed_since_last_clean() if level == "ci" else []
-    optional = set(git("grep", "--files-with-matches", "LOOM_WITHOUT_"))
     by_reason: dict[str, list[str]] = {}
     for name in filter(re.compile(pattern).match, listed_tests(build)):
-        by_reason.setdefault(why_left_out(name, level, changed, optional), []).append(name)
+        by_reason.setdefault(why_left_out(name, level, changed), []).append(name)
     status = run_tests(build, by_reason.pop("", []))
     for reason, names in by_reason.items():
         window = [name for name in names if name.startswith("app: ") and name not in OF_ALL]

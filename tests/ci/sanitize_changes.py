@@ -24,8 +24,10 @@ from changes import ROOT, changed_since_last_clean
 from levels import listed_tests, run_tests
 from units import files_read, includes, sources_of
 
-# The checks that guard every use of a pointer take long to compile, and the address sanitizer finds most of the same.
-OPTIONS = ["-fsanitize=address,undefined", "-fno-sanitize=null,alignment,vptr,object-size,pointer-overflow",
+PRESETS = json.loads((ROOT / "CMakePresets.json").read_text(encoding="utf-8"))["configurePresets"]
+# The preset leaves out the checks of every use of a pointer, which compile slowly; the address sanitizer finds most of the same.
+ASAN = next(preset["cacheVariables"] for preset in PRESETS if preset["name"] == "asan")
+OPTIONS = ["-fsanitize=address,undefined", f"-fno-sanitize={ASAN['LOOM_SANITIZE_EXCEPT']}",
            "-fno-sanitize-recover=all", "-fno-omit-frame-pointer", "-Og", "-g1", "-w", "-UNDEBUG", "-D_GLIBCXX_ASSERTIONS"]
 # Linked statically, the sanitizer's operator new comes before ours, whose larger blocks would hide a read past their end.
 LINK_OPTIONS = ["-fsanitize=address,undefined", "-static-libasan", "-static-libubsan", "-Wl,--allow-multiple-definition"]
@@ -77,13 +79,17 @@ def texts_of_tests(build: Path) -> dict[str, str]:
     return {name: text for name, text in texts.items() if "LOOM_SANITIZED" not in text and not name.startswith("tidy/")}
 
 
+def library_of(entry: dict[str, str]) -> str:
+    return str(re.findall(r" -o \S*CMakeFiles/(\S+?)(?:_shared)?\.dir", entry["command"])[0])
+
+
 class Part:
     """The changed sources of one unit. A hot unit has inlined its calls, so all of it is compiled."""
 
     def __init__(self, entry: dict[str, str], chosen: set[str], folder: Path) -> None:
         words = shlex.split(entry["command"])
         self.original = words[words.index("-o") + 1]
-        self.library = re.findall(r"CMakeFiles/(.+?)(?:_shared)?\.dir", self.original)[0]
+        self.library = library_of(entry)
         self.whole = entry["file"].endswith("_hot.cxx")
         self.sources = [source for source in sources_of(Path(entry["file"])) if self.whole or source in chosen]
         self.file = folder / re.sub(r"\W", "_", self.original)
@@ -112,7 +118,7 @@ def main() -> int:
     folder = build.with_name("sanitized")
     entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
     linked = {library for libraries in LIBRARIES.values() for library in libraries}
-    entries = [entry for entry in entries if Part(entry, set(), folder).library in linked]
+    entries = [entry for entry in entries if library_of(entry) in linked]
     product = [source for entry in entries for source in sources_of(Path(entry["file"])) if re.match("(core|sim|app)/", source)]
     changed = [path for path in changed_since_last_clean() if re.fullmatch(r"(core|sim|app)/.*\.(cpp|h)", path)]
     sources = sources_for(changed, product)

@@ -8,7 +8,7 @@ NAMES = [PIP, LIBRARIES, HOSTS, "core/base/file_test", "compat: 1.9.0", "app: te
 
 
 def left_out(level, changed=(), names=NAMES):
-    return {name for name in names if why_left_out(name, level, changed, {"sim/real/kernels/classifier.cpp"})}
+    return {name for name in names if why_left_out(name, level, changed)}
 
 
 class Levels(unittest.TestCase):
