@@ -8,7 +8,7 @@
 
 #include <zlib.h>
 
-#include "core/features/jobs/import/workbook.h"
+#include "core/features/readers/workbook.h"
 
 namespace {
 

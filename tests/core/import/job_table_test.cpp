@@ -4,8 +4,8 @@
 #include <rapidcheck/gtest.h>
 
 #include "core/features/jobs/clusters/recorded_platform.h"
-#include "core/features/jobs/import/table/log_clock.h"
 #include "core/features/jobs/log_formats.h"
+#include "core/features/readers/table/log_clock.h"
 #include "tests/core/import/job_text.h"
 #include "tests/support/paths.h"
 #include "tests/support/shared_data.h"

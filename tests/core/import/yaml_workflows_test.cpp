@@ -1,6 +1,6 @@
 // Pegasus 5 and Argo, and the tree through which they are read.
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/document_tree.h"
+#include "core/features/readers/document_tree.h"
 #include "tests/core/import/job_text.h"
 
 namespace loom::test {

@@ -8,7 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/features/alerts/scenario/alert_plan.h"
-#include "core/features/jobs/import/document_tree.h"
+#include "core/features/readers/document_tree.h"
 #include "core/io/text/plain_text.h"
 
 namespace loom {

@@ -9,7 +9,7 @@
 
 #include "core/base/result.h"
 #include "core/features/crowd/model/label_set.h"
-#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/readers/table/text_table.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 
 #include "core/base/message.h"
 #include "core/features/crowd/workload/label_file.h"
-#include "core/features/jobs/import/table/sheet_rows.h"
+#include "core/features/readers/table/sheet_rows.h"
 
 namespace loom {
 

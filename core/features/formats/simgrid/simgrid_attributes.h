@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/features/formats/simgrid/simgrid_units.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 #include "core/model/platform/platform_draft.h"
 
 namespace loom::simgrid {

@@ -6,7 +6,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/formats/workflows/argo_workflow.h"
-#include "core/features/jobs/import/table/log_clock.h"
+#include "core/features/readers/table/log_clock.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

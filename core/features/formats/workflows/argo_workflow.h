@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/workload_draft.h"
 
 namespace loom {
 

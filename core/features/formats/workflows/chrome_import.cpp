@@ -10,11 +10,11 @@
 #include "core/base/stable_sort.h"
 #include "core/features/formats/workflows/chrome_slices.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/features/formats/workflows/json_records.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_window.h"
-#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/readers/table/text_table.h"
 
 namespace loom {
 namespace {

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/features/formats/workflows/json_records.h"
 #include "core/io/text/text_window.h"
 

@@ -2,10 +2,10 @@
 #include "core/base/trim.h"
 #include "core/features/formats/workflows/pegasus_profiles.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 
 namespace loom {
 namespace {

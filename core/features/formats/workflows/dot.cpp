@@ -7,7 +7,7 @@
 #include "core/features/formats/workflows/dot_lexer.h"
 #include "core/features/formats/workflows/dot_parser.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/place.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_encoding.h"

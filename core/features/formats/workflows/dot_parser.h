@@ -8,7 +8,7 @@
 
 #include "core/base/result.h"
 #include "core/import/importer.h"
-#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/readers/table/text_table.h"
 
 namespace loom {
 

@@ -5,8 +5,8 @@
 
 #include "core/base/ranges.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/workload_draft.h"
+#include "core/features/readers/xml_tree.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -7,9 +7,9 @@
 #include "core/base/typed_text.h"
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/features/jobs/import/table/log_table.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/logs/job_log.h"
+#include "core/features/readers/table/log_table.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 
 namespace loom {
 

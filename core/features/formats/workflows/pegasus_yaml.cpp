@@ -5,8 +5,8 @@
 #include "core/features/formats/workflows/pegasus_profiles.h"
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

@@ -1,6 +1,6 @@
 // .dag of the Cloud Workflow Simulator: FILE, TASK, INPUTS, OUTPUTS and EDGE, one statement a line, in any order.
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

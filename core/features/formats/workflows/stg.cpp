@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

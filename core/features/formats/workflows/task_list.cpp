@@ -6,7 +6,7 @@
 
 #include "core/base/units.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/place.h"
 #include "core/io/text/recognise.h"
 

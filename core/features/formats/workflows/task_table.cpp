@@ -10,11 +10,11 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/table/log_table.h"
-#include "core/features/jobs/import/table/sheet_numbers.h"
-#include "core/features/jobs/import/table/total_rows.h"
-#include "core/features/jobs/import/task_heading.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/table/log_table.h"
+#include "core/features/readers/table/sheet_numbers.h"
+#include "core/features/readers/table/total_rows.h"
+#include "core/features/readers/task_heading.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

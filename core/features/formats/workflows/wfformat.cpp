@@ -4,7 +4,7 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/features/formats/workflows/workflow_formats.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/features/formats/workflows/wfformat_document.h"
 #include "core/io/text/recognise.h"
 

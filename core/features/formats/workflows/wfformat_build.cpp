@@ -7,7 +7,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/formats/workflows/wfformat_document.h"
-#include "core/features/jobs/import/case_tally.h"
+#include "core/features/readers/case_tally.h"
 
 namespace loom {
 namespace {

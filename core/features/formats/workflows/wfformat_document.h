@@ -9,8 +9,8 @@
 
 #include "core/base/result.h"
 #include "core/import/importer.h"
-#include "core/features/jobs/import/table/text_table.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/table/text_table.h"
+#include "core/features/readers/workload_draft.h"
 
 namespace loom {
 

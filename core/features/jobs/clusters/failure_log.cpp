@@ -9,8 +9,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/column_matcher.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/features/jobs/import/document_tree.h"
+#include "core/features/readers/document_tree.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/readers/table/text_table.h"
 #include "core/import/logged_cluster.h"
 
 namespace loom {

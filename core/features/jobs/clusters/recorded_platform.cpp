@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-#include "core/features/jobs/import/case_tally.h"
+#include "core/features/readers/case_tally.h"
 #include "core/model/graph/job_facts.h"
 
 namespace loom {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/table/sheet_rows.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/table/sheet_rows.h"
 
 namespace loom {
 

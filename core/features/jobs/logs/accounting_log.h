@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/features/jobs/import/table/log_clock.h"
 #include "core/features/jobs/logs/job_log.h"
+#include "core/features/readers/table/log_clock.h"
 
 namespace loom {
 

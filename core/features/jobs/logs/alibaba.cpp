@@ -9,9 +9,9 @@
 #include "core/base/units.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/alibaba_table.h"
-#include "core/features/jobs/import/job_heading.h"
-#include "core/features/jobs/import/task_heading.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/job_heading.h"
+#include "core/features/readers/task_heading.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -4,10 +4,10 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

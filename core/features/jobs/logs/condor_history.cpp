@@ -5,10 +5,10 @@
 
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -4,9 +4,9 @@
 #include <map>
 
 #include "core/base/stable_sort.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

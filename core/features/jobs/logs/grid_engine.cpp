@@ -4,9 +4,9 @@
 
 #include "core/base/ranges.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "core/features/jobs/clusters/logged_nodes.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/logs/cluster_use.h"
+#include "core/features/readers/workload_draft.h"
 
 namespace loom {
 

@@ -6,10 +6,10 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/job_heading.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/job_log.h"
+#include "core/features/readers/job_heading.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

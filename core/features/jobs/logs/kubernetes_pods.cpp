@@ -6,10 +6,10 @@
 
 #include "core/base/ranges.h"
 #include "core/features/jobs/clusters/kubernetes.h"
-#include "core/features/jobs/import/table/log_table.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/readers/table/log_table.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

@@ -5,9 +5,9 @@
 #include <cstdint>
 
 #include "core/base/ranges.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -8,9 +8,9 @@
 #include "core/base/typed_text.h"
 #include "core/features/jobs/clusters/pbs_nodes.h"
 #include "core/features/jobs/clusters/slurm_words.h"
-#include "core/features/jobs/import/workload_draft.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

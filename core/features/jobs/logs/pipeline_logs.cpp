@@ -7,10 +7,10 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/table/log_table.h"
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/io/text/recognise.h"
 
 namespace loom {

@@ -7,9 +7,9 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/features/jobs/clusters/slurm_tables.h"
-#include "core/features/jobs/import/job_heading.h"
-#include "core/features/jobs/import/table/log_clock.h"
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/job_heading.h"
+#include "core/features/readers/table/log_clock.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

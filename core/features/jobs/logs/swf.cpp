@@ -7,7 +7,7 @@
 #include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/cluster_use.h"
 #include "core/features/jobs/logs/swf_header.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 

@@ -15,7 +15,7 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/units.h"
-#include "core/features/jobs/import/table/log_clock.h"
+#include "core/features/readers/table/log_clock.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_escape.h"

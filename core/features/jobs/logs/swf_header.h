@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 
 namespace loom {
 

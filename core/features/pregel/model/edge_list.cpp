@@ -5,8 +5,8 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
 #include "core/features/pregel/model/graph_formats.h"
+#include "core/features/readers/column_matcher.h"
 
 namespace loom {
 

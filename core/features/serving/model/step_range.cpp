@@ -5,7 +5,7 @@
 #include <cassert>
 #include <cmath>
 
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 #include "core/io/report/number_formats.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 #include "core/features/serving/workload/request_formats.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 
 namespace loom {
 

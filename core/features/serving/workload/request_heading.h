@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 
 namespace loom {
 

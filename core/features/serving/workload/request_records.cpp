@@ -4,7 +4,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/features/serving/workload/request_formats.h"
 #include "core/features/serving/workload/request_heading.h"
 #include "core/io/text/recognise.h"

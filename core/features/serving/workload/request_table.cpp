@@ -9,7 +9,7 @@
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/base/wall_time.h"
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/features/serving/workload/request_formats.h"
 #include "core/features/serving/workload/request_heading.h"
 #include "core/io/text/lines.h"

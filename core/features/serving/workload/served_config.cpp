@@ -9,7 +9,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 #include "core/features/training/model/transformer.h"
 
 namespace loom {

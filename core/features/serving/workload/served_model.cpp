@@ -8,7 +8,7 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 #include "core/features/serving/workload/quantization.h"
 #include "core/features/serving/workload/request_formats.h"
 #include "core/features/serving/workload/served_config.h"

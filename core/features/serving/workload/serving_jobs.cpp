@@ -7,7 +7,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/features/serving/workload/quantization.h"

@@ -11,7 +11,7 @@
 #include "core/features/spark/import/rolled_log.h"
 #include "core/features/spark/import/spark_log.h"
 #include "core/features/spark/import/spark_replay.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_window.h"
 

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "core/base/result.h"
-#include "core/features/jobs/import/case_tally.h"
-#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/readers/case_tally.h"
+#include "core/features/readers/table/text_table.h"
 #include "core/io/text/text_window.h"
 
 namespace loom {

@@ -5,8 +5,8 @@
 
 #include "core/base/file.h"
 #include "core/base/ranges.h"
-#include "core/features/jobs/import/document_tree.h"
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/io/text/plain_text.h"
 
 namespace loom {

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "core/base/file.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 #include "tests/support/paths.h"
 
 namespace loom {

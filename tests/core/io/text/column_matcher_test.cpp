@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -6,7 +6,7 @@
 #include <rapidcheck/gtest.h>
 
 #include "core/features/formats/export/unique_names.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 
 namespace loom {
 namespace {

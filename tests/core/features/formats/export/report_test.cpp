@@ -6,7 +6,7 @@
 #include "core/features/formats/export/report.h"
 #include "core/results/prediction/scenario_laws.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 #include "tests/core/files/runfile/run_file_support.h"
 #include "tests/support/shared_data.h"
 #include "tests/support/trace_text.h"

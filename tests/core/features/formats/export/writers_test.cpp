@@ -14,7 +14,7 @@
 #include "core/model/graph/graph_measures.h"
 #include "core/features/formats/simgrid/simgrid_xml.h"
 #include "core/model/platform/topologies.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 
 namespace loom {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/table/log_table.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/document_tree.h"
+#include "core/features/readers/document_tree.h"
 
 #include <yaml.h>
 

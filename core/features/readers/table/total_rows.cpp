@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/table/total_rows.h"
+#include "core/features/readers/table/total_rows.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/table/zip_archive.h"
+#include "core/features/readers/table/zip_archive.h"
 
 #include <mutex>
 

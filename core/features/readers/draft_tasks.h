@@ -4,9 +4,9 @@
 #include <map>
 #include <vector>
 
-#include "core/features/jobs/import/fractional_requests.h"
-#include "core/features/jobs/import/import_context.h"
-#include "core/features/jobs/import/table/text_table.h"
+#include "core/features/readers/fractional_requests.h"
+#include "core/features/readers/import_context.h"
+#include "core/features/readers/table/text_table.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/string_pool.h"
 

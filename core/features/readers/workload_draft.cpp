@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/workload_draft.h"
 
 #include <algorithm>
 #include <cassert>

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "core/features/jobs/import/case_tally.h"
+#include "core/features/readers/case_tally.h"
 #include "core/import/importer.h"
 
 namespace loom {

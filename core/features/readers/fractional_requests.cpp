@@ -1,10 +1,10 @@
-#include "core/features/jobs/import/fractional_requests.h"
+#include "core/features/readers/fractional_requests.h"
 
 #include <algorithm>
 #include <cmath>
 #include <vector>
 
-#include "core/features/jobs/import/case_tally.h"
+#include "core/features/readers/case_tally.h"
 #include "core/model/cost/slots.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/job_cores.h"

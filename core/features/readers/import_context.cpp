@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/import_context.h"
+#include "core/features/readers/import_context.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/draft_files.h"
+#include "core/features/readers/draft_files.h"
 
 #include <algorithm>
 #include <cmath>

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "core/features/jobs/import/import_context.h"
+#include "core/features/readers/import_context.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/string_pool.h"
 

@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/workbook.h"
+#include "core/features/readers/workbook.h"
 
 #include <algorithm>
 #include <array>
@@ -13,11 +13,11 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
-#include "core/features/jobs/import/job_heading.h"
-#include "core/features/jobs/import/table/log_table.h"
-#include "core/features/jobs/import/table/zip_archive.h"
-#include "core/features/jobs/import/task_heading.h"
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/job_heading.h"
+#include "core/features/readers/table/log_table.h"
+#include "core/features/readers/table/zip_archive.h"
+#include "core/features/readers/task_heading.h"
+#include "core/features/readers/xml_tree.h"
 #include "core/import/importer.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/text_encoding.h"

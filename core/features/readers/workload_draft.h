@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 #include <vector>
-#include "core/features/jobs/import/draft_files.h"
-#include "core/features/jobs/import/draft_tasks.h"
+#include "core/features/readers/draft_files.h"
+#include "core/features/readers/draft_tasks.h"
 
 namespace loom {
 

@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/table/log_table.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,8 +7,8 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
-#include "core/features/jobs/import/workbook.h"
+#include "core/features/readers/column_matcher.h"
+#include "core/features/readers/workbook.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 #include "core/io/text/text_encoding.h"

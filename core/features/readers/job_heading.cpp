@@ -1,12 +1,12 @@
-#include "core/features/jobs/import/job_heading.h"
+#include "core/features/readers/job_heading.h"
 
 #include <optional>
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
-#include "core/features/jobs/import/task_heading.h"
+#include "core/features/readers/column_matcher.h"
+#include "core/features/readers/task_heading.h"
 
 namespace loom {
 namespace {

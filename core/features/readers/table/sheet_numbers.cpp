@@ -1,11 +1,11 @@
-#include "core/features/jobs/import/table/sheet_numbers.h"
+#include "core/features/readers/table/sheet_numbers.h"
 
 #include <algorithm>
 
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "core/features/jobs/import/column_matcher.h"
+#include "core/features/readers/column_matcher.h"
 #include "core/io/text/lines.h"
 
 namespace loom {

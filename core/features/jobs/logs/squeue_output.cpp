@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/squeue_output.h"
+#include "core/features/jobs/logs/squeue_output.h"
 
 #include <algorithm>
 #include <cstddef>

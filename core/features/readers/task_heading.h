@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/features/jobs/import/table/sheet_rows.h"
+#include "core/features/readers/table/sheet_rows.h"
 
 namespace loom {
 

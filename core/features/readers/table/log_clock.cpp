@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/table/log_clock.h"
+#include "core/features/readers/table/log_clock.h"
 
 #include <algorithm>
 #include <array>

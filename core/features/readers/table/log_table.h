@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "core/base/message.h"
-#include "core/features/jobs/import/table/log_clock.h"
-#include "core/features/jobs/import/table/sheet_numbers.h"
-#include "core/features/jobs/import/table/sheet_rows.h"
-#include "core/features/jobs/import/workload_draft.h"
+#include "core/features/readers/table/log_clock.h"
+#include "core/features/readers/table/sheet_numbers.h"
+#include "core/features/readers/table/sheet_rows.h"
+#include "core/features/readers/workload_draft.h"
 #include "core/io/fields/function_ref.h"
 
 namespace loom {

@@ -1,11 +1,11 @@
-#include "core/features/jobs/import/task_heading.h"
+#include "core/features/readers/task_heading.h"
 
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/jobs/import/column_matcher.h"
-#include "core/features/jobs/import/table/log_table.h"
+#include "core/features/readers/column_matcher.h"
+#include "core/features/readers/table/log_table.h"
 
 namespace loom {
 namespace {

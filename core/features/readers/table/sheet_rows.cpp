@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/table/sheet_rows.h"
+#include "core/features/readers/table/sheet_rows.h"
 
 #include <algorithm>
 

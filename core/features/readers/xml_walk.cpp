@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <string>
 
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 
 namespace loom {
 

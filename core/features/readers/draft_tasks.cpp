@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/draft_tasks.h"
+#include "core/features/readers/draft_tasks.h"
 
 #include <algorithm>
 #include <cassert>

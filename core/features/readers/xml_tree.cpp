@@ -1,4 +1,4 @@
-#include "core/features/jobs/import/xml_tree.h"
+#include "core/features/readers/xml_tree.h"
 
 #include <algorithm>
 #include <pugixml.hpp>
