@@ -26,10 +26,18 @@ private:
     void choose(const View& view) override {
         if (keys_.empty()) keys_ = keysOf(view.estimate);
         const auto entry = [&](TaskId task) { return WidthQueue::Entry{-keys_[task.index()], task, idle().smallestLike(task)}; };
-        book_.sync(
-            view, [&](TaskId task) { queue_.insert(idle().width(task), entry(task)); }, [&](TaskId task) { queue_.erase(entry(task)); });
-        queue_.serve([&] { return idle().widest(); }, [&](TaskId task) { return idle().lowestFor(task).valid(); },
-                     [&](TaskId task) { return offer(view, task); });
+        const auto add = [&](TaskId task) { queue_.insert(idle().width(task), entry(task)); };
+        const auto serve = [&] {
+            bool hasPlaced = false;
+            queue_.serve([&] { return idle().widest(); }, [&](TaskId task) { return idle().lowestFor(task).valid(); },
+                         [&](TaskId task) { return offer(view, task) && (hasPlaced = true); });
+            return hasPlaced;
+        };
+        // One core is still after every task, so all ready tasks are read only if the run would otherwise stop.
+        book_.sync(view, add, [&](TaskId task) { queue_.erase(entry(task)); }, false);
+        if (serve() || !isStill(view)) return;
+        book_.enter(view.ready, add);
+        serve();
     }
     bool offer(const View& view, TaskId task) {
         if (!idle().mayFit(task)) return false;
