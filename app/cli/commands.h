@@ -22,6 +22,7 @@ struct RunOptions {
     bool steps = false;                   // list every step of the autoscaler
     bool remedies = false;                // look for them whatever the size of the run
     std::string table{};                  // of a system: printed instead of the summary
+    bool verbose = false;
 };
 struct RealOptions {
     std::string input;

@@ -37,7 +37,7 @@ int parseAndRun(int argc, const char* const* argv) {
     addCommands(app, argc > 1 ? argv[1] : "", status);
     joinRepeatedLists(app);
     watchUnusedOptions(app);
-    app.footer("'clusterloom COMMAND --help' shows a command's options and examples. To begin: clusterloom run montage\n"
+    app.footer("'clusterloom COMMAND --help' shows a command's options and examples. To begin: clusterloom FILE, or clusterloom run montage\n"
                "Exit status: 0 done; 1 a run failed, was interrupted or did not verify; 2 bad input or usage.");
     std::vector<std::string> words(argv + 1, argv + argc);
     if (const loom::Status settled = settleCommandWords(app, words); !settled) return reportError(settled.error());

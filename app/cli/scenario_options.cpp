@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/result.h"
+#include "core/base/units.h"
 #include "core/io/text/text_escape.h"
 #include "core/scenario/operations/billing_examples.h"
 #include "core/scenario/setting_text.h"
@@ -38,6 +39,42 @@ void addSheet(CLI::App& command, Overrides& overrides, const std::string& key, c
     command.add_option_function<std::string>("--" + key, set, help)->type_name("FILE")->check(notEmpty());
 }
 
+// Short for settings. A command that has an option of one of these names must declare it first.
+void addSizeAndSpeed(CLI::App& command, Overrides& overrides) {
+    for (const auto& [name, help] : {std::pair("workers", "number of nodes, or of cores if the cluster is one node"),
+                                     {"nodes", "number of nodes"},
+                                     {"cores", "cores of each node; for a recorded run without --nodes, of one machine"}}) {
+        const std::string option = std::string("--") + name;
+        const auto set = [&overrides, path = std::string("cluster.") + name](const std::string& count) {
+            overrides.settings.push_back(path + "=" + count);
+        };
+        if (command.get_option_no_throw(option) == nullptr)
+            command.add_option_function<std::string>(option, set, help)->type_name("N")->transform(wholeNumber(1, 1'000'000));
+    }
+    const auto addSpeedups = [&overrides](const std::vector<std::string>& words) {
+        for (const std::string& word : words) {
+            const std::size_t equals = word.rfind('=');
+            const loom::Result<double> factor =
+                parseQuantity(equals == std::string::npos ? "" : word.substr(equals + 1), Dimension::number);
+            if (!factor || *factor <= 0)
+                throw CLI::ValidationError("--speedup", "expected TASKS=FACTOR, such as 'compile*=2', found '" + word + "'");
+            overrides.settings.push_back("speedups.+={\"tasks\":" + jsonText(word.substr(0, equals)) +
+                                         ",\"factor\":" + exactNumber(*factor) + "}");
+        }
+    };
+    command
+        .add_option_function<std::vector<std::string>>(
+            "--speedup", addSpeedups,
+            "TASKS=FACTOR makes tasks of that name or kind faster, or below 1 slower; * is any text; repeatable")
+        ->take_all()
+        ->allow_extra_args(false);
+    command
+        .add_option_function<std::string>(
+            "--setup", [&overrides](const std::string& time) { overrides.settings.push_back("setup=" + time); },
+            "time that each worker needs before its first task")
+        ->check(notEmpty());
+}
+
 }  // namespace
 
 void addInput(CLI::App& command, std::string& input) {
@@ -52,7 +89,8 @@ void addConditions(CLI::App& command, Overrides& overrides) {
     addText(command, "--compute", overrides.compute, "slots or sharing[degree=4]; see 'clusterloom compute'");
     command.add_option("--seed", overrides.seed, "seed of every random stream")->transform(wholeNumber(0, UINT64_MAX));
     addAssume(command, overrides.assume);
-    addSettings(command, overrides);
+    addSettings(command, overrides);  // first, as --set replaces the list to which the others add
+    addSizeAndSpeed(command, overrides);
     addSheet(command, overrides, "prices",
              "a file of prices, example:cloud, example:spot, example:owned, example:multi-cloud, or none");
     addSheet(command, overrides, "power", "a file of watts, PUE and carbon, example:server, example:hp-ml110-g5 ..., or none");

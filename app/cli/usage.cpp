@@ -17,6 +17,8 @@ namespace loom::cli {
 
 namespace {
 
+constexpr const char* kFileCommand = "analyze";
+
 // The option that a registered name or a text form belongs to, with what it names.
 struct Home {
     const char* option = "";  // empty if no option takes it
@@ -116,6 +118,10 @@ Status settleCommandWords(const CLI::App& program, std::vector<std::string>& wor
     for (const CLI::App* command : program.get_subcommands({}))
         for (const std::string& alias : command->get_aliases())
             if (sameWord(alias, words[0])) words[0] = command->get_name();
+    // A file alone is analyzed.
+    if (program.get_parent() == nullptr && ranges::count(known, words[0]) == 0 && isFile(words[0]) &&
+        ranges::count(known, kFileCommand) > 0)
+        words.insert(words.begin(), kFileCommand);
     if (Status command = checkCommand(program, words[0], known); !command) return command;
     const std::string name = words[0];
     words.erase(words.begin());

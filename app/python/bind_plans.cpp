@@ -1,7 +1,8 @@
-// The Python bindings of plan().
+// The Python bindings of plan() and analyze().
 #include "app/python/bindings.h"
 #include "app/python/call.h"
 #include "app/python/columns.h"
+#include "core/include/clusterloom/analysis.h"
 #include "core/include/clusterloom/plan.h"
 
 namespace clusterloom::python {
@@ -53,8 +54,23 @@ py::dict planScenario(const Scenario& scenario, const py::dict& schedulers, cons
                     "json"_a = strOf(answer.json), "warnings"_a = listOfTexts(answer.warnings));
 }
 
+py::tuple analyzeScenario(const Scenario& scenario, const py::dict& schedulers, const py::list& settings, const py::str& price,
+                          py::object progress) {
+    Call call(std::move(progress));
+    const Scenario own = call.withSchedulers(scenario, schedulers);
+    const AnalysisOptions options{.settings = textsOfList(settings),
+                                  .price = utf8Of(price),
+                                  .threads = schedulers.empty() ? 0U : 1U,
+                                  .watcher = call.watcher()};
+    const Analysis analysis = call.work([&] { return analyze(own, options); });
+    return py::make_tuple(strOf(analysis.text), strOf(analysis.json), listOfTexts(analysis.warnings));
+}
+
 }  // namespace
 
-void bindPlans(py::module_& module) { module.def("plan", planScenario, "scenario"_a, "schedulers"_a, "options"_a, "progress"_a); }
+void bindPlans(py::module_& module) {
+    module.def("plan", planScenario, "scenario"_a, "schedulers"_a, "options"_a, "progress"_a);
+    module.def("analyze", analyzeScenario, "scenario"_a, "schedulers"_a, "settings"_a, "price"_a, "progress"_a);
+}
 
 }  // namespace clusterloom::python

@@ -76,6 +76,7 @@ QString openFilters() {
             {FileFilters::tr("Saved runs"), one("*.loom"), false},
             {FileFilters::tr("Lessons"), one("*.md"), false},
             {FileFilters::tr("Spreadsheets of tasks"), one("*.xlsx") + one("*.csv") + one("*.tsv"), false},
+            {FileFilters::tr("Recorded builds and tests"), one("*.ninja_log") + one("*.test_durations") + one("*.xml"), false},
             labelSets(),
             {FileFilters::tr("WfFormat workflows"), one("*.json")},
             {FileFilters::tr("Pegasus workflows"), {QStringLiteral("*.dax"), QStringLiteral("*.xml"), QStringLiteral("*.yml")}},

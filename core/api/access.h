@@ -17,7 +17,8 @@ struct ScenarioHistory {
     const std::string& source;       // path of the file that it was read from; empty: none
     // Changes since then, in their order and as `--set` would say them. A value without a short text is "...".
     const std::vector<loom::Setting>& changes;
-    bool namesPlatform;  // its text or a change does; whether `source` does is not looked into
+    bool namesPlatform;   // its text or a change does; whether `source` does is not looked into
+    bool namesScheduler;  // likewise
 };
 
 struct ScenarioAccess {

@@ -30,7 +30,8 @@ struct Scenario::State {
           faults(other.faults),
           source(other.source),
           changes(other.changes),
-          textHasPlatform(other.textHasPlatform) {
+          textHasPlatform(other.textHasPlatform),
+          textHasScheduler(other.textHasScheduler) {
         const std::lock_guard lock(other.mutex);
         resolved = other.resolved;
         isCurrent = other.isCurrent;
@@ -41,6 +42,7 @@ struct Scenario::State {
     std::string source;                                // path of the file that it was read from; empty: none
     std::vector<loom::Setting> changes;                // see ScenarioHistory
     bool textHasPlatform = false;                      // the text given to parse() names a platform
+    bool textHasScheduler = false;                     // likewise
 
     // Records that `path` is set to `value`.
     void change(std::string_view path, std::string_view value) {
@@ -135,8 +137,10 @@ Result<Scenario> Scenario::parse(std::string_view json, const std::string& folde
         scenario.state_->file = std::move(*file);
         scenario.state_->file.baseFolder = folder;
         scenario.state_->textHasPlatform = loom::hasTopLevelKey(json, "platform");
+        scenario.state_->textHasScheduler = loom::hasTopLevelKey(json, "scheduler");
         loom::settleNetwork(scenario.state_->file, json);
-        if (loom::recogniseJobFile(scenario.state_->file)) loom::followWorkloadFile(scenario.state_->file, json);
+        if (std::holds_alternative<loom::FileReference>(scenario.state_->file.workload))
+            loom::followWorkloadFile(scenario.state_->file, json);
         return scenario;
     });
 }
@@ -281,13 +285,15 @@ std::optional<Error> Scenario::check() const {
 Scenario ScenarioAccess::made(loom::ScenarioFile file) {
     Scenario scenario;
     scenario.state_->file = std::move(file);
+    scenario.state_->textHasScheduler = true;
     return scenario;
 }
 
 Result<ScenarioHistory> ScenarioAccess::history(const Scenario& scenario) {
     const Scenario::State& state = *scenario.state_;
     if (!state.faults.empty()) return state.faults.begin()->second;
-    return ScenarioHistory{state.file, state.source, state.changes, state.namesPlatform()};
+    return ScenarioHistory{state.file, state.source, state.changes, state.namesPlatform(),
+                           state.textHasScheduler || state.changed("scheduler")};
 }
 
 Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {

@@ -57,6 +57,14 @@ void describeAssumptions(Fields& f, Assumptions& assume) {
         .notZero(Text("must be above 0"))
         .slider(Text("deadline where none is stated"), kPositiveTime)
         .quantity(assume.deadline, Dimension::time);
+    f.key("dependencies",
+          "for a recorded run: the file or folder that states them, relative to the workload's file; none: tasks are independent")
+        .since(kWithSpeedups)
+        .text(assume.dependencies);
+    f.key("split", "test files or suites whose tests are scheduled one by one; * stands for any text")
+        .names(Referent::text)
+        .since(kWithSpeedups)
+        .texts(assume.split);
 }
 
 }  // namespace loom

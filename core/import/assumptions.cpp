@@ -1,6 +1,7 @@
 #include "core/import/assumptions.h"
 
 #include <cmath>
+#include <filesystem>
 
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
@@ -13,7 +14,7 @@ double Assumptions::Demand::total() const { return portable(factor * std::pow(1 
 
 const std::vector<std::string>& assumptionKeys() {
     static const std::vector<std::string> keys{"runtime", "size", "cores", "sizeFactor", "deadline", "demand", "growth", "months",
-                                               "cancelled"};
+                                               "cancelled", "dependencies", "split"};
     return keys;
 }
 
@@ -37,6 +38,15 @@ Status readAssumption(std::string_view text, Assumptions& assumptions) {
     const std::string value = typed.substr(equals + 1);
     for (const std::string& known : assumptionKeys())
         if (sameWord(known, key)) key = known;
+    if (key == "dependencies" || key == "split") {
+        // A name is taken as it was typed.
+        const std::string name(withoutQuotes(text).substr(withoutQuotes(text).find('=') + 1));
+        std::error_code failed;
+        if (name.empty()) return failure("%1: a value is missing after '='", {key});
+        if (key == "split") assumptions.split.push_back(name);
+        else assumptions.dependencies = name == kNoDependencies ? name : std::filesystem::absolute(name, failed).string();
+        return Done{};
+    }
     if (key == "runtime") {
         assumptions.runtime = runtimeRule(value);
         if (assumptions.runtime) return Done{};

@@ -32,11 +32,15 @@ struct Assumptions {
         friend bool operator==(const Demand&, const Demand&) = default;
     };
     Demand demand;
+    // Of a recorded run: the path of the file that states them, from the workload's folder, or kNoDependencies.
+    std::string dependencies;
+    std::vector<std::string> split;  // patterns of the test files whose tests are tasks of their own
 
     [[nodiscard]] bool empty() const { return *this == Assumptions{}; }
     friend bool operator==(const Assumptions&, const Assumptions&) = default;
 };
 
+inline constexpr const char* kNoDependencies = "none";
 inline constexpr std::uint32_t kMostAssumedCores = 1'000'000;
 
 struct DemandKey {
@@ -48,7 +52,7 @@ inline constexpr DemandKey kDemandKeys[]{{"demand", &Assumptions::Demand::factor
                                          {"growth", &Assumptions::Demand::growth, 0, 1},
                                          {"months", &Assumptions::Demand::months, 0, 240}};
 
-// The keys: runtime, size, cores, sizeFactor, deadline, demand, growth, months, cancelled.
+// The keys: runtime, size, cores, sizeFactor, deadline, demand, growth, months, cancelled, dependencies, split.
 const std::vector<std::string>& assumptionKeys();
 // Takes "runtime=10 s", "runtime=mean", "size=1 MB", "cores=4", "sizeFactor=1000" or "deadline=4 h".
 // The error says what is wrong with it.

@@ -3,11 +3,26 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "core/base/message.h"
 #include "core/base/spec.h"
 
 namespace loom {
+
+// How a build tool, a test runner or a pipeline ran the tasks of its record.
+struct RecordedReplay {
+    Spec platform;                // the recorded workers
+    std::uint32_t cores = 1;      // the most that were busy at once, or that the tool was given
+    bool assumesWorkers = false;  // the file does not tell their number
+    std::size_t runs = 1;         // separate runs of a pipeline, which arrive over time
+    bool hasTests = false;        // the tasks are test files or suites
+    // What would state the dependencies, where they are assumed from the order of the record; else empty.
+    Message missingDependencies = {};
+
+    // Greedy, in the order of the recorded starts, which the priorities of one run's tasks hold.
+    [[nodiscard]] Spec scheduler() const { return runs == 1 ? Spec{"priority-queue", {{"key", "user"}}} : Spec{"fifo", {}}; }
+};
 
 struct ImportReport {
     Messages read;     // what was found, as it stands in the file
@@ -16,6 +31,11 @@ struct ImportReport {
     std::string importer = {};         // its name
     std::optional<Spec> cluster = {};  // the platform of the size that a log of jobs names or needs
     bool hasMixedNodes = false;        // the log tells unlike nodes apart, so it is itself a truer platform than `cluster`
+    std::optional<RecordedReplay> replay = {};
+    std::vector<std::string> files = {};  // paths of the files that were read beside the named one, or from the named folder
+    [[nodiscard]] bool isOfOneRun() const { return replay && replay->runs == 1; }
+    // The outputs for jobs, such as waits, are kept for a run that is recorded in a log of jobs.
+    [[nodiscard]] bool replaysJobLog() const { return replay && cluster; }
     [[nodiscard]] bool empty() const { return read.empty() && assumed.empty() && dropped.empty(); }
 };
 

@@ -1,5 +1,7 @@
 #include "core/import/importer.h"
 
+#include <filesystem>
+
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
@@ -13,14 +15,14 @@
 namespace loom {
 
 Result<ImportedWorkload> WorkloadImporter::read(std::string_view content, const ImportLimits& limits,
-                                                const Assumptions& assume) const {
+                                                const Assumptions& assume, std::span<const std::string> paths) const {
     if (parse == nullptr) {
         const std::size_t entity = xmlRoot(content).empty() ? std::string_view::npos : xmlEntity(content);
         if (entity == std::string_view::npos) return failure("format %1 %2", {name, refusal});
         return failureAt(placeOf(content, entity), "entity declarations are not allowed in XML (%1)", {name});
     }
     TextWindow text(content);
-    return parse({name, text, limits, assume});
+    return parse({name, text, limits, assume, {}, paths});
 }
 
 const std::vector<const WorkloadImporter*>& importers() {
@@ -43,7 +45,33 @@ const WorkloadImporter* importerOf(std::string_view content) {
     return nullptr;
 }
 
+namespace {
+
+// Returns nothing unless the path is a folder whose files are read one by one.
+std::optional<Result<ImportedWorkload>> importFolder(const std::string& path, const Assumptions& assume, const ImportLimits& limits) {
+    std::error_code failed;
+    if (!std::filesystem::is_directory(path, failed)) return {};
+    const Result<RolledLogParts> parts = partsOfRolledLog(path);
+    if (!parts || parts->importer->streams) return {};
+    const Result<std::string> content = readContent(parts->paths.front(), limits);
+    if (!content) return content.error();
+    Result<ImportedWorkload> workload = parts->importer->read(*content, limits, assume, parts->paths);
+    if (!workload) return workload.error().in(parts->paths.front());
+    workload->report.files.insert(workload->report.files.end(), parts->paths.begin(), parts->paths.end());
+    return workload;
+}
+
+Message likeliestFormats(std::string_view content) {
+    const std::string_view syntax = meansJson(content) ? "JSON" : xmlRoot(content).empty() ? "table" : "XML";
+    std::vector<const WorkloadImporter*> readers = importers();
+    ranges::erase_if(readers, [&](const WorkloadImporter* row) { return row->syntax != syntax; });
+    return Message("likeliest formats: %1; the manual lists all", {joinTexts(readers, ", ", &WorkloadImporter::name)});
+}
+
+}  // namespace
+
 Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptions& assume, const ImportLimits& limits) {
+    if (std::optional<Result<ImportedWorkload>> folder = importFolder(path, assume, limits)) return std::move(*folder);
     if (std::optional<Result<ImportedWorkload>> log = importLog(path, assume, limits)) {
         if (!*log) return log->error().in(path);
         return std::move(*log);
@@ -51,25 +79,23 @@ Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptio
     const Result<std::string> content = readContent(path, limits);
     if (!content) return content.error();
     if (const WorkloadImporter* importer = importerOf(*content)) {
-        Result<ImportedWorkload> workload = importer->read(*content, limits, assume);
+        Result<ImportedWorkload> workload = importer->read(*content, limits, assume, {&path, 1});
         if (!workload) return workload.error().in(path);
         return workload;
     }
     if (meansJson(*content))
         if (const std::optional<Error> fault = grammarFault(*content)) return fault->in(path);
-    std::vector<const WorkloadImporter*> readers = importers();
-    ranges::erase_if(readers, [](const WorkloadImporter* row) { return row->parse == nullptr; });
-    const std::string known = joinTexts(readers, ", ", &WorkloadImporter::name);
+    const Message known = likeliestFormats(*content);
     const Message kind = foreignKind(*content);
-    if (!kind.empty()) return Error{path, {}, Message("no workload: this is %1; known: %2", {kind, known})};
+    if (!kind.empty()) return Error{path, {}, Message("no workload: this is %1; %2", {kind, known})};
     for (const TableKind& table : featureTables())
         if (table.isMisplaced != nullptr && table.isMisplaced(*content)) return Error{path, {}, Message(table.advice)};
     Message cause = Message("unknown format; ");
     if (const Message advice = firstAnswer(coreFeatures(), &CoreFeature::adviceOnWorkload, *content, path); !advice.empty()) cause += advice;
     Message lack;
-    for (const WorkloadImporter* reader : readers)
+    for (const WorkloadImporter* reader : importers())
         if (lack.empty() && reader->advise != nullptr) lack = reader->advise(*content);
-    return Error{path, {}, Message("%1%2", {cause, lack.empty() ? Message("known: %1", {known}) : lack})};
+    return Error{path, {}, Message("%1%2", {cause, lack.empty() ? known : lack})};
 }
 
 }  // namespace loom

@@ -76,6 +76,8 @@ struct ImportInput {
     const ImportLimits& limits;
     const Assumptions& assume;
     Message missing = {};  // what the text is known to lack
+    // The file of the text, and then the others of its folder that belong to it. Empty if the text is streamed or in no file.
+    std::span<const std::string> paths = {};
 };
 
 // One format. Stateless; thread-safe.
@@ -88,14 +90,16 @@ struct WorkloadImporter {
     bool streams = false;  // its files may be too large for the memory
     bool namesWorkers = false;  // its machines are the default platform under a system
     bool outgrowsPlatforms = false;  // given as the platform, it may be far longer than any platform file
+    bool recordsRun = false;  // its report may have a RecordedReplay
     // Replaces `parse` for a format that is recognised but not read.
     Text refusal = {};
+    std::string_view syntax = {};  // "JSON", "XML" or "table", of a format that is suggested for an unknown file of that syntax
     // What unrecognised content lacks, if it comes close to this format.
     Message (*advise)(std::string_view content) = nullptr;
 
     // Errors carry a place (line:column, JSON path or task id). Never throws.
     [[nodiscard]] Result<ImportedWorkload> read(std::string_view content, const ImportLimits& limits = {},
-                                                const Assumptions& assume = {}) const;
+                                                const Assumptions& assume = {}, std::span<const std::string> paths = {}) const;
 };
 const std::vector<const WorkloadImporter*>& importers();
 // The first that recognises the content, or null.
@@ -121,7 +125,7 @@ std::span<const TableKind> featureTables();
 Result<std::string> readContent(const std::string& path, const ImportLimits& limits = {});
 // What readContent does after reading: unpacks, makes plain text of it, refuses nothing at all.
 Result<std::string> unpackContent(std::string packed, const ImportLimits& limits);
-// Detects and reads. Errors name the file, the place and the cause; an unknown format lists the known ones.
+// Detects and reads. Errors name the file, the place and the cause; an unknown format lists the likeliest.
 Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptions& assume = {}, const ImportLimits& limits = {});
 
 }  // namespace loom

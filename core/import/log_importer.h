@@ -9,7 +9,7 @@
 
 namespace loom {
 
-// A log that was written as a folder of files.
+// A log that was written as a folder of files. An importer that streams gets them as one text, and any other their paths.
 struct RolledLogParts {
     const WorkloadImporter* importer = nullptr;
     std::vector<std::string> paths;  // those that count, in order

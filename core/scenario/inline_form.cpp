@@ -138,6 +138,7 @@ InlineWorkload inlineWorkload(const TaskGraph& graph, const Platform* platform) 
 
 void inlineWorkloads(const Scenario& scenario, ScenarioFile& file) {
     const Platform* platform = scenario.platform.get();
+    file.taskChanges = {};  // the graph has them
     file.workloads.resize(scenario.members.size());
     if (scenario.members.empty()) inlinePieces(*scenario.graph, 0, platform, file.workload, file.additions);
     for (std::size_t i = 0; i < scenario.members.size(); ++i) {

@@ -173,6 +173,9 @@ Json& schedulerPart(Json& scheduler, const std::string& next) {
     return scheduler;
 }
 
+// In the place of a position, it adds an element at the end of a list.
+constexpr std::string_view kAppend = "+";
+
 // What stands at `path` in a file that leaves it out, so that `next` can be set below it.
 Json absentValue(const std::string& path, const std::string& next) {
     Result<std::vector<std::string>> parts = splitPath(path);
@@ -180,7 +183,7 @@ Json absentValue(const std::string& path, const std::string& next) {
     if (key != nullptr && !key->impliedText.empty()) return key->impliedText;
     if (path.starts_with("failures.") && (path.ends_with(".uptime") || path.ends_with(".downtime")))
         return next == "sigma" ? "lognormal" : "weibull";
-    return parseExactly<std::size_t>(next) && !path.ends_with("runtimes") ? Json::array() : Json::object();
+    return (next == kAppend || parseExactly<std::size_t>(next)) && !path.ends_with("runtimes") ? Json::array() : Json::object();
 }
 
 // The element after the last of a list is new if it is the first, is given whole, or gets several keys. A single key there is
@@ -225,7 +228,9 @@ Status setAt(Json& root, const std::vector<std::string>& parts, const std::strin
         if (const char* member = memberWithParameter(*at, parts, i)) at = &(*at)[member];
         if (i > 0) at = &holderOf(*at, parts[i - 1], part);
         parent = at;
-        if (at->is_array()) {
+        if (at->is_array() && part == kAppend) {
+            at = &at->emplace_back();
+        } else if (at->is_array()) {
             if (!value->is_null() && addsElement(*at, parts, i, all)) at->push_back(nullptr);
             const Result<Json*> found = element(*at, owner, part);
             if (!found) return found.error();

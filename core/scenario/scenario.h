@@ -239,6 +239,19 @@ struct WorkloadSpec {
     friend bool operator==(const WorkloadSpec&, const WorkloadSpec&) = default;
 };
 
+// The tasks whose name or kind fits a pattern take 1 / factor of their time.
+struct Speedup {
+    std::string tasks;
+    double factor = 2;
+    friend bool operator==(const Speedup&, const Speedup&) = default;
+};
+// What is changed of the tasks after their graph has been made.
+struct TaskChanges {
+    std::vector<Speedup> speedups;
+    double setup = 0;  // s that each worker needs before its first task
+    friend bool operator==(const TaskChanges&, const TaskChanges&) = default;
+};
+
 // Which of several graphs of equal priority gets a free core: the one that has fewest, or the first of the list.
 enum class GraphSharing : std::uint8_t { fair, order };
 
@@ -268,6 +281,7 @@ struct ScenarioFile {
     std::vector<AdditionSpec> additions;  // to `workload`
     std::vector<WorkloadSpec> workloads;  // several graphs, instead of `workload`
     GraphSharing sharing = GraphSharing::fair;
+    TaskChanges taskChanges;
     SchedulerHost schedulerHost;
     BatchRules batch;
     SpeculationPolicy secondAttempts;

@@ -20,6 +20,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"
+#include "core/scenario/workload/task_changes.h"
 #include "core/schedule/batch/batch_fields.h"
 #include "core/systems/system.h"
 
@@ -278,6 +279,7 @@ void describeScenarioWork(Fields& f, ScenarioFile& file) {
         .since(kWithShapes)
         .choice(file.sharing, {"fair", "order"});
     declareSpeculation(f, file.secondAttempts, !file.system.has_value());
+    describeTaskChanges(f, file.taskChanges);
 }
 
 void describeScenarioRun(Fields& f, ScenarioFile& file) {

@@ -4,6 +4,7 @@
 #include "core/base/ranges.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/task_workload.h"
+#include "core/schedule/scheduler.h"
 
 namespace loom {
 
@@ -42,6 +43,21 @@ std::vector<Spec> schedulersInUse(const ScenarioFile& file) {
 
 std::string schedulersText(const ScenarioFile& file) {
     return file.system ? "system " + file.system->text() : joinTexts(schedulersInUse(file), " + ", &Spec::text);
+}
+
+Message orderSentence(const Scenario& scenario) {
+    const std::vector<Spec> used = schedulersInUse(scenario.file);
+    const Spec one = used.size() == 1 ? used.front() : Spec();
+    if (scenario.report.isOfOneRun() && one == scenario.report.replay->scheduler())
+        return Message("Tasks start in the recorded order.");
+    if (one == Spec{"fifo", {}}) return Message("Tasks start in the order in which they become ready (fifo).");
+    if (one == Spec{"priority-queue", {}})
+        return Message("The longest %select{chains|tasks}1 start first (priority-queue).", {scenario.graph->edgeCount() == 0});
+    const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(one);
+    return Message(
+        "Tasks start in the order of %1%select{|, which plans all of them in advance%hint{; --scheduler fifo starts them as they "
+        "become ready}}2.",
+        {schedulersText(scenario.file), scheduler && (*scheduler)->isStatic()});
 }
 
 const Spec& schedulerOf(const Scenario& scenario, TaskId task) { return schedulerOf(scenario.file, workloadOf(scenario, task)); }

@@ -23,6 +23,9 @@ std::vector<Spec> schedulersInUse(const ScenarioFile& file);
 // The schedulers as a heading: "heft", "fifo + dask" or "system spark".
 std::string schedulersText(const ScenarioFile& file);
 
+// The order in which the tasks are taken to start, as a sentence.
+Message orderSentence(const Scenario& scenario);
+
 // The scheduler of a task of Scenario::graph.
 const Spec& schedulerOf(const Scenario& scenario, TaskId task);
 

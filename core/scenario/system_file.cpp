@@ -41,6 +41,8 @@ Status checkSystemKeys(const ScenarioFile& file) {
         {{!file.workloads.empty(), "workloads", jobs},
          {!file.additions.empty(), "additions", jobs},
          {file.sharing != absent.sharing, "sharing", jobs},
+         {!file.taskChanges.speedups.empty(), "speedups", Text("change the job, or the speed of the nodes")},
+         {file.taskChanges.setup > 0, "setup", own},
          {file.batch.usable != 1, "usable", Text("give it fewer nodes")},
          {file.batch != absent.batch, "queues", Text("give a dataflow 'pools'")},
          {file.schedulerHost != absent.schedulerHost, "scheduler", Text("the delays of its master are parameters of the system")},

@@ -188,7 +188,7 @@ Result<std::string> ScenarioVariation::valueAt(std::string_view path) const {
         const Result<MeasuredCluster>& measured = cluster(nullptr);
         if (!measured) return measured.error();
         const ClusterMeasures& own = measured->measures;
-        for (const auto& [name, value] : {std::pair(kClusterMttf, own.mttf), {kClusterMttr, own.mttr}, {kClusterBandwidth, own.bandwidth}, {kClusterNodes, own.nodes}, {kClusterSpeed, own.speed}})
+        for (const auto& [name, value] : {std::pair(kClusterMttf, own.mttf), {kClusterMttr, own.mttr}, {kClusterBandwidth, own.bandwidth}, {kClusterNodes, own.nodes}, {kClusterSpeed, own.speed}, {kClusterWorkers, own.workers()}})
             if (path == name) return exactNumber(value);
     }
     if (tree_->problem) return *tree_->problem;

@@ -36,7 +36,7 @@ loom_unit(files HOT core/io/text/{json_*,recognise,text_encoding,text_escape,tex
   core/files/runfile/{run_file_parts,run_file_records,run_file_tables,run_table_moves,run_table_tasks}
   core/features/lua/portable_angles core/model/process/{json_body,shown_log}
   core/features/formats/export/chrome_trace core/features/formats/workflows/{dot*,task_list,wfformat_build,wfformat_reader,json_records}
-  core/features/readers/{draft_*,workload_draft} core/features/readers/table/{log_clock,sheet_rows}
+  core/features/readers/{draft_*,tool_run,workload_draft} core/features/readers/table/{log_clock,sheet_rows}
   core/features/jobs/logs/{cluster_use,google_events,job_log,sacct,swf} core/features/programs/protocols/script/{script_node,lua_json})
 loom_unit(engine HOT sim/loop sim/world/{virtual,flow} sim/logic/{booking,coordinator}
   sim/features/schedulers/{placing_functions,script_values,world_functions} sim/features/scaling/{fleet,fleet_load,provider,scaler}
@@ -59,7 +59,7 @@ loom_unit(os core/base/os)  # a test links its fallbacks in place of this unit
 loom_unit(scenario core/io/fields core/workloads/job_description core/import core/schedule/batch core/scenario
   core/files/runfile/{load_scenario,restore_platform})  # they share templates
 loom_unit(views app/views)
-loom_unit(import core/features/{formats,jobs,readers,spark,dataflow})
+loom_unit(import core/features/{formats,jobs,pipelines,readers,spark,dataflow})
 loom_unit(operations core/features/{alerts,programs,storage,durability,scaling,privacy,studies,editor})
 loom_unit(parallel core/features/{ranks,training,serving,crowd})
 loom_unit(drivers sim/features/{systems,dataflow,mapreduce,spark,dask,ray,pregel,streams,quantum,storage}

@@ -2177,6 +2177,10 @@
         <translation>MPI 跟踪文件（SimGrid、OTF2）</translation>
     </message>
     <message>
+        <source>Recorded builds and tests</source>
+        <translation>编译和测试的记录</translation>
+    </message>
+    <message>
         <source>Label sets</source>
         <translation>标注数据集</translation>
     </message>

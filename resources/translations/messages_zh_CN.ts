@@ -12,6 +12,10 @@
   <translation>（第 %1 行）</translation></message>
 <message><source> (on rank %1)</source>
   <translation>（在进程 %1 上）</translation></message>
+<message><source> (recorded: %1 on %2)</source>
+  <translation>（记录值：%2 上 %1）</translation></message>
+<message><source> (recorded: %1)</source>
+  <translation>（记录值：%1）</translation></message>
 <message><source> (the first of %1 runs)</source>
   <translation>（%1 次运行中的第一次）</translation></message>
 <message><source> (the first of %1 runs)</source><comment>player</comment>
@@ -154,6 +158,14 @@
   <translation>%1 个块副本不足</translation></message>
 <message><source>%1 %plural{cell is cut off and ignored; sacct -P prints it|cells are cut off and ignored; sacct -P prints them}1 whole</source>
   <translation>%1 个单元格被截断，已忽略；sacct -P 会完整输出</translation></message>
+<message><source>%1 %plural{command failed and counts with its time|commands failed and count with their times}1</source>
+  <translation>%1 条命令失败，其耗时仍然计入</translation></message>
+<message><source>%1 %plural{command is|commands are}1 left out, as the default targets do not need %plural{it|them}1</source>
+  <translation>默认目标不需要其中的 %1 条命令，已略去</translation></message>
+<message><source>%1 %plural{command of the default targets is not in the log and takes|commands of the default targets are not in the log and take}1 no time</source>
+  <translation>默认目标有 %1 条命令不在日志中，按不耗时处理</translation></message>
+<message><source>%1 %plural{command of the log is|commands of the log are}1 no longer in the build file</source>
+  <translation>日志中有 %1 条命令已不在编译文件中</translation></message>
 <message><source>%1 %plural{component of a heterogeneous job is a job of its|components of heterogeneous jobs are jobs of their}1 own</source>
   <translation>%1 个异构作业的组成部分被当作独立作业</translation></message>
 <message><source>%1 %plural{core of the primary is|cores of the primary are}1 down</source>
@@ -208,6 +220,8 @@
   <translation>%1 个文件没有大小，按 %2 计</translation></message>
 <message><source>%1 %plural{file is listed again with the same size and counts|files are listed again with the same sizes and count}1 once</source>
   <translation>%1 个文件以相同大小重复列出，只计一次</translation></message>
+<message><source>%1 %plural{file is|files are}1 kept whole, although the runner spread %plural{its|their}1 tests over workers%hint{, as --assume 'split=*' does}</source>
+  <translation>%1 个文件保持完整，但测试程序曾把其中的测试分给多个工作节点%hint{；--assume 'split=*' 也会这样拆分}</translation></message>
 <message><source>%1 %plural{file is|files are}1 listed with two sizes; the larger one counts</source>
   <translation>%1 个文件列出了两个大小，以较大者为准</translation></message>
 <message><source>%1 %plural{file is|files are}1 read by several tasks; every reader gets one of its own</source>
@@ -218,6 +232,8 @@
   <translation>%1 个文件写出后没有任务读取</translation></message>
 <message><source>%1 %plural{file is|files are}1 written by more than one task; the first one's output is moved</source>
   <translation>%1 个文件由多个任务写出；传输的是第一个任务的输出</translation></message>
+<message><source>%1 %plural{file of the folder is no report and is|files of the folder are no reports and are}1 ignored</source>
+  <translation>文件夹中有 %1 个文件不是报告，已忽略</translation></message>
 <message><source>%1 %plural{file|files}1</source>
   <translation>%1 个文件</translation></message>
 <message><source>%1 %plural{hook other than exit is|hooks other than exit are}1 left out</source>
@@ -226,6 +242,8 @@
   <translation>%1 台主机的角色是主控或存储，不接任务（第一个：%2）</translation></message>
 <message><source>%1 %plural{image|images}1</source>
   <translation>%1 张图像</translation></message>
+<message><source>%1 %plural{is|are}3 enough too, for %2.</source>
+  <translation>%1 也够用，成本为 %2。</translation></message>
 <message><source>%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they are}1 spread over more nodes</source>
   <translation>%1 个作业在单个节点上申请的 GPU、核或内存放不下，改为分散到更多节点上</translation></message>
 <message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than fit</source>
@@ -266,6 +284,8 @@
   <translation>%1 个作业没有提交时间，以开始时间为准</translation></message>
 <message><source>%1 %plural{job is a whole workflow in a file of its own and counts as one task|jobs are whole workflows in files of their own and count as one task each}1</source>
   <translation>%1 个作业本身是其他文件中的完整工作流，各按一个任务计</translation></message>
+<message><source>%1 %plural{job is listed again and counts|jobs are listed again and count}1 once</source>
+  <translation>%1 个作业重复出现，只计一次</translation></message>
 <message><source>%1 %plural{job never ran and is no task|jobs never ran and are no tasks}1</source>
   <translation>%1 个作业从未运行，不算任务</translation></message>
 <message><source>%1 %plural{job started before it was submitted; its start counts|jobs started before they were submitted; their starts count}1</source>
@@ -328,6 +348,8 @@
   <translation>丢弃发往 %2 的 %1 条消息</translation></message>
 <message><source>%1 %plural{node changes|nodes change}1 over time</source>
   <translation>%1 个节点随时间变化</translation></message>
+<message><source>%1 %plural{node failed and counts with its time|nodes failed and count with their times}1</source>
+  <translation>%1 个节点失败，其耗时仍然计入</translation></message>
 <message><source>%1 %plural{node has|nodes have}1 accelerators</source>
   <translation>%1 个节点有加速器</translation></message>
 <message><source>%1 %plural{node has|nodes have}1 labels</source>
@@ -358,6 +380,8 @@
   <translation>%1 个节点没有给出核数，各按一个核计</translation></message>
 <message><source>%1 %plural{node takes|nodes take}1 no tasks: no route joins %plural{it|them}1 with the others (first: %2)</source>
   <translation>%1 个节点不接任务：没有路由把它们与其余节点相连（第一个：%2）</translation></message>
+<message><source>%1 %plural{node was skipped and is no task|nodes were skipped and are no tasks}1</source>
+  <translation>%1 个节点被跳过，不算作任务</translation></message>
 <message><source>%1 %plural{node|nodes}1</source>
   <translation>%1 个节点</translation></message>
 <message><source>%1 %plural{node|nodes}1</source><comment>plan</comment>
@@ -400,6 +424,8 @@
   <translation>已略去 %1 行：平台上没有 %2%select{|等}3</translation></message>
 <message><source>%1 %plural{row is|rows are}1 over before the run begins</source>
   <translation>%1 行在运行开始前已结束</translation></message>
+<message><source>%1 %plural{row is|rows are}1 replaced by a later one with the same Seq</source>
+  <translation>%1 行被后面 Seq 相同的行取代</translation></message>
 <message><source>%1 %plural{row names|rows name}1 no nodes; those in several partitions count several times</source>
   <translation>%1 行没有节点名；属于多个分区的节点会被重复计算</translation></message>
 <message><source>%1 %plural{row stands|rows stand}1 for unlike nodes, which all count as the smallest; sinfo -N tells them apart</source>
@@ -500,6 +526,8 @@
   <translation>%1 个任务说明了处理哪些条目</translation></message>
 <message><source>%1 %plural{task scales|tasks scale}1 with the number of cores</source>
   <translation>%1 个任务的速度随核心数变化</translation></message>
+<message><source>%1 %plural{task shares no tag with a step before it and waits|tasks share no tag with a step before them and wait}1 for all of that step's earlier tasks</source>
+  <translation>%1 个任务与前一步没有相同的标签，因此等待那一步中所有更早的任务</translation></message>
 <message><source>%1 %plural{task states no cores and takes|tasks state no cores and take}1 %2</source>
   <translation>%1 个任务没有写明核心数，每个占用 %2</translation></message>
 <message><source>%1 %plural{task states no cpus and takes as many cores as it|tasks state no cpus and take as many cores as they}1 used</source>
@@ -530,6 +558,10 @@
   <translation>%1 个任务</translation></message>
 <message><source>%1 %plural{task|tasks}1 lost</source>
   <translation>丢失 %1 个任务</translation></message>
+<message><source>%1 %plural{test has no time and counts|tests have no time and count}1 as 0 s</source>
+  <translation>%1 个测试没有时间，按 0 秒计</translation></message>
+<message><source>%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once</source>
+  <translation>%1 个测试出现在多份报告中，只计一次</translation></message>
 <message><source>%1 %plural{trains|train}9 %2 weights %3 in %4 (%5 to %6), for %7%8.</source>
   <translation>%1 训练该模型（权重数 %2，%3），用时 %4（%5 至 %6），费用 %7%8。</translation></message>
 <message><source>%1 %plural{use names a program, which moves|uses name programs, which move}1 no data</source>
@@ -540,6 +572,8 @@
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
 <message><source>%1 %plural{year|years}1</source>
   <translation>%1 年</translation></message>
+<message><source>%1 %select{%plural{worker|workers}1|%plural{node|nodes}1|%plural{core|cores}1}2</source>
+  <translation>%1 个%select{工作节点|节点|核}2</translation></message>
 <message><source>%1 %select{is pending|fires}2, value %3</source>
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
 <message><source>%1 %select{more |}2%plural{task runs|tasks run}1 again</source>
@@ -588,6 +622,8 @@
   <translation>%1（队列已满）</translation></message>
 <message><source>%1 (waited too long)</source>
   <translation>%1（等待过久）</translation></message>
+<message><source>%1 + %2</source>
+  <translation>%1 + %2</translation></message>
 <message><source>%1 -&gt; %2 %plural{node|nodes}2: %3</source>
   <translation>%1 → %2 个节点：%3</translation></message>
 <message><source>%1 / %2 per token</source>
@@ -712,6 +748,8 @@
   <translation>%1 个宕机</translation></message>
 <message><source>%1 drains the node</source>
   <translation>%1 排空该节点</translation></message>
+<message><source>%1 dyndep %plural{file is|files are}1 missing, so some commands may start too early</source>
+  <translation>缺少 %1 个 dyndep 文件，因此有些命令可能过早开始</translation></message>
 <message><source>%1 ends at %2 instead of %3.</source>
   <translation>%1 在 %2 结束，原来是 %3。</translation></message>
 <message><source>%1 ends at %2; the baseline did not finish.</source>
@@ -788,6 +826,8 @@
   <translation>%1 在时刻 %2 有两个值</translation></message>
 <message><source>%1 has used up its attempts (%2), so the loop gives up</source>
   <translation>%1 已用完 %2 次尝试，循环因此终止</translation></message>
+<message><source>%1 idle or waiting</source>
+  <translation>空闲或等待 %1</translation></message>
 <message><source>%1 in %2 transfers</source>
   <translation>%1，共 %2 次传输</translation></message>
 <message><source>%1 in %2, another was first</source>
@@ -846,6 +886,8 @@
   <translation>%1 是负数</translation></message>
 <message><source>%1 is neither a date nor a Unix time</source>
   <translation>%1 既不是日期也不是 Unix 时间</translation></message>
+<message><source>%1 is no statement of Ninja</source>
+  <translation>%1 不是 Ninja 的语句</translation></message>
 <message><source>%1 is no task, node, process or type of message; a text stands in double quotes</source>
   <translation>%1 不是任务、节点、进程或消息类别；文字应放在英文双引号中</translation></message>
 <message><source>%1 is not a JSON number; leave it out or write null</source>
@@ -898,6 +940,8 @@
   <translation>%1 不用于这份日志：只有大小已知的缓存才会随给定的堆大小变化</translation></message>
 <message><source>%1 is not used: it is for a Spark log on another cluster or with other data</source>
   <translation>未使用 %1：它用于把 Spark 日志放到另一个集群上或换用其他数据的情形</translation></message>
+<message><source>%1 is not used: the scenario has prices</source>
+  <translation>未使用 %1：场景中已有价格</translation></message>
 <message><source>%1 is out of range</source>
   <translation>%1 超出范围</translation></message>
 <message><source>%1 is over before it fired</source>
@@ -936,6 +980,8 @@
   <translation>%1 行按合计行处理，不算任务（第一个：%2）</translation></message>
 <message><source>%1 lost</source>
   <translation>%1 丢失</translation></message>
+<message><source>%1 lost to failures</source>
+  <translation>因故障损失 %1</translation></message>
 <message><source>%1 makes the shortest of %2 plans: </source>
   <translation>%1 的方案在 %2 个方案中最短：</translation></message>
 <message><source>%1 million</source>
@@ -1058,6 +1104,8 @@
   <translation>%1（在实际运行中）；请给它多于 %2 个工作线程</translation></message>
 <message><source>%1 of them could not be decided.</source>
   <translation>其中 %1 次无法判定。</translation></message>
+<message><source>%1 of work</source>
+  <translation>计算 %1</translation></message>
 <message><source>%1 of work should be done within %2</source>
   <translation>%1 的工作应在 %2 内完成</translation></message>
 <message><source>%1 off or starting</source>
@@ -1070,6 +1118,10 @@
   <translation>%1 或 %2</translation></message>
 <message><source>%1 or the end of the line</source>
   <translation>%1 或行尾</translation></message>
+<message><source>%1 others</source>
+  <translation>其他 %1 个</translation></message>
+<message><source>%1 outside the tasks</source>
+  <translation>任务之外 %1</translation></message>
 <message><source>%1 over %2</source><comment>cost</comment>
   <translation>%1（按 %2 计）</translation></message>
 <message><source>%1 over %2</source><comment>window</comment>
@@ -1126,6 +1178,8 @@
   <translation>%1，分散到各机架</translation></message>
 <message><source>%1 stands where JSON has %2</source>
   <translation>这里写的是 %1，而 JSON 要用 %2</translation></message>
+<message><source>%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier</source>
+  <translation>%1 条依赖已略去，因为任务开始得更早</translation></message>
 <message><source>%1 states</source>
   <translation>%1 个状态</translation></message>
 <message><source>%1 states neither speeds nor the network: cores of 1 Gflop/s on a star of 10 Gbps and 50 us stand in</source>
@@ -1184,6 +1238,10 @@
   <translation>%1 在等待 %node 的对象存储腾出空间：容量 %2，已占 %3。</translation></message>
 <message><source>%1 waiting %plural{task fits|tasks or parts fit}1 on no node</source>
   <translation>%1 个等待的任务或任务部分在任何节点上都放不下</translation></message>
+<message><source>%1 waiting for a core</source>
+  <translation>等待核 %1</translation></message>
+<message><source>%1 waiting for data</source>
+  <translation>等待数据 %1</translation></message>
 <message><source>%1 waits %2%3</source>
   <translation>%1 %3%2</translation></message>
 <message><source>%1 waits at its barrier</source>
@@ -1260,6 +1318,8 @@
   <translation>%1%select{，且没有执行器接收它的任务|，且已没有执行器}2</translation></message>
 <message><source>%1%select{; then the run fails|; then it is dropped}2</source>
   <translation>%1%select{；之后运行失败|；之后丢弃该任务}2</translation></message>
+<message><source>%1%select{| (now)}2</source>
+  <translation>%1%select{|（当前）}2</translation></message>
 <message><source>%1%select{| of %3}2 on the fullest GPU: weights %4, gradients %5, optimiser %6, activations %7</source>
   <translation>最满的 GPU 占用 %1%select{| / %3}2：权重 %4，梯度 %5，优化器 %6，激活值 %7</translation></message>
 <message><source>%1() takes %2 %plural{argument, not|arguments, not}2 %3</source>
@@ -1360,6 +1420,8 @@
   <translation>%1：有一幅图需要“%2”，但文件的其他地方没有这个名称</translation></message>
 <message><source>%1: a script may have at most 1 MB</source>
   <translation>%1：脚本不能超过 1 MB</translation></message>
+<message><source>%1: a value is missing after '='</source>
+  <translation>%1：“=”后面缺少值</translation></message>
 <message><source>%1: busiest</source>
   <translation>%1：最忙的</translation></message>
 <message><source>%1: bytes are %2</source>
@@ -1652,6 +1714,8 @@
   <translation>%select{initial|min}1 要求 %2 个节点，但它最多只能有 %3 个；平台列出的节点就是上限</translation></message>
 <message><source>%select{keep|keeps}4 %1 %select{below|at most|at|at least|above}3 %2</source>
   <translation>使 %1 %select{低于|不超过|等于|不低于|高于}3 %2</translation></message>
+<message><source>%select{led by|mostly}1 %2</source>
+  <translation>%select{最多的是|主要是}1 %2</translation></message>
 <message><source>%select{mean|median|p95|p99|longest}1 %select{end-to-end latency|time to first token|time per output token|inter-token latency}2</source>
   <translation>%select{端到端延迟|首词元延迟|每输出词元耗时|词元间延迟}2的%select{平均值|中位数|第 95 百分位数|第 99 百分位数|最大值}1</translation></message>
 <message><source>%select{mean|p%2}1 %select{wait|response time|slowdown|bounded slowdown}3</source>
@@ -1684,6 +1748,8 @@
   <translation>%select{“%2”的结构未知|文件未指明模型}1，因此假定为 %3；可用“model”给出 config.json 的路径</translation></message>
 <message><source>%select{truth|model-labelled truth}1</source>
   <translation>%select{真值|真值（模型标注）}1</translation></message>
+<message><source>%select{workers|nodes|cores}1</source>
+  <translation>%select{工作节点|节点|核}1</translation></message>
 <message><source>%select{|starts|traffic|storage|requests|electricity|paid by the system}1</source>
   <translation>%select{|节点启动|流量|存储|存储请求|电费|系统支付}1</translation></message>
 <message><source>%select{|weights: }1%2</source>
@@ -2216,6 +2282,8 @@
   <translation>未对“%1”建模，因此 KV 缓存大小和注意力耗时可能不准</translation></message>
 <message><source>'%1' is not read, although it may change the work of the requests</source>
   <translation>未读取“%1”，但它可能改变请求的计算量</translation></message>
+<message><source>'%1' is not used, as it lacks '%2'</source>
+  <translation>未使用“%1”，因为其中没有“%2”</translation></message>
 <message><source>'%1' is out of range.</source>
   <translation>'%1' 超出了范围。</translation></message>
 <message><source>'%1' is taken</source>
@@ -2506,6 +2574,8 @@
   <translation>，而不是 '%1'</translation></message>
 <message><source>, o + α + nβ + o</source>
   <translation>，o + α + nβ + o</translation></message>
+<message><source>, or %1 if the tasks are independent</source>
+  <translation>，若任务相互独立则为 %1</translation></message>
 <message><source>, partition: '%1'</source>
   <translation>，分区 '%1'</translation></message>
 <message><source>, so perhaps less than the %1 % asked for</source>
@@ -2568,6 +2638,8 @@
   <translation>。它在等待自己。</translation></message>
 <message><source>. They wait for each other in a circle.</source>
   <translation>。它们相互循环等待。</translation></message>
+<message><source>.gitlab-ci.yml beside it would state them%hint{, or --assume dependencies=FILE}</source>
+  <translation>把 .gitlab-ci.yml 放在旁边即可给出依赖%hint{，或者使用 --assume dependencies=FILE}</translation></message>
 <message><source>1 / (1 - (1 - 1/(n-1))^(n-1))</source>
   <translation>1 / (1 - (1 - 1/(n-1))^(n-1))</translation></message>
 <message><source>1 / (3 rpcTime): prepare, commit, remove</source>
@@ -3036,6 +3108,10 @@
   <translation>与集中训练和单独训练对比</translation></message>
 <message><source>Between sites so far: %1</source>
   <translation>站点之间已传输：%1</translation></message>
+<message><source>Beyond %1, more hardly help: the best is %2, as the longest chain is %3.</source>
+  <translation>超过 %1 后再增加几乎没有帮助：最短为 %2，因为最长的任务链中%3。</translation></message>
+<message><source>Beyond %1, more hardly help: the best is %2.</source>
+  <translation>超过 %1 后再增加几乎没有帮助：最短为 %2。</translation></message>
 <message><source>Beyond %1, no size tried gains over 5 %.</source>
   <translation>超过 %1 后，试过的规模最多再快 5%。</translation></message>
 <message><source>Block</source><comment>chain</comment>
@@ -3250,12 +3326,16 @@
   <translation>E[达到所需后验概率时的回答数]</translation></message>
 <message><source>Each goal is met in most runs or by some configuration, but not all together.</source>
   <translation>每个目标都能在多数运行中或由某种配置满足，但无法同时满足全部目标。</translation></message>
+<message><source>Each node is one shard%hint{; --shards FOLDER writes their lists}.</source>
+  <translation>每个节点是一个分片%hint{；--shards FOLDER 会写出各分片的列表}。</translation></message>
 <message><source>Each row is a lane and each bar an attempt, coloured by kind of task.</source>
   <translation>每行是一个槽位，每个色块是一次尝试，颜色表示任务类别。</translation></message>
 <message><source>Each row is a lane and each bar an attempt, coloured by workload.</source>
   <translation>每行是一个槽位，每个色块是一次尝试，颜色表示工作负载。</translation></message>
 <message><source>Each row is a rank, coloured by what it does. Pale is waiting; lines are messages, if they are few.</source>
   <translation>每行是一个进程，颜色表示它在做什么。浅色为等待；消息不多时以连线表示。</translation></message>
+<message><source>Each task is assumed to wait for those that had ended before it; %1.</source>
+  <translation>假设每个任务等待在它之前结束的任务；%1。</translation></message>
 <message><source>Each worker thread is a replica, so the same requests go to %1 instead of %2.</source>
   <translation>每个工作线程是一个副本，因此同样的请求由 %1 个副本处理，而不是 %2 个。</translation></message>
 <message><source>Edge %1 → %2</source>
@@ -3618,6 +3698,8 @@
   <translation>MPICH</translation></message>
 <message><source>Majority labels that change without them: %1.</source>
   <translation>去掉他们后，多数投票的结果有 %1 个会变。</translation></message>
+<message><source>Make %1 twice as fast</source>
+  <translation>让 %1 快一倍</translation></message>
 <message><source>Makeflow writes most file sizes in KB where the format has bytes; they count as written%hint{; see --assume sizeFactor}</source>
   <translation>Makeflow 把多数文件大小写成 KB，而格式规定为字节；按原文计%hint{；参见 --assume sizeFactor}</translation></message>
 <message><source>Makespan</source>
@@ -3840,6 +3922,16 @@
   <translation>其中 %1 道为模型标注。</translation></message>
 <message><source>Offloading</source>
   <translation>计算卸载</translation></message>
+<message><source>On %1, the mean time from a task's arrival to its end is %2; the load is %3.</source>
+  <translation>在 %1 上，任务从到达到结束平均需要 %2；负载中%3。</translation></message>
+<message><source>On %1, the run takes %2; its critical path limits it, %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是关键路径，其中%3。</translation></message>
+<message><source>On %1, the run takes %2; the load limits it, %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是负载，其中%3。</translation></message>
+<message><source>On %1, the run takes %2; time outside the tasks limits it, and its work is %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是任务之外的时间，计算中%3。</translation></message>
+<message><source>On %1, the run takes %2; waiting for data limits it, and its work is %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是等待数据，计算中%3。</translation></message>
 <message><source>On average, %1 requests are then in progress%hint{; --concurrency asks for the most users}.</source>
   <translation>此时平均有 %1 个请求正在处理%hint{；可用 --concurrency 求最大用户数}。</translation></message>
 <message><source>One answer is right %1 of the time, and more answers gain too little.</source>
@@ -4176,6 +4268,8 @@
   <translation>总用时 %2，串行部分 %1，占 %3</translation></message>
 <message><source>Servers for offloading</source>
   <translation>可供卸载的服务器</translation></message>
+<message><source>Set-up of a worker</source>
+  <translation>工作节点的准备时间</translation></message>
 <message><source>Sets of nodes</source>
   <translation>节点集合</translation></message>
 <message><source>Share never reached</source>
@@ -4254,6 +4348,8 @@
   <translation>加速比</translation></message>
 <message><source>Speed-up on %1 cores</source>
   <translation>%1 个核心上的加速比</translation></message>
+<message><source>Split %1 into its tests</source>
+  <translation>把 %1 拆成单个测试</translation></message>
 <message><source>Spot nodes</source>
   <translation>竞价节点</translation></message>
 <message><source>Spot nodes %1</source>
@@ -4268,6 +4364,8 @@
   <translation>在预计时间的 %1 倍之后启动推测执行</translation></message>
 <message><source>Start each replica on its own GPUs with this command:</source>
   <translation>用以下命令在各自的 GPU 上启动每个副本：</translation></message>
+<message><source>Start the longest %select{chains|tasks}1 first (%2)</source>
+  <translation>%select{让最长的任务链最先开始|让最长的任务最先开始}1（%2）</translation></message>
 <message><source>State</source><comment>player</comment>
   <translation>状态</translation></message>
 <message><source>States of the processes</source>
@@ -4278,6 +4376,8 @@
   <translation>仿真第 %1 步。</translation></message>
 <message><source>Step %1 of %2</source><comment>player</comment>
   <translation>第 %1 步，共 %2 步</translation></message>
+<message><source>Still more would help.</source>
+  <translation>继续增加仍有帮助。</translation></message>
 <message><source>Stop</source><comment>player</comment>
   <translation>停止</translation></message>
 <message><source>Stop an attempt that has timed out</source>
@@ -4338,6 +4438,8 @@
   <translation>任务 %1</translation></message>
 <message><source>Task errors %1</source>
   <translation>任务错误 %1</translation></message>
+<message><source>Task times are assumed not to change with the number of workers.</source>
+  <translation>假设任务耗时不随工作节点数变化。</translation></message>
 <message><source>TaskPlacementGroupRemoved: the placement group of %1 was removed</source>
   <translation>TaskPlacementGroupRemoved：%1 的放置组已被移除</translation></message>
 <message><source>Tasks</source><comment>player</comment>
@@ -4368,6 +4470,12 @@
   <translation>任务会暂停以保存检查点。</translation></message>
 <message><source>Tasks share the cores of one node even while another idles.</source>
   <translation>即使另一个节点空闲，任务也会共用同一节点的核心。</translation></message>
+<message><source>Tasks start in the order in which they become ready (fifo).</source>
+  <translation>任务按就绪的先后开始（fifo）。</translation></message>
+<message><source>Tasks start in the order of %1%select{|, which plans all of them in advance%hint{; --scheduler fifo starts them as they become ready}}2.</source>
+  <translation>任务按 %1 的顺序开始%select{|，它会预先安排好所有任务%hint{；--scheduler fifo 则按就绪的先后开始}}2。</translation></message>
+<message><source>Tasks start in the recorded order.</source>
+  <translation>任务按记录的顺序开始。</translation></message>
 <message><source>Tasks that ask for a fraction of a core take a whole worker.</source>
   <translation>申请不足一个核心的任务会占用整个工作线程。</translation></message>
 <message><source>Tasks that were dropped: %1.</source>
@@ -4466,6 +4574,8 @@
   <translation>上下文长度从 %1 限制为 %2 个词元，因为 vLLM 只有在容纳得下一个该长度的请求时才能启动，而一个副本约能容纳 %3 个。</translation></message>
 <message><source>The critical path computed for %1 and waited for %2.</source>
   <translation>关键路径上计算用时 %1，等待用时 %2。</translation></message>
+<message><source>The critical path: %1.</source>
+  <translation>关键路径：%1。</translation></message>
 <message><source>The devices use %1 per request.</source>
   <translation>每个请求的设备能耗为 %1。</translation></message>
 <message><source>The digit network is the one that comes with the program, trained by resources/kernels/train_digits.py.</source>
@@ -4484,6 +4594,8 @@
   <translation>%task 的拉取失败被忽略：它属于阶段的尝试 %1，而尝试 %2 已经提交。</translation></message>
 <message><source>The fetch of %node from %other has broken: it asks other holders, and this one again in %1.</source>
   <translation>%node 从 %other 的拉取中断：改问其他持有者，%1 后再问它。</translation></message>
+<message><source>The file has no dependencies. If all tasks are independent, %1 would need only %2; %3.</source>
+  <translation>文件没有依赖。如果所有任务相互独立，%1 只需 %2；%3。</translation></message>
 <message><source>The file system repairs nothing.</source>
   <translation>文件系统不做任何修复。</translation></message>
 <message><source>The first %1 of %2 changes of processes' values are included.</source>
@@ -4574,8 +4686,8 @@
   <translation>%node 的租约在 %task 得到回答之前到期（重新发放 %other 道题）。</translation></message>
 <message><source>The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from the start. If they waited for each other, state those dependencies instead.</source>
   <translation>瓶颈在于任务在任何集群上都保持原来的提交时间，因此最后一个任务最早在开始后 %1 结束。如果任务之间相互等待，请改为写明依赖关系。</translation></message>
-<message><source>The limit is the longest chain of tasks, %1 from the start: only shorter tasks or faster cores help.</source>
-  <translation>瓶颈是最长的任务链，从开始算起需要 %1：只有缩短任务或换用更快的核心才有用。</translation></message>
+<message><source>The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.</source>
+  <translation>瓶颈是最长的任务链，从开始算起需要 %1，其中%2：只有缩短任务或使用更快的核才有帮助。</translation></message>
 <message><source>The limit is the number of nodes: with %1%2</source>
   <translation>瓶颈是节点数：增加到 %1 个 %2</translation></message>
 <message><source>The limit that held jobs longest is %1.</source>
@@ -4586,12 +4698,18 @@
   <translation>瓶颈是链路：有十倍带宽 %1</translation></message>
 <message><source>The load is so near the capacity that the formulas are rough.</source>
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
+<message><source>The load on the average core: %1.</source>
+  <translation>每个核的平均负载：%1。</translation></message>
+<message><source>The load: %1 of work.</source>
+  <translation>负载：计算 %1。</translation></message>
 <message><source>The log often exceeds the limit of %1, so it was recorded under other limits than those given.</source>
   <translation>日志经常超出限额（%1），可见记录日志时的限额与给定的不同。</translation></message>
 <message><source>The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.</source>
   <translation>日志使用的核心多于此集群所有，因此其记录只会延长预测的等待时间。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
   <translation>日志中原有的执行器只按存续时间计费，其他规模的执行器则按整个运行计费。</translation></message>
+<message><source>The longest %select{chains|tasks}1 start first (priority-queue).</source>
+  <translation>%select{最长的任务链最先开始|最长的任务最先开始}1（priority-queue）。</translation></message>
 <message><source>The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.</source>
   <translation>循环用时 %1。作业共排队 %2，QPU 费用为 %3。</translation></message>
 <message><source>The main reason is that %1.</source>
@@ -4622,6 +4740,8 @@
   <translation>%1 到 %2 发生了网络分区。</translation></message>
 <message><source>The nodes that are up are not enough for it (cores needed: %1).</source>
   <translation>在线的节点不够它用（需要 %1 个核心）。</translation></message>
+<message><source>The number of workers is assumed%hint{; set it with --workers}.</source>
+  <translation>工作节点数是假设的%hint{；可用 --workers 设置}。</translation></message>
 <message><source>The order is reversed with %1: there %2 takes %3 longer than %4.</source>
   <translation>在“%1”中名次反转：%2 的用时比 %4 多 %3。</translation></message>
 <message><source>The other figures are for today's limits and policy.</source>
@@ -4712,6 +4832,12 @@
   <translation>已记录的回答（正确率 %1）已经用尽，规划不能再要新的回答。</translation></message>
 <message><source>The recorded run</source>
   <translation>实际运行记录</translation></message>
+<message><source>The recorded run did more at once than is replayed.</source>
+  <translation>记录中的运行比回放的并行度更高。</translation></message>
+<message><source>The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4</source>
+  <translation>记录中的运行在 %2 个核上用了 %1，这里需要 %3；假设任务耗时不随核数变化。%select{%hint{“clusterloom analyze”会尝试其他核数。}|}4</translation></message>
+<message><source>The recorded tasks also waited for something that is not replayed, such as a queue.</source>
+  <translation>记录中的任务还等待过未回放的东西，例如队列。</translation></message>
 <message><source>The reduces from %task on may begin: %1 of the %2 maps are done.</source>
   <translation>从 %task 起的 reduce 可以开始：%2 个 map 已完成 %1 个。</translation></message>
 <message><source>The replica on %node computes from %1 to %2. Steps: %3, each with decodes: %4, prefills: %5, prefill tokens: %6.</source>
@@ -4900,6 +5026,8 @@
   <translation>此浏览器的仿真结果与录制的运行不同。</translation></message>
 <message><source>This build has no aligned allocation; inference may take half as long again.</source>
   <translation>此版本没有对齐的内存分配；推理时间可能多出一半。</translation></message>
+<message><source>This cluster has no other size.</source>
+  <translation>这个集群没有其他规模。</translation></message>
 <message><source>This cluster has no racks.</source>
   <translation>这个集群没有机架。</translation></message>
 <message><source>This cluster has no regions.</source>
@@ -5030,6 +5158,8 @@
   <translation>撤销我的改动</translation></message>
 <message><source>Up to %1 GPUs of a replica share a server, whatever the platform states.</source>
   <translation>无论平台如何规定，都假定一个副本的 GPU 装在同一台服务器上，每台最多 %1 块。</translation></message>
+<message><source>Use %1</source>
+  <translation>使用 %1</translation></message>
 <message><source>Use of the links</source>
   <translation>链路使用情况</translation></message>
 <message><source>Use speculative execution for every task that remains near the end</source>
@@ -5254,10 +5384,6 @@
   <translation>JSON 列表</translation></message>
 <message><source>a METIS graph begins with the numbers of vertices and edges</source>
   <translation>METIS 图应以顶点数和边数开头</translation></message>
-<message><source>a Nextflow trace has no dependencies and no files: all tasks can run at once</source>
-  <translation>Nextflow 跟踪文件没有依赖关系和文件：所有任务可以同时运行</translation></message>
-<message><source>a Nextflow trace has no dependencies and no files: each task is released when it was submitted</source>
-  <translation>Nextflow 跟踪文件没有依赖关系和文件：每个任务在其提交时释放</translation></message>
 <message><source>a PDF document</source>
   <translation>PDF 文档</translation></message>
 <message><source>a PNG picture</source>
@@ -5326,6 +5452,8 @@
   <translation>缺少冒号</translation></message>
 <message><source>a color from 0, or nil</source>
   <translation>不小于 0 的 color 值，或 nil</translation></message>
+<message><source>a column 'depends on' would state them</source>
+  <translation>“depends on”列可以给出依赖</translation></message>
 <message><source>a column does not have the size it should</source>
   <translation>有一列的大小不正确</translation></message>
 <message><source>a comma after the last value</source>
@@ -5448,8 +5576,8 @@
   <translation>拟合至少需要 %1 个作业的开始和结束时间，一部分用于拟合，其余用于检验；日志中有 %2 个</translation></message>
 <message><source>a fixed number</source>
   <translation>固定的数目</translation></message>
-<message><source>a folder is read only if it holds a model's config.json or is a rolled Spark event log (files events_1_..., events_2_...)</source>
-  <translation>只有含模型 config.json 的文件夹或滚动写入的 Spark 事件日志（文件 events_1_...、events_2_...）才能按文件夹读取</translation></message>
+<message><source>a folder is read only if it holds a .ninja_log, dbt's run_results.json, reports of tests, a model's config.json or a rolled Spark event log (files events_1_..., events_2_...)</source>
+  <translation>文件夹必须含有 .ninja_log、dbt 的 run_results.json、测试报告、模型的 config.json 或滚动的 Spark 事件日志（文件 events_1_...、events_2_...）才能读取</translation></message>
 <message><source>a frontier needs items that people label, such as 'digits', 'labelling' or a label set</source>
   <translation>前沿曲线只适用于由人标注的题目，如 'digits'、'labelling' 或标注数据集</translation></message>
 <message><source>a frontier needs other people than you</source>
@@ -5744,6 +5872,8 @@
   <translation>每个请求的数据传输 %1，而不是 %2</translation></message>
 <message><source>a reserved node is paid whatever happens to it</source>
   <translation>预留节点无论发生什么都要付费</translation></message>
+<message><source>a result has no 'unique_id'; dbt wrote such files before version 0.19</source>
+  <translation>有一条结果缺少“unique_id”；0.19 版之前的 dbt 会写出这样的文件</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
   <translation>只有带“start_times”的结果才能读出逐渐上升的请求速率</translation></message>
 <message><source>a root task goes to the same worker as its neighbour</source>
@@ -6162,6 +6292,8 @@
   <translation>正在读取的一个文件的所有副本都在已宕机的节点上</translation></message>
 <message><source>all tasks are taken to be delayed as the longest is on average, but the unluckiest ends later</source>
   <translation>假定所有任务的延误都等于最长任务的平均延误，但运气最差的任务结束得更晚</translation></message>
+<message><source>all tasks are taken to be independent</source>
+  <translation>假设所有任务相互独立</translation></message>
 <message><source>all tasks fill only %1 %plural{node,|nodes,}1 so orders are withdrawn</source>
   <translation>全部任务只需 %1 个节点，因此撤回申请</translation></message>
 <message><source>all tasks go to the node that is fastest overall, as they become ready</source>
@@ -6618,6 +6750,8 @@
   <translation>预算可维持</translation></message>
 <message><source>budget spent</source>
   <translation>已消耗的预算</translation></message>
+<message><source>build.ninja beside the log would state them</source>
+  <translation>把 build.ninja 放在日志旁边即可给出依赖</translation></message>
 <message><source>burn rate</source>
   <translation>消耗速率</translation></message>
 <message><source>burn rate %1, which spent %2 % of the budget of %3</source>
@@ -6816,6 +6950,8 @@
   <translation>概率</translation></message>
 <message><source>change</source><comment>register</comment>
   <translation>修改</translation></message>
+<message><source>change the job, or the speed of the nodes</source>
+  <translation>请修改作业或节点的速度</translation></message>
 <message><source>changed</source>
   <translation>值改变的顶点</translation></message>
 <message><source>checkpoint cost d = 1 s, assumed: nothing moves in this scenario</source>
@@ -7000,6 +7136,8 @@
   <translation>拦下的损坏结果</translation></message>
 <message><source>cost</source>
   <translation>费用</translation></message>
+<message><source>cost (%1)</source>
+  <translation>成本（%1）</translation></message>
 <message><source>cost / items</source>
   <translation>费用 / 题数</translation></message>
 <message><source>cost of a run</source>
@@ -7468,6 +7606,8 @@
   <translation>应为 %1%2</translation></message>
 <message><source>expected %1, found %2</source>
   <translation>应为 %1，实际为 %2</translation></message>
+<message><source>expected 'build OUTPUTS: RULE INPUTS'</source>
+  <translation>应为“build OUTPUTS: RULE INPUTS”</translation></message>
 <message><source>expected 'exact' or 'rough'</source>
   <translation>应为 'exact' 或 'rough'</translation></message>
 <message><source>expected 1 to %1 runs, found %2</source>
@@ -7566,14 +7706,20 @@
   <translation>应为一个词，例如 eu-west</translation></message>
 <message><source>expected slurm.conf, or the output of 'sacctmgr -P show qos' or 'sacctmgr -P show assoc tree' with its heading</source>
   <translation>应为 slurm.conf，或“sacctmgr -P show qos”“sacctmgr -P show assoc tree”带表头的输出</translation></message>
+<message><source>expected start, end, time of modification, output and hash, with tabs between them</source>
+  <translation>应为开始、结束、修改时间、输出和哈希值，以制表符分隔</translation></message>
 <message><source>expected text</source>
   <translation>应为文本</translation></message>
 <message><source>expected the names of the nodes to copy, such as 'g01*2 c01'</source>
   <translation>应为要复制的节点的名称，如 'g01*2 c01'</translation></message>
+<message><source>expected the nine columns of the heading, with numbers under Seq, Starttime and JobRuntime</source>
+  <translation>应为表头所列的九列，其中 Seq、Starttime 和 JobRuntime 是数字</translation></message>
 <message><source>expected the number of tasks</source>
   <translation>应为任务数</translation></message>
 <message><source>expected the number of tasks, not %1</source>
   <translation>应为任务数，而不是 %1</translation></message>
+<message><source>expected the seconds that the test takes</source>
+  <translation>应为测试所需的秒数</translation></message>
 <message><source>expected the time of a step, as in '2.8 s on 64 GPUs', or the flop/s of one GPU</source>
   <translation>应为一个训练步的用时（如 '2.8 s on 64 GPUs'），或一个 GPU 的 flop/s</translation></message>
 <message><source>expected two names, found %1</source>
@@ -7746,6 +7892,8 @@
   <translation>输出过多：所有节点合计已超过 %1（maxOutput）</translation></message>
 <message><source>floods the network with more than %1 messages in a second (maxRate)</source>
   <translation>发送过多：一秒内超过 %1 条消息（maxRate）</translation></message>
+<message><source>flow events would state them, or a table with the column 'depends on'</source>
+  <translation>流事件或带“depends on”列的表格可以给出依赖</translation></message>
 <message><source>follower</source><comment>protocol</comment>
   <translation>跟随者</translation></message>
 <message><source>for</source>
@@ -7822,6 +7970,8 @@
   <translation>追加费用</translation></message>
 <message><source>further rules apply</source>
   <translation>还有其他规则适用</translation></message>
+<message><source>gain</source>
+  <translation>收益</translation></message>
 <message><source>gap</source>
   <translation>间隔</translation></message>
 <message><source>gap and per-hour say the same; give one of them</source>
@@ -7968,6 +8118,14 @@
   <translation>缺少字符串“%1”</translation></message>
 <message><source>has no tasks to plan for</source>
   <translation>没有可供规划的任务</translation></message>
+<message><source>has no times; build, and then open its folder</source>
+  <translation>不含时间；请先编译，再打开它所在的文件夹</translation></message>
+<message><source>has no times; open the run_results.json beside it</source>
+  <translation>不含时间；请打开旁边的 run_results.json</translation></message>
+<message><source>has no times; save the output of 'gh api --paginate repos/OWNER/REPO/actions/runs/ID/jobs' beside it, and open that</source>
+  <translation>不含时间；请把“gh api --paginate repos/OWNER/REPO/actions/runs/ID/jobs”的输出存在旁边，再打开该文件</translation></message>
+<message><source>has no times; save the output of 'glab api --paginate projects/:id/pipelines/ID/jobs' beside it, and open that</source>
+  <translation>不含时间；请把“glab api --paginate projects/:id/pipelines/ID/jobs”的输出存在旁边，再打开该文件</translation></message>
 <message><source>has the unknown format 0</source>
   <translation>格式为 0，无法识别</translation></message>
 <message><source>hash values</source><comment>protocol</comment>
@@ -8028,6 +8186,8 @@
   <translation>空闲功率（W）</translation></message>
 <message><source>if</source>
   <translation>如果</translation></message>
+<message><source>if independent</source>
+  <translation>若相互独立</translation></message>
 <message><source>if it is</source>
   <translation>如果</translation></message>
 <message><source>image files need the library stb, which this build lacks</source>
@@ -8234,8 +8394,20 @@
   <translation>必须给出，因为第一个算子是数据源</translation></message>
 <message><source>is neither simulated nor real</source>
   <translation>既不是仿真，也不是实际运行</translation></message>
+<message><source>is neither the output of 'airflow dags show' nor the tasks of a DAG from the REST API</source>
+  <translation>既不是“airflow dags show”的输出，也不是 REST API 给出的 DAG 任务列表</translation></message>
+<message><source>is no DAG of Nextflow; -with-dag writes one as .dot, .mmd or .html</source>
+  <translation>不是 Nextflow 的 DAG；-with-dag 可以把它写成 .dot、.mmd 或 .html</translation></message>
+<message><source>is no configuration of GitLab CI: it has no jobs</source>
+  <translation>不是 GitLab CI 的配置：其中没有作业</translation></message>
+<message><source>is no graph of tasks to analyze; 'clusterloom run' simulates it</source>
+  <translation>不是可以分析的任务图；“clusterloom run”可以仿真它</translation></message>
 <message><source>is no job</source>
   <translation>不是作业</translation></message>
+<message><source>is no manifest of dbt: it has no 'nodes'</source>
+  <translation>不是 dbt 的清单：缺少“nodes”</translation></message>
+<message><source>is no workflow of GitHub Actions: it has no 'jobs'</source>
+  <translation>不是 GitHub Actions 的工作流：缺少“jobs”</translation></message>
 <message><source>is none of the tournament's seeds</source>
   <translation>不是这场比赛的种子</translation></message>
 <message><source>is not a Spark log of a whole application with its executors</source>
@@ -8478,8 +8650,6 @@
   <translation>人员类别</translation></message>
 <message><source>knee</source>
   <translation>拐点</translation></message>
-<message><source>known: %1</source>
-  <translation>已知的有：%1</translation></message>
 <message><source>label</source>
   <translation>标注</translation></message>
 <message><source>label propagation needs every message, so it has no combiner</source>
@@ -8592,6 +8762,8 @@
   <translation>lg n + ln n + 1.1</translation></message>
 <message><source>library</source>
   <translation>通信库</translation></message>
+<message><source>likeliest formats: %1; the manual lists all</source>
+  <translation>最可能的格式：%1；手册列出了全部格式</translation></message>
 <message><source>limit</source><comment>cause of waiting</comment>
   <translation>限额</translation></message>
 <message><source>limited by</source>
@@ -9500,14 +9672,20 @@
   <translation>文件中没有哪一行是事件</translation></message>
 <message><source>no link is called '%1'</source>
   <translation>没有名为 '%1' 的链路</translation></message>
+<message><source>no lists are written, as no number of shards meets the goals</source>
+  <translation>没有写出列表，因为任何分片数都达不到目标</translation></message>
 <message><source>no living node can run %1</source>
   <translation>没有存活节点能运行 %1</translation></message>
 <message><source>no loss ever</source>
   <translation>永不丢失</translation></message>
 <message><source>no memory for a script interpreter</source>
   <translation>内存不足，无法创建脚本解释器</translation></message>
+<message><source>no model, seed, snapshot or test ran</source>
+  <translation>没有运行任何模型、种子、快照或测试</translation></message>
 <message><source>no monitor can see '%1'; it belongs under 'truth'</source>
   <translation>监控系统看不到 '%1'；它应写在 'truth' 下</translation></message>
+<message><source>no name or kind of a task fits '%1', in which * stands for any text%2</source>
+  <translation>没有任务的名称或类别匹配“%1”（* 代表任意文本）%2</translation></message>
 <message><source>no name server</source>
   <translation>NameNode 不可用</translation></message>
 <message><source>no node can run it within the 292 years that simulated time can count: %1</source>
@@ -9546,6 +9724,8 @@
   <translation>该键上的操作无论如何排序都无法解释这一结果</translation></message>
 <message><source>no other setting comes closer to the first %1 jobs of the log</source>
   <translation>没有别的设置更接近日志的前 %1 个作业</translation></message>
+<message><source>no output in the log is one of '%1'</source>
+  <translation>日志中没有任何输出属于“%1”</translation></message>
 <message><source>no placement was found for all %1 on the idle nodes</source>
   <translation>即使节点全部空闲，也没能同时放下这 %1 个任务</translation></message>
 <message><source>no platform: this is %1</source>
@@ -9628,6 +9808,8 @@
   <translation>没有任务依赖其他任务：全部 %1 个可以同时运行</translation></message>
 <message><source>no task finished: all were dropped, first %1</source>
   <translation>没有任务完成：全部被丢弃，最先是 %1</translation></message>
+<message><source>no task had ended before another was ready, so all are independent</source>
+  <translation>没有任务在其他任务就绪之前结束，因此所有任务相互独立</translation></message>
 <message><source>no task has its data near the requesting node, so it takes the oldest</source>
   <translation>最早的任务：没有任务的数据靠近请求节点</translation></message>
 <message><source>no task has the name or the kind %1</source>
@@ -9658,6 +9840,8 @@
   <translation>没有名为 %1 的模板</translation></message>
 <message><source>no temporary folder can be created: %1</source>
   <translation>无法创建临时文件夹：%1</translation></message>
+<message><source>no test file or suite fits '%1', in which * stands for any text; the first is '%2'</source>
+  <translation>没有测试文件或套件匹配“%1”（* 代表任意文本）；第一个是“%2”</translation></message>
 <message><source>no test is called '%1'; the tests are %2</source>
   <translation>没有名为“%1”的测试；现有的测试是 %2</translation></message>
 <message><source>no thread can be started: %1</source>
@@ -9686,8 +9870,8 @@
   <translation>没有名为 %1 的标注员可以当作模型 %2</translation></message>
 <message><source>no workload has the operation '%1'</source>
   <translation>没有工作负载包含操作“%1”</translation></message>
-<message><source>no workload: this is %1; known: %2</source>
-  <translation>不是工作负载：这是 %1；已知的有：%2</translation></message>
+<message><source>no workload: this is %1; %2</source>
+  <translation>不是工作负载：这是%1；%2</translation></message>
 <message><source>no workload: this is a table of people; give it as the platform</source>
   <translation>不是工作负载：这是人员表；请把它作为平台给出</translation></message>
 <message><source>nobody</source>
@@ -9850,6 +10034,8 @@
   <translation>这次揭晓之前没有让学生猜；请在它前面加一个 'ask'，或把它改为 'view'</translation></message>
 <message><source>nothing that the log names is on the platform: %1, say; its first node is %2</source>
   <translation>日志提到的名称都不在平台上，例如 %1；平台的第一个节点是 %2</translation></message>
+<message><source>nothing was queued or running for %1, as before a retry by hand; that time is left out</source>
+  <translation>有 %1 既无任务排队也无任务运行（例如手动重试之前）；这段时间已略去</translation></message>
 <message><source>notice</source>
   <translation>提前通知</translation></message>
 <message><source>notifications</source>
@@ -9978,6 +10164,8 @@
   <translation>任务间隔</translation></message>
 <message><source>one-sided communication counts as computing, for as long as it took</source>
   <translation>单边通信按计算处理，用时与记录相同</translation></message>
+<message><source>only %1 of the first %2 commands are in the log</source>
+  <translation>前 %2 条命令中只有 %1 条在日志里</translation></message>
 <message><source>only 'shown' has %1</source>
   <translation>只有 'shown' 才有 %1</translation></message>
 <message><source>only a Lua or Python program shows variables for invariants</source>
@@ -11380,6 +11568,8 @@
   <translation>同时给出了串行比例和效率表</translation></message>
 <message><source>steals refused</source>
   <translation>被拒绝的窃取</translation></message>
+<message><source>step</source>
+  <translation>步骤</translation></message>
 <message><source>step</source><comment>training</comment>
   <translation>每步</translation></message>
 <message><source>step %1 waits for the gradients of workers that do not answer</source>
@@ -11826,6 +12016,8 @@
   <translation>未使用假定的核数：每个任务都已给出</translation></message>
 <message><source>the assumed demand is not used: the file has no jobs that arrive over time</source>
   <translation>未使用假设的需求：文件中没有随时间到达的作业</translation></message>
+<message><source>the assumed dependencies are not used for this file</source>
+  <translation>该文件不使用假设的依赖</translation></message>
 <message><source>the assumed months are not used without a growth</source>
   <translation>没有增长率时不使用假设的月数</translation></message>
 <message><source>the assumed runtime is not used: every task states its own</source>
@@ -11834,6 +12026,8 @@
   <translation>未使用假定的已取消作业比例：没有已知在排队时放弃的作业</translation></message>
 <message><source>the assumed size is not used: no file lacks a size</source>
   <translation>未使用假定的大小：没有缺少大小的文件</translation></message>
+<message><source>the assumed split is not used: the file is no report of tests</source>
+  <translation>未使用假设的拆分：该文件不是测试报告</translation></message>
 <message><source>the attribute '%1' twice</source>
   <translation>属性 '%1' 出现了两次</translation></message>
 <message><source>the attribute 'lat' of a &lt;peer&gt; is ignored, as in SimGrid: its coordinates say how far it is</source>
@@ -11884,6 +12078,8 @@
   <translation>从这里开始的块没有用一行 '```' 结束</translation></message>
 <message><source>the budget ends the run earlier</source>
   <translation>预算用完，运行会提前结束</translation></message>
+<message><source>the build files include each other without end</source>
+  <translation>编译文件相互包含，没有尽头</translation></message>
 <message><source>the bytes or the work of '%1' are beyond %2</source>
   <translation>'%1' 的字节数或计算量超过 %2</translation></message>
 <message><source>the call has too many arguments</source>
@@ -11956,6 +12152,8 @@
   <translation>声明的完工时间 %1 s 不是时间，已忽略</translation></message>
 <message><source>the delays of its master are parameters of the system</source>
   <translation>其主节点的延迟是系统的参数</translation></message>
+<message><source>the dependencies are those of '%1'</source>
+  <translation>依赖取自“%1”</translation></message>
 <message><source>the device '%1' moves to another region, but for the privacy rules it stays in its first one</source>
   <translation>设备“%1”会移动到另一个区域，但隐私规则仍把它算在最初的区域</translation></message>
 <message><source>the devices would make %1 handovers, and at most %2 are accepted; raise 'dwell', shorten the run, or set 'handover' to 0</source>
@@ -12046,8 +12244,10 @@
   <translation>文件中有 %1 个结果，现读取最后一个；可用“result”选择其他结果</translation></message>
 <message><source>the file has no arrival times, so they are drawn at %1 requests a second</source>
   <translation>文件中没有到达时间，因此按每秒 %1 个请求随机生成</translation></message>
-<message><source>the file has no dependencies: each task takes one core and is released when it was queued</source>
-  <translation>文件不含依赖关系：每个任务占用一个核心，并在其入队时刻释放</translation></message>
+<message><source>the file has no dependencies and no start times, so all tasks can run at once; %1</source>
+  <translation>文件既没有依赖也没有开始时间，因此所有任务都可以同时运行；%1</translation></message>
+<message><source>the file has no dependencies, so each task waits for %select{the last ones|all}1 that had ended before it; %2</source>
+  <translation>文件没有依赖，因此每个任务等待在它之前结束的%select{最后几个任务|所有任务}1；%2</translation></message>
 <message><source>the file has no request that was answered</source>
   <translation>文件中没有得到应答的请求</translation></message>
 <message><source>the file has only %1 %plural{result|results}1</source>
@@ -12064,6 +12264,8 @@
   <translation>文件超过 1 GiB</translation></message>
 <message><source>the file lists no node</source>
   <translation>文件中没有节点</translation></message>
+<message><source>the file of -with-dag beside it would state them%hint{, or --assume dependencies=FILE}</source>
+  <translation>把 -with-dag 写出的文件放在旁边即可给出依赖%hint{，或者使用 --assume dependencies=FILE}</translation></message>
 <message><source>the file of its edges, NAME.e or as "graph.NAME.edge-file" says, cannot be read beside it</source>
   <translation>无法在同一文件夹中读取它的边文件（NAME.e，或 "graph.NAME.edge-file" 指定的文件）</translation></message>
 <message><source>the file of power values that is read</source>
@@ -12104,6 +12306,8 @@
   <translation>无法读取文件夹：%1</translation></message>
 <message><source>the folder has more than %1 files</source>
   <translation>文件夹中的文件超过 %1 个</translation></message>
+<message><source>the folder has no file that states dependencies</source>
+  <translation>文件夹中没有给出依赖的文件</translation></message>
 <message><source>the folder holds no solutions</source>
   <translation>文件夹中没有解答</translation></message>
 <message><source>the format's version must be %1, found %2</source>
@@ -12308,6 +12512,8 @@
   <translation>可能的最大批次</translation></message>
 <message><source>the last line is cut off and ignored</source>
   <translation>最后一行不完整，已忽略</translation></message>
+<message><source>the last line is cut off and is ignored</source>
+  <translation>最后一行不完整，已忽略</translation></message>
 <message><source>the last one proved optimal</source>
   <translation>最后一个已证明是最优的</translation></message>
 <message><source>the last rank has sent no weights</source>
@@ -12352,6 +12558,10 @@
   <translation>日志没有说明何时结束</translation></message>
 <message><source>the log does not say when its tasks ran, so only the ends are compared</source>
   <translation>日志没有说明各任务何时运行，所以只比较结束时间</translation></message>
+<message><source>the log has no entry; build first</source>
+  <translation>日志中没有记录；请先编译</translation></message>
+<message><source>the log is of several builds, so it has no recorded time; the last time of each command counts</source>
+  <translation>日志包含多次编译，因此没有记录的总时间；每条命令以最后一次的耗时为准</translation></message>
 <message><source>the log is taken to have run on the cluster as --set changes it; --vary asks about another one</source>
   <translation>日志被视为是在经 --set 修改后的集群上运行的；要询问另一个集群的情况，请用 --vary</translation></message>
 <message><source>the log names its cluster: '%1'</source>
@@ -12520,6 +12730,8 @@
   <translation>算子 '%1' 是瓶颈</translation></message>
 <message><source>the optimiser</source>
   <translation>优化器</translation></message>
+<message><source>the output of 'airflow dags show DAG' beside it, as DAG.dot, would state them%hint{, or --assume dependencies=FILE}</source>
+  <translation>把“airflow dags show DAG”的输出存为旁边的 DAG.dot 即可给出依赖%hint{，或者使用 --assume dependencies=FILE}</translation></message>
 <message><source>the output of task '%1'</source>
   <translation>任务“%1”的输出</translation></message>
 <message><source>the parameter server takes a rank of its own; start at least 2</source>
@@ -12604,6 +12816,8 @@
   <translation>平台的回环链路不起作用，因为“network.loopback”取代了它</translation></message>
 <message><source>the platform's routes name more than %1 links; it is too large for SimGrid XML with explicit routes (and no star)</source>
   <translation>平台的路由列出的链路超过 %1 条；对使用显式路由的 SimGrid XML 来说太大（而且不是星形网络）</translation></message>
+<message><source>the pool '%1' is not modelled: more than %2 of its %3 commands may run at once</source>
+  <translation>未对资源池“%1”建模：它的 %3 条命令中，同时运行的可能超过 %2 条</translation></message>
 <message><source>the pools say which nodes it manages; leave 'nodes' out</source>
   <translation>它管理哪些节点由节点池决定；请省略 'nodes'</translation></message>
 <message><source>the predictions and truths name only one class</source>
@@ -12752,6 +12966,8 @@
   <translation>%1 的重复间隔必须是有限值</translation></message>
 <message><source>the reply must have the type '%1_ok'%select{ and a well-formed %2|}3</source>
   <translation>回复的类别必须是“%1_ok”%select{，且带有格式正确的 %2|}3</translation></message>
+<message><source>the report has no test</source>
+  <translation>报告中没有测试</translation></message>
 <message><source>the request has no arrival time</source>
   <translation>该请求没有到达时间</translation></message>
 <message><source>the request is not open</source>
@@ -12840,6 +13056,8 @@
   <translation>运行没有在 %1 秒内结束</translation></message>
 <message><source>the run did not finish</source>
   <translation>运行没有完成</translation></message>
+<message><source>the run does not finish%select{: %2|}1</source>
+  <translation>运行无法完成%select{：%2|}1</translation></message>
 <message><source>the run does not name the scenario or run it starts from</source>
   <translation>这次运行没有写明它基于哪个场景或哪次运行</translation></message>
 <message><source>the run ended before the clients had finished</source>
@@ -12852,6 +13070,8 @@
   <translation>运行失败：%1</translation></message>
 <message><source>the run has no value of the metric '%1'</source>
   <translation>这次运行没有指标“%1”的值</translation></message>
+<message><source>the run is replayed on %1, and tasks take as long on any number of workers</source>
+  <translation>在 %1 上回放这次运行，任务耗时不随工作节点数变化</translation></message>
 <message><source>the run kept too few records for these series; they need the detail '%1'</source>
   <translation>本次运行保留的记录太少，无法得出这些序列；详细程度需要设为 '%1'</translation></message>
 <message><source>the run kept too few records to judge these rules; they need the detail '%1'</source>
@@ -12866,6 +13086,8 @@
   <translation>运行已被放弃</translation></message>
 <message><source>the run was not recorded in full</source>
   <translation>这次运行没有完整记录</translation></message>
+<message><source>the run's manifest.json beside it would state them</source>
+  <translation>把这次运行的 manifest.json 放在旁边即可给出依赖</translation></message>
 <message><source>the same</source>
   <translation>不变</translation></message>
 <message><source>the same with recomputation</source>
@@ -13036,6 +13258,8 @@
   <translation>任务 %1 在 %2 中没有完成</translation></message>
 <message><source>the task does not wait for %1, which makes '%2'</source>
   <translation>这个任务不等待产生 '%2' 的 %1</translation></message>
+<message><source>the task ends before it starts</source>
+  <translation>任务的结束早于开始</translation></message>
 <message><source>the task goes to the cloud node with the least estimated time</source>
   <translation>任务放到预计用时最短的云节点</translation></message>
 <message><source>the task goes to the idle node where it finishes first</source>
@@ -13088,6 +13312,8 @@
   <translation>模板生成的任务和依赖关系过多</translation></message>
 <message><source>the tempting answer %1 is too near the right one, %2: nobody would be surprised</source>
   <translation>容易误选的答案 %1 与正确答案 %2 太接近：没有人会感到意外</translation></message>
+<message><source>the tests of a split file share its set-up time, although each worker may need all of it</source>
+  <translation>拆分后的各个测试分摊文件的准备时间，但实际上每个工作节点可能都需要全部准备时间</translation></message>
 <message><source>the text %1 must be in double quotes</source>
   <translation>文本 %1 必须用双引号括起来</translation></message>
 <message><source>the text ends in the middle of a value</source>
@@ -13210,6 +13436,8 @@
   <translation>重做的工作不在关键路径上</translation></message>
 <message><source>the workbook is too large; save the sheet as CSV</source>
   <translation>工作簿太大；请把工作表另存为 CSV</translation></message>
+<message><source>the workers are the nodes here; give the number of only one of them</source>
+  <translation>这里的工作节点就是节点；请只给出其中一个的数量</translation></message>
 <message><source>the workers end with different weights</source>
   <translation>各工作进程最终的权重不一致</translation></message>
 <message><source>the workers of the label set give their recorded answers</source>
@@ -13218,6 +13446,8 @@
   <translation>真正进行学习的模型在各工作进程中的副本占用内存过多；请减小它的 `width`</translation></message>
 <message><source>the workflow has no 'entrypoint', or refers to a template in another file; append that behind '---'</source>
   <translation>工作流没有 'entrypoint'，或引用了其他文件中的模板；请把该文件附在 '---' 之后</translation></message>
+<message><source>the workflow's .yml beside it would state them%hint{, or --assume dependencies=FILE}</source>
+  <translation>把工作流的 .yml 放在旁边即可给出依赖%hint{，或者使用 --assume dependencies=FILE}</translation></message>
 <message><source>the workload %1 cannot be checked for the consistency model %2</source>
   <translation>无法按一致性模型 %2 检查工作负载 %1</translation></message>
 <message><source>the workload %1 has no keys</source>
@@ -13556,6 +13786,8 @@
   <translation>等待服务器的时间</translation></message>
 <message><source>time window</source>
   <translation>时间窗口</translation></message>
+<message><source>time: %1 is no number of seconds</source>
+  <translation>time：%1 不是秒数</translation></message>
 <message><source>timeout</source>
   <translation>超时</translation></message>
 <message><source>timeout - interval / 2</source>
@@ -13980,6 +14212,8 @@
   <translation>发生的故障：%1</translation></message>
 <message><source>what follows the first graph is ignored</source>
   <translation>第一个图之后的内容已忽略</translation></message>
+<message><source>what would help</source>
+  <translation>什么会有帮助</translation></message>
 <message><source>when the task became ready, a core of this node was expected to finish it first</source>
   <translation>任务就绪时，预计此节点的核心最早完成它</translation></message>
 <message><source>when the task became ready, a device of this node was expected to finish it first, with copies and setup</source>

@@ -298,8 +298,15 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
     }
     if (history->file.name.empty() && !input.name.empty())
         scenario.set("name", loom::writeJson(std::filesystem::path(input.name).stem().string()));
-    const Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(scenario);
+    Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(scenario);
     if (!resolved) return resolved.error();
+    const loom::ScenarioInput opened{
+        .path = input.name, .label = {}, .file = history->file, .namesScheduler = history->namesScheduler};
+    if (std::string scheduler = loom::schedulerForPlan(opened, input.overrides, **resolved); !scheduler.empty()) {
+        input.overrides.scheduler = std::move(scheduler);
+        resolved = ScenarioAccess::resolved(scenario.setScheduler(input.overrides.scheduler));
+        if (!resolved) return resolved.error();
+    }
     for (const loom::Message& warning : (*resolved)->warnings) {
         if (warning.tag() == loom::MessageTag::unusedSetting)
             request->unusedSettings.push_back(warning);

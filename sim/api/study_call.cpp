@@ -33,6 +33,7 @@ loom::ScenarioInput StudyCall::inputOf(const Scenario& scenario) {
     loom::ScenarioInput input{history->source, history->source, history->file};
     if (input.file->name.empty()) input.file->name = std::filesystem::path(input.path).stem().string();
     input.namesPlatform = history->namesPlatform;
+    input.namesScheduler = history->namesScheduler;
     for (const loom::Setting& change : history->changes) changedKeys_.emplace(loom::topKeyOf(loom::canonicalPath(change.path)));
     return input;
 }

@@ -5,10 +5,13 @@
 
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
+#include "core/io/archive/run_file_open.h"
+#include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/cluster/named_platform.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/json_document.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
@@ -142,6 +145,26 @@ Status overrideSurroundings(ScenarioFile& file, const Overrides& overrides, cons
     return applyAssumptions(overrides.assume, file, caller);
 }
 
+// The workers of a recorded run may follow from what is assumed. They are one core each, so a number of cores takes their place.
+void followAssumedRecord(ScenarioFile& file, const ScenarioInput& input, const Overrides& overrides, ImportCache& imports) {
+    auto* workload = std::get_if<FileReference>(&file.workload);
+    const bool setsOnlyCores =
+        overrides.sets(kClusterCores) && !overrides.sets(kClusterNodes) && !overrides.sets(kClusterWorkers);
+    if (workload == nullptr || (overrides.assume.empty() && !setsOnlyCores) || input.namesPlatform ||
+        !isWorkloadAlone(file, input.path))
+        return;
+    ScenarioFile assumed = file;
+    if (!applyAssumptions(overrides.assume, assumed, {})) return;  // reported when they are applied to `file`
+    const Result<ImportedWorkload> read = imports.read((std::filesystem::path(file.baseFolder) / workload->path).string(),
+                                                       std::get<FileReference>(assumed.workload).assume);
+    const std::optional<RecordedReplay> replay = read && !read->report.hasMixedNodes ? read->report.replay : std::nullopt;
+    if (!replay) return;
+    Spec platform = replay->platform;
+    if (setsOnlyCores && replay->runs == 1 && platform.find("cores") == nullptr) platform.set("nodes", "1");
+    file.platform = std::move(platform);
+    if (input.leavesSchedulerOpen(overrides)) file.scheduler = replay->scheduler();
+}
+
 // What was named stays as it is, unless a setting says otherwise. `listed`: schedulers will replace the scenario's.
 Status overridePaths(ScenarioFile& file, const ScenarioInput& input, const Overrides& overrides, bool listed,
                      const Caller& caller) {
@@ -225,6 +248,12 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
     return Done{};
 }
 
+bool ScenarioInput::leavesSchedulerOpen(const Overrides& overrides) const {
+    if (!file || namesScheduler || !overrides.scheduler.empty() || !overrides.system.empty()) return false;
+    if (overrides.sets("scheduler") || overrides.sets("system") || file->system || !file->workloads.empty()) return false;
+    return file->scheduler == ScenarioFile{}.scheduler && !looksLikeRun(path) && !hasTopLevelKey(peekJsonFile(path), "scheduler");
+}
+
 bool Overrides::sets(std::string_view key) const {
     return ranges::any_of(settings, [key](const std::string& word) {
         const Result<Setting> setting = parseSetting(word);
@@ -267,6 +296,10 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
 Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides, std::vector<Spec>& schedulers,
                                  const Caller& caller) {
     if (!input.file) return input.file.error();
+    const std::shared_ptr<ImportCache> imports = overrides.imports ? overrides.imports
+                                                 : input.imports   ? input.imports
+                                                                   : std::make_shared<ImportCache>();
+    followAssumedRecord(*input.file, input, overrides, *imports);
     ScenarioFile file = std::move(*input.file);
     // The user knows the files that the options name, so only those of the scenario count.
     std::vector<NamedFile> named = namedFiles(file);
@@ -275,8 +308,7 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     if (changed) changed = overrideSurroundings(file, overrides, caller);
     if (changed) changed = overridePaths(file, input, overrides, !schedulers.empty(), caller);
     if (!changed) return changed.error();
-    Result<ScenarioPtr> scenario =
-        overrides.imports ? resolveScenario(std::move(file), nullptr, *overrides.imports) : resolveScenario(std::move(file));
+    Result<ScenarioPtr> scenario = resolveScenario(std::move(file), nullptr, *imports);
     if (!scenario) return saidBy(overrides, scenario.error(), input.path, caller);
     for (const Spec& scheduler : schedulersInUse((*scenario)->file))
         if (namesScript(scheduler))

@@ -48,10 +48,15 @@ bool isFile(const std::string& word);
 
 // A scenario as it was read.
 struct ScenarioInput {
-    std::string path;            // what errors call it; may be empty
-    std::string label;           // what rows and warnings call it
-    Result<ScenarioFile> file;   // an error is reported when its turn comes
-    bool namesPlatform = false;  // apart from what the file at `path` says; see named_platform.h
+    std::string path;                           // what errors call it; may be empty
+    std::string label;                          // what rows and warnings call it
+    Result<ScenarioFile> file;                  // an error is reported when its turn comes
+    bool namesPlatform = false;                 // apart from what the file at `path` says; see named_platform.h
+    bool namesScheduler = false;                // likewise
+    std::shared_ptr<ImportCache> imports = {};  // files that were read to open it; may be null
+
+    // Whether its scheduler is only the default, which a study may replace by one that suits the work.
+    [[nodiscard]] bool leavesSchedulerOpen(const Overrides& overrides) const;
 };
 
 // Applies the overrides and resolves the scenario, which is to run under each of `schedulers`, if there are any. A script is

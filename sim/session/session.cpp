@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/model/graph/graph_builder.h"
 #include "core/extension/core_feature.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/checkpoint_plan.h"
@@ -152,6 +153,16 @@ Result<MeasuredRun> simulateMeasured(const ScenarioPtr& scenario, RunControl& co
     const Result<RunPtr> run = simulateWith(nullptr, scenario, control, {}, detail, nullptr, tally ? &*tally : nullptr, baseline.get());
     if (!run) return run.error();
     return MeasuredRun{*run, RunMeasures(**run, tally ? tally->finish() : std::nullopt)};
+}
+
+ScenarioPtr withoutAssumedDependencies(const Scenario& scenario) {
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    if (!replay || replay->missingDependencies.empty() || scenario.system != nullptr || scenario.graph->dataCount() > 0) return nullptr;
+    GraphBuilder builder;
+    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) builder.addTask(attributesOf(*scenario.graph, TaskId(task)));
+    const auto independent = std::make_shared<Scenario>(scenario);
+    independent->graph = std::make_shared<const TaskGraph>(std::move(*builder.build()));
+    return independent;
 }
 
 Result<double> makespanOf(const ScenarioPtr& scenario, RunControl& control) {

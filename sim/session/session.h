@@ -26,6 +26,9 @@ Result<RunPtr> simulate(ScenarioPtr scenario, RunControl& control, const RunStar
 // The makespan (s) of a simulated run that keeps no records; an Error also when it does not finish.
 Result<double> makespanOf(const ScenarioPtr& scenario, RunControl& control);
 
+// The scenario without dependencies, if its workload's are only assumed from the order of its record; else null.
+ScenarioPtr withoutAssumedDependencies(const Scenario& scenario);
+
 // What a static scheduler decided by its own estimates.
 struct Plan {
     std::vector<Placement> placements;

@@ -30,9 +30,9 @@ def listed(program: Path, folder: Path) -> list[tuple[str, str, str]]:
 
     rows = [(kind, row["name"], row.get("family", "")) for kind in ("scheduler", "system", "protocol", "store")
             for row in json.loads(output(kind + "s", "--json"))[kind + "s"]]
-    (folder / "unknown").write_text("???\n")  # the error message names the known formats
-    formats = re.sub(r" \(.*?\)", "", output("info", "unknown").split("; known: ")[1])
-    rows += [("importer", name, "") for name in formats.strip().split(", ")]
+    sources = "".join(path.read_text() for path in sorted((Path(__file__).parents[2] / "core").rglob("*.cpp")))
+    formats = re.findall(r'WorkloadImporter k\w+Importer\s*\{\s*(?:\.name = )?"([^"]+)"', sources)  # no command lists them
+    rows += [("importer", name.partition(" (")[0], "") for name in formats]
     commands = output("--help").split("\nFiles:")[0]  # those below convert, teach and list
     return rows + [("study", name, "") for name in re.findall(r"^  ([a-z]+)", commands, re.MULTILINE)]
 

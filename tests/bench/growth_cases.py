@@ -156,6 +156,7 @@ IMPORTERS = {
 
 TINY = "layered[tasks=10,width=4]"
 STUDIES = {
+    "analyze": [Case("tasks", 5000, f"analyze {DEEP}"), Case("recorded commands", 5000, "analyze input", FORMATS["Ninja log"])],
     "formulas": [Case("tasks", 2000, f"formulas {DEEP}")],
     "replay": [Case("tasks", 1000, f"run {DEEP} --save saved.loom && replay saved.loom --check")],
     "search": [Case("trials", 15, "search paxos --trials {n}")],

@@ -106,6 +106,15 @@ FORMATS = {
                         "$i|x$i|u$group|q|$date:00|$date:05|$date:55|8|1|COMPLETED|h$group"),
     "Nextflow trace": rows("task_id\thash\tname\tstatus\texit\tsubmit\tduration\trealtime",
                            "$i\t11/$i\tP$few (s$parent)\tCOMPLETED\t0\t${submit}000\t9s\t8s"),
+    "Ninja log": rows("# ninja log v5", "$i\t${i}9\t0\tt$i.o\t$i"),
+    "GNU parallel job log": rows("Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand",
+                                 "$i\t:\t$start\t60\t0\t0\t0\t0\tgzip f$i"),
+    "JUnit XML": rows('<testsuite name="pytest">', '<testcase classname="t.f$group" name="t$i" time="1.$i"/>', "</testsuite>"),
+    "test durations of pytest-split": rows("{", '"f$group.py::t$i": 1.$i', "}", between=",\n"),
+    "dbt run results": rows('{"metadata": {"dbt_schema_version": "https://schemas.getdbt.com/dbt/run-results/v6.json"},',
+                            '"results": [',
+                            '{"unique_id": "model.p.m$i", "execution_time": 50, "thread_id": "T$few", '
+                            '"timing": [{"started_at": "$date:05Z", "completed_at": "$date:55Z"}]}', "]}", between=",\n"),
     "table of jobs": rows("Job ID,User,Submitted,Started,Runtime (min),CPU cores", "$i,u$group,$date:00,$date:05,2,4"),
     "table of tasks": rows("Task,Duration,Depends on\nt0,0:30:00,", "t$i,0:30:00,t$parent"),
 }

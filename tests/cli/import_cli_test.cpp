@@ -70,7 +70,7 @@ TEST(ImportCli, WhatWasRecordedStandsBesideWhatIsSimulated) {
     EXPECT_EQ(run["recorded"]["simulated"], 8);
     EXPECT_EQ(run["recorded"]["difference"], -2);
     EXPECT_EQ(run["recorded"]["placedTasks"], 1);
-    EXPECT_NE(clusterloom("run w.json", folder.path()).output.find("8 s, -20 %"), std::string::npos);
+    EXPECT_NE(clusterloom("run w.json --verbose", folder.path()).output.find("8 s, -20 %"), std::string::npos);
     const json facts = parsed(clusterloom("info w.json --json", folder.path()));
     EXPECT_EQ(facts["recorded"]["machines"], (json{{{"name", "m1"}, {"cores", 2.0}}, {{"name", "m2"}}}));
 }

@@ -77,7 +77,7 @@ TEST_F(MeasuresCli, AProgramsFigureIsAveragedByName) {
 }
 
 TEST_F(MeasuresCli, PlannedStandsBesideActual) {
-    EXPECT_THAT(call("run s.json --scheduler heft" + crash_).output, testing::HasSubstr("planned 50 s, took 99 s"));
+    EXPECT_THAT(call("run s.json --verbose --scheduler heft" + crash_).output, testing::HasSubstr("planned 50 s, took 99 s"));
     const std::string csv = call("compare s.json --schedulers fifo,heft --csv").output;
     for (const char* end : {",failure,meanResponse,p99Response,planned\n", ",27.5,50.0,\n", ",27.5,50.0,50.0\n"})
         EXPECT_THAT(csv, testing::HasSubstr(end));

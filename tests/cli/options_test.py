@@ -35,7 +35,7 @@ PLAN = " --runs 4 --no-assumptions"
 DURABILITY = "durability --nodes 12 --racks 3 --data 1GB --layout 3 --trials 50"
 COMMANDS = [
     "run tasks.json", "run jobs.csv", "run labelling[items=20]", "run transformer[model=gpt2,steps=2]",
-    "schedule tasks.json", "formulas tasks.json", "laws erlang-b 25 30", "compare tasks.json --schedulers heft,fifo",
+    "analyze tasks.json", "schedule tasks.json", "formulas tasks.json", "laws erlang-b 25 30", "compare tasks.json --schedulers heft,fifo",
     "sweep tasks.json --vary platform.nodes=2,3", "plan tasks.json --deadline 1h" + PLAN,
     "plan labelling[items=5] --accuracy 60%" + PLAN, "plan transformer[model=llama3-8b,tokens=100B] --deadline 9d",
     "plan llm[count=20,output=8] --price h100=3",
@@ -54,6 +54,7 @@ SAMPLES = {
     "--platform": "star[nodes=2,speed=3Gf]", "--platforms": "star[nodes=2,speed=3Gf]", "--network": "max-min[tcp=lv08]",
     "--networks": "max-min[tcp=lv08]", "--compute": "sharing", "--seed": "7", "--assume": "sizeFactor=2",
     "--set": "workload.tasks=9", "--fail": "n1 crashes at 1 s", "--begins": "22:00", "--anonymise": None,
+    "--workers": "7", "--cores": "2", "--speedup": "t1*=3", "--setup": "10min", "--verbose": None, "--shards": "lists",
     "--prices": "example:cloud", "--power": "example:server", "--trace": "t.json", "--save": "r.loom", "--report": "r.html",
     "--player": "p.html", "--language": "zh", "--record": "none", "--metric": "meanWait", "--steps": None, "--table": "jobs",
     "--remedies": None, "--json": None, "--csv": None, "--repeat": "3", "--times": None, "--vary": "seed=1,2", "--deadline": "2s",
@@ -86,7 +87,7 @@ SAMPLES = {
 # and their lists are so short that they are printed in full anyway.
 WITHOUT_EFFECT = {"--help", "--jobs", "--anonymise", "--begins", "--all", "--steps"}
 # Two schedulers differ in their first decision, before which nothing has run, failed or been sent.
-TOO_LATE = {"diverge": {"--compute", "--fail", "--network"}}
+TOO_LATE = {"diverge": {"--compute", "--cores", "--fail", "--network"}}
 CLOCKED = re.compile(r"wall|took|simulated in|computed in")
 
 
@@ -149,7 +150,7 @@ def failing_examples(command: tuple[str, ...]) -> list[str]:
 
 class Help(unittest.TestCase):
     def test_groups_the_commands_and_names_the_manual(self) -> None:
-        self.assertRegex(help_of(), r"(?s)\nRun one scenario:\n  run .*\nReference:\n.*\nManual: /.*/manual/index.md")
+        self.assertRegex(help_of(), r"(?s)\nRun one scenario:\n  analyze.*\n  run .*\nReference:\n.*\nManual: /.*/manual/index.md")
         self.assertNotIn("index.md", "".join(outcome(["manual"])[1]))
 
     def test_every_command_ends_with_examples_that_work(self) -> None:

@@ -148,6 +148,22 @@ TEST(SavedJobLog, KeepsItsLimits) {
         EXPECT_EQ(savedJson(command + " format-15-limits.loom --json")["fingerprint"], "68af770a7372eec2");
 }
 
+// The file holds two test files on two workers with a set-up of 1 s. The one is split, and the other twice as fast.
+TEST(SavedRecordedRun, KeepsItsChanges) {
+    for (const std::string command : {"replay", "run"}) {
+        const json run = savedJson(command + " format-16-tests.loom --json");
+        EXPECT_EQ(run["fingerprint"], "e95e5e5ea7cb200e");
+        EXPECT_EQ(run["makespan"], 4.5);
+    }
+}
+
+// The three tasks of a Nextflow trace were released at their recorded times.
+TEST(SavedRecordedRun, FromBeforeReplaysOpensWhole) {
+    const json run = savedJson("replay former-pipeline.loom --check --json");
+    EXPECT_EQ(run["fingerprint"], "b1ff49fa237c4967");
+    EXPECT_EQ(run["recorded"]["timedTasks"], 3);
+}
+
 // The files hold three jobs for two types of GPU, on the nodes of a slurm.conf and on those of the log itself.
 TEST(SavedJobLog, FromBeforeGpuTypesOpensWhole) {
     for (const std::string file : {"former-gpu-conf.loom", "former-gpu-log.loom"}) {

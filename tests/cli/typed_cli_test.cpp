@@ -46,7 +46,6 @@ TEST_F(Typed, TheCauseIsNamed) {
         {"run s.json --platform 'star[nodes=4 cores=2]'", "a comma is missing before 'cores'"},
         {"run s.json --platform 'star(nodes=4)'", "stand in brackets, as star[nodes="},
         {"run s.json --platform nothere.xml", "nothere.xml: cannot be opened"},
-        {"s.json", "a command is missing before the file: clusterloom run s.json"},
         {"run s.json heft", "'heft' was not expected; 'heft' names a scheduler: --scheduler heft"},
         {"run s.json -scheduler heft", "options begin with two hyphens: --scheduler"},
         {"run s.json --scheduler", "--scheduler needs a value after it"},

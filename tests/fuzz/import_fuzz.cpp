@@ -8,6 +8,7 @@
 
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/log_formats.h"
+#include "core/features/pipelines/pipeline_formats.h"
 #include "core/features/spark/import/rolled_log.h"
 #include "core/model/graph/graph_summary.h"
 #include "core/features/jobs/clusters/recorded_platform.h"

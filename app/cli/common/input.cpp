@@ -19,6 +19,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/setting_text.h"
 #include "core/scenario/cluster/stock_platforms.h"
+#include "core/scenario/workload/import_cache.h"
 #include "core/workloads/registry.h"
 
 namespace loom::cli {
@@ -54,11 +55,11 @@ Status checkNoSettings(const Overrides& overrides, const std::string& what) {
     return failure("%1 changes a scenario, and this is %2", {option, what});
 }
 
-Result<ScenarioFile> scenarioOfWord(const std::string& word) {
+Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* imports) {
     const Result<Spec> spec = parseSpec(word);
     if (!isFile(word))
         if (std::optional<Result<ScenarioFile>> named = firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, word)) return std::move(*named);
-    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, Message("workload"))) return loadScenarioFile(word);
+    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, Message("workload"))) return loadScenarioFile(word, imports);
     ScenarioFile file;
     file.name = spec->text();
     file.workload = *spec;
@@ -66,18 +67,19 @@ Result<ScenarioFile> scenarioOfWord(const std::string& word) {
     return file;
 }
 
-ScenarioInput openInput(const std::string& path) {
-    Result<ScenarioFile> file = scenarioOfWord(path);
+ScenarioInput openInput(const std::string& path, std::shared_ptr<ImportCache> imports) {
+    if (imports == nullptr) imports = std::make_shared<ImportCache>();
+    Result<ScenarioFile> file = scenarioOfWord(path, imports.get());
     if (!file && !isFile(path) && !firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, path)) return {path, path, Error{path, {}, Message("%1%2", {file.error().cause, hintForNoFile(path)})}};
     if (!file) return {path, path, file.error().in(path)};
     const std::string title = titleOf(path);
     if (file->name.empty() || (title != std::filesystem::path(path).stem() && isWorkloadAlone(*file, path))) file->name = title;
-    return {path, path, std::move(file)};
+    return {.path = path, .label = path, .file = std::move(file), .imports = std::move(imports)};
 }
 
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides, const Caller& caller) {
     std::vector<Spec> none;
-    Result<ScenarioPtr> scenario = resolveInput(openInput(path), overrides, none, caller);
+    Result<ScenarioPtr> scenario = resolveInput(openInput(path, overrides.imports), overrides, none, caller);
     if (!scenario) return scenario;
     if (const char* why = firstAnswer(cliFeatures(), &CliFeature::whyNetworkIsUnused, **scenario)) warnOfUnused("--network", why);
     if ((*scenario)->graph->taskCount() == 0) warnOfUnused("--scheduler", "the scenario has no tasks");

@@ -14,11 +14,11 @@
 
 namespace loom::cli {
 
-// A file, or else a generator's text.
-Result<ScenarioFile> scenarioOfWord(const std::string& word);
+// A file, or else a generator's text. See loadScenarioFile() for `imports`.
+Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* imports = nullptr);
 
 // The same with the name that headings give it. An error has a hint where there is no such file.
-ScenarioInput openInput(const std::string& path);
+ScenarioInput openInput(const std::string& path, std::shared_ptr<ImportCache> imports = nullptr);
 
 // openInput() and resolveInput(); by default, warnings go to standard error.
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides, const Caller& caller = kCommandLine);

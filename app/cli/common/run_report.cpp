@@ -84,10 +84,11 @@ ReportSection runHeading(const RunSectionInput& input) {
 
 ReportSection runFooter(const RunSectionInput& input) {
     const Run& run = input.run();
-    const std::string hash = fingerprint(*run.trace);
-    const double memory = peakMemoryBytes();
     ReportSection section;
     section.line(firstAnswer(cliFeatures(), &CliFeature::closingHint, input.scenario()));
+    if (input.isBrief) return section;
+    const std::string hash = fingerprint(*run.trace);
+    const double memory = peakMemoryBytes();
     section.paragraph(Message("fingerprint %1, %select{simulated|run for real}2 in %3, peak memory %4",
                               {hash, run.world == WorldKind::real, seconds(run.wallSeconds), bytesText(memory)}));
     section.data = ReportValue::object({{"records", run.trace->size()},

@@ -18,7 +18,8 @@ constexpr UnusedOptions kUnusedOptions[]{
     {"schedule", "--network", "in a static plan no transfer shares a link; 'run' simulates the network"},
     {"run real", "--language", "only the pages of --report and --player have a language", "", "--report --player"},
     {"run", "--steps --remedies", "--metric and --table print nothing else", "--metric --table"},
-    {"failures", "--system --scheduler --network --compute", "with --until no run is simulated", "--until"},
+    {"failures", "--system --scheduler --network --compute --cores --speedup --setup", "with --until no run is simulated",
+     "--until"},
 };
 
 const CLI::App* runningCommand = nullptr;

@@ -31,6 +31,6 @@ void warnOfUnused(std::string_view options, const std::string& reason);
 // The options that change a scenario.
 inline constexpr std::string_view kScenarioOptions =
     "--system --scheduler --platform --network --compute --seed --assume --set --fail --begins --anonymise --prices --power "
-    "--limits";
+    "--limits --workers --nodes --cores --speedup --setup";
 
 }  // namespace loom::cli

@@ -13,6 +13,7 @@
 #include "core/import/importer.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/workload/import_cache.h"
 #include "core/scenario/models_in_use.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/workloads/system_job.h"
@@ -40,8 +41,8 @@ struct WorkloadFacts {
     ScenarioPtr scenario;                                 // set for scenario files
 };
 
-Result<WorkloadFacts> gatherWorkload(const std::string& path, const Assumptions& assume) {
-    Result<ImportedWorkload> imported = importWorkload(path, assume);
+Result<WorkloadFacts> gatherWorkload(const std::string& path, const Assumptions& assume, ImportCache& imports) {
+    Result<ImportedWorkload> imported = imports.read(path, assume);
     if (!imported) return imported.error();
     WorkloadFacts facts;
     facts.kind = "workload";
@@ -73,13 +74,14 @@ void gatherJob(const Scenario& scenario, bool standsAlone, WorkloadFacts& facts)
 }
 
 Result<WorkloadFacts> gather(const std::string& path, const Overrides& overrides) {
-    Result<ScenarioFile> file = scenarioOfWord(path);
+    ImportCache imports;
+    Result<ScenarioFile> file = scenarioOfWord(path, &imports);
     if (!file) return file.error().in(path);
     if (const Status assumed = applyAssumptions(overrides.assume, *file, kCommandLine); !assumed) return assumed.error();
     if (const Status set = applySettings(overrides, *file); !set) return set.error();
     const auto* reference = std::get_if<FileReference>(&file->workload);
-    if (reference != nullptr && overrides.settings.empty() && isWorkloadAlone(*file, path)) return gatherWorkload(path, reference->assume);
-    const Result<ScenarioPtr> scenario = resolveScenario(*file);
+    if (reference != nullptr && overrides.settings.empty() && isWorkloadAlone(*file, path)) return gatherWorkload(path, reference->assume, imports);
+    const Result<ScenarioPtr> scenario = resolveScenario(*file, nullptr, imports);
     if (!scenario) return scenario.error().in(path);
     WorkloadFacts facts;
     facts.kind = "scenario";

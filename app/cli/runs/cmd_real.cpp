@@ -164,9 +164,9 @@ int real(const RealOptions& options, const CLI::App& parsed) {
 CommandAction declareReal(CLI::App& command) {
     static RealOptions options;
     addInput(command, options.input);
-    addOverrides(command, options.overrides);
     command.add_option("--workers", options.workers,
                        "worker threads (default: what the scenario says); under mpirun every rank is one")->transform(wholeNumber(1, 1024));
+    addOverrides(command, options.overrides);
     command.add_option("--repeat", options.repeat, "runs of a program of ranks or of training, whose median counts (default: as fit in 1 s)")
         ->transform(wholeNumber(1, 10'000));
     command.add_option("--kernel", options.kernel, "spin, matrix or inference[...]; see 'clusterloom kernels'");

@@ -10,6 +10,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/common/watched.h"
+#include "app/cli/runs/run_answer.h"
 #include "app/cli/scenario_options.h"
 #include "core/extension/core_feature.h"
 #include "core/io/report/report.h"
@@ -147,8 +148,9 @@ Status printWholeRun(const RunMeasures& measures, const RunOptions& options) {
         if (found) advice.push_back(remediesSection(*found, *scenario));
         else if (options.remedies) return found.error().in(options.input);
     }
-    Report report = runReport({measures, audienceOf(options.json), options.steps}, advice);
+    Report report = runReport({measures, audienceOf(options.json), options.steps, !options.json && !options.verbose}, advice);
     report.insert(report.begin(), understoodFailuresSection(options.overrides, scenario->file));
+    if (!options.json) report.emplace(report.begin())->line(answerOfRun(measures));
     printReport(report, options.json);
     return Done{};
 }
@@ -251,6 +253,7 @@ CommandAction declareRun(CLI::App& command) {
     command.add_flag("--steps", options.steps, "list every step of the autoscaler, every alert, and every decision of a system");
     addText(command, "--table", options.table, "print only this table of a system, as CSV: stages, jobs, curves, vertices ...");
     command.add_flag("--remedies", options.remedies, "try remedies for the failures, even with --json or a large run");
+    command.add_flag("--verbose", options.verbose, "also print the formulas, the counters and the fingerprint");
     addJson(command, options.json);
     return [](const CLI::App&) { return run(options); };
 }

@@ -9,6 +9,7 @@ Times are seconds, sizes bytes. Schedulers learn in clusterloom.learning.
 import importlib
 from typing import TYPE_CHECKING
 
+from ._analysis import Analysis, analyze
 from ._catalog import catalog
 from ._errors import Error, ResultWarning, SchedulerError
 from ._figure import Figure
@@ -26,9 +27,10 @@ from ._studies import compare, sweep, tournament
 from ._study import Comparison, Study, Tournament
 from ._table import Table
 
-__all__ = ["Comparison", "Error", "Figure", "Plan", "Program", "RealRun", "ResultWarning", "Run", "Scenario", "ScenarioLike",
-           "Scheduler", "SchedulerError", "Search", "Study", "Table", "Tournament", "View", "__version__", "catalog", "compare",
-           "load", "named", "plan", "read", "run", "run_external", "run_real", "search", "static", "sweep", "tournament"]
+__all__ = ["Analysis", "Comparison", "Error", "Figure", "Plan", "Program", "RealRun", "ResultWarning", "Run", "Scenario",
+           "ScenarioLike", "Scheduler", "SchedulerError", "Search", "Study", "Table", "Tournament", "View", "__version__",
+           "analyze", "catalog", "compare", "load", "named", "plan", "read", "run", "run_external", "run_real", "search",
+           "static", "sweep", "tournament"]
 
 if TYPE_CHECKING:
     from . import learning as learning  # noqa: F401

@@ -18,7 +18,7 @@ ScenarioLike = Union[Mapping[str, Any], StrPath, type[Program]]
 
 # Changes of which None means that they are not given, in the order in which they are made.
 _OPTIONS = ("workload", "workloads", "scheduler", "system", "platform", "network", "seed", "set", "fail")
-_OF_CLUSTER = ("nodes", "cores", "memory", "speed", "bandwidth", "mttf", "mttr")
+_OF_CLUSTER = ("workers", "nodes", "cores", "memory", "speed", "bandwidth", "mttf", "mttr")
 
 
 class ReadSeed(int):

@@ -49,8 +49,8 @@ Status openRun(const std::string& path, OpenedFiles& opened) {
 }
 
 // Also a scenario that has no nodes or no tasks yet.
-Result<ScenarioFile> loadForEditing(const std::string& path) {
-    Result<ScenarioFile> whole = loadScenarioFile(path);
+Result<ScenarioFile> loadForEditing(const std::string& path, ImportCache& imports) {
+    Result<ScenarioFile> whole = loadScenarioFile(path, &imports);
     if (whole) return whole;
     const Result<std::string> content = readContent(path, {.bytes = 64u << 20});
     if (!content) return whole;
@@ -60,22 +60,11 @@ Result<ScenarioFile> loadForEditing(const std::string& path) {
     return unfinished;
 }
 
-// A log of jobs is replayed as most batch systems would, on a cluster of its own size. False if the workload is no such log.
-bool setUpForLog(ScenarioFile& file, bool hasPlatform, ImportCache& imports) {
-    const auto* reference = std::get_if<FileReference>(&file.workload);
-    if (reference == nullptr) return false;
-    const Result<ImportedWorkload> log = imports.read((std::filesystem::path(file.baseFolder) / reference->path).string(), {});
-    const std::optional<Spec> cluster = log ? log->report.cluster : std::nullopt;
-    if (!cluster) return false;
-    if (!hasPlatform) file.platform = log->report.hasMixedNodes ? PlatformSource(FileReference{reference->path}) : *cluster;
-    file.scheduler = Spec{"easy-count", {}};
-    return true;
-}
-
 // A workload that cannot be resolved is refused. A scenario opens, for it can be corrected in the window.
 Status openScenario(const std::string& path, const QString& platform, OpenedFiles& opened) {
     const QDateTime modified = QFileInfo(opened.path).lastModified();
-    Result<ScenarioFile> read = loadForEditing(path);
+    ImportCache imports;
+    Result<ScenarioFile> read = loadForEditing(path, imports);
     if (!read) return read.error().in(path);
     opened.workload = isWorkloadAlone(*read, path);
     if (!opened.workload) opened.mark = contentMark(opened.path);
@@ -87,8 +76,7 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         opened.platform = platform;
     }
     if (const System* system = opened.workload ? systemOfLog(path) : nullptr) useSystem(*read, {system->entry.name, {}});
-    ImportCache imports;
-    const bool isLog = opened.workload && setUpForLog(*read, !platform.isEmpty(), imports);
+    const bool isLog = opened.workload && replayAsJobLog(*read, !platform.isEmpty(), imports);
     Result<ScenarioPtr> scenario = resolveScenario(*read, nullptr, imports);
     if (!opened.workload)
         for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))

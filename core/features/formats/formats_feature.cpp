@@ -33,7 +33,6 @@ CoreFeature formatsCoreFeature() {
         list.add("Spark event log", {&kDaskImporter, &kChromeImporter});
         list.add(kBatsimImporter.name, {&kPegasusImporter});
         list.add(kKubernetesPodsImporter.name, {&kArgoImporter});
-        list.add(kSacctImporter.name, {&kNextflowImporter});
         // The task list is last, because its first line alone is just a number.
         list.add(kAtEnd, {&kTaskTableImporter, &kTaskListImporter});
     };

@@ -83,7 +83,6 @@ CoreFeature jobsCoreFeature() {
     feature.addImporters = [](Listing<const WorkloadImporter*>& list) {
         list.add(kAtEnd, {&kSwfImporter, &kAlibabaImporter});
         for (const WorkloadImporter& other : recognisedOnly()) list.add(kAtEnd, {&other});
-        list.add(kAtEnd, {&kCiJobsImporter, &kAirflowImporter});
         list.add(kAtEnd, {&kBatsimImporter, &kKubernetesPodsImporter, &kGoogleEventsImporter, &kPbsImporter, &kLsfImporter,
                           &kGridEngineImporter, &kCondorImporter, &kPodListImporter, &kSacctImporter, &kSqueueOutput,
                           &kJobTableImporter});

@@ -7,10 +7,8 @@
 
 namespace loom {
 
-extern const WorkloadImporter kAirflowImporter;
 extern const WorkloadImporter kAlibabaImporter;
 extern const WorkloadImporter kBatsimImporter;
-extern const WorkloadImporter kCiJobsImporter;
 extern const WorkloadImporter kCondorImporter;
 extern const WorkloadImporter kGoogleEventsImporter;
 extern const WorkloadImporter kGridEngineImporter;

@@ -147,7 +147,7 @@ DefaultGoals defaultGoalsOf(const RunMeasures& today) {
 }
 
 bool isJobQueue(const TaskGraph& graph) {
-    return statesReleases(graph) && graph.taskCount() >= kLeastArrivingJobs && 2 * graph.edgeCount() < graph.taskCount();
+    return arrivesOverTime(graph) && graph.taskCount() >= kLeastArrivingJobs && 2 * graph.edgeCount() < graph.taskCount();
 }
 
 std::optional<double> loadPeriodOf(const RunMeasures& measures) {

@@ -71,6 +71,18 @@ void DraftTasks::releaseAt(std::uint32_t task, double seconds) {
     releases_[task] = seconds;
 }
 
+void DraftTasks::releaseFrom(double beginning, std::vector<double> releases) {
+    assert(releases.size() == taskCount());
+    beginning_ = beginning;
+    releases_ = std::move(releases);
+}
+
+void DraftTasks::prioritise(const std::vector<std::uint32_t>& order) {
+    if (!order.empty()) jobs_.resize(taskCount());
+    for (std::size_t place = 0; place < order.size(); ++place)
+        jobs_[order[place]].priority = static_cast<double>(order.size() - place);
+}
+
 // An unknown runtime is estimated from the known tasks of its kind, or from all known tasks if the kind has none.
 void DraftTasks::fillRuntimes(ImportedWorkload& result) {
     CaseTally unknown;
@@ -148,7 +160,7 @@ void DraftTasks::addTasks(GraphBuilder& builder, ImportedWorkload& result) {
         first = std::fmin(first, release);
         last = std::fmax(last, release);
     }
-    keepsZero_ = keepsZero_ && !clock_ && std::isfinite(first);
+    keepsZero_ = keepsZero_ && !clock_ && !beginning_ && std::isfinite(first);
     if (keepsZero_ && (first < 0 || first > last - first)) {
         keepsZero_ = false;
         context_.tellRead(Message("times count from the first submission, at %1", {formatQuantity(first, Dimension::time)}));
@@ -162,6 +174,8 @@ void DraftTasks::addTasks(GraphBuilder& builder, ImportedWorkload& result) {
         context_.tellDropped(Message("the assumed demand is not used: the file has no jobs that arrive over time"));
     if (assume_.demand.months > 0 && assume_.demand.growth == 0)
         context_.tellDropped(Message("the assumed months are not used without a growth"));
+    const double compression = last > first ? demand : 1;
+    first = beginning_.value_or(first);
     if (clock_ && std::isfinite(first)) result.begins = clock_->plus(first);
     for (std::uint32_t t = 0; t < taskCount(); ++t) {
         TaskAttributes attributes;
@@ -171,7 +185,7 @@ void DraftTasks::addTasks(GraphBuilder& builder, ImportedWorkload& result) {
         attributes.cores = cores_[t];
         attributes.memory = memory_.empty() ? 0 : memory_[t];
         if (t < deviceOf_.size()) attributes.accelerator = devices_.text(deviceOf_[t]);
-        if (!releases_.empty() && !std::isnan(releases_[t])) attributes.release = (releases_[t] - first) / demand;
+        if (!releases_.empty() && !std::isnan(releases_[t])) attributes.release = (releases_[t] - first) / compression;
         if (t < jobs_.size()) {
             const JobColumns& job = jobs_[t];
             attributes.priority = job.priority;

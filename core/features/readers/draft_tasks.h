@@ -36,6 +36,13 @@ public:
 
     std::uint32_t addTask(const DraftTask& task);
     void releaseAt(std::uint32_t task, double seconds);
+    // Replaces all releases. Time 0 is `beginning`, which may lie before the first of them.
+    void releaseFrom(double beginning, std::vector<double> releases);
+    // Gives the tasks falling priorities in this order.
+    void prioritise(const std::vector<std::uint32_t>& order);
+    [[nodiscard]] std::uint32_t coresOf(std::uint32_t task) const {
+        return cores_[task] > 0 ? cores_[task] : assume_.cores.value_or(1);
+    }
     [[nodiscard]] std::size_t taskCount() const { return work_.size(); }
     [[nodiscard]] std::string nameOf(std::uint32_t task) const;
     // See WorkloadDraft for these two.
@@ -76,6 +83,7 @@ private:
     TextTable owners_;                     // users, queues and tags
     std::map<std::uint32_t, ExactRequest> fractions_;
     std::optional<WallTime> clock_;
+    std::optional<double> beginning_;  // s on the file's clock
     bool keepsZero_ = false;
     CaseTally garbled_, fractional_;
 };

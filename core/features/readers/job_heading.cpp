@@ -83,7 +83,7 @@ JobHeading::JobHeading(const std::vector<std::string>& titles) {
         setUnit(static_cast<Field>(field), matched.columns[field].unit);
     }
     // "walltime" is the time asked for where the time taken is known otherwise.
-    const bool timed = has(runtime) || (has(start) && has(finish));
+    const bool timed = has(runtime) || hasStartAndFinish();
     if (const Field meant = timed ? estimate : runtime; !has(meant)) columns[meant] = columns[walltime];
     columns[walltime] = {};
     for (std::size_t index = 0; index < titles.size(); ++index)
@@ -98,7 +98,7 @@ bool JobHeading::setUnit(Field field, std::string_view unit) {
 
 bool isJobHeading(const std::vector<std::string>& titles) {
     const JobHeading jobs(titles);
-    const bool timed = jobs.has(JobHeading::runtime) || (jobs.has(JobHeading::start) && jobs.has(JobHeading::finish));
+    const bool timed = jobs.has(JobHeading::runtime) || jobs.hasStartAndFinish();
     if (!timed && !jobs.has(JobHeading::estimate)) return false;
     const std::string line = joinTexts(titles, "\t");
     const std::optional<TaskHeading> tasks = findTaskHeading(line);

@@ -38,6 +38,7 @@ struct JobHeading {
 
     explicit JobHeading(const std::vector<std::string>& titles);
     [[nodiscard]] bool has(Field field) const { return static_cast<bool>(columns[field]); }
+    [[nodiscard]] bool hasStartAndFinish() const { return has(start) && has(finish); }
     // Returns false if the word is not a unit of that field.
     bool setUnit(Field field, std::string_view unit);
 

@@ -5,6 +5,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/readers/column_matcher.h"
+#include "core/features/readers/job_heading.h"
 #include "core/features/readers/table/log_table.h"
 
 namespace loom {
@@ -37,7 +38,11 @@ constexpr TitleSyntax kTaskTitleSyntax{.punctuation = "_-.:*"};
 bool isTaskHeading(const std::vector<std::string>& titles) {
     const MatchedColumns matched = matchColumns(titles, kTaskColumns, kTaskTitleSyntax);
     const auto has = [&](TaskHeading::Field field) { return matched.columns[field].index != std::string::npos; };
-    return (has(TaskHeading::name) || has(TaskHeading::id)) && (has(TaskHeading::duration) || has(TaskHeading::parents));
+    if (!has(TaskHeading::name) && !has(TaskHeading::id)) return false;
+    if (has(TaskHeading::duration) || has(TaskHeading::parents)) return true;
+    // Starts and ends alone are also those of a log of jobs, whose rows are not called tasks or steps.
+    const std::string name = has(TaskHeading::name) ? ColumnTitle(titles[matched.columns[TaskHeading::name].index]).key() : "";
+    return isListedWord(name, " task taskname step stepname 任务 步骤 ") && JobHeading(titles).hasStartAndFinish();
 }
 
 // Reads an optional second heading row of units, such as ",min,,-,GB".

@@ -26,7 +26,7 @@ struct TaskHeading {
     [[nodiscard]] bool has(Field field) const { return columns[field].index != std::string::npos; }
 };
 
-// Finds, among the first rows of UTF-8 text, a heading that names tasks and their durations or predecessors.
+// Finds, among the first rows of UTF-8 text, a heading that names tasks and their durations, predecessors, or starts and ends.
 std::optional<TaskHeading> findTaskHeading(std::string_view text);
 
 }  // namespace loom

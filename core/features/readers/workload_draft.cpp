@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/text/text_window.h"
 #include "core/model/graph/graph_measures.h"
@@ -91,6 +92,57 @@ void WorkloadDraft::record(std::uint32_t task, const TaskRecord& record) {
     putTime(recorded_.finish, record.finish);
 }
 
+TaskRecord WorkloadDraft::recordOf(std::uint32_t task) const {
+    const auto at = [&](const std::vector<double>& column) { return task < column.size() ? column[task] : RecordedRun::kUnknown; };
+    return {.submit = at(recorded_.submit), .start = at(recorded_.start), .finish = at(recorded_.finish)};
+}
+
+Result<std::string> WorkloadDraft::readFile(const std::string& path) {
+    report_.files.push_back(path);
+    return readContent(path, limits_);
+}
+
+void WorkloadDraft::noteDependencyFile(const std::string& path) {
+    if (ranges::count(report_.files, path) > 0) return;
+    report_.files.push_back(path);
+    tellRead(Message("the dependencies are those of '%1'", {path}));
+}
+
+void WorkloadDraft::replay(const ToolRun& run) {
+    RecordedTimes times(run);
+    for (std::uint32_t task = 0; task < taskCount(); ++task) times.add(recordOf(task), tasks_.coresOf(task));
+    tasks_.releaseFrom(times.beginning(), times.releases(recorded_.makespan));
+    if (times.runCount() == 1) tasks_.prioritise(times.byStart());
+
+    RecordedReplay& replay = report_.replay.emplace();
+    const std::uint32_t workers = std::max(run.workers > 0 ? run.workers : times.peakCores(), times.widestTask());
+    // Tasks of several cores keep the machines that the file names.
+    const bool namesMachines = !recorded_.machines.empty() || !recorded_.hosts.empty();
+    const bool isPool = times.runCount() == 1 && (times.widestTask() == 1 || !namesMachines);
+    replay.platform = report_.cluster && !isPool ? *report_.cluster : LoggedCluster::holding(workers, times.widestTask() == 1 ? workers : 1, false).spec();
+    report_.hasMixedNodes = report_.hasMixedNodes && !isPool;
+    replay.assumesWorkers = run.assumesWorkers || (run.workers == 0 && times.byStart().empty());
+    replay.cores = workers;
+    replay.runs = times.runCount();
+    replay.hasTests = run.hasTests;
+    tellUsualAssumption(Message("the run is replayed on %1, and tasks take as long on any number of workers", {replay.platform.text()}));
+
+    if (const double pauses = times.pauses(); pauses > 0)
+        tellAssumed(Message("nothing was queued or running for %1, as before a retry by hand; that time is left out", {formatQuantity(pauses, Dimension::time)}));
+    if (contradicted_.count() > 0)
+        tellUsualAssumption(contradicted_.line(Text("%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier")));
+    if (run.missingDependencies.empty()) return;
+    if (assume_.dependencies == kNoDependencies) return tellUsualAssumption(Message("all tasks are taken to be independent"));
+    if (times.byStart().empty() && taskCount() > 1)
+        return tellAssumed(Message("the file has no dependencies and no start times, so all tasks can run at once; %1", {run.missingDependencies}));
+    const std::uint64_t before = edges_;
+    const bool areAll = times.forEachEarlierTask([&](std::uint32_t earlier, std::uint32_t task) { addEdge(earlier, task); });
+    if (edges_ == before) return tellUsualAssumption(Message("no task had ended before another was ready, so all are independent"));
+    replay.missingDependencies = run.missingDependencies;
+    tellAssumed(Message("the file has no dependencies, so each task waits for %select{the last ones|all}1 that had ended before it; %2",
+                        {areAll, run.missingDependencies}));
+}
+
 void WorkloadDraft::declareMakespan(double seconds) {
     if (seconds >= 0) recorded_.makespan = seconds;
     if (seconds < 0) tellDropped(Message("the declared makespan of %1 s is no time and is ignored", {exactNumber(seconds)}));
@@ -149,6 +201,11 @@ Error WorkloadDraft::withSelfLoops(const Error& error) const {
 }
 
 Result<ImportedWorkload> WorkloadDraft::build() {
+    if (toolRun_ && !error_) replay(*toolRun_);
+    if (!assume_.split.empty() && !(toolRun_ && toolRun_->hasTests))
+        tellDropped(Message("the assumed split is not used: the file is no report of tests"));
+    if (!assume_.dependencies.empty() && !(toolRun_ && (toolRun_->readsDependencies || (assume_.dependencies == kNoDependencies && !toolRun_->missingDependencies.empty()))))
+        tellDropped(Message("the assumed dependencies are not used for this file"));
     tasks_.build(builder_, result_);
     if (!error_) files_.build(edges_, result_);
     if (error_) return *error_;
@@ -199,6 +256,7 @@ std::string UniqueNames::take(const std::string& name) {
 Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(std::string_view content, WorkloadDraft& draft)) {
     assert(input.text.ended() && input.missing.empty());
     WorkloadDraft draft(input.format, input.limits, input.assume);
+    draft.paths = input.paths;
     if (const Status filled = fill(input.text.rest(), draft); !filled) return filled.error();
     return draft.build();
 }

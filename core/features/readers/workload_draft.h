@@ -10,14 +10,9 @@
 #include <vector>
 #include "core/features/readers/draft_files.h"
 #include "core/features/readers/draft_tasks.h"
+#include "core/features/readers/tool_run.h"
 
 namespace loom {
-
-// Of one task, in seconds on the file's own clock; NaN = not stated.
-struct TaskRecord {
-    std::uint32_t machine = RecordedRun::kNoMachine;
-    double submit = RecordedRun::kUnknown, start = RecordedRun::kUnknown, finish = RecordedRun::kUnknown;
-};
 
 // What a file says of itself; compared with what it holds.
 struct DeclaredCounts {
@@ -49,6 +44,7 @@ public:
     RecordedMachine& machine(std::string_view name);
     [[nodiscard]] std::uint32_t machineNumber(std::string_view name) const { return machineNames_.find(name); }
     void record(std::uint32_t task, const TaskRecord& record);
+    [[nodiscard]] TaskRecord recordOf(std::uint32_t task) const;
     void recordHosts(std::vector<std::string> names, std::vector<std::vector<std::uint32_t>> ofTasks) {
         recorded_.hosts = std::move(names);
         recorded_.hostsOfTask = std::move(ofTasks);
@@ -62,6 +58,17 @@ public:
     // The whole run took so many seconds, and records are in seconds after its beginning, which is `origin` on the file's own
     // clock: differences of large clock values are exact only before they become seconds.
     void declareSpan(double origin, double seconds);
+
+    // The tasks are those of a recorded run, and are replayed as its tool ran them. Their releases are replaced.
+    void replayAs(ToolRun run) { toolRun_ = std::move(run); }
+    // Reads another file that belongs to the workload.
+    Result<std::string> readFile(const std::string& path);
+    // The dependencies come from this file, which was read otherwise.
+    void noteDependencyFile(const std::string& path);
+    // The task began before a step on which it is said to depend had ended.
+    void contradictDependency(std::uint32_t task) { contradicted_.add(nameOf(task)); }
+    // See ImportInput.
+    std::span<const std::string> paths;
 
     // Tasks are jobs whose processors may be those of several nodes.
     void spanNodes() { result_.spansNodes = true; }
@@ -91,6 +98,7 @@ public:
 
 private:
     bool countEdge();
+    void replay(const ToolRun& run);
     void closeRecord();
     void compareDeclared();
     [[nodiscard]] Error withSelfLoops(const Error& error) const;
@@ -100,6 +108,8 @@ private:
     DraftFiles files_{*this, builder_};
     ImportedWorkload result_;
     RecordedRun recorded_;
+    std::optional<ToolRun> toolRun_;
+    CaseTally contradicted_;
     bool spanDeclared_ = false, dependent_ = false;
     std::uint64_t edges_ = 0;
     long double edgeBytes_ = 0;  // whole bytes stay exact beside fractions of others

@@ -20,6 +20,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/system_file.h"
+#include "core/scenario/workload/import_cache.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -31,41 +32,74 @@ namespace {
 // Larger files can only be workloads.
 constexpr std::uint64_t kLargestScenario = JsonLimits{}.bytes;
 
+std::string pathOf(const FileReference& workload, const ScenarioFile& file) {
+    return (fs::path(file.baseFolder) / workload.path).string();
+}
+
+// Resolving the scenario reports a file that cannot be read.
+void followRecordedRun(ScenarioFile& file, std::string_view text, ImportCache* imports) {
+    const auto* workload = std::get_if<FileReference>(&file.workload);
+    const bool namesPlatform = hasTopLevelKey(text, "platform"), namesScheduler = hasTopLevelKey(text, "scheduler");
+    if (workload == nullptr || file.system || (namesPlatform && namesScheduler)) return;
+    const std::string path = pathOf(*workload, file);
+    if (const WorkloadImporter* importer = importerOfFile(path); importer != nullptr && !importer->recordsRun) return;
+    const Result<ImportedWorkload> read =
+        imports != nullptr ? imports->read(path, workload->assume) : importWorkload(path, workload->assume);
+    const std::optional<RecordedReplay> replay = read ? read->report.replay : std::nullopt;
+    if (!replay) return;
+    if (!namesPlatform)
+        file.platform = read->report.hasMixedNodes ? PlatformSource(FileReference{workload->path}) : replay->platform;
+    if (!namesScheduler) file.scheduler = replay->scheduler();
+}
+
 // A workload file alone: star[nodes=4], heft, as the defaults of ScenarioFile say; a file of ranks or of labels takes its own.
-ScenarioFile aroundWorkload(const std::string& path) {
+ScenarioFile aroundWorkload(const std::string& path, ImportCache* imports) {
     ScenarioFile file;
     file.name = fs::path(path).stem().string();
     file.workload = FileReference{fs::path(path).filename().string()};
     file.baseFolder = folderOf(path);
     followWorkload(file, {});
+    followRecordedRun(file, {}, imports);
     return file;
 }
 
 }  // namespace
 
-void followWorkloadFile(ScenarioFile& file, std::string_view text) {
+bool replayAsJobLog(ScenarioFile& file, bool keepsPlatform, ImportCache& imports) {
+    const auto* workload = std::get_if<FileReference>(&file.workload);
+    if (workload == nullptr) return false;
+    const Result<ImportedWorkload> log = imports.read(pathOf(*workload, file), {});
+    const std::optional<Spec> cluster = log && !log->report.isOfOneRun() ? log->report.cluster : std::nullopt;
+    if (!cluster) return false;
+    if (!keepsPlatform) file.platform = log->report.hasMixedNodes ? PlatformSource(FileReference{workload->path}) : *cluster;
+    file.scheduler = Spec{"easy-count", {}};
+    return true;
+}
+
+void followWorkloadFile(ScenarioFile& file, std::string_view text, ImportCache* imports) {
     const Spec network = file.network;
     recogniseJobFile(file);
     if (const char* own = ownSystemOf(file.workload); own != nullptr && !file.system && !hasTopLevelKey(text, "scheduler"))
         useSystem(file, {own, {}});
     if (hasTopLevelKey(text, "network")) file.network = network;
+    followRecordedRun(file, text, imports);
     if (!file.system || hasTopLevelKey(text, "platform")) return;
     useRecordedExecutors(file);
     fitPlatform(file);
 }
 
-Result<ScenarioFile> loadScenarioFile(const std::string& path) {
+Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* imports) {
     std::error_code failed;
     if (fs::is_directory(path, failed)) {
-        if (const std::string config = configOfFolder(path); !config.empty()) return aroundWorkload(config);
+        if (const std::string config = configOfFolder(path); !config.empty()) return aroundWorkload(config, imports);
         if (const Result<RolledLogParts> log = partsOfRolledLog(path); !log) return log.error();
-        return aroundWorkload(fs::path(path).has_filename() ? path : folderOf(path));
+        return aroundWorkload(fs::path(path).has_filename() ? path : folderOf(path), imports);
     }
-    if (isKeptInRun(path)) return aroundWorkload(path);
+    if (isKeptInRun(path)) return aroundWorkload(path, imports);
     if (looksLikeRun(path)) return kInBrowser ? failure("a web page cannot read saved runs").in(path) : loadRunScenario(path);
     const std::uint64_t size = fs::file_size(path, failed);
-    if (!failed && size > kLargestScenario) return aroundWorkload(path);
-    if (!namesScript({path, {}}) && !mayHoldJsonObject(path)) return aroundWorkload(path);
+    if (!failed && size > kLargestScenario) return aroundWorkload(path, imports);
+    if (!namesScript({path, {}}) && !mayHoldJsonObject(path)) return aroundWorkload(path, imports);
     Result<std::string> text = readWholeFile(path, kLargestScenario);
     if (!text) return text.error();
     text = plainText(std::move(*text));
@@ -84,11 +118,11 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path) {
         // No format of workloads has such a key.
         if (namesWorkloads)
             return Error{path, "clusterloom", Message("the key is missing: a scenario begins with \"clusterloom\": 1")};
-        return aroundWorkload(path);
+        return aroundWorkload(path, imports);
     }
     Result<ScenarioFile> file = parseScenario(*text, path);
     if (file.ok()) file->baseFolder = isPipe(path) ? "" : folderOf(path);
-    if (file.ok()) followWorkloadFile(*file, *text);
+    if (file.ok()) followWorkloadFile(*file, *text, imports);
     if (file.ok()) settleNetwork(*file, *text);
     return file;
 }

@@ -83,6 +83,23 @@ ScenarioPtr sameGraphs(const FormerRun& run, const PlatformPtr& platform) {
     return resolveGraph(*kept) && same(*kept->graph) ? kept : nullptr;
 }
 
+// The record that this version reads, for the tasks of `graph` that have kept their names.
+std::shared_ptr<const RecordedRun> recordByNames(const Scenario& present, const TaskGraph& graph) {
+    if (present.recorded == nullptr) return nullptr;
+    RecordedRun record = *present.recorded;
+    const auto reorder = [&](auto& column, const auto& unknown) {
+        const auto read = std::exchange(column, {});
+        for (std::size_t task = 0; task < graph.taskCount() && !read.empty(); ++task) {
+            const std::size_t same = present.graph->find(graph.name(TaskId(task))).value_or(TaskId(read.size())).index();
+            column.push_back(same < read.size() ? read[same] : unknown);
+        }
+    };
+    for (std::vector<double>* column : {&record.submit, &record.start, &record.finish}) reorder(*column, RecordedRun::kUnknown);
+    reorder(record.machine, RecordedRun::kNoMachine);
+    reorder(record.hostsOfTask, std::vector<std::uint32_t>());
+    return std::make_shared<const RecordedRun>(std::move(record));
+}
+
 // Whether all that was recorded can have happened.
 bool fits(const RestoredRun& run, WorldKind world) {
     if (dataCountOf(*run.trace) > run.scenario->graph->dataCount() || !checkScenario(*run.scenario)) return false;
@@ -146,6 +163,11 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
         scenario.recorded = same->recorded;
         scenario.recordedBegin = same->recordedBegin;
         scenario.report = same->report;
+        if (run.present != nullptr && same != run.present) {
+            scenario.recorded = recordByNames(*run.present, *same->graph);
+            scenario.recordedBegin = run.present->recordedBegin;
+            scenario.report.cluster = run.present->report.cluster;
+        }
         auto divided = std::make_shared<Platform>(*scenario.platform);
         if (const Status fine = divided->divide(same->graph->slotScale()); !fine) return fine.error();
         if (same->graph->slotScale().divides() || scenario.platform->slotsPerCore() > 1) scenario.platform = std::move(divided);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstdint>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <variant>
 
@@ -28,6 +29,7 @@
 #include "core/scenario/inline_form.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/resolve/resolve_graph.h"
 #include "core/scenario/scenario_fields.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/shapes_in_use.h"
@@ -146,14 +148,15 @@ Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& fol
     return readBack({std::move(text), std::move(*inputs), keeps});
 }
 
-// What is named by file written inline, or `everything`.
-Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folder, bool everything) {
+// What is named by file written inline, or `everything`. `unchanged` has the tasks before speed-ups and set-up, or is null.
+Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folder, bool everything, const Scenario* unchanged = nullptr) {
     if (!fitsText(*scenario.graph)) return failure("its workload is too large for text");
     ScenarioFile file = seenFrom(scenario.file, folder);
     if (scenario.system != nullptr) {
         if (hasWorkloadSource<FileReference>(file)) file.workload = inlineJob(scenario);
     } else if (everything || hasWorkloadSource<FileReference>(file)) {
-        inlineWorkloads(scenario, file);
+        inlineWorkloads(unchanged != nullptr ? *unchanged : scenario, file);
+        if (unchanged != nullptr) file.taskChanges = scenario.file.taskChanges;
     }
     if (everything || std::holds_alternative<FileReference>(file.platform)) file.platform = inlinePlatform(*scenario.platform);
     std::string text = formatScenario(file);
@@ -165,6 +168,13 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
     Result<std::vector<RunInputFile>> scripts = takeInputFiles(file, scenario.job.get());
     if (scripts && !scripts->empty()) return readBack({formatScenario(file), std::move(*scripts), false});
     return readBack({std::move(text), {}, false});  // a run is shown without its scripts, too
+}
+
+bool readsSeveralFiles(const Scenario& scenario) {
+    const std::string named = workloadPathOf(scenario.file.workload);
+    std::error_code failed;
+    const bool isFolder = !named.empty() && std::filesystem::is_directory(std::filesystem::path(scenario.file.baseFolder) / named, failed);
+    return scenario.report.files.size() > (isFolder ? 1U : 0U);
 }
 
 // The scenario as it can be read again from the saved run alone. Where its files are gone or have changed since, or it never
@@ -186,6 +196,12 @@ Result<StandingAlone> standingAlone(const Scenario& scenario, const std::string&
         Scenario whole = scenario;
         whole.file = std::move(*embedded);
         return standingAlone(whole, folder);
+    }
+    // An importer looks for its further files on disk, so it would not find them in the run.
+    if (readsSeveralFiles(scenario)) {
+        Scenario unchanged = scenario;
+        const bool isRead = std::exchange(unchanged.file.taskChanges, {}) != TaskChanges() && resolveGraph(unchanged);
+        if (Result<StandingAlone> text = inlined(scenario, folder, false, isRead ? &unchanged : nullptr)) return text;
     }
     Result<StandingAlone> written = asWritten(scenario, folder);
     const Status same = written ? remakes(scenario.file, scenario) : Status(written.error());

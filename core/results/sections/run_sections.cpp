@@ -59,7 +59,9 @@ constexpr RunSection kRunSections[]{
      [](const RunSectionInput& in) { return additionsSection(in.scenario(), &in.run(), in.audience); }},
     {"system", [](const RunSectionInput& in) { return in.scenario().system != nullptr; }, systemSection},
     {"formulas",
-     [](const RunSectionInput& in) { return !in.isForProgram() && in.scenario().system == nullptr && isJudgedByTasks(in); },
+     [](const RunSectionInput& in) {
+         return !in.isForProgram() && !in.isBrief && in.scenario().system == nullptr && isJudgedByTasks(in);
+     },
      formulasSection},
     {"accelerators", hasDeviceSection, deviceSection},
     {"recovery", [](const RunSectionInput&) { return true; }, recoverySection},
@@ -79,7 +81,8 @@ constexpr RunSection kRunSections[]{
     {"bill", [](const RunSectionInput& in) { return isBilled(in.scenario()); }, billOfRun},
     {"search", [](const RunSectionInput& in) { return in.run().search.has_value(); },
      [](const RunSectionInput& in) { return searchSection(in.run().search.value_or(SearchReport())); }},
-    {"recorded", [](const RunSectionInput& in) { return in.scenario().recordedMakespan || in.scenario().recorded; },
+    {"recorded",
+     [](const RunSectionInput& in) { return !in.isBrief && (in.scenario().recordedMakespan || in.scenario().recorded); },
      [](const RunSectionInput& in) {
          return recordedSection(in.scenario().recorded.get(), in.scenario().recordedMakespan, in.measures.metrics().makespan);
      }},

@@ -19,6 +19,7 @@ struct RunSectionInput {
     const RunMeasures& measures;
     ReportAudience audience = ReportAudience::terminal;
     bool listsAll = false;  // people see every step, decision and alert, and not only the first
+    bool isBrief = false;   // people have read the answer, and get neither formulas nor counters
 
     [[nodiscard]] const Run& run() const { return measures.run(); }
     [[nodiscard]] const Scenario& scenario() const { return *run().scenario; }

@@ -76,7 +76,7 @@ ReportSection systemSection(const RunSectionInput& input) {
     const SystemPlan& plan = *run.scenario->system;
     const bool isReal = run.world == WorldKind::real;
     const double makespan = input.measures.metrics().makespan;
-    section.line(plan.summary(run.systemFigures, makespan));
+    if (!input.isBrief) section.line(plan.summary(run.systemFigures, makespan));
     const SystemFigureTable figures = systemFigureTable(plan, makespan, run.systemFigures, isReal);
     section.table(figures.table);
     section.lines(figures.notes);

@@ -51,12 +51,14 @@ void addWorkMetrics(ReportTable& table, const RunSectionInput& input) {
     const std::size_t needed = input.scenario().system != nullptr ? measures.fates().tasks : m.tasks;
     Message committed("%1 of %2", {m.committed, m.tasks});
     if (needed < m.tasks) committed += Message(", %1 not needed", {m.tasks - needed});
-    if (known("committed")) table.add({Text("tasks committed"), committed});
-    table.add({Text("attempts (failed)"), Message("%1 (%2)", {m.attempts, m.failedAttempts})});
-    if (known("throughput")) table.add({Text("throughput"), Message("%1 tasks/s", {figure(m.throughput, 4)})});
+    if (known("committed") && (!input.isBrief || m.committed < m.tasks)) table.add({Text("tasks committed"), committed});
+    if (!input.isBrief || m.failedAttempts > 0)
+        table.add({Text("attempts (failed)"), Message("%1 (%2)", {m.attempts, m.failedAttempts})});
+    if (known("throughput") && !input.isBrief) table.add({Text("throughput"), Message("%1 tasks/s", {figure(m.throughput, 4)})});
     if (known("utilisation")) table.add({Text("utilisation"), metricPercent(m.utilisation)});
     if (const Result<MeasureValue> gpus = measures.value("gpuUtilisation"))
         table.add({Text("GPU utilisation"), metricPercent(gpus->value)});
+    if (input.isBrief) return;
     table.add({Text("bytes moved"), Message("%1 in %2 transfers", {bytesText(m.bytesMoved), m.transfers})});
     if (input.isForPage()) table.add({Text("busy core time"), seconds(m.busySeconds)});
     if (known("wastedSeconds")) table.add({Text("wasted core time"), seconds(m.wastedSeconds)});
@@ -88,12 +90,13 @@ void addBoundMetrics(ReportTable& table, const RunSectionInput& input) {
 
 void addQueueMetrics(ReportTable& table, const RunSectionInput& input) {
     const RunMeasures& measures = input.measures;
-    if (const std::optional<ResponseTimes>& responses = measures.responses()) {
+    const bool hasQueue = !input.isBrief || arrivesOverTime(*input.scenario().graph);
+    if (const std::optional<ResponseTimes>& responses = measures.responses(); responses && hasQueue) {
         table.add({input.run().complete() ? Text("mean response time") : Text("mean response time of finished tasks"),
                    seconds(responses->mean)});
         table.add({Text("response time, 99th percentile"), seconds(responses->p99)});
     }
-    if (statesReleases(*input.scenario().graph) && !measures.jobs().empty()) {
+    if (statesReleases(*input.scenario().graph) && hasQueue && !measures.jobs().empty()) {
         const auto of = [&](const char* name) { return measures.value(name)->value; };
         table.add({Text("mean wait after release"), seconds(of("meanWait"))});
         table.add({Text("mean slowdown (bounded)"),
@@ -105,7 +108,7 @@ void addQueueMetrics(ReportTable& table, const RunSectionInput& input) {
                    Message("%1 (%2)", {Message("%1 of %2", {jobs.missed, jobs.withDeadline}), metricPercent(missed->value)})});
     if (jobs.killed > 0) table.add({Text("jobs killed at their time limit"), jobs.killed});
     if (jobs.preemptions > 0) table.add({Text("preemptions"), jobs.preemptions});
-    if (measures.value("meanReady").ok())
+    if (measures.value("meanReady").ok() && !input.isBrief)
         table.add({Text("queue: mean, peak ready tasks"),
                    Message("%1, %2", {figure(measures.metrics().meanReady, 4), measures.metrics().peakReady})});
 }
@@ -134,12 +137,12 @@ ReportSection metricsSection(const RunSectionInput& input) {
             table.add({Text("utilisation"), metricPercent(m.utilisation)});
     } else {
         addWorkMetrics(table, input);
-        addBoundMetrics(table, input);
+        if (!input.isBrief) addBoundMetrics(table, input);
         addQueueMetrics(table, input);
     }
-    table.add({Text("records"), run.trace->size()});
+    if (!input.isBrief) table.add({Text("records"), run.trace->size()});
     section.table(std::move(table));
-    if (const std::optional<double> planned = plannedSeconds(run))
+    if (const std::optional<double> planned = input.isBrief ? std::nullopt : plannedSeconds(run))
         section.paragraph(
             Message("planned %1, %select{did not finish|took %3}2", {seconds(*planned), run.complete(), seconds(m.makespan)}));
     return section;

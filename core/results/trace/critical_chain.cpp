@@ -24,8 +24,9 @@ constexpr double kWholeOfTask = 1e6;              // a task's work, as save poin
 
 class ChainFinder {
 public:
-    explicit ChainFinder(const Run& run)
-        : scenario_(*run.scenario),
+    ChainFinder(const Run& run, bool followsLanes)
+        : followsLanes_(followsLanes),
+          scenario_(*run.scenario),
           graph_(*run.scenario->graph),
           platform_(*run.scenario->platform),
           timeline_(graph_, platform_, *run.trace),
@@ -172,7 +173,7 @@ private:
     // A transfer that was asked for only when the lane came free waited for the lane, not for its producer.
     [[nodiscard]] Before precedingOf(const Bar& own, std::uint32_t self) const {
         const std::optional<Input> input = lastInput(own, self);
-        const std::optional<std::uint32_t> core = lastOnLanes(self);
+        const std::optional<std::uint32_t> core = followsLanes_ ? lastOnLanes(self) : std::nullopt;
         if (!input && !core) return {ChainCause::start, std::nullopt};
         if (!input) return {ChainCause::core, core};
         if (!core) return {ChainCause::input, input->producer};
@@ -311,6 +312,7 @@ private:
         }
     }
 
+    bool followsLanes_;
     const Scenario& scenario_;
     const TaskGraph& graph_;
     const Platform& platform_;
@@ -333,7 +335,12 @@ private:
 
 std::vector<ChainStep> criticalChain(const Run& run) {
     std::optional<std::vector<ChainStep>> own = firstAnswer(coreFeatures(), &CoreFeature::criticalChain, run);
-    return own ? std::move(*own) : ChainFinder(run).find();
+    return own ? std::move(*own) : ChainFinder(run, true).find();
+}
+
+std::vector<ChainStep> dependencyChain(const Run& run) {
+    std::optional<std::vector<ChainStep>> own = firstAnswer(coreFeatures(), &CoreFeature::criticalChain, run);
+    return own ? std::move(*own) : ChainFinder(run, false).find();
 }
 
 }  // namespace loom

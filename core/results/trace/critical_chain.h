@@ -35,5 +35,7 @@ struct ChainStep {
 // time, the input counts. Empty when nothing was committed. Of a run without transfers recorded, inputs count from the commit.
 // An attempt that began before its last input was made counts from then on.
 std::vector<ChainStep> criticalChain(const Run& run);
+// The same through inputs alone. The wait for a lane is then in the gap of the step that waited.
+std::vector<ChainStep> dependencyChain(const Run& run);
 
 }  // namespace loom

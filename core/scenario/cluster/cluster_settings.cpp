@@ -259,11 +259,11 @@ Result<ClusterMeasures> measureCluster(ScenarioFile file) {
 bool isClusterSetting(const Setting& setting) { return setting.path.starts_with("cluster."); }
 
 Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> settings, const MeasuredCluster* given) {
-    const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf, kClusterMttr,
-                                         kClusterCores, kClusterMemory,    kClusterSpeed};
-    constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time, Dimension::time,
-                                      Dimension::number, Dimension::memory,    Dimension::speed};
-    std::optional<double> values[7];
+    const std::vector<std::string> paths{kClusterNodes, kClusterBandwidth, kClusterMttf,  kClusterMttr,
+                                         kClusterCores, kClusterMemory,    kClusterSpeed, kClusterWorkers};
+    constexpr Dimension kDimensions[]{Dimension::number, Dimension::bandwidth, Dimension::time,  Dimension::time,
+                                      Dimension::number, Dimension::memory,    Dimension::speed, Dimension::number};
+    std::optional<double> values[std::size(kDimensions)];
     std::vector<AddedNodes> added;
     for (const Setting& setting : settings) {
         if (!isClusterSetting(setting)) continue;
@@ -279,7 +279,14 @@ Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> setting
         if (!value) return value.error();
         values[known - paths.begin()] = *value;
     }
-    const auto& [nodes, bandwidth, mttf, mttr, cores, memory, speed] = values;
+    auto& [nodes, bandwidth, mttf, mttr, cores, memory, speed, workers] = values;
+    if (workers) {
+        const Result<ClusterMeasures> own = given != nullptr ? given->measures : measureCluster(file);
+        if (!own) return own.error();
+        const bool areCores = own->workersAreCores() && !cores;
+        if (nodes && !areCores) return failure("the workers are the nodes here; give the number of only one of them");
+        (areCores ? cores : nodes) = workers;
+    }
     if (!added.empty() && !nodes)
         return failure("%1 says which nodes are added; cluster.nodes says how many there are then", {kClusterAdd});
     if (mttf || mttr) setFailureRate(file.failures.random, mttf, mttr);

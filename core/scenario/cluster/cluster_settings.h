@@ -13,6 +13,8 @@ struct MeasuredCluster;
 // The number of computing nodes, without edge devices. A builder gets the parameter; listed nodes are cut off at the end or
 // repeated, with their links, runtimes and failure rates. Failures of nodes and links that are gone are dropped.
 inline constexpr const char* kClusterNodes = "cluster.nodes";
+// The cores of a cluster that is one node with several cores, and the nodes of any other.
+inline constexpr const char* kClusterWorkers = "cluster.workers";
 // Beside cluster.nodes: the listed nodes that added ones copy, as parseAddedNodes reads them. Without it, all in turn.
 inline constexpr const char* kClusterAdd = "cluster.add";
 // The bandwidth of the first node's link; all other links change in proportion.
@@ -36,6 +38,9 @@ struct ClusterMeasures {
     bool routesChange = false;     // whether settings turn the platform into cables with different routes
     std::uint32_t cores = 0;       // cores of the largest node
     double memory = 0, speed = 0;  // memory (B) and speed (flop/s) of the largest node
+
+    [[nodiscard]] bool workersAreCores() const { return nodes == 1 && cores > 1; }
+    [[nodiscard]] std::uint32_t workers() const { return workersAreCores() ? cores : nodes; }
 };
 Result<ClusterMeasures> measureCluster(ScenarioFile file);
 

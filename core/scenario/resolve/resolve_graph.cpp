@@ -21,6 +21,7 @@
 #include "core/scenario/resolve/resolve_inline.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/job_sources.h"
+#include "core/scenario/workload/task_changes.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
@@ -260,6 +261,7 @@ Result<std::uint32_t> resolveGraph(Scenario& scenario, ImportCache* imports) {
     Result<SharedGraph> graph = resolver.all();
     if (!graph) return graph.error();
     scenario.graph = std::move(*graph);
+    if (const Status changed = applyTaskChanges(scenario); !changed) return changed.error();
     if (scenario.file.anonymise) replaceUserNames(scenario);
     return resolver.maxCores();
 }

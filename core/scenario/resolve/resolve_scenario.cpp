@@ -83,7 +83,7 @@ bool sameGraph(const ScenarioFile& file, const ScenarioFile& like, bool platform
         return a.name == b.name && a.submit == b.submit && a.workload == b.workload && a.additions == b.additions;
     };
     if (file.workload != like.workload || file.additions != like.additions || file.baseFolder != like.baseFolder) return false;
-    if (!std::ranges::equal(file.workloads, like.workloads, sameTasks)) return false;
+    if (!std::ranges::equal(file.workloads, like.workloads, sameTasks) || file.taskChanges != like.taskChanges) return false;
     if (file.modelRevision != like.modelRevision && isJobSource(file.workload, true)) return false;
     bool draws = false;
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) { draws = draws || drawsFromSeed(source); });
@@ -104,7 +104,7 @@ void warnOfDefaultCluster(Scenario& scenario) {
     const PlatformSource usual = ScenarioFile{}.platform;
     const std::optional<Spec>& cluster = scenario.report.cluster;
     const auto* log = std::get_if<FileReference>(&scenario.file.workload);
-    if (!cluster || scenario.file.platform != usual || *cluster == std::get<Spec>(usual)) return;
+    if (!cluster || scenario.report.replay || scenario.file.platform != usual || *cluster == std::get<Spec>(usual)) return;
     scenario.warnings.push_back(
         Message("the platform is '%1'; --platform '%2' has the size of the log's cluster",
                 {std::get<Spec>(usual).text(), log != nullptr && scenario.report.hasMixedNodes ? log->path : cluster->text()}));

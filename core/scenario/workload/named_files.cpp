@@ -101,6 +101,7 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
 
 std::vector<NamedFile> namedFiles(const Scenario& scenario) {
     std::vector<NamedFile> files = namedFiles(scenario.file);
+    for (const std::string& path : scenario.report.files) files.push_back({FileRole::workload, path});
     if (scenario.job == nullptr) return files;
     const std::vector<std::string> own = workloadPathsOf(scenario.file.workload);
     for (const auto& [name, hash] : scenario.job->files) {

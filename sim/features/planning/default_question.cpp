@@ -45,6 +45,12 @@ Message assumedGoalSentence(const PlanSubject& subject) {
 
 Message assumedClusterSentence(const PlanSubject& subject) {
     if (!subject.assumesCluster) return {};
+    if (const double recorded = subject.scenario->recordedMakespan.value_or(0);
+        recorded > 0 && subject.scenario->report.isOfOneRun())
+        return Message(
+            "The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any "
+            "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
+            {durationPhrase(recorded), subject.cores, durationPhrase(subject.makespan), subject.cluster.workersAreCores()});
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});
 }

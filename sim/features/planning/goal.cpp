@@ -161,6 +161,10 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
         return PlanMeasure{word, time ? MeasureUnit::seconds : MeasureUnit::number};
     }
     if (const auto part = subject.partUnits.find(word); part != subject.partUnits.end()) return PlanMeasure{word, part->second};
+    // The latency of a request is its response time, unless a system has a latency of its own.
+    if (const std::size_t at = lowerCase(word).find("latency"); at != std::string::npos && !subject.file->system)
+        if (const std::string response = std::string(word).replace(at, 7, "response"); parseTaskStatistic(response))
+            return PlanMeasure{response, MeasureUnit::seconds};
     std::vector<std::string> known = measureNames();
     known.insert(known.end(), {"end", kPlanCost});
     for (const auto& [name, unit] : subject.partUnits) known.push_back(name);

@@ -7,6 +7,7 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/logged_cluster.h"
 #include "core/io/text/shell_text.h"
+#include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -44,6 +45,14 @@ std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
     return words;
 }
 
+std::string schedulerForPlan(const ScenarioInput& input, const Overrides& overrides, const Scenario& scenario) {
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    if (replay && replay->hasTests && scenario.file.scheduler == replay->scheduler() && overrides.scheduler.empty() &&
+        !overrides.sets("scheduler") && !input.namesScheduler && isWorkloadAlone(scenario.file, input.path))
+        return "priority-queue";
+    return input.leavesSchedulerOpen(overrides) && arrivesOverTime(*scenario.graph) ? "fifo" : "";
+}
+
 Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress) {
     Overrides& overrides = input.overrides;
     if (const System* system = systemTakenFromLog(input.name, overrides, vary)) {
@@ -53,12 +62,12 @@ Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> v
     const bool needsPlatform = overrides.platform.empty() && !overrides.sets("platform");
     const bool needsScheduler = overrides.scheduler.empty() && !overrides.sets("scheduler");
     if (!needsPlatform && !needsScheduler) return {};
-    const Result<ScenarioFile> file = loadScenarioFile(input.name);
-    if (!file || !isWorkloadAlone(*file, input.name)) return {};
     if (!overrides.imports) overrides.imports = std::make_shared<ImportCache>();
     ImportCache& imports = *overrides.imports;
+    const Result<ScenarioFile> file = loadScenarioFile(input.name, &imports);
+    if (!file || !isWorkloadAlone(*file, input.name)) return {};
     const Result<ImportedWorkload> log = imports.read(input.name, {});
-    if (!log || !(log->spansNodes || log->cluster)) return {};
+    if (!log || !(log->spansNodes || log->cluster) || log->report.isOfOneRun()) return {};
     if (needsPlatform && log->report.cluster) overrides.platform = log->report.cluster->text();
     if (needsPlatform && log->report.hasMixedNodes) overrides.platform = input.name;
     const bool isLong = log->graph->taskCount() > kMaxJobsOfShortLog;  // its policy is left to the fit

@@ -20,6 +20,10 @@ struct PlanInput {
     [[nodiscard]] std::vector<std::string> optionWords(const PlanPoint& point = {}) const;
 };
 
+// The scheduler to plan with where the input names none, or empty if that of its resolved `scenario` stays. Tests are dealt to
+// shards with the longest first, and jobs that arrive are not known in advance.
+std::string schedulerForPlan(const ScenarioInput& input, const Overrides& overrides, const Scenario& scenario);
+
 // A log of jobs without a scenario would meet four nodes and a scheduler that knows the future. Where the input names none, it
 // gets the cluster that the log names or fits on, and the usual policy that explains its starts best. Gives the warning that says
 // so, or else the empty text. A Spark log gets its system.

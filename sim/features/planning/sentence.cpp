@@ -10,6 +10,8 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/report/number_formats.h"
+#include "core/results/trace/limiting_path.h"
+#include "core/results/trace/metrics/job_times.h"
 #include "sim/features/planning/deployment_choice.h"
 #include "sim/features/planning/plan_evidence.h"
 #include "sim/features/planning/round_values.h"
@@ -119,6 +121,17 @@ Message nothingEnoughSentence(const PlanResult& result, const SettingNames& name
                     : Message(Text(" in %1 % of %2", "asked for"), {formatNumber(question.share * 100), runNoun(question, true)}),
          cellPhrase(result, result.chosen, names),
          withReservations(shortOfGoalsPhrase(question, cell, cell.nodes == 1), result, names)});
+}
+
+// The cheapest size may beat a smaller one by very little.
+Message fewerNodesSentence(const PlanResult& result) {
+    const PlanOutcome* fewest = &result.answer();
+    for (const PlanOutcome& cell : result.outcomes)
+        if (cell.enough && cell.nodes < fewest->nodes && cell.fixed) fewest = &cell;
+    const std::optional<PlanMeasure>& objective = result.question.objective;
+    if (fewest == &result.answer() || !result.question.variesOnlyNodes() || !objective || !objective->isCost()) return {};
+    return Message("%1 %plural{is|are}3 enough too, for %2.",
+                   {nodesPhrase(fewest->nodes), costWithPeriod(result.question, *fewest), fewest->nodes});
 }
 
 // Empty unless that is why no configuration can run.
@@ -277,6 +290,7 @@ Message sizingSentence(const PlanResult& result, const SettingNames& names) {
     if (!doubt.empty() && result.answer().enough) claim = Message("If the rest shrinks too, %1", {claim});
     Messages sentences{result.policies.empty() ? Message() : Message("The other figures are for today's limits and policy."),
                        doubt, claim};
+    sentences.push_back(fewerNodesSentence(result));
     for (Message& range : rangeSentences(result)) sentences.push_back(std::move(range));
     Message text = result.settled ? Message() : Text("So far: ");
     return text += joinSentences(sentences);
@@ -298,13 +312,15 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         case LimitKind::cannotRun:
             return tooLittleMemorySentence(result);
         case LimitKind::chain:
-            if (question.subject->arrivalSpan > 0 && question.subject->scenario->graph->edgeCount() == 0)
+            if (arrivesOverTime(*question.subject->scenario->graph) && question.subject->scenario->graph->edgeCount() == 0)
                 return Message(
                     "The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from "
                     "the start. If they waited for each other, state those dependencies instead.",
                     {durationPhrase(question.subject->longestChain)});
-            return Message("The limit is the longest chain of tasks, %1 from the start: only shorter tasks or faster cores help.",
-                           {durationPhrase(question.subject->longestChain)});
+            return Message(
+                "The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.",
+                {durationPhrase(question.subject->longestChain),
+                 mainSteps(stepsOfLongestChain(*question.subject->scenario->graph))});
         case LimitKind::conflict:
             return Message("The goals exclude each other: each is met by some configuration, but none meets all.");
         case LimitKind::nodes:

@@ -62,6 +62,8 @@ bool hasAssumedCluster(const PlanSubject& subject) {
     if (const auto* nodes = std::get_if<FileReference>(&file.platform)) return log != nullptr && nodes->path == log->path;
     const auto* given = std::get_if<Spec>(&file.platform);
     if (given == nullptr) return false;
+    if (const std::optional<RecordedReplay>& replay = subject.scenario->report.replay; replay && *given == replay->platform)
+        return true;
     if (*given == subject.scenario->report.cluster || *given == fittingPlatform(file)) return true;
     if (const auto* work = std::get_if<Spec>(&file.workload); work != nullptr && *given == usualPlatformOfGenerator(*work))
         return true;

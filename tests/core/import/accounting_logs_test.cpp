@@ -124,18 +124,18 @@ TEST(AccountingLogs, JobsOfContinuousIntegration) {
     EXPECT_TRUE(says(github->warnings, "the file holds 4 of 5 jobs"));
     const auto gitlab = detectedLog(R"([{"name": "test", "created_at": "2026-03-02T07:00:00Z", "queued_duration": 5,
         "started_at": "2026-03-02T08:00:05Z", "finished_at": "2026-03-02T08:01:05Z"}])");
-    ASSERT_EQ(jobsOf(gitlab), "test@0+60x1");
+    ASSERT_EQ(jobsOf(gitlab), "test@5+60x1");
     EXPECT_EQ(gitlab->recordedMakespan(), 65);
 }
 
 TEST(AccountingLogs, AirflowAsTableAndJson) {
     const auto table = detectedLog(corpusText("jobLog/airflow.csv"));
-    ASSERT_EQ(jobsOf(table), "extract@0+600x1 clean@1205+300x1");
+    ASSERT_EQ(jobsOf(table), "extract@1800+600x1 clean@1800+300x1");  // no task ran for half an hour
     EXPECT_EQ(table->recordedMakespan(), 2700);
     EXPECT_TRUE(says(table->warnings, "these keys are not modelled and are ignored: pool"));
     EXPECT_EQ(jobsOf(detectedLog(R"({"task_instances": [{"task_id": "a", "dag_id": "d", "queued_when": "2026-03-02T08:00:00Z",
         "start_date": "2026-03-02T08:00:05Z", "end_date": "2026-03-02T08:01:05Z"}]})")),
-              "a@0+60x1");
+              "a@5+60x1");
 }
 
 TEST(AccountingLogs, BlanksSeparateColumnsOnlyInFullRows) {

@@ -3,6 +3,7 @@
 #include "core/features/jobs/clusters/slurm_cluster.h"
 #include "core/features/jobs/clusters/slurm_words.h"
 #include "core/features/jobs/log_formats.h"
+#include "core/features/pipelines/pipeline_formats.h"
 #include "tests/core/import/job_text.h"
 
 namespace loom::test {
@@ -146,7 +147,7 @@ TEST(NextflowTrace, TheFieldFile) {
     EXPECT_NEAR(workload->recordedMakespan().value_or(0), 3914, 1e-9);
     EXPECT_EQ(workload->graph->memory(TaskId(1)), 310.0 * (1 << 20));
     EXPECT_FALSE(workload->spansNodes);
-    for (const char* line : {"a Nextflow trace has no dependencies", "1 attempt failed", "1 task was taken from the cache"})
+    for (const char* line : {"the file has no dependencies", "1 attempt failed", "1 task was taken from the cache"})
         EXPECT_TRUE(says(workload->warnings, line)) << line;
 }
 
@@ -161,7 +162,7 @@ TEST(NextflowTrace, RawValuesInTheUsersColumns) {
         imported(kNextflowImporter,
                  "realtime,cpus,process,tag,submit,complete,memory,time\n1500,4,A,x,1772442000000,1772442002000,1024,60000\n"
                  "250,-,B,-,1772442000200,1772442003000,-,-\n");
-    ASSERT_EQ(jobsOf(workload), "A (x)@0+1.5x4 B (3)@0.2+0.25x1");
+    ASSERT_EQ(jobsOf(workload), "A (x)@1.25+1.5x4 B (3)@1.25+0.25x1");  // no task ran until 0.5 s, and from 2 to 2.75 s
     EXPECT_EQ(workload->graph->estimate(TaskId(0)), 60);
     EXPECT_EQ(workload->graph->memory(TaskId(0)), 1024);
     EXPECT_EQ(workload->recorded->start[0], 0.5);

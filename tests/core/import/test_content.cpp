@@ -128,8 +128,8 @@ TEST(Content, ErrorsNameTheFile) {
     const Result<ImportedWorkload> workload = importWorkload(path);
     ASSERT_FALSE(workload.ok());
     EXPECT_EQ(workload.error().file, path);
-    EXPECT_NE(workload.error().cause.english().find("known: wfformat, "), std::string::npos);
-    EXPECT_NE(workload.error().cause.english().find("task list"), std::string::npos);
+    EXPECT_NE(workload.error().cause.english().find("likeliest formats: "), std::string::npos);
+    EXPECT_NE(workload.error().cause.english().find("table of tasks"), std::string::npos);
     std::filesystem::remove(path);
 }
 

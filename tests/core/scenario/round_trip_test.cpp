@@ -174,6 +174,8 @@ Assumptions anyAssumptions() {
     if (*rc::gen::arbitrary<bool>()) assume.size = anyQuantity();
     if (*rc::gen::arbitrary<bool>()) assume.cores = *inRange(1, 1000);
     if (*rc::gen::arbitrary<bool>()) assume.sizeFactor = anyQuantity(1e-9);
+    if (*rc::gen::arbitrary<bool>()) assume.dependencies = anyName();
+    assume.split = several<std::string>(anyName);
     if (*rc::gen::arbitrary<bool>()) assume.deadline = anyQuantity(1e-9);
     return assume;
 }
@@ -259,6 +261,7 @@ ScenarioFile anyScenario() {
     file.workload = file.workloads.empty() ? anyWorkload() : InlineWorkload{};
     if (file.workloads.empty()) file.additions = several<AdditionSpec>(anyAddition);
     file.sharing = static_cast<GraphSharing>(*inRange(0, 2));
+    file.taskChanges = {several<Speedup>([] { return Speedup{anyName(), 0.5 * *inRange(1, 9)}; }), 1.5 * *inRange(0, 3)};
     file.schedulerHost = anyHost();
     file.platform = anyPlatform();
     file.failures = anyFailures();

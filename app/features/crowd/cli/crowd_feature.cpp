@@ -60,6 +60,7 @@ void addCrowdCommands(Listing<CommandRow>& commands) { commands.add("alerts", in
 
 void addUnusedCrowdOptions(std::vector<UnusedOptions>& rules) {
     rules.push_back({"labels", "--model-truth", "no worker is named as a model by --models", "", "--models"});
+    rules.push_back({"frontier", "--cores", "people have no cores"});
 }
 
 }  // namespace

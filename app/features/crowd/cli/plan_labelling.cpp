@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "app/cli/common/output.h"
+#include "app/cli/common/unused_options.h"
 #include "sim/features/crowd/plan/labelling_messages.h"
 #include "sim/features/crowd/plan/labelling_study.h"
 #include "sim/features/planning/kept_answer.h"
@@ -14,6 +15,7 @@ namespace {
 
 std::optional<int> runLabellingPlan(const PlanCommandOptions& options, const ScenarioPtr& scenario) {
     if (!asksPeople(scenario->file)) return std::nullopt;
+    warnOfUnused("--cores", "people have no cores");
     CommandPlanHost host(options);
     LabellingStudy study;
     InterimAnswers interim;

@@ -46,6 +46,10 @@ void drawWorkflow(ScenarioFile& file, const Scenario& scenario, std::size_t work
     inlineWorkloads(scenario, all);
     if (const auto* drawn = std::get_if<InlineWorkload>(&workloadSourceOf(file, workload)))
         workflowPieces(all, workload).front()->positions = drawn->positions;
+    if (file.taskChanges != all.taskChanges) {  // they have gone into the tasks of all workloads
+        file = std::move(all);
+        return;
+    }
     workloadSourceOf(file, workload) = std::move(workloadSourceOf(all, workload));
     additionsOf(file, workload) = std::move(additionsOf(all, workload));
 }

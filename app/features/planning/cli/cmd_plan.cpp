@@ -62,12 +62,15 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
     if (interrupted) return reportError(failure("interrupted; this is the answer so far"), kRunFailed);
     if (const Status kept = keepClusterPlan(options, study.keys, *study.result); !kept)
         return reportError(kept.error(), kRunFailed);
+    if (const Status written = options.shards.empty() ? Done{} : writeShards(study.shards, options.shards); !written)
+        return reportError(written.error(), kRunFailed);
     return study.result->promises() && (!study.check || study.check->holds) ? kDone : kRunFailed;
 }
 
 int runPlanCommand(PlanCommandOptions& options) {
     if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
-    if (const Result<ScenarioFile> file = scenarioOfWord(options.input.name)) {
+    const ScenarioInput opened = openInput(options.input.name);
+    if (const Result<ScenarioFile>& file = opened.file; file && options.shards.empty()) {
         const std::span<const CommandPlanner> planners = commandPlanners();
         // The last feature is asked first, because it may take over the work of one that it builds on.
         for (auto planner = planners.rbegin(); planner != planners.rend(); ++planner) {
@@ -76,12 +79,22 @@ int runPlanCommand(PlanCommandOptions& options) {
         }
     }
     PlanInput input = options.input;
+    input.overrides.imports = opened.imports;
     if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
         reportWarning(warning);
     input.overrides.variesCores = true;
-    const Result<ScenarioPtr> scenario =
-        loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
+    const auto load = [&] {
+        options.unusedSettings.clear();
+        return loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
+    };
+    Result<ScenarioPtr> scenario = load();
+    if (std::string scheduler = scenario ? schedulerForPlan(opened, input.overrides, **scenario) : ""; !scheduler.empty()) {
+        input.overrides.scheduler = std::move(scheduler);
+        scenario = load();
+    }
     if (!scenario) return reportError(scenario.error());
+    if (!options.shards.empty() && !hasTests(**scenario))
+        return reportError(Error{"--shards", {}, Message("the workload is no report of tests")});
     if (const Status keeping = checkKeeping(options, (*scenario)->file); !keeping) return reportError(keeping.error());
     if (options.printsText()) printUnderstoodFailures(input.overrides, (*scenario)->file);
     const std::optional<int> status = firstAnswer(commandPlanners(), &CommandPlanner::planScenario, options, *scenario);
@@ -125,6 +138,7 @@ CommandAction declarePlan(CLI::App& command) {
     command.add_flag("--keep", options.keep, "write question and answer into the scenario");
     command.add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")
         ->transform(outputFile());
+    addText(command, "--shards", options.shards, "for tests: write the list of each shard into this folder")->type_name("FOLDER");
     command.add_flag("--no-assumptions", options.brief, "skip the sensitivity analysis, which may take longer than the answer");
     command.add_flag("--all", options.all, "print every configuration of a large grid");
     addJobs(command, options.jobs);

@@ -15,7 +15,7 @@
 namespace loom::cli {
 
 struct PlanCommandOptions : PlanRequest {
-    std::string keepAs, write;
+    std::string keepAs, write, shards;
     bool keep = false, all = false, json = false, csv = false;
     FarmOptions farm;
 

@@ -19,7 +19,7 @@ namespace {
 // Waits and utilisation beside those of the log. Programs get them in the object "recorded".
 ReportSection recordedWaitsSection(const RunSectionInput& input) {
     const std::optional<PastComparison> found = compareWithPast(input.run());
-    if (!found) return {};
+    if (!found || (input.isBrief && input.scenario().report.isOfOneRun())) return {};
     const PastComparison& past = *found;
     ReportSection section;
     section.data = recordedSection(input.scenario().recorded.get(), {}, input.measures.metrics().makespan).data;

@@ -23,6 +23,7 @@ namespace {
 int runServingPlan(const PlanCommandOptions& options, ScenarioFile given) {
     if (const Status applied = applyServingOptions(options, given); !applied) return reportError(applied.error());
     warnOfUnused("--assume --compute", "requests are not imported tasks, and each replica has its GPUs to itself");
+    warnOfUnused("--workers --nodes", "the plan chooses the number of GPUs");
     warnOfUnused("--no-assumptions", "the range of a model server's plan is part of its answer");
     if (options.write.empty()) warnOfUnused("--power", "the plan counts only the prices of GPUs");
     if (!options.price.empty()) warnOfUnused("--prices", "--price replaces it");

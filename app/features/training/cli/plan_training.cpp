@@ -19,6 +19,7 @@ std::optional<int> runTrainingPlan(const PlanCommandOptions& options, const Scen
     if (const Status suited = checkSuitsTraining(options); !suited) return reportError(suited.error());
     warnOfUnused("--shard --results", "training is planned from formulas, so this is the whole answer");
     warnOfUnused("--assume --compute", "a training job has no imported tasks, and each rank has its GPU to itself");
+    warnOfUnused("--speedup --setup", "the time of a step follows from the model and the GPUs");
     warnOfUnused("--limits", "a training job waits in no batch queue");
     if (!options.check) warnOfUnused("--seed --network", "training is planned from formulas; --check simulates it");
     Result<ScenarioFile> file = withOverrides(given, options.input.overrides);

@@ -40,3 +40,7 @@ class Answer(TypedDict):
 
 def plan(scenario: Scenario, schedulers: Mapping[str, Callable[[], object]], options: Options,
          progress: Optional[Callable[[str, int, int], object]]) -> Answer: ...
+
+
+def analyze(scenario: Scenario, schedulers: Mapping[str, Callable[[], object]], settings: list[str], price: str,
+            progress: Optional[Callable[[str, int, int], object]]) -> tuple[str, str, list[str]]: ...

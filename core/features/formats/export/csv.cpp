@@ -104,7 +104,9 @@ private:
 };
 
 bool isTableOfTasks(const RunTableDef& table) { return std::string_view(table.name) == "tasks"; }
-bool tasksAreJobs(const Run& run) { return statesJobFacts(*run.scenario->graph) || statesReleases(*run.scenario->graph); }
+bool tasksAreJobs(const Run& run) {
+    return statesJobFacts(*run.scenario->graph) || statesReleases(*run.scenario->graph) || run.scenario->report.replaysJobLog();
+}
 
 }  // namespace
 

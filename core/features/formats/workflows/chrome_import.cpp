@@ -106,6 +106,9 @@ public:
         addTasks();
         if (!draft_.failed()) addArrows();
         say();
+        ToolRun run{.resolution = 1e-8};  // sums of microseconds are not exact
+        if (trace_.arrows.empty()) run.missingDependencies = Text("flow events would state them, or a table with the column 'depends on'");
+        draft_.replayAs(std::move(run));
         return Done{};
     }
 
@@ -305,6 +308,7 @@ Status importChrome(TextWindow& text, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kChromeImporter{.name = "Chrome trace", .recognises = looksLikeChrome, .parse = byDraft<importChrome>, .streams = true};
+const WorkloadImporter kChromeImporter{.name = "Chrome trace", .recognises = looksLikeChrome, .parse = byDraft<importChrome>, .streams = true, .recordsRun = true,
+                                       .syntax = "JSON"};
 
 }  // namespace loom

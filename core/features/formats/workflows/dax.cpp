@@ -212,6 +212,6 @@ Status importDax(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kDaxImporter{"Pegasus DAX", looksLikeDax, byDraft<importDax>};
+const WorkloadImporter kDaxImporter{.name = "Pegasus DAX", .recognises = looksLikeDax, .parse = byDraft<importDax>, .syntax = "XML"};
 
 }  // namespace loom

@@ -178,6 +178,7 @@ Status importGraphml(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kGraphmlImporter{"GraphML", looksLikeGraphml, byDraft<importGraphml>};
+const WorkloadImporter kGraphmlImporter{
+    .name = "GraphML", .recognises = looksLikeGraphml, .parse = byDraft<importGraphml>, .syntax = "XML"};
 
 }  // namespace loom

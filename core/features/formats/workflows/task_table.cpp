@@ -10,6 +10,7 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/features/formats/workflows/workflow_formats.h"
+#include "core/features/readers/job_heading.h"
 #include "core/features/readers/table/log_table.h"
 #include "core/features/readers/table/sheet_numbers.h"
 #include "core/features/readers/table/total_rows.h"
@@ -45,10 +46,17 @@ std::size_t widthOfHeading(const TaskHeading& heading, std::string_view text) {
 class TaskTableReader {
 public:
     TaskTableReader(const TaskHeading& heading, std::size_t width, WorkloadDraft& draft)
-        : heading_(heading), width_(width), draft_(draft), rows_(heading.rows), numbers_(rows_.separator()) {}
+        : heading_(heading),
+          ignored_(heading.ignored),
+          width_(width),
+          draft_(draft),
+          rows_(heading.rows),
+          numbers_(rows_.separator()) {}
 
     Status read() {
-        if (!heading_.has(TaskHeading::duration) && !heading_.ignored.empty() && !draft_.assume().runtime)
+        if (const JobHeading times(heading_.titles); !heading_.has(Field::duration) && times.hasStartAndFinish())
+            readRecord(times.columns[JobHeading::start], times.columns[JobHeading::finish]);
+        else if (!heading_.has(Field::duration) && !ignored_.empty() && !draft_.assume().runtime)
             return wrong(Message("no column holds the durations; call it 'duration'"));
         if (Status done = forEachRow(&TaskTableReader::survey); !done) return done;
         if (Status done = findTotals(); !done) return done;
@@ -86,6 +94,21 @@ private:
             ++task_;
         }
         return Done{};
+    }
+
+    // A table with starts and ends in place of durations is the record of a run.
+    void readRecord(const LogTable::Column& start, const LogTable::Column& finish) {
+        LogTable table(heading_.rows, draft_);
+        table.survey({}, {start, finish});
+        while (table.next()) {
+            const TaskRecord& record = records_[table.line()] = {.start = table.moment(start), .finish = table.moment(finish)};
+            if (record.finish < record.start) table.refuse(finish, Message("the task ends before it starts"));
+        }
+        table.setClock();
+        for (const LogTable::Column* column : {&start, &finish}) std::erase(ignored_, heading_.titles[column->index]);
+        ToolRun run;
+        if (!heading_.has(Field::parents)) run.missingDependencies = Text("a column 'depends on' would state them");
+        draft_.replayAs(std::move(run));
     }
 
     Status survey() {
@@ -139,6 +162,10 @@ private:
             if (*value > 1e19) return wrong(Message("%1: '%2' is out of range", {column.title, exactNumber(*value)}));
             values[field] = *value;
             if (column.unit.empty() && *value > 0 && isBareNumber(cell(field))) withoutUnit_[field] = true;
+        }
+        if (const auto timed = records_.find(rows_.line()); timed != records_.end() && timed->second.isTimed()) {
+            values[Field::duration] = timed->second.finish - timed->second.start;
+            draft_.record(task_, timed->second);
         }
         const std::string unique = names_.take(name), kind = kindOfName(name);
         draft_.addTask({unique,
@@ -218,7 +245,7 @@ private:
                             "(GB)| (min)}2' gives them one",
                             {title, time}));
         }
-        const std::string ignored = joinTexts(heading_.ignored, ", ");
+        const std::string ignored = joinTexts(ignored_, ", ");
         if (!ignored.empty()) draft_.tellDropped(Message("columns that are not read: '%1'", {ignored.substr(0, 400)}));
         if (totalLines_.size() > kMaxNamedTotals)
             draft_.tellDropped(
@@ -228,10 +255,11 @@ private:
                 draft_.tellDropped(Message("line %1 is taken for a total, not a task", {line}));
         if (const std::optional<std::size_t> line = totals_.doubtfulLine())
             draft_.tellAssumed(Message("line %1 counts as a task; if it is a total, call it 'Total'", {*line}));
-        if (!heading_.has(Field::parents)) draft_.expectDependencies();
+        if (!heading_.has(Field::parents) && records_.empty()) draft_.expectDependencies();
     }
 
     const TaskHeading& heading_;
+    std::vector<std::string> ignored_;  // titles
     std::size_t width_;
     WorkloadDraft& draft_;
     SheetRows rows_;
@@ -239,6 +267,7 @@ private:
     std::uint32_t task_ = 0;  // the task of the current row
     TotalRows totals_;
     std::vector<std::size_t> totalLines_;
+    std::unordered_map<std::size_t, TaskRecord> records_;  // by line
     Index byId_, byName_, byLikeness_;
     UniqueNames names_;
     std::vector<std::uint32_t> outputs_;  // the output file of each task
@@ -261,6 +290,8 @@ const WorkloadImporter kTaskTableImporter{
     .name = "table of tasks (CSV, .xlsx)",
     .recognises = looksLikeTaskTable,
     .parse = byDraft<importTaskTable>,
+    .recordsRun = true,
+    .syntax = "table",
     .advise = [](std::string_view content) { return looksLikeTable(content) ? Message(kNoTaskHeading) : Message(); }};
 
 }  // namespace loom

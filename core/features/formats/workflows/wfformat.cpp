@@ -43,6 +43,6 @@ Status importWfformat(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kWfformatImporter{"wfformat", looksLikeWfformat, byDraft<importWfformat>};
+const WorkloadImporter kWfformatImporter{.name = "wfformat", .recognises = looksLikeWfformat, .parse = byDraft<importWfformat>, .syntax = "JSON"};
 
 }  // namespace loom

@@ -11,7 +11,6 @@ extern const WorkloadImporter kDaskImporter;
 extern const WorkloadImporter kDaxImporter;
 extern const WorkloadImporter kDotImporter;
 extern const WorkloadImporter kGraphmlImporter;
-extern const WorkloadImporter kNextflowImporter;
 extern const WorkloadImporter kPegasusImporter;
 extern const WorkloadImporter kSimulatorDagImporter;
 extern const WorkloadImporter kStgImporter;

@@ -239,6 +239,7 @@ Status importJobTable(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kJobTableImporter{"table of jobs (CSV, .xlsx)", looksLikeJobTable, byDraft<importJobTable>};
+const WorkloadImporter kJobTableImporter{
+    .name = "table of jobs (CSV, .xlsx)", .recognises = looksLikeJobTable, .parse = byDraft<importJobTable>, .syntax = "table"};
 
 }  // namespace loom

@@ -347,6 +347,7 @@ Status importSacct(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kSacctImporter{"Slurm sacct", looksLikeSacct, byDraft<importSacct>};
+const WorkloadImporter kSacctImporter{
+    .name = "Slurm sacct", .recognises = looksLikeSacct, .parse = byDraft<importSacct>, .syntax = "table"};
 
 }  // namespace loom

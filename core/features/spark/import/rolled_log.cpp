@@ -52,8 +52,8 @@ Result<std::map<std::uint64_t, LogPart>> partsOf(const std::string& folder) {
     if (failed) return Error{folder, {}, Message("the folder cannot be read: %1", {failed.message()})};
     if (parts.empty())
         return Error{
-            folder, {}, Message("a folder is read only if it holds a model's config.json or is a rolled Spark event log "
-                                "(files events_1_..., events_2_...)")};
+            folder, {}, Message("a folder is read only if it holds a .ninja_log, dbt's run_results.json, reports of tests, a model's "
+                                "config.json or a rolled Spark event log (files events_1_..., events_2_...)")};
     return parts;
 }
 

@@ -59,6 +59,11 @@ bool statesEstimates(const TaskGraph& graph) {
     return false;
 }
 
+bool arrivesOverTime(const TaskGraph& graph) {
+    const std::span<const double> releases = graph.releases();
+    return statesReleases(graph) && ranges::any_of(releases, [&](double release) { return release != releases.front(); });
+}
+
 bool statesReleases(const TaskGraph& graph) {
     const std::span<const double> releases = graph.releases();
     const std::span<const Addition> additions = graph.additions();

@@ -26,6 +26,8 @@ JobCounts jobCounts(const Run& run);
 
 // Some task has a release time of its own. The time at which a piece is added does not count.
 bool statesReleases(const TaskGraph& graph);
+// The tasks have such times, and not all the same one, which would only delay the start of the run.
+bool arrivesOverTime(const TaskGraph& graph);
 // Some task states how long it will take.
 bool statesEstimates(const TaskGraph& graph);
 

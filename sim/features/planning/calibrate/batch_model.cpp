@@ -257,6 +257,7 @@ bool fitsCluster(std::span<const PastJob> jobs, const Scenario& scenario) {
 
 bool hasRecordedWaits(const Scenario& scenario) {
     if (scenario.system != nullptr || scenario.recorded == nullptr || !hasOneSource(scenario.file)) return false;
+    if (scenario.report.isOfOneRun()) return false;  // its tasks waited for each other, and no queue is learnt from that
     return ranges::any_of(recordedJobs(scenario),
                           [&](const PastJob& job) { return scenario.recorded->cancelledJobs > 0 || job.recorded.wait() > 1e-3; });
 }

@@ -40,6 +40,9 @@ std::vector<PastJob> recordedJobs(const Scenario& scenario) {
         if (!log.timed(t)) continue;
         const TaskId task(t);
         PastTimes times{graph.release(task), beginning + log.start[t], beginning + log.finish[t]};
+        // The tasks of a replay are released together, which their record does not know.
+        if (scenario.report.replay && t < log.submit.size() && log.submit[t] <= log.start[t])
+            times.ready = beginning + log.submit[t];
         for (const TaskId before : graph.predecessors(task))
             if (log.timed(before.index())) times.ready = std::max(times.ready, beginning + log.finish[before.index()]);
         times.ready = std::min(times.ready, times.start);

@@ -183,6 +183,8 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
 Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
     const PlanKeys& kept = result.question.subject->file->plan;
     Messages notes = notesOnAnswer(result);
+    if (!study.withoutDependencies.empty()) notes.insert(notes.begin(), study.withoutDependencies);
+    if (!study.shards.empty()) notes.push_back(Message("Each node is one shard%hint{; --shards FOLDER writes their lists}."));
     if (!study.keptGoals || !result.settled || !kept.contains("answer")) return notes;
     const std::string sentence = kept.at("answer").substr(0, 300);
     if (!kept.contains("result"))
@@ -202,6 +204,9 @@ Report answerOfStudy(const ClusterStudy& study, const PlanResult& result) {
     data["shortcomings"] = result.shortcomings;
     if (!study.evidence.sentences().empty()) data["evidence"] = planEvidenceData(study.evidence);
     data["answer"] = gridCellData(study, result, result.chosen, ranges::count(result.frontier(), result.chosen) > 0);
+    if (const Message order = orderOfPlan(result); !order.empty()) data["order"] = order;
+    for (const TestShard& shard : study.shards)
+        data["shards"].add(ReportValue::object({{"time", shard.time}, {"tests", shard.tests}}));
     if (study.limit) data["limit"] = limitSentence(result, *study.limit);
     return report;
 }
@@ -305,7 +310,11 @@ ReportSection weighedAssumptions(const PlanResult& result, const std::vector<Pla
 
 Report reportOfStage(const ClusterStudy& study, PlanStage stage, bool allCells) {
     if (stage == PlanStage::explained && study.waits) return {waitCausesSection(*study.waits)};
-    if (stage == PlanStage::replayed && study.past) return {pastReplaySection(*study.past, study.usualGoal)};
+    if (stage == PlanStage::replayed && study.past) {
+        ReportSection section = pastReplaySection(*study.past, study.usualGoal);
+        if (study.past->run->scenario->report.isOfOneRun()) section.blocks.clear();  // the answer has a sentence on it
+        return {section};
+    }
     if (stage == PlanStage::fitted && study.fit) return {pastFitSection(*study.fit)};
     if (!study.result) return {};
     const PlanResult& result = *study.result;

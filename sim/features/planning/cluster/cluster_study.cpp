@@ -19,10 +19,12 @@
 #include "sim/features/planning/log_subject.h"
 #include "sim/features/planning/plan_evidence.h"
 #include "sim/features/planning/round_values.h"
+#include "sim/features/planning/sentence.h"
 #include "sim/features/planning/subject.h"
 #include "sim/features/planning/waits/advice.h"
 #include "sim/features/planning/waits/wait_causes.h"
 #include "sim/session/overrides.h"
+#include "sim/session/session.h"
 
 namespace loom {
 
@@ -152,7 +154,9 @@ private:
     void settleStatedAxis(PlanSubject& subject) {
         if (subject.statedAxis && request_.input.overrides.sets(subject.statedAxis->path)) subject.statedAxis.reset();
         const bool namesObjective = !request_.minimise.empty() || subject.file->plan.contains("minimise");
-        if (subject.statedAxis && request_.vary.empty() && !namesObjective) study_.keys.erase("minimise");
+        // Tests ask for the least number of shards.
+        if ((subject.statedAxis || hasTests(*subject.scenario)) && request_.vary.empty() && !namesObjective)
+            study_.keys.erase("minimise");
     }
 
     Result<PlanQuestion> questionAbout(const PlanSubject& plain, bool learns) {
@@ -216,6 +220,28 @@ private:
         return file ? resolveScenario(std::move(*file), scenario.get(), *imports_) : file.error();
     }
 
+    Status describeRecordedRun(const PlanResult& result) {
+        const PlanSubject& subject = *result.question.subject;
+        if (!subject.scenario->report.replay || result.answer().nodes == 0) return Done{};
+        const PlanOutcome& cell =
+            result.answer().enough ? result.answer() : *std::ranges::max_element(result.outcomes, {}, &PlanOutcome::nodes);
+        Result<ScenarioFile> file = scenarioOfRun(subject, cell.point, cell.fixed ? 0 : cell.usualRun);
+        const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), nullptr, *imports_) : file.error();
+        if (!scenario) return scenario.error();
+        RunControl control;
+        control.progress.isPartOf(progress_);
+        if (const ScenarioPtr independent = withoutAssumedDependencies(**scenario);
+            independent && subject.scenario->report.isOfOneRun())
+            if (const Result<double> time = makespanOf(independent, control))
+                study_.withoutDependencies = Message(
+                    "The file has no dependencies. If all tasks are independent, %1 would need only %2; %3.",
+                    {nodesPhrase(cell.nodes), durationPhrase(*time), subject.scenario->report.replay->missingDependencies});
+        if (!hasTests(**scenario) || !cell.enough) return Done{};
+        const Result<RunPtr> run = simulate(*scenario, control, {}, RecordDetail::tasks, Baseline::skipped);
+        if (run) study_.shards = shardsOf(**run);
+        return run ? Done{} : Status(run.error());
+    }
+
     Status qualify(PlanResult& result, RunCache& cache) {
         Result<std::vector<PolicyChange>> policies =
             host_.step("planning", [&] { return findPolicyChanges(result, cache, progress_); });
@@ -226,6 +252,7 @@ private:
         if (result.settled && !result.answer().enough)
             study_.limit = host_.step("looking for the limit", [&] { return findPlanLimit(result, runner); });
         if (runner.stopped()) study_.limit.reset();
+        if (Status replayed = describeRecordedRun(result); !replayed && !progress_.cancelled()) return replayed;
         listener_(PlanStage::answered);
         if (request_.check && result.settled)
             study_.check = host_.step("checking", [&] { return checkPlan(result, kCheckingRuns, runner); });

@@ -8,6 +8,7 @@
 #include "core/io/report/report.h"
 #include "sim/features/planning/assumptions.h"
 #include "sim/features/planning/calibrate/past_fit.h"
+#include "sim/features/planning/cluster/shards.h"
 #include "sim/features/planning/plan_request.h"
 
 namespace loom {
@@ -27,6 +28,8 @@ struct ClusterStudy {
     std::optional<PlanCheck> check{};
     std::vector<PlanAssumption> assumptions{};
     Evidence evidence{};
+    std::vector<TestShard> shards{};  // of the answer, if the tasks are tests
+    Message withoutDependencies{};    // the other end of the range, where dependencies are assumed
 };
 
 // Fills `study`, which has its input, and tells `listener` as it grows. After a cancel it holds what is known so far, and the

@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/model/platform/edge_devices.h"
+#include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/operations/recorded_stays.h"
 #include "core/scenario/scheduler_choice.h"
@@ -133,7 +134,8 @@ Messages notesOnAnswer(const PlanResult& result) {
         notes.push_back(
             Message("Nodes are added and removed in the order of the platform, whatever their site; to size one site, vary its "
                     "nodes, as in platform.sites.0.nodes."));
-    if (question.limitsEnd() && subject.run != nullptr && subject.arrivalSpan > 0 && subject.scenario->graph->edgeCount() == 0)
+    if (question.limitsEnd() && subject.run != nullptr && arrivesOverTime(*subject.scenario->graph) &&
+        subject.scenario->graph->edgeCount() == 0)
         notes.push_back(Message("Tasks keep their recorded submission times, however large or fast the cluster is."));
     if (mayOverlookDroppedTasks(question))
         notes.push_back(
@@ -191,6 +193,13 @@ ReportSection describeRuns(const PlanResult& result, const SettingNames& names) 
     return section;
 }
 
+Message orderOfPlan(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    if (subject.file->system || subject.tasks == 0 || ranges::count(result.answer().point, kPlanScheduler, &Setting::path) > 0)
+        return {};
+    return orderSentence(*subject.scenario);
+}
+
 Messages caveatsOnAnswer(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
     const PlanPoint& point = result.answer().point;
@@ -208,6 +217,7 @@ Messages caveatsOnAnswer(const PlanResult& result) {
                               {formatQuantity(subject.taskMemory, Dimension::memory)}));
     if (Message once = planningOnceSentence(result); !once.empty()) all.push_back(std::move(once));
     if (subject.cluster.routesChange) all.push_back(Message("Transfers take the shortest routes, not this cluster's own."));
+    if (Message order = orderOfPlan(result); !order.empty()) all.push_back(std::move(order));
     return all;
 }
 

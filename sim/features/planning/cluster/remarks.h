@@ -17,5 +17,7 @@ ReportSection describeCell(const PlanQuestion& question, const Message& name, co
 ReportSection describeRuns(const PlanResult& result, const SettingNames& names);
 // Where the model of the answer's cluster may mislead, the gravest first.
 Messages caveatsOnAnswer(const PlanResult& result);
+// The first of them: the order in which tasks start. Empty under a system, and where the question sets the scheduler.
+Message orderOfPlan(const PlanResult& result);
 
 }  // namespace loom

@@ -5,9 +5,10 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
-#include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/jobs/clusters/slurm_words.h"
 #include "core/features/jobs/logs/job_log.h"
+#include "core/features/pipelines/pipeline_files.h"
+#include "core/features/pipelines/pipeline_formats.h"
 #include "core/features/readers/table/log_table.h"
 #include "core/features/readers/workload_draft.h"
 #include "core/io/text/lines.h"
@@ -55,10 +56,6 @@ public:
             return failure("no task ran: they were taken from the cache; open the trace of the run that computed them");
         if (Status finished = log_.finish(); !finished) return finished;
         table_.setClock();
-        draft_.tellAssumed(
-            submit_ || start_
-                ? Message("a Nextflow trace has no dependencies and no files: each task is released when it was submitted")
-                : Message("a Nextflow trace has no dependencies and no files: all tasks can run at once"));
         draft_.tellDropped(
             failed_,
             Text("%1 %plural{attempt failed or was aborted and is no task|attempts failed or were aborted and are no tasks}1"));
@@ -67,7 +64,7 @@ public:
                                          "durations count,}1 with the time in the queue"));
         draft_.tellAssumed(loaded_, Text("%1 %plural{task states no cpus and takes as many cores as it|tasks state no cpus and "
                                          "take as many cores as they}1 used"));
-        return Done{};
+        return replayPipeline(nextflow(), tasks_, draft_);
     }
 
 private:
@@ -133,6 +130,8 @@ private:
         job.queue = table_.text(queue_);
         job.machine = table_.text(host_);
         log_.add(job);
+        const std::size_t named = job.name.find(" (");
+        tasks_.push_back({.step = job.kind, .pipeline = {}, .sample = named != std::string::npos ? job.name.substr(named) : tag});
     }
 
     WorkloadDraft& draft_;
@@ -145,6 +144,7 @@ private:
     const Column cpus_ = table_.column({"cpus"}), memory_ = table_.column({"memory"}), peak_ = table_.column({"peak_rss"});
     const Column queue_ = table_.column({"queue"}), host_ = table_.column({"hostname"}), load_ = table_.column({"%cpu"});
     const Column accelerators_ = table_.column({"accelerator"});
+    std::vector<PipelineTask> tasks_;
     CaseTally failed_, cached_, queued_, loaded_;
 };
 
@@ -164,6 +164,10 @@ Status importNextflow(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kNextflowImporter{"Nextflow trace", looksLikeNextflow, byDraft<importNextflow>};
+const WorkloadImporter kNextflowImporter{.name = "Nextflow trace",
+                                         .recognises = looksLikeNextflow,
+                                         .parse = byDraft<importNextflow>,
+                                         .recordsRun = true,
+                                         .syntax = "table"};
 
 }  // namespace loom

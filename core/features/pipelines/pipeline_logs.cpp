@@ -2,13 +2,15 @@
 // (airflow/models/taskinstance.py) as a table or as JSON.
 #include <array>
 #include <cmath>
+#include <map>
 #include <set>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/features/jobs/log_formats.h"
 #include "core/features/jobs/logs/accounting_log.h"
+#include "core/features/pipelines/pipeline_files.h"
+#include "core/features/pipelines/pipeline_formats.h"
 #include "core/features/readers/document_tree.h"
 #include "core/features/readers/table/log_table.h"
 #include "core/io/text/recognise.h"
@@ -22,13 +24,19 @@ class PipelineLog {
 public:
     explicit PipelineLog(WorkloadDraft& draft) : draft_(draft), log_(draft, JobLog::Width::oneNode) {}
 
-    // `field` gives the value of the first of the keys that the job has.
-    LoggedJob& add(FunctionRef<std::string_view(PipelineKeys)> field) {
+    // `field` gives the value of the first of the keys that the job has. `run` tells its run, where no such key does.
+    LoggedJob& add(FunctionRef<std::string_view(PipelineKeys)> field, std::string_view run = {}) {
         LoggedJob& job = jobs_.emplace_back();
-        job.kind = field({"task_id", "name"});
-        job.name = names_.take(job.kind.empty() ? "job" : job.kind);  // every run of a pipeline has the same names
+        const std::string step(field({"task_id", "name"}));
+        job.name = names_.take(step.empty() ? "job" : step);  // every run of a pipeline has the same names
         job.cores = 1;
         job.user = field({"dag_id", "workflow_name"});
+        job.kind = step.substr(0, std::min(step.find(" ("), step.find(": [")));  // the values of a matrix follow
+        if (run.empty()) run = field({"dag_run_id", "run_id", "logical_date", "execution_date"});
+        std::string key = job.user + "\n" + std::string(run) + "\n" + std::string(field({"run_attempt"}));
+        // Without the id of a run, the nth job of a name belongs to the nth run.
+        if (run.empty()) key += std::to_string(repeats_[key + step + "\n" + std::string(field({"map_index"}))]++);
+        tasks_[job.name] = {.step = step, .pipeline = job.user, .run = runs_.number(key)};
         job.queue = field({"queue"});
         job.machine = field({"hostname", "runner_name"});
         job.priority = loggedNumber(field({"priority_weight"}));
@@ -44,15 +52,17 @@ public:
             const bool isNull = text.find_first_of("0123456789") == std::string_view::npos || text.starts_with("0001-");
             return log_.moment(isNull ? "" : text, job);
         };
-        job.submit = moment({"queued_dttm", "queued_when", "created_at"});
+        // Airflow queues a task only when it has a slot, but schedules it when it is due.
+        job.submit = moment({"scheduled_dttm", "scheduled_when", "queued_dttm", "queued_when", "created_at"});
         job.start = moment({"start_date", "started_at", "startedAt"});
         job.finish = moment({"end_date", "completed_at", "finished_at", "completedAt"});
         // GitLab creates the jobs of all stages at once.
         if (const double waited = loggedNumber(field({"queued_duration"})); waited >= 0) job.submit = job.start - waited;
+        if (std::isnan(job.submit)) job.submit = job.start;
         return job;
     }
 
-    Status finish() {
+    Status finish(const PipelineTool& tool) {
         std::set<std::string> machines;
         for (const LoggedJob& job : jobs_) machines.insert(job.machine);
         // Machines that are made for a single job say nothing about the size of the cluster.
@@ -61,8 +71,10 @@ public:
             if (const std::string machine = std::exchange(job.machine, {}); areReused) log_.addHost(job, machine);
             log_.add(std::move(job));
         }
-        draft_.tellAssumed(Message("the file has no dependencies: each task takes one core and is released when it was queued"));
-        return log_.finish();
+        if (Status finished = log_.finish(); !finished) return finished;
+        std::vector<PipelineTask> ran;
+        for (std::uint32_t task = 0; task < draft_.taskCount(); ++task) ran.push_back(tasks_[draft_.nameOf(task)]);
+        return replayPipeline(tool, ran, draft_);
     }
 
 private:
@@ -70,13 +82,24 @@ private:
     AccountingLog log_;
     UniqueNames names_;
     std::vector<LoggedJob> jobs_;
+    std::map<std::string, PipelineTask> tasks_;  // by the name of the job
+    TextTable runs_;
+    std::map<std::string, std::size_t> repeats_;
 };
 
+// GitLab names the run of a job under "pipeline", and `gh run view` only in its address.
+std::string_view runOfPipelineItem(TreeValue item) {
+    const std::string_view url = item["url"].text();
+    if (item["run_id"]) return item["run_id"].text();
+    return item["pipeline"] ? item["pipeline"]["id"].text() : url.substr(0, url.find("/job"));
+}
+
 void addPipelineItem(TreeValue item, PipelineLog& log) {
-    LoggedJob& job = log.add([&](PipelineKeys keys) {
+    const auto field = [&](PipelineKeys keys) {
         const auto* key = ranges::find_if(keys, [&](std::string_view each) { return !item[each].text().empty(); });
         return key != keys.end() ? item[*key].text() : std::string_view();
-    });
+    };
+    LoggedJob& job = log.add(field, runOfPipelineItem(item));
     if (job.machine.empty()) job.machine = item["runner"]["description"].text();
     for (const TreeValue& label : item[item["labels"] ? "labels" : "tag_list"].items())
         job.queue += (job.queue.empty() ? "" : "+") + std::string(label.text());
@@ -85,30 +108,65 @@ void addPipelineItem(TreeValue item, PipelineLog& log) {
         job.start = LoggedJob::kUnstated;  // it never got a runner
 }
 
-// Reads a page of an API's answer, a list of pages, or a list of jobs.
+// JSON values that follow each other, as pages and lines do, as one list. Empty if there is only one value.
+std::string listOfJsonValues(std::string_view content) {
+    std::string list;
+    std::size_t copied = 0, depth = 0;
+    bool isInText = false, hasValue = false;
+    for (std::size_t at = 0; at < content.size(); ++at) {
+        const char letter = content[at];
+        if (letter == '"') isInText = !isInText;
+        if (isInText && letter == '\\') ++at;
+        if (isInText) continue;
+        if ((letter == '}' || letter == ']') && depth > 0) --depth;
+        if ((letter != '{' && letter != '[') || depth++ > 0 || !std::exchange(hasValue, true)) continue;
+        list.append(content.substr(copied, at - copied)) += ',';
+        copied = at;
+    }
+    return list.empty() ? list : "[" + list.append(content.substr(copied)) + "]";
+}
+
+// Reads pages of an API's answer, jobs, or lists of either.
 Status readPipelineJson(std::string_view content, WorkloadDraft& draft) {
-    const Result<DocumentTree> tree = DocumentTree::read(content, draft.limits());
+    const std::string several = listOfJsonValues(content);
+    const Result<DocumentTree> tree = DocumentTree::read(several.empty() ? content : several, draft.limits());
     if (!tree) return tree.error();
     const TreeValue root = tree->firstDocument();
     PipelineLog log(draft);
-    double declared = 0, found = 0;
+    const PipelineTool* tool = &githubActions();
+    std::set<std::pair<std::string_view, std::string_view>> ids;
+    CaseTally repeated;
+    std::map<std::string_view, double> declared, found;  // by run; the empty name stands for all
     for (const TreeValue& page : root.isList() ? root.items() : std::vector{root}) {
         const TreeValue list = page.isList() ? page : page[page["jobs"] ? "jobs" : "task_instances"];
-        declared = std::fmax(declared, page[page["jobs"] ? "total_count" : "total_entries"].number().value_or(0));
+        std::set<std::string_view> runs;
         for (const TreeValue& item : list ? list.items() : std::vector{page}) {
+            if (item["id"] && !ids.emplace(runOfPipelineItem(item), item["id"].text()).second) {
+                repeated.add(item["id"].text());
+                continue;
+            }
             addPipelineItem(item, log);
-            ++found;
+            tool = item["task_id"] ? &airflow() : item["stage"] ? &gitlabCi() : tool;
+            const std::string_view run = *runs.insert(runOfPipelineItem(item)).first;
+            found[run] += run.empty() ? 0 : 1;
+            ++found[""];
         }
+        double& total = declared[runs.size() == 1 ? *runs.begin() : ""];
+        total = std::fmax(total, page[page["jobs"] ? "total_count" : "total_entries"].number().value_or(0));
     }
-    if (declared > found)
+    if (const auto cut = ranges::find_if(declared, [&](const auto& run) { return run.second > found[run.first]; });
+        cut != declared.end())
         draft.tellDropped(Message("the file holds %1 of %2 jobs; fetch the other pages too",
-                                  {formatNumber(found, 15), formatNumber(declared, 15)}));
-    return log.finish();
+                                  {formatNumber(found[cut->first], 15), formatNumber(cut->second, 15)}));
+    draft.tellDropped(repeated, Text("%1 %plural{job is listed again and counts|jobs are listed again and count}1 once"));
+    return log.finish(*tool);
 }
 
 bool isJsonWithKeys(std::string_view content, PipelineKeys keys) {
     const bool isList = withoutLeadingBlanks(content).starts_with('[');
-    return (isList || !firstTopLevelKey(content, {"jobs", "task_instances"}).empty()) &&
+    const bool isJob =
+        !firstTopLevelKey(content, {"name", "task_id"}).empty() && !firstTopLevelKey(content, {*keys.begin()}).empty();
+    return (isList || isJob || !firstTopLevelKey(content, {"jobs", "task_instances"}).empty()) &&
            ranges::all_of(keys, [&](std::string_view key) {
                return content.find("\"" + std::string(key) + "\"") != std::string_view::npos;
            });
@@ -137,15 +195,22 @@ Status readAirflowExport(std::string_view content, WorkloadDraft& draft) {
         for (LogTable table(*heading, draft); table.next();)
             if (table.cells().size() > 1)  // psql adds a rule and a count
                 log.add([&](PipelineKeys keys) { return table.text({placeOfTitle(table.titles(), keys)}); });
-        return log.finish();
+        return log.finish(airflow());
     });
 }
 
 }  // namespace
 
-const WorkloadImporter kCiJobsImporter{"GitHub Actions or GitLab CI jobs", isCiJobList, byDraft<readPipelineJson>,
-                                       kAccountingProbeBytes};
-const WorkloadImporter kAirflowImporter{"Airflow task instances", isAirflowExport, byDraft<readAirflowExport>,
-                                        kAccountingProbeBytes};
+const WorkloadImporter kCiJobsImporter{.name = "GitHub Actions or GitLab CI jobs",
+                                       .recognises = isCiJobList,
+                                       .parse = byDraft<readPipelineJson>,
+                                       .probeBytes = kAccountingProbeBytes,
+                                       .recordsRun = true,
+                                       .syntax = "JSON"};
+const WorkloadImporter kAirflowImporter{.name = "Airflow task instances",
+                                        .recognises = isAirflowExport,
+                                        .parse = byDraft<readAirflowExport>,
+                                        .probeBytes = kAccountingProbeBytes,
+                                        .recordsRun = true};
 
 }  // namespace loom

@@ -1,0 +1,33 @@
+#include "app/cli/runs/run_answer.h"
+
+#include "core/io/report/number_formats.h"
+#include "core/systems/system.h"
+#include "sim/session/session.h"
+
+namespace loom::cli {
+
+Message answerOfRun(const RunMeasures& measures) {
+    const Run& run = measures.run();
+    const Scenario& scenario = *run.scenario;
+    const Metrics& metrics = measures.metrics();
+    if (!run.complete()) return Message("The run does not finish%select{: %2|}1.", {run.failure.empty(), run.failure});
+    if (scenario.system != nullptr)
+        if (Message summary = scenario.system->summary(run.systemFigures, metrics.makespan); !summary.empty()) return summary;
+    if (metrics.tasks == 0) return Message("The run ends after %1.", {seconds(run.trace->end().seconds())});
+    const std::uint32_t cores = scenario.platform->totalCores();
+    Message text("The run takes %1 on %2 %plural{core|cores}2", {seconds(metrics.makespan), cores});
+    if (const double recorded = scenario.recordedMakespan.value_or(0); recorded > 0)
+        text += Message(" (recorded: %1)", {seconds(recorded)});
+    if (const Result<MeasureValue> wait = measures.value("meanWait"); wait && arrivesOverTime(*scenario.graph))
+        text += Message(", and its tasks wait %1 on average", {seconds(wait->value)});
+    else if (const ScenarioPtr independent = withoutAssumedDependencies(scenario)) {
+        RunControl control;
+        if (const Result<double> time = makespanOf(independent, control))
+            text += Message(", or %1 if its tasks are independent", {seconds(*time)});
+    }
+    if (const Result<MeasureValue> missed = measures.value("missedDeadlines"))
+        text += Message("; %1 of the deadlines are missed", {percentOf(missed->value)});
+    return text += Message(".");
+}
+
+}  // namespace loom::cli

@@ -1,0 +1,231 @@
+// A .ninja_log, as Ninja's src/build_log.cc writes it: a line for each output of each command that succeeded, with start and end
+// in ms after Ninja began, the output's time of modification, its path and a hash of the command. Builds append to the log, and
+// Ninja sometimes rewrites it in no order with the last line of each output.
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/features/pipelines/ninja_manifest.h"
+#include "core/features/pipelines/pipeline_formats.h"
+#include "core/io/text/lines.h"
+#include "core/io/text/recognise.h"
+
+namespace loom {
+namespace {
+
+struct NinjaEntry {
+    double start = 0, end = 0;  // s
+    double modified = 0;        // in the log's unit; 0: not known
+    std::string_view output, hash;
+};
+
+struct NinjaCommand {
+    const NinjaEntry* entry = nullptr;
+    const NinjaManifest::Build* build = nullptr;  // null without a manifest
+    bool isOfMainBuild = true, isOfLaterBuild = false;
+};
+
+// Marks the commands of the build that has most, by when Ninja must have begun if the output was modified during the command.
+// Returns whether nearly all are of it.
+bool markMainBuild(std::vector<NinjaCommand>& commands) {
+    constexpr double kLeastShareOfOneBuild = 0.9;  // the others may have left an old output as it was
+    const auto beginning = [](const NinjaEntry& entry) -> WeightedInterval {
+        // The unit is 1 ns, on Windows 100 ns, and before Ninja 1.9 a second.
+        const double unit = entry.modified > 1e17 ? 1e-9 : entry.modified > 1e13 ? 1e-7 : 1, slack = std::max(unit, 0.1);
+        return {entry.modified * unit - entry.end - slack, entry.modified * unit - entry.start + slack};
+    };
+    std::vector<WeightedInterval> beginnings;
+    for (const NinjaCommand& command : commands)
+        if (command.entry->modified > 0) beginnings.push_back(beginning(*command.entry));
+    const IntervalOverlap main = greatestOverlap(beginnings);
+    for (NinjaCommand& command : commands)
+        if (const WeightedInterval own = beginning(*command.entry); command.entry->modified > 0) {
+            command.isOfLaterBuild = own.begin > main.at;
+            command.isOfMainBuild = !command.isOfLaterBuild && main.at < own.end;
+        }
+    return static_cast<double>(main.weight) >= kLeastShareOfOneBuild * static_cast<double>(beginnings.size());
+}
+
+class NinjaLogReader {
+public:
+    explicit NinjaLogReader(WorkloadDraft& draft) : draft_(draft) {}
+
+    Status read(std::string_view content) {
+        if (Status lines = readEntries(content); !lines) return lines;
+        const std::string path = pathOfDependencies(draft_, "build.ninja");
+        if (path.empty()) {
+            findCommandsInLog();
+        } else {
+            Result<NinjaManifest> manifest = readNinjaManifest(path, draft_);
+            if (!manifest) return manifest.error();
+            manifest_ = std::move(*manifest);
+            findCommandsInManifest();
+            if (commands_.empty()) return failure("no output in the log is one of '%1'", {path});
+        }
+        isOneBuild_ = markMainBuild(commands_);
+        if (!path.empty()) keepNeededCommands();
+        isOneBuild_ = isOneBuild_ && ranges::count(commands_, true, &NinjaCommand::isOfLaterBuild) == 0;
+        stableSort(commands_, [](const NinjaCommand& a, const NinjaCommand& b) { return a.entry->start < b.entry->start; });
+        for (const NinjaCommand& command : commands_) addTask(command);
+        if (!path.empty()) addDependencies();
+        replay(path.empty());
+        return Done{};
+    }
+
+private:
+    Status readEntries(std::string_view content) {
+        Lines lines(content);
+        std::vector<std::string_view> fields;
+        for (std::string_view line; lines.next(line);) {
+            if (line.empty() || line.starts_with('#')) continue;
+            splitFields(line, '\t', fields);
+            fields.resize(std::max<std::size_t>(fields.size(), 5));
+            const std::optional<double> start = finiteNumber(fields[0]), end = finiteNumber(fields[1]),
+                                        modified = finiteNumber(fields[2]);
+            if (start && end && modified && *start >= 0 && *end >= *start && !fields[3].empty() && !fields[4].empty())
+                entries_.push_back({*start / 1e3, *end / 1e3, *modified, fields[3], fields[4]});
+            else if (lines.unended())
+                draft_.tellDropped(Message("the last line is cut off and is ignored"));
+            else
+                return lines.wrong(line,
+                                   Message("expected start, end, time of modification, output and hash, with tabs between them"));
+        }
+        return entries_.empty() ? Status(failure("the log has no entry; build first")) : Done{};
+    }
+
+    // The outputs of one command share their times and their hash.
+    void findCommandsInLog() {
+        std::set<std::string_view> outputs;
+        std::map<std::tuple<double, double, std::string_view>, const NinjaEntry*> firstOfCommand;
+        for (auto entry = entries_.rbegin(); entry != entries_.rend(); ++entry)
+            if (outputs.insert(entry->output).second) firstOfCommand[{entry->start, entry->end, entry->hash}] = &*entry;
+        for (const auto& [key, entry] : firstOfCommand) commands_.push_back({entry});
+    }
+
+    void findCommandsInManifest() {
+        std::vector<const NinjaEntry*> lastOfFile(manifest_.files.size());
+        std::set<std::string_view> knownCommands;
+        std::map<std::string_view, std::string_view> unknown;  // an output for each hash
+        for (const NinjaEntry& entry : entries_) {
+            const std::uint32_t file = manifest_.files.find(canonicalNinjaPath(entry.output));
+            if (file == StepGraph::kNone) {
+                unknown.emplace(entry.hash, entry.output);
+                continue;
+            }
+            lastOfFile[file] = &entry;
+            knownCommands.insert(entry.hash);
+        }
+        const std::vector<bool> isNeeded = manifest_.neededByDefault();
+        CaseTally unbuilt, stale;
+        for (const NinjaManifest::Build& build : manifest_.builds) {
+            if (build.rule == "phony") continue;
+            const NinjaEntry* last = nullptr;
+            for (const std::uint32_t output : build.outputs) last = std::max(last, lastOfFile[output], std::less<>());
+            if (last != nullptr)
+                commands_.push_back({last, &build});
+            else if (isNeeded[build.outputs.front()])
+                unbuilt.add(manifest_.files.idOf(build.outputs.front()));
+        }
+        for (const auto& [hash, output] : unknown)
+            if (!knownCommands.contains(hash)) stale.add(output);
+        draft_.tellDropped(stale, Text("%1 %plural{command of the log is|commands of the log are}1 no longer in the build file"));
+        draft_.tellDropped(unbuilt, Text("%1 %plural{command of the default targets is not in the log and takes|commands of the "
+                                         "default targets are not in the log and take}1 no time"));
+    }
+
+    // One build may have had other targets than the default ones. What other builds have made, such as menuconfig, is left out.
+    void keepNeededCommands() {
+        forEachDependency([&](std::uint32_t parent, std::uint32_t child) {
+            isOneBuild_ = isOneBuild_ && commands_[parent].entry->end <= commands_[child].entry->start;
+        });
+        const std::vector<bool> isNeeded = manifest_.neededByDefault();
+        std::vector<NinjaCommand> kept;
+        CaseTally others;
+        const auto isDated = [](const NinjaCommand& command) { return command.entry->modified > 0; };
+        const bool hasDates = ranges::any_of(commands_, isDated);
+        for (const NinjaCommand& command : commands_) {
+            const bool isOfThisBuild = isOneBuild_ && command.isOfMainBuild && isDated(command) == hasDates;
+            if (isNeeded[command.build->outputs.front()] || isOfThisBuild)
+                kept.push_back(command);
+            else
+                others.add(command.entry->output);
+        }
+        if (kept.empty()) return;
+        commands_ = std::move(kept);
+        draft_.tellDropped(
+            others, Text("%1 %plural{command is|commands are}1 left out, as the default targets do not need %plural{it|them}1"));
+    }
+
+    void addTask(const NinjaCommand& command) {
+        const NinjaManifest::Build* build = command.build;
+        const std::string name = names_.take(build != nullptr ? std::string(manifest_.files.idOf(build->outputs.front()))
+                                                              : canonicalNinjaPath(command.entry->output));
+        const std::string kind = build != nullptr ? build->rule : "*" + std::filesystem::path(name).extension().string();
+        // CMake and Meson have one rule for all commands that a project adds, which have nothing in common.
+        const bool isUnique = kind == "*" || kind.starts_with("CUSTOM_COMMAND");
+        draft_.addTask({.name = name,
+                        .kind = isUnique ? name : kind,
+                        .runtime = command.entry->end - command.entry->start,
+                        .work = {},
+                        .cores = {}});
+    }
+
+    // Calls `take` with the places of both in `commands_`.
+    void forEachDependency(FunctionRef<void(std::uint32_t parent, std::uint32_t child)> take) const {
+        std::vector<std::uint32_t> commandOfFile(manifest_.files.size(), StepGraph::kNone);
+        for (std::uint32_t i = 0; i < commands_.size(); ++i) commandOfFile[commands_[i].build->outputs.front()] = i;
+        const auto isCommand = [&](std::uint32_t file) { return commandOfFile[file] != StepGraph::kNone; };
+        for (std::uint32_t i = 0; i < commands_.size() && !draft_.failed(); ++i)
+            for (const std::uint32_t file : manifest_.files.nearestAncestors(commands_[i].build->outputs.front(), isCommand))
+                take(commandOfFile[file], i);
+    }
+
+    void addDependencies() {
+        forEachDependency([&](std::uint32_t parent, std::uint32_t child) { draft_.addEdge(parent, child); });
+        std::map<std::string, std::uint64_t> inPool;
+        for (const NinjaCommand& command : commands_) ++inPool[command.build->pool];
+        for (const auto& [pool, depth] : manifest_.poolDepths)
+            if (depth > 0 && inPool[pool] > depth)
+                draft_.tellDropped(Message("the pool '%1' is not modelled: more than %2 of its %3 commands may run at once",
+                                           {pool, depth, inPool[pool]}));
+    }
+
+    void replay(bool lacksManifest) {
+        ToolRun run{.readsDependencies = true};
+        if (lacksManifest) run.missingDependencies = Text("build.ninja beside the log would state them");
+        std::vector<WeightedInterval> busy;
+        for (std::uint32_t task = 0; task < commands_.size(); ++task) {
+            const NinjaEntry& entry = *commands_[task].entry;
+            if (isOneBuild_) draft_.record(task, {.start = entry.start, .finish = entry.end});
+            if (commands_[task].isOfMainBuild) busy.push_back({entry.start, entry.end});
+        }
+        if (!isOneBuild_)
+            draft_.tellAssumed(
+                Message("the log is of several builds, so it has no recorded time; the last time of each command counts"));
+        run.workers = static_cast<std::uint32_t>(greatestOverlap(busy).weight);
+        run.assumesWorkers = !isOneBuild_;
+        draft_.replayAs(std::move(run));
+    }
+
+    WorkloadDraft& draft_;
+    std::vector<NinjaEntry> entries_;  // in the order of the lines
+    NinjaManifest manifest_;
+    std::vector<NinjaCommand> commands_;  // in the end by task
+    UniqueNames names_;
+    bool isOneBuild_ = true;
+};
+
+Status importNinjaLog(std::string_view content, WorkloadDraft& draft) { return NinjaLogReader(draft).read(content); }
+
+}  // namespace
+
+const WorkloadImporter kNinjaImporter{
+    .name = "Ninja log",
+    .recognises = [](std::string_view content) { return withoutLeadingBlanks(content).starts_with("# ninja log v"); },
+    .parse = byDraft<importNinjaLog>,
+    .recordsRun = true};
+
+}  // namespace loom

@@ -1,0 +1,128 @@
+#include "core/features/pipelines/pipeline_files.h"
+
+#include <algorithm>
+#include <cassert>
+#include <filesystem>
+#include <map>
+
+#include "core/base/file.h"
+#include "core/base/ranges.h"
+#include "core/base/typed_text.h"
+
+namespace loom {
+
+namespace {
+
+struct PipelineFile {
+    std::string path;
+    StepGraph graph;
+};
+
+// A file that the user names must be readable. Of those that merely lie in the usual places, the others are passed over.
+Result<std::vector<PipelineFile>> readPipelineFiles(const PipelineTool& tool, WorkloadDraft& draft) {
+    namespace fs = std::filesystem;
+    constexpr std::uint64_t kLargestUsualFile = 16 << 20;  // B
+    const std::string& named = draft.assume().dependencies;
+    if (named == kNoDependencies || (named.empty() && draft.paths.empty())) return std::vector<PipelineFile>();
+    const fs::path place = fs::absolute(draft.paths.empty() ? "file" : draft.paths.front()).parent_path() / named;
+    std::error_code failed;
+    const bool isOneFile = !named.empty() && !fs::is_directory(place, failed);
+    std::vector<std::string> paths;
+    if (isOneFile) paths.push_back(place.string());
+    for (const fs::path& folder : {place, place / ".github/workflows"})
+        for (fs::directory_iterator entry(folder, failed), end; !failed && entry != end; entry.increment(failed)) {
+            const auto fits = [&](std::string_view pattern) { return fitsPattern(pattern, entry->path().filename().string()); };
+            if (std::error_code unknown; ranges::any_of(tool.usualFiles, fits) && entry->file_size(unknown) <= kLargestUsualFile)
+                paths.push_back(entry->path().string());
+        }
+    std::ranges::sort(paths);
+    std::vector<PipelineFile> files;
+    for (const std::string& path : paths) {
+        const Result<std::string> content = readContent(path, draft.limits());
+        Result<StepGraph> graph = content ? tool.read(path, *content, draft) : content.error();
+        if (graph)
+            files.push_back({path, std::move(*graph)});
+        else if (isOneFile)
+            return graph.error().in(path);
+    }
+    if (files.empty() && !named.empty()) return failure("the folder has no file that states dependencies").in(place.string());
+    return files;
+}
+
+class PipelineRuns {
+public:
+    PipelineRuns(std::vector<PipelineFile> files, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft)
+        : files_(std::move(files)), tasks_(tasks), draft_(draft), steps_(files_.size()) {}
+
+    // Returns false if no file has all tasks of the run.
+    bool addDependencies(const std::vector<std::uint32_t>& run, double resolution) {
+        std::vector<StepTask> best;
+        const PipelineFile* chosen = nullptr;
+        for (std::size_t file = 0; file < files_.size(); ++file) {
+            std::vector<StepTask> known;
+            for (const std::uint32_t task : run)
+                if (const std::uint32_t step = stepOf(file, tasks_[task].step); step != StepGraph::kNone)
+                    known.push_back({task, step, tasks_[task].sample});
+            // Workflows share names of jobs, such as "build".
+            const std::string &title = files_[file].graph.title, &wanted = tasks_[run.front()].pipeline;
+            const bool isOther = !title.empty() && !wanted.empty() && title != wanted &&
+                                 (files_.size() > 1 || draft_.assume().dependencies.empty());
+            if (isOther || known.size() <= best.size()) continue;
+            best = std::move(known);
+            chosen = &files_[file];
+        }
+        if (chosen != nullptr && best.size() == run.size()) {
+            addStepDependencies(chosen->graph, best, resolution, draft_);
+            draft_.noteDependencyFile(chosen->path);
+            return true;
+        }
+        if (chosen == nullptr && draft_.assume().dependencies.empty()) return false;
+        const auto lacking =
+            ranges::find_if(run, [&](std::uint32_t task) { return ranges::count(best, task, &StepTask::task) == 0; });
+        if (!std::exchange(hasWarned_, true))
+            draft_.tellDropped(Message("'%1' is not used, as it lacks '%2'",
+                                       {(chosen != nullptr ? *chosen : files_.front()).path, tasks_[*lacking].step}));
+        return false;
+    }
+
+private:
+    std::uint32_t stepOf(std::size_t file, const std::string& name) {
+        const auto [known, isNew] = steps_[file].try_emplace(name);
+        if (isNew) known->second = files_[file].graph.stepOfTask(name);
+        return known->second;
+    }
+
+    std::vector<PipelineFile> files_;
+    const std::vector<PipelineTask>& tasks_;
+    WorkloadDraft& draft_;
+    std::vector<std::map<std::string, std::uint32_t>> steps_;  // by file and by the name in the record
+    bool hasWarned_ = false;
+};
+
+}  // namespace
+
+Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft) {
+    if (draft.failed()) return Done{};
+    assert(tasks.size() == draft.taskCount());
+    Result<std::vector<PipelineFile>> files = readPipelineFiles(tool, draft);
+    if (!files) return files.error();
+    ToolRun replay{.resolution = tool.resolution, .readsDependencies = true};
+    std::map<std::uint32_t, std::uint32_t> numbers;  // runs without a task get none
+    std::vector<std::vector<std::uint32_t>> runs;
+    for (std::uint32_t task = 0; task < tasks.size(); ++task) {
+        const std::uint32_t run = numbers.emplace(tasks[task].run, numbers.size()).first->second;
+        runs.resize(numbers.size());
+        runs[run].push_back(task);
+        replay.runOfTask.push_back(run);
+    }
+    const bool hasFiles = !files->empty();
+    PipelineRuns pipelines(std::move(*files), tasks, draft);
+    for (const std::vector<std::uint32_t>& run : runs) {
+        replay.runsWithDependencies.push_back(hasFiles && pipelines.addDependencies(run, tool.resolution));
+        if (!replay.runsWithDependencies.back()) replay.missingDependencies = tool.advice;
+    }
+    draft.replayAs(std::move(replay));
+    return Done{};
+}
+
+}  // namespace loom

@@ -1,0 +1,48 @@
+// The tests of a report by the file or suite that holds them, which is what runners distribute.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/features/readers/workload_draft.h"
+
+namespace loom {
+
+class TestFiles {
+public:
+    // Later tests come from another report. One that an earlier report has too counts only there.
+    void beginReport() { ++report_; }
+    void addTest(const std::string& file, const std::string& test, double seconds);
+    // The file has taken this much more than its tests, as for its set-up, or less because they overlapped.
+    void addOverhead(const std::string& file, double seconds);
+    // The whole run took this long, so the runner must have split any longer file.
+    void limitFilesTo(double seconds) { longestWhole_ = seconds; }
+
+    // Adds a task for each file, or for each of its tests where Assumptions::split says so.
+    Status addTasks(ToolRun run, WorkloadDraft& draft) const;
+
+private:
+    struct Test {
+        std::string name;
+        double seconds = 0;
+    };
+    struct File {
+        std::string name;
+        std::vector<Test> tests = {};
+        std::map<std::string, std::size_t> reportOfTest = {};
+        double overhead = 0;  // s
+        std::size_t reportOfOverhead = 0;
+    };
+    File& fileCalled(const std::string& name);
+
+    TextTable names_;
+    std::vector<File> files_;  // by number in `names_`
+    std::size_t report_ = 0;
+    CaseTally repeated_;
+    std::optional<double> longestWhole_;  // s
+};
+
+}  // namespace loom

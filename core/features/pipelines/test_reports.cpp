@@ -1,0 +1,221 @@
+// Reports of test runners. JUnit XML has no one specification; this follows Surefire's surefire-test-report.xsd and what pytest,
+// CTest, Gradle, Jest, Mocha, PHPUnit, RSpec and go-junit-report write. A .test_durations of pytest-split maps ids to seconds.
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <set>
+
+#include "core/base/ranges.h"
+#include "core/base/trim.h"
+#include "core/features/pipelines/pipeline_formats.h"
+#include "core/features/pipelines/test_files.h"
+#include "core/features/readers/document_tree.h"
+#include "core/features/readers/xml_tree.h"
+#include "core/io/text/lines.h"
+#include "core/io/text/recognise.h"
+
+namespace loom {
+namespace {
+
+bool isJunitReport(std::string_view content) { return xmlRoot(content) == "testsuites" || xmlRoot(content) == "testsuite"; }
+
+// Before version 0.5, pytest-split wrote a list of pairs.
+bool isTestDurations(std::string_view content) {
+    const std::size_t open = content.find_first_not_of("{[ \t\r\n");
+    if (open == 0 || open == std::string_view::npos || content[open] != '"' || content.find_first_of("{[") > open) return false;
+    return content.substr(open + 1, content.find('"', open + 1) - open).find("::") != std::string_view::npos;
+}
+
+// Calls `read` with the content, and with that of each further file of its folder that is of the same format.
+Status forEachReport(std::string_view content, bool (*isReport)(std::string_view), WorkloadDraft& draft,
+                     FunctionRef<Status(std::string_view)> read) {
+    if (Status first = read(content); !first || draft.paths.empty()) return first;
+    CaseTally others;
+    for (const std::string& path : draft.paths.subspan(1)) {
+        const Result<std::string> further = readContent(path, draft.limits());
+        if (!further) return further.error();
+        if (!isReport(*further))
+            others.add(path);
+        else if (const Status done = read(*further); !done)
+            return done.error().in(path);
+    }
+    draft.tellDropped(
+        others, Text("%1 %plural{file of the folder is no report and is|files of the folder are no reports and are}1 ignored"));
+    return Done{};
+}
+
+class JunitReader {
+public:
+    explicit JunitReader(WorkloadDraft& draft) : draft_(draft) {}
+
+    Status read(std::string_view content) {
+        Status done =
+            forEachReport(content, isJunitReport, draft_, [this](std::string_view report) { return readReport(report); });
+        if (!done) return done;
+        draft_.tellAssumed(untimed_, Text("%1 %plural{test has no time and counts|tests have no time and count}1 as 0 s"));
+        return files_.addTasks(run_, draft_);
+    }
+
+private:
+    // Surefire has written "1,234.5", and runners in other locales write "0,5".
+    Result<std::optional<double>> secondsOf(const XmlElement& element) const {
+        std::string text(trim(element.text("time")));
+        if (text.empty()) return std::optional<double>();
+        if (text.find('.') != std::string::npos) std::erase(text, ',');
+        std::ranges::replace(text, ',', '.');
+        const std::optional<double> seconds = finiteNumber(text);
+        if (!seconds || *seconds < 0)
+            return failureAt(element.place(), "time: %1 is no number of seconds", {shown(element.text("time"))});
+        return seconds;
+    }
+
+    Status readReport(std::string_view content) {
+        const Result<XmlTree> tree = XmlTree::parse(content, {draft_.limits().depth, 4 * draft_.limits().tasks});
+        if (!tree) return tree.error();
+        files_.beginReport();
+        const std::vector<XmlElement> below = tree->root().children();
+        const auto isSuite = [](const XmlElement& each) { return each.name() == "testsuite"; };
+        const bool hasOneSuite = isSuite(tree->root()) || ranges::count_if(below, isSuite) == 1;
+        const XmlElement whole = hasOneSuite && !isSuite(tree->root()) ? *ranges::find_if(below, isSuite) : tree->root();
+        const Result<double> sum = readSuite(whole, {}, hasOneSuite);
+        const Result<std::optional<double>> elapsed = sum ? secondsOf(whole) : sum.error();
+        if (!elapsed) return elapsed.error();
+        takeElapsedTime(elapsed->value_or(0), *sum);
+        return Done{};
+    }
+
+    // The time of the whole report exceeds that of its files by collecting the tests. It is less if they ran in parallel, though
+    // CTest rounds it down to seconds.
+    void takeElapsedTime(double elapsed, double sum) {
+        const bool isParallel = elapsed > 0 && sum > 1.1 * elapsed + 1;
+        run_.fixedTime = std::max(run_.fixedTime, elapsed - sum);
+        if (draft_.paths.size() > 1 || elapsed == 0) return;
+        draft_.declareMakespan(elapsed);
+        run_.workers = isParallel ? static_cast<std::uint32_t>(std::min(std::ceil(sum / elapsed), 1e4)) : 1;
+        run_.assumesWorkers = isParallel;
+        if (isParallel) files_.limitFilesTo(elapsed);
+    }
+
+    // Returns the time of its files. Some runners put all tests into one suite, and then name the class of each.
+    Result<double> readSuite(const XmlElement& suite, const std::string& outerFile, bool isOnly) {
+        const std::string name = suite.text("name"), stated = suite.text("file", outerFile);
+        const std::vector<XmlElement> children = suite.children();
+        const auto isOfOtherClass = [&](const XmlElement& test) {
+            return test.name() == "testcase" && !test.text("classname", name).starts_with(name);
+        };
+        const auto isOfSuite = [&](const XmlElement& test) { return test.text("classname") == name; };
+        const bool namesClasses = name.empty() || name == "pytest" ||
+                                  (isOnly && ranges::any_of(children, isOfOtherClass) && ranges::none_of(children, isOfSuite));
+        double sum = 0;
+        std::set<std::string> files;
+        bool hasSuites = false;
+        for (const XmlElement& child : children) {
+            const bool isTest = child.name() == "testcase";
+            if (!isTest && !child.name().starts_with("testsuite")) continue;
+            const Result<double> seconds = isTest ? readTest(child,
+                                                             !stated.empty() ? stated
+                                                             : namesClasses  ? ""
+                                                                             : name,
+                                                             name == "pytest", files)
+                                                  : readSuite(child, stated, false);
+            if (!seconds) return seconds;
+            sum += *seconds;
+            hasSuites = hasSuites || !isTest;
+        }
+        const Result<std::optional<double>> own = secondsOf(suite);
+        if (!own) return own.error();
+        if (hasSuites || files.size() != 1 || namesClasses || own->value_or(0) == 0) return sum;
+        files_.addOverhead(*files.begin(), own->value_or(0) - sum);
+        return own->value_or(0);
+    }
+
+    Result<double> readTest(const XmlElement& test, const std::string& fileOfSuite, bool isOfPytest,
+                            std::set<std::string>& files) {
+        std::string name = test.text("name"), owner = test.text("classname");
+        // pytest writes tests/test_api.py::TestGet::test_ok as the class tests.test_api.TestGet.
+        for (std::size_t dot = 0; isOfPytest && (dot = owner.rfind('.')) != std::string::npos &&
+                                  std::isupper(static_cast<unsigned char>(owner[dot + 1])) != 0;
+             owner.resize(dot))
+            name.insert(0, owner.substr(dot + 1) + "::");
+        if (isOfPytest && !owner.empty()) {
+            std::ranges::replace(owner, '.', '/');
+            owner += ".py";
+        }
+        // Under pytest, "file" is where the function is defined, which may be a base class elsewhere.
+        std::string file = isOfPytest ? owner : test.text("file", fileOfSuite.empty() ? owner : fileOfSuite);
+        if (file.empty()) file = name;
+        const Result<std::optional<double>> seconds = secondsOf(test);
+        if (!seconds) return seconds.error();
+        const auto isSkip = [](const XmlElement& each) { return each.name() == "skipped"; };
+        if (!*seconds && ranges::none_of(test.children(), isSkip)) untimed_.add(name);
+        files_.addTest(file, name, seconds->value_or(0));
+        files.insert(std::move(file));
+        return seconds->value_or(0);
+    }
+
+    WorkloadDraft& draft_;
+    TestFiles files_;
+    ToolRun run_;
+    CaseTally untimed_;
+};
+
+Status importJunitReport(std::string_view content, WorkloadDraft& draft) { return JunitReader(draft).read(content); }
+
+Status importTestDurations(std::string_view content, WorkloadDraft& draft) {
+    TestFiles files;
+    const Status done = forEachReport(content, isTestDurations, draft, [&](std::string_view report) -> Status {
+        const Result<DocumentTree> tree = DocumentTree::read(report, draft.limits());
+        if (!tree) return tree.error();
+        files.beginReport();
+        for (const TreeValue& test : tree->firstDocument().items()) {
+            const std::vector<TreeValue> pair = test.items();
+            const std::string id(pair.size() == 2 ? pair[0].text() : test.key());
+            const double seconds = (pair.size() == 2 ? pair[1] : test).number().value_or(-1);
+            if (seconds < 0) return failureAt(id, "expected the seconds that the test takes");
+            const std::size_t end = std::min(id.find("::"), id.size());
+            files.addTest(id.substr(0, end), id.substr(std::min(end + 2, id.size())), seconds);
+        }
+        return Done{};
+    });
+    return done ? files.addTasks({}, draft) : done;
+}
+
+}  // namespace
+
+const WorkloadImporter kJunitImporter{
+    .name = "JUnit XML", .recognises = isJunitReport, .parse = byDraft<importJunitReport>, .recordsRun = true, .syntax = "XML"};
+const WorkloadImporter kTestDurationsImporter{.name = "test durations of pytest-split",
+                                              .recognises = isTestDurations,
+                                              .parse = byDraft<importTestDurations>,
+                                              .probeBytes = 1 << 12,
+                                              .recordsRun = true,
+                                              .syntax = "JSON"};
+
+std::optional<RolledLogParts> testReportsIn(const std::string& folder) {
+    namespace fs = std::filesystem;
+    constexpr std::size_t kMaxEntries = 200'000;
+    std::vector<std::string> xml, durations;
+    std::error_code failed;
+    std::size_t entries = 0;
+    for (fs::recursive_directory_iterator entry(folder, fs::directory_options::skip_permission_denied, failed), end;
+         !failed && entry != end; entry.increment(failed)) {
+        if (++entries > kMaxEntries) return {};
+        const std::string name = entry->path().filename().string();
+        if (name == ".git" || name == "node_modules" || name == "site-packages") entry.disable_recursion_pending();
+        if (name.ends_with(".xml") || name.ends_with(".xml.gz"))
+            xml.push_back(entry->path().string());
+        else if (std::error_code unknown; name.find("durations") != std::string::npos && entry->is_regular_file(unknown))
+            durations.push_back(entry->path().string());
+    }
+    for (const auto& [paths, importer] : {std::pair(&xml, &kJunitImporter), {&durations, &kTestDurationsImporter}}) {
+        std::ranges::sort(*paths);
+        const auto first =
+            ranges::find_if(*paths, [test = importer->recognises](const std::string& path) { return test(readBeginning(path)); });
+        if (first == paths->end()) continue;
+        std::rotate(paths->begin(), first, first + 1);
+        return RolledLogParts{importer, std::move(*paths), {}};
+    }
+    return {};
+}
+
+}  // namespace loom

@@ -1,0 +1,146 @@
+#include "core/features/readers/tool_run.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kEndOfTime = std::numeric_limits<double>::infinity();
+
+// The time from the first begin to the last end that no interval covers, in gaps that are longer than `least`.
+double uncoveredTime(std::vector<WeightedInterval> intervals, double least) {
+    stableSort(intervals, [](const WeightedInterval& a, const WeightedInterval& b) { return a.begin < b.begin; });
+    double uncovered = 0, reached = kEndOfTime;
+    for (const WeightedInterval& each : intervals) {
+        if (each.begin - reached > least) uncovered += each.begin - reached;
+        reached = &each == intervals.data() ? each.end : std::max(reached, each.end);
+    }
+    return uncovered;
+}
+
+}  // namespace
+
+double TaskRecord::earliestFinish(double resolution) const {
+    constexpr double kMaxRoundedShare = 0.2;  // files state short times more exactly
+    return std::max(finish - std::min(resolution, kMaxRoundedShare * (finish - start)), std::nextafter(start, kEndOfTime));
+}
+
+IntervalOverlap greatestOverlap(const std::vector<WeightedInterval>& intervals) {
+    std::vector<std::pair<double, std::int64_t>> changes;
+    for (const WeightedInterval& each : intervals) {
+        changes.emplace_back(each.begin, each.weight);
+        changes.emplace_back(each.end, -std::int64_t{each.weight});
+    }
+    std::ranges::sort(changes);
+    IntervalOverlap greatest;
+    std::int64_t weight = 0;
+    for (const auto& [at, change] : changes)
+        if (weight += change; std::cmp_greater(weight, greatest.weight)) greatest = {static_cast<std::uint64_t>(weight), at};
+    return greatest;
+}
+
+void RecordedTimes::add(TaskRecord record, std::uint32_t cores) {
+    const auto task = static_cast<std::uint32_t>(records_.size());
+    const std::size_t run = run_.runOfTask.empty() ? 0 : run_.runOfTask[task];
+    if (run >= tasksOfRun_.size()) tasksOfRun_.resize(run + 1);
+    record.submit = std::fmin(record.submit, record.start);
+    records_.push_back(record);
+    widest_ = std::max(widest_, cores);
+    if (!record.isTimed()) return;
+    tasksOfRun_[run].push_back(task);
+    if (record.finish > record.start) busy_.push_back({record.start, record.earliestFinish(run_.resolution), cores});
+}
+
+std::uint32_t RecordedTimes::peakCores() const {
+    return static_cast<std::uint32_t>(std::min<std::uint64_t>(greatestOverlap(busy_).weight, UINT32_MAX));
+}
+
+double RecordedTimes::beginning() const {
+    double first = RecordedRun::kUnknown;
+    for (const TaskRecord& record : records_) first = record.isTimed() ? std::fmin(first, record.submit) : first;
+    return std::isnan(first) ? 0 : first;
+}
+
+std::vector<std::uint32_t> RecordedTimes::byStart() const {
+    std::vector<std::uint32_t> order;
+    for (const std::vector<std::uint32_t>& tasks : tasksOfRun_) order.insert(order.end(), tasks.begin(), tasks.end());
+    stableSort(order, [&](std::uint32_t a, std::uint32_t b) { return records_[a].start < records_[b].start; });
+    return order;
+}
+
+// In a pause, nothing is queued or running for longer than all the run's work takes.
+double RecordedTimes::pausesOf(std::size_t run) const {
+    constexpr double kShortestPause = 600;  // s
+    std::vector<WeightedInterval> active;
+    double work = 0;
+    for (const std::uint32_t task : tasksOfRun_[run]) {
+        const TaskRecord& record = records_[task];
+        active.push_back({run_.hasOwnWorkers ? record.start : record.submit, record.finish});
+        work += record.finish - record.start;
+    }
+    return uncoveredTime(std::move(active), std::max(work, kShortestPause));
+}
+
+double RecordedTimes::pauses() const {
+    double sum = 0;
+    for (std::size_t run = 0; run < runCount(); ++run) sum += pausesOf(run);
+    return sum;
+}
+
+std::vector<double> RecordedTimes::releases(std::optional<double> elapsed) const {
+    std::vector<double> ofRun(runCount(), beginning() + run_.fixedTime);
+    for (std::size_t run = 0; run < runCount(); ++run) {
+        if (tasksOfRun_[run].empty()) continue;
+        // A task that is queued while its run has no other waits for a worker only if there are other runs.
+        std::vector<WeightedInterval> active;
+        double arrival = kEndOfTime, end = -kEndOfTime;
+        for (const std::uint32_t task : tasksOfRun_[run]) {
+            const TaskRecord& record = records_[task];
+            active.push_back({runCount() == 1 ? record.start : record.submit, record.finish});
+            arrival = std::min(arrival, record.submit);
+            end = std::max(end, record.finish);
+        }
+        active.push_back({arrival, arrival});
+        ofRun[run] = arrival + std::max(0.0, uncoveredTime(std::move(active), run_.longestSleep) - pausesOf(run)) +
+                     std::max(0.0, elapsed.value_or(0) - (end - arrival));
+    }
+    std::vector<double> releases(records_.size());
+    for (std::size_t task = 0; task < releases.size(); ++task)
+        releases[task] = ofRun[run_.runOfTask.empty() ? 0 : run_.runOfTask[task]];
+    return releases;
+}
+
+// The pairs form an interval order. A task that had ended when another of the earlier ones was submitted is implied by that one.
+bool RecordedTimes::forEachEarlierTask(FunctionRef<void(std::uint32_t, std::uint32_t)> take) const {
+    constexpr std::size_t kMaxPairs = 400'000, kLeastPairsOfTask = 4;  // every simulation walks all of them
+    const std::size_t mostOfTask = std::max(kLeastPairsOfTask, kMaxPairs / std::max<std::size_t>(records_.size(), 1));
+    const auto endOf = [&](std::uint32_t task) { return records_[task].earliestFinish(run_.resolution); };
+    bool areAll = true;
+    for (std::size_t run = 0; run < runCount(); ++run) {
+        if (run < run_.runsWithDependencies.size() && run_.runsWithDependencies[run]) continue;
+        std::vector<std::uint32_t> byEnd = tasksOfRun_[run];
+        stableSort(byEnd, [&](std::uint32_t a, std::uint32_t b) { return endOf(a) < endOf(b); });
+        std::vector<double> ends, lastSubmit{-kEndOfTime};  // lastSubmit[n]: among the first n
+        for (const std::uint32_t task : byEnd) {
+            ends.push_back(endOf(task));
+            lastSubmit.push_back(std::max(lastSubmit.back(), records_[task].submit));
+        }
+        const auto endedBy = [&](double time) {
+            return static_cast<std::size_t>(ranges::upper_bound(ends, time) - ends.begin());
+        };
+        for (const std::uint32_t task : byEnd) {
+            const std::size_t ended = endedBy(records_[task].submit), implied = endedBy(lastSubmit[ended]);
+            areAll = areAll && ended - implied <= mostOfTask;
+            for (std::size_t i = ended - std::min(ended - implied, mostOfTask); i < ended; ++i) take(byEnd[i], task);
+        }
+    }
+    return areAll;
+}
+
+}  // namespace loom

@@ -1,0 +1,89 @@
+#include "core/results/trace/limiting_path.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "core/base/stable_sort.h"
+#include "core/model/graph/graph_measures.h"
+#include "core/results/trace/path_split.h"
+
+namespace loom {
+
+LimitingPath limitingPathOf(const Run& run) {
+    LimitingPath path{dependencyChain(run), {}, {}};
+    for (const ChainStep& step : path.chain) {
+        const PathSplit split = pathSplitOf({&step, 1});
+        const Time release = Time::fromSeconds(run.scenario->graph->release(step.task));
+        const Time unreleased = std::min(std::max(release - (step.begin - step.gap), Time::zero()), split[PathPart::waiting]);
+        path.times.push_back({split[PathPart::computing].seconds(), split[PathPart::moving].seconds(),
+                              (split[PathPart::waiting] - unreleased).seconds(), unreleased.seconds(), split.lost().seconds()});
+        for (const auto part : {&PathTimes::work, &PathTimes::waitingForData, &PathTimes::waitingForCore,
+                                &PathTimes::beforeRelease, &PathTimes::failures})
+            path.total.*part += path.times.back().*part;
+    }
+    return path;
+}
+
+std::vector<StepTotal> timesBySteps(const TaskGraph& graph, std::span<const std::pair<TaskId, double>> tasks) {
+    constexpr double kLeastShareOfTask = 0.1;
+    constexpr std::size_t kShortestTellingKind = 9;  // "file" tells less than "file7"
+    std::vector<std::size_t> sizeOfKind(graph.kindCount());
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) ++sizeOfKind[graph.kind(TaskId(task)).index()];
+    double all = 0, longest = 0;
+    for (const auto& [task, seconds] : tasks) std::tie(all, longest) = std::pair(all + seconds, std::max(longest, seconds));
+    const bool hasKinds = graph.kindCount() != 1 || longest < kLeastShareOfTask * all || graph.find(graph.kindName(KindId(0)));
+    std::vector<StepTotal> steps;
+    std::vector<std::size_t> placeOfStep(hasKinds ? graph.kindCount() : graph.taskCount(), SIZE_MAX);
+    for (const auto& [task, seconds] : tasks) {
+        std::size_t& place = placeOfStep[hasKinds ? graph.kind(task).index() : task.index()];
+        if (place == SIZE_MAX) {
+            // "model.shop.orders" and "ALIGN (sample 1)" say no more than their kinds.
+            const std::string_view name = graph.name(task), kind = graph.kindName(graph.kind(task));
+            const bool isKind =
+                hasKinds && (sizeOfKind[graph.kind(task).index()] > 1 || name.ends_with(kind) ||
+                             name.starts_with(std::string(kind) + (kind.size() < kShortestTellingKind ? " (" : "")));
+            place = steps.size();
+            steps.push_back({std::string(isKind ? kind : name)});
+        }
+        StepTotal& step = steps[place];
+        if (step.tasks++ == 0 || seconds > step.longestSeconds)
+            std::tie(step.longest, step.longestSeconds) = std::pair(task, seconds);
+        step.seconds += seconds;
+    }
+    stableSort(steps, [](const StepTotal& a, const StepTotal& b) { return a.seconds > b.seconds; });
+    return steps;
+}
+
+std::vector<StepTotal> stepsOfLongestChain(const TaskGraph& graph) {
+    const auto time = [&](TaskId task) { return referenceSeconds(graph, task); };
+    std::vector<std::pair<TaskId, double>> tasks;
+    for (const TaskId task : criticalPath(graph, time, [](EdgeId) { return 0.0; }).tasks) tasks.emplace_back(task, time(task));
+    return timesBySteps(graph, tasks);
+}
+
+std::string shortStepName(std::string_view name) {
+    constexpr std::size_t kLongestWholePath = 56, kLongestWhole = 36, kLeastKept = 6;
+    const bool isTitle = name.find(' ') < name.find_first_of("/:.");  // or a command
+    if (isTitle || name.size() <= (name.find('/') != std::string_view::npos ? kLongestWholePath : kLongestWhole))
+        return std::string(name);
+    // A path keeps its folder, because files share names.
+    const std::string_view head = name.substr(0, std::min(name.find("::"), name.find(" (")));
+    const char separator = head.find('/') != std::string_view::npos ? '/' : head.find(':') != std::string_view::npos ? ':' : '.';
+    std::size_t cut = head.rfind(separator, std::max(head.size(), kLeastKept + 1) - kLeastKept - 1);
+    if (separator == '/' && cut != std::string_view::npos && cut > 0) cut = head.rfind(separator, cut - 1);
+    return std::string(name.substr(cut + 1));
+}
+
+Message mainSteps(std::span<const StepTotal> steps) {
+    double all = 0, named = 0;
+    for (const StepTotal& step : steps) all += step.seconds;
+    Messages names;
+    for (const StepTotal& step : steps.first(std::min<std::size_t>(steps.size(), 2))) {
+        if (named > 0.6 * all) break;
+        names.push_back(Message::verbatim(shortStepName(step.name)));
+        named += step.seconds;
+    }
+    return Message("%select{led by|mostly}1 %2", {named >= all / 2, joinAsList(names)});
+}
+
+}  // namespace loom

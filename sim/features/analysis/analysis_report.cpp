@@ -1,0 +1,264 @@
+#include "sim/features/analysis/analysis_report.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "core/base/ranges.h"
+#include "core/base/units.h"
+#include "core/scenario/scheduler_choice.h"
+#include "sim/features/planning/sentence.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kShownSteps = 3;
+
+// Three digits, which is more than a prediction deserves.
+std::string analyzedTime(double time) {
+    if (time >= 2 * 86'400) return formatNumber(time / 86'400, time >= 1000.0 * 86'400 ? 9 : 3) + " d";
+    if (time >= 7200) return formatNumber(time / 3600, 3) + " h";
+    if (time >= 300) return formatNumber(time / 60, 3) + " min";
+    return time >= 1 ? formatNumber(time, 3) + " s" : time >= 1e-3 ? formatNumber(time * 1e3, 3) + " ms" : seconds(time);
+}
+
+// The cores on which the run was recorded, or 0.
+std::uint32_t recordedCores(const Scenario& scenario) {
+    double cores = 0;
+    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
+    if (scenario.recorded != nullptr)
+        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
+    return static_cast<std::uint32_t>(std::min(cores, 1e9));
+}
+
+Message recordedClause(const RunAnalysis& analysis) {
+    const Scenario& scenario = *analysis.run->scenario;
+    const double time = scenario.recordedMakespan.value_or(0);
+    const std::uint32_t cores = recordedCores(scenario);
+    if (!(time > 0) || analysis.limit == Bottleneck::arrivals) return {};
+    if (cores == 0 || (cores == scenario.platform->totalCores() && scenario.report.replay))
+        return Message(" (recorded: %1)", {analyzedTime(time)});
+    const bool areWorkers = analysis.unit == RunAnalysis::Unit::workers;
+    return Message(" (recorded: %1 on %2)",
+                   {analyzedTime(time), workersPhrase(cores, areWorkers ? analysis.unit : RunAnalysis::Unit::cores)});
+}
+
+ReportValue workerPointData(const WorkerPoint& point) {
+    ReportValue data = ReportValue::object({{"workers", point.workers}, {"time", point.time}});
+    if (point.cost) data["cost"] = point.cost;
+    if (point.timeIfIndependent) data["timeIfIndependent"] = point.timeIfIndependent;
+    return data;
+}
+
+Message enoughWorkersSentence(const RunAnalysis& analysis) {
+    if (!analysis.enough)
+        return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
+    const Message size = workersPhrase(analysis.enough->workers, analysis.unit);
+    if (analysis.limit != Bottleneck::load)
+        return Message("Beyond %1, more hardly help: the best is %2.", {size, analyzedTime(analysis.leastTime)});
+    return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
+                   {size, analyzedTime(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
+}
+
+// The numbers of workers stand side by side, which saves lines.
+ReportSection workersSection(const RunAnalysis& analysis) {
+    ReportTable table({{"", Message("%select{workers|nodes|cores}1", {static_cast<int>(analysis.unit)})}});
+    ReportRow times{Text("time")}, independent{Text("if independent")}, costs{Message("cost (%1)", {analysis.currency})};
+    ReportSection section;
+    for (const WorkerPoint& point : analysis.curve) {
+        table.columns.push_back({"", Message("%1%select{| (now)}2", {point.workers, point.workers == analysis.own.workers})});
+        times.emplace_back(analyzedTime(point.time));
+        independent.emplace_back(point.timeIfIndependent ? analyzedTime(*point.timeIfIndependent) : kNoFigure);
+        costs.emplace_back(point.cost ? moneyDigits(*point.cost) : kNoFigure);
+        section.data["curve"].add(workerPointData(point));
+    }
+    table.add(std::move(times));
+    if (analysis.own.timeIfIndependent) table.add(std::move(independent));
+    if (analysis.own.cost) table.add(std::move(costs));
+    section.table(std::move(table));
+    section.line(enoughWorkersSentence(analysis));
+    section.data["enoughWorkers"] = analysis.enough ? analysis.enough->workers : ReportValue();
+    section.data["leastTime"] = analysis.leastTime;
+    if (analysis.own.cost) section.data["currency"] = analysis.currency;
+    return section;
+}
+
+struct PathTimeRow {
+    const char* key;
+    double PathTimes::*time;
+    Text phrase;
+};
+constexpr PathTimeRow kPathTimeRows[]{{"work", &PathTimes::work, Text("%1 of work")},
+                                      {"waitingForData", &PathTimes::waitingForData, Text("%1 waiting for data")},
+                                      {"waitingForCore", &PathTimes::waitingForCore, Text("%1 waiting for a core")},
+                                      {"outsideTasks", &PathTimes::beforeRelease, Text("%1 outside the tasks")},
+                                      {"failures", &PathTimes::failures, Text("%1 lost to failures")}};
+
+ReportValue pathTimesData(const PathTimes& times) {
+    ReportValue data;
+    for (const PathTimeRow& row : kPathTimeRows) data[row.key] = times.*row.time;
+    return data;
+}
+
+ReportValue stepTimesData(const std::vector<StepTotal>& steps, const TaskGraph& graph) {
+    return ReportValue::listOnDemand(steps.size(), [&steps, &graph](std::size_t index) {
+        const StepTotal& step = steps[index];
+        return ReportValue::object({{"step", step.name},
+                                    {"tasks", step.tasks},
+                                    {"time", step.seconds},
+                                    {"longestTask", graph.name(step.longest)},
+                                    {"longestTime", step.longestSeconds}});
+    });
+}
+
+double sumOfSteps(std::span<const StepTotal> steps) {
+    double sum = 0;
+    for (const StepTotal& step : steps) sum += step.seconds;
+    return sum;
+}
+
+Message limitCaption(const RunAnalysis& analysis) {
+    const PathTimes& path = analysis.path.total;
+    Messages parts;
+    if (analysis.isOfLoad()) {
+        const double work = sumOfSteps(analysis.loadSteps), share = work / analysis.run->scenario->platform->totalCores();
+        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {analyzedTime(work)});
+        const double idle = analysis.own.time - share - path.beforeRelease;
+        parts.push_back(Message("%1 of work", {analyzedTime(share)}));
+        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {analyzedTime(idle)}));
+        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {analyzedTime(path.beforeRelease)}));
+        return Message("The load on the average core: %1.", {joinMessages(parts, Text("%1 + %2"))});
+    }
+    for (const PathTimeRow& row : kPathTimeRows)
+        if (path.*row.time > 0 || parts.empty()) parts.emplace_back(row.phrase, Message::Arguments{analyzedTime(path.*row.time)});
+    return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
+}
+
+ReportSection limitSection(const RunAnalysis& analysis) {
+    const TaskGraph& graph = *analysis.run->scenario->graph;
+    const std::span<const StepTotal> steps = analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps;
+    const std::size_t shown = steps.size() <= kShownSteps + 1 ? steps.size() : kShownSteps;
+    const double all = sumOfSteps(steps);
+    const auto isOneTask = [&](const StepTotal& step) {
+        return step.tasks == 1 && graph.name(step.longest).find(step.name) != std::string_view::npos;
+    };
+    const bool hasKinds = !ranges::all_of(steps.first(shown), isOneTask);
+    ReportTable table({{"", Text("step")},
+                       {"", Text("tasks")},
+                       {"", Text("work"), analyzedTime},
+                       {"", Text("share")},
+                       {"", titleIf(hasKinds, Text("longest task"))}});
+    const auto share = [&](double time) { return all > 0 ? formatNumber(std::round(100 * time / all)) + " %" : kNoFigure; };
+    for (const StepTotal& step : steps.first(shown))
+        table.add({shortStepName(step.name), step.tasks, step.seconds, share(step.seconds),
+                   isOneTask(step)
+                       ? ReportCell::absent()
+                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), analyzedTime(step.longestSeconds)})});
+    std::size_t otherTasks = 0;
+    for (const StepTotal& step : steps.subspan(shown)) otherTasks += step.tasks;
+    if (const double time = sumOfSteps(steps.subspan(shown)); shown < steps.size())
+        table.add({Message("%1 others", {steps.size() - shown}), otherTasks, time, share(time)});
+    table.caption = limitCaption(analysis);
+    ReportSection section;
+    section.table(std::move(table));
+    ReportValue path = pathTimesData(analysis.path.total);
+    path["steps"] = stepTimesData(analysis.pathSteps, graph);
+    path["tasks"] = ReportValue::listOnDemand(analysis.path.chain.size(), [&analysis, &graph](std::size_t index) {
+        const ChainStep& step = analysis.path.chain[index];
+        ReportValue row = ReportValue::object({{"task", graph.name(step.task)},
+                                               {"kind", graph.kindName(graph.kind(step.task))},
+                                               {"start", step.begin},
+                                               {"finish", step.end}});
+        row.merge(pathTimesData(analysis.path.times[index]));
+        return row;
+    });
+    section.data["criticalPath"] = std::move(path);
+    section.data["load"] =
+        ReportValue::object({{"work", sumOfSteps(analysis.loadSteps)}, {"steps", stepTimesData(analysis.loadSteps, graph)}});
+    return section;
+}
+
+Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
+    constexpr double kLeastOfClose = 0.9, kMostOfClose = 1.2;
+    const Scenario& scenario = *analysis.run->scenario;
+    Messages all{Text("Task times are assumed not to change with the number of workers.")};
+    if (scenario.system == nullptr) all.push_back(orderSentence(scenario));
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    if (!replay || scenario.platform->totalCores() != replay->cores) return all;
+    if (replay->assumesWorkers) all.push_back(Message("The number of workers is assumed%hint{; set it with --workers}."));
+    const bool isAsRecorded =
+        scenario.file.scheduler == replay->scheduler() && scenario.file.taskChanges == TaskChanges() && replay->runs == 1;
+    const double recorded = isAsRecorded ? scenario.recordedMakespan.value_or(0) : 0;
+    if (analysis.own.time < kLeastOfClose * recorded)
+        all.push_back(Message("The recorded tasks also waited for something that is not replayed, such as a queue."));
+    if (recorded > 0 && analysis.own.time > kMostOfClose * recorded)
+        all.push_back(Message("The recorded run did more at once than is replayed."));
+    return all;
+}
+
+ReportSection changesSection(const RunAnalysis& analysis) {
+    ReportTable table({{"change", Text("what would help")},
+                       {"time", Text("time"), analyzedTime},
+                       {"gain", Text("gain"), analyzedTime},
+                       {"set"}});
+    for (const Improvement& change : analysis.changes) {
+        ReportValue settings;
+        for (const Setting& setting : change.settings) settings[setting.path] = setting.value;
+        table.add({change.what, change.time, analysis.own.time - change.time, settings});
+    }
+    const Scenario& scenario = *analysis.run->scenario;
+    Messages assumptions = assumptionsOfAnalysis(analysis);
+    ReportSection section;
+    section.table(table);
+    section.line(joinSentences(assumptions));
+    if (analysis.own.timeIfIndependent) {
+        assumptions.push_back(Message("Each task is assumed to wait for those that had ended before it; %1.",
+                                      {scenario.report.replay->missingDependencies}));
+        section.line(assumptions.back());
+    }
+    section.data["changes"] = table.data();
+    section.data["assumptions"] = assumptions;
+    return section;
+}
+
+}  // namespace
+
+Message analysisHeadline(const RunAnalysis& analysis) {
+    const Message workers = workersPhrase(analysis.own.workers, analysis.unit);
+    const Message steps = mainSteps(analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps);
+    Message time = Message::verbatim(analyzedTime(analysis.own.time));
+    time += recordedClause(analysis);
+    if (const std::optional<double> other = analysis.own.timeIfIndependent;
+        other && analyzedTime(*other) != analyzedTime(analysis.own.time))
+        time += Message(", or %1 if the tasks are independent", {analyzedTime(*other)});
+    // In the order of Bottleneck.
+    constexpr Text kHeadlines[]{Text("On %1, the run takes %2; its critical path limits it, %3."),
+                                Text("On %1, the run takes %2; the load limits it, %3."),
+                                Text("On %1, the run takes %2; waiting for data limits it, and its work is %3."),
+                                Text("On %1, the run takes %2; time outside the tasks limits it, and its work is %3."),
+                                Text("On %1, the mean time from a task's arrival to its end is %2; the load is %3.")};
+    return {kHeadlines[static_cast<std::size_t>(analysis.limit)], {workers, time, steps}};
+}
+
+Report analysisReport(const RunAnalysis& analysis) {
+    constexpr std::array kLimits{"path", "load", "data", "outsideTasks", "arrivals"};
+    constexpr std::array kUnits{"workers", "nodes", "cores"};
+    const Scenario& scenario = *analysis.run->scenario;
+    ReportSection head;
+    head.line(analysisHeadline(analysis));
+    head.data = ReportValue::object({{"sentence", analysisHeadline(analysis)},
+                                     {"limit", kLimits[static_cast<std::size_t>(analysis.limit)]},
+                                     {"metric", analysis.limit == Bottleneck::arrivals ? "meanResponse" : "makespan"},
+                                     {"tasks", scenario.graph->taskCount()},
+                                     {"scheduler", schedulersText(scenario.file)},
+                                     {"unit", kUnits[static_cast<std::size_t>(analysis.unit)]}});
+    head.data.merge(workerPointData(analysis.own));
+    if (scenario.recordedMakespan.value_or(0) > 0) head.data["recordedMakespan"] = scenario.recordedMakespan;
+    if (const std::uint32_t cores = recordedCores(scenario); cores > 0) head.data["recordedCores"] = cores;
+    Report report{head, workersSection(analysis), limitSection(analysis), changesSection(analysis)};
+    report.back().data["warnings"] = scenario.warnings;
+    return report;
+}
+
+}  // namespace loom

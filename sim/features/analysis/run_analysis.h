@@ -1,0 +1,66 @@
+// What limits a run of a task graph, how it would fare on other numbers of workers, and which changes gain most.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/progress.h"
+#include "core/results/trace/limiting_path.h"
+#include "core/scenario/variation.h"
+#include "sim/session/overrides.h"
+
+namespace loom {
+
+struct AnalysisRequest {
+    Overrides overrides = {};
+    std::string price = {};  // of a worker for an hour, unless the scenario has prices; may be empty
+    unsigned threads = 0;    // 0: one for each core
+};
+
+// Times are in seconds. They are makespans, or mean response times where tasks arrive over time.
+struct WorkerPoint {
+    std::uint32_t workers = 0;
+    double time = 0;
+    std::optional<double> cost = {};
+    std::optional<double> timeIfIndependent = {};  // where the dependencies are assumed
+};
+
+struct Improvement {
+    Message what;
+    std::vector<Setting> settings;  // make it in the analyzed scenario
+    double time = 0;
+};
+
+enum class Bottleneck : std::uint8_t { path, load, data, outside, arrivals };
+
+struct RunAnalysis {
+    enum class Unit : std::uint8_t { workers, nodes, cores };
+
+    RunPtr run = {};
+    Unit unit = Unit::nodes;
+    WorkerPoint own = {};
+    std::string currency = {};
+    Bottleneck limit = Bottleneck::path;
+    LimitingPath path = {};
+    std::vector<StepTotal> pathSteps = {}, loadSteps = {};  // seconds of work; those of the load are times the cores
+    std::vector<WorkerPoint> curve = {};                    // by workers, with `own`
+    // The fewest workers that come within 5 % of the least time. None if more may still help beyond the curve.
+    std::optional<WorkerPoint> enough = {};
+    double leastTime = 0;
+    std::vector<Improvement> changes = {};  // at most three, with the best first
+
+    [[nodiscard]] bool isOfLoad() const { return limit == Bottleneck::load || limit == Bottleneck::arrivals; }
+};
+
+// "8 workers".
+Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit);
+
+// Simulates the scenario about twenty times. The overrides are not applied, but the files that they have read are used.
+Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,
+                                    const Progress& progress);
+// The same after the overrides. An input that names no scheduler gets fifo, and a log of jobs also its cluster.
+Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, const Caller& caller, const Progress& progress);
+
+}  // namespace loom

@@ -1,0 +1,51 @@
+#include "sim/features/analysis/variants.h"
+
+#include "core/base/ranges.h"
+#include "core/scenario/cluster/fold_cores.h"
+#include "sim/parallel/threads.h"
+
+namespace loom {
+
+std::optional<AnalysisVariants::Outcome> AnalysisVariants::outcomeOf(const RunMeasures& measures) const {
+    const Result<MeasureValue> time = measures.value(metric_), makespan = measures.value("makespan");
+    if (!measures.run().complete() || !time || !makespan) return std::nullopt;
+    Outcome outcome{time->value, makespan->value, std::nullopt};
+    if (!base_.file.billing.prices.empty())
+        if (const Result<MeasureValue> cost = measures.value("cost")) outcome.cost = cost->value;
+    return outcome;
+}
+
+std::optional<AnalysisVariants::Outcome> AnalysisVariants::simulateOne(const Variant& variant) const {
+    Result<ScenarioFile> file = variation_.with(variant.settings);
+    Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), &base_, imports_) : file.error();
+    if (!scenario) return std::nullopt;
+    // An imported task that is too wide would run on fewer cores in the same time.
+    if (ranges::any_of((*scenario)->warnings, tellsOfMissingCores) && ranges::none_of(base_.warnings, tellsOfMissingCores))
+        return std::nullopt;
+    if (variant.dropsAssumedDependencies) *scenario = withoutAssumedDependencies(**scenario);
+    if (*scenario == nullptr) return std::nullopt;
+    RunControl control;
+    control.progress.isPartOf(progress_);
+    const RecordDetail detail = base_.file.billing.prices.empty() ? RecordDetail::none : detailToMeasure(**scenario, "cost");
+    const Result<MeasuredRun> run = simulateMeasured(*scenario, control, detail, Baseline::skipped);
+    return run ? outcomeOf(run->measures) : std::nullopt;
+}
+
+Result<std::vector<std::optional<AnalysisVariants::Outcome>>> AnalysisVariants::simulate(
+    const std::vector<Variant>& variants) const {
+    std::vector<std::optional<Outcome>> outcomes(variants.size());
+    Progress counted;
+    counted.isPartOf(progress_);
+    const RunSimulator simulator = [&](std::size_t index) {
+        outcomes[index] = simulateOne(variants[index]);
+        return true;
+    };
+    if (const Status done = simulateOnThreads(
+            threads_, variants.size(), [&] { return RunSimulator(simulator); }, counted);
+        !done)
+        return done.error();
+    if (progress_.cancelled()) return failure("interrupted");
+    return outcomes;
+}
+
+}  // namespace loom

@@ -1,0 +1,129 @@
+// `clusterloom analyze`, and the options that resize a cluster or change its tasks. The expected times are worked out by hand.
+#include <gmock/gmock.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "tests/cli/command_results.h"
+
+namespace loom::test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+
+class AnalyzeCommand : public testing::Test {
+protected:
+    // The build ran on two workers. Its longest chain is slow.o and app, with 8 + 2 s, and its work is 14 s.
+    AnalyzeCommand() {
+        folder_.write(
+            ".ninja_log",
+            "# ninja log v5\n0\t2000\t0\ta.o\ta\n0\t2000\t0\tb.o\tb\n2000\t10000\t0\tslow.o\tc\n10000\t12000\t0\tapp\td\n");
+        folder_.write("build.ninja", "build a.o: cc\nbuild b.o: cc\nbuild slow.o: cc\nbuild app: link a.o b.o slow.o\n");
+        folder_.write("tests.json", R"({"a.py::x": 30, "a.py::y": 30, "b.py::x": 20, "c.py::x": 20, "d.py::x": 20})");
+    }
+    [[nodiscard]] CommandResult run(const std::string& arguments) const { return clusterloom(arguments, folder_.path()); }
+    [[nodiscard]] nlohmann::json data(const std::string& arguments) const { return jsonOf(run(arguments + " --json")); }
+
+    ScratchFolder folder_;
+};
+
+TEST_F(AnalyzeCommand, ReplaysABuildAndNamesItsLimit) {
+    EXPECT_THAT(run("analyze .").output,
+                StartsWith("On 2 workers, the run takes 12 s (recorded: 12 s); its critical path limits it"));
+    EXPECT_EQ(run("build.ninja").status, 2);
+    EXPECT_EQ(run(".ninja_log").output, run("analyze .").output);
+    const nlohmann::json build = data("analyze . --price '3600 USD'");
+    EXPECT_EQ(build["curve"][0], nlohmann::json({{"workers", 1}, {"time", 14}, {"cost", 14}}));
+    EXPECT_EQ(build["enoughWorkers"], 3);
+    EXPECT_EQ(build["leastTime"], 10);
+    EXPECT_EQ(build["criticalPath"]["work"], 10);
+    EXPECT_EQ(build["criticalPath"]["waitingForCore"], 2);
+    EXPECT_EQ(build["criticalPath"]["tasks"][0]["task"], "slow.o");
+}
+
+TEST_F(AnalyzeCommand, EachChangeGivesItsTimeWhenItIsMade) {
+    for (const std::string input : {".", "tests.json --workers 4", "montage --scheduler fifo"}) {
+        const nlohmann::json analysis = data("analyze " + input);
+        EXPECT_FALSE(analysis["changes"].empty()) << input;
+        for (const nlohmann::json& change : analysis["changes"]) {
+            std::string command =
+                "run " + input.substr(0, change["set"].contains("cluster.workers") ? input.find(" --w") : input.size());
+            if (change["set"].contains("scheduler")) command = command.substr(0, command.find(" --s"));
+            for (const auto& [path, value] : change["set"].items())
+                command += " --set '" + path + "=" + value.get<std::string>() + "'";
+            EXPECT_EQ(data(command)["makespan"], change["time"]) << command;
+        }
+    }
+}
+
+TEST_F(AnalyzeCommand, ThePartsOfThePathAddUpOnOneScreen) {
+    for (const std::string& input :
+         {std::string("montage"), example("02-image-recognition"), std::string("tests.json --setup 5s"),
+          std::string("layered[tasks=60] --fail 'n0 crashes at 5 s, back after 1 s'")}) {
+        const nlohmann::json analysis = data("analyze " + input);
+        double sum = 0;
+        for (const char* part : {"work", "waitingForData", "waitingForCore", "outsideTasks", "failures"})
+            sum += analysis["criticalPath"][part].get<double>();
+        EXPECT_NEAR(sum, analysis["time"].get<double>(), 1e-6) << input;
+        EXPECT_LE(std::ranges::count(run("analyze " + input).output, '\n'), 25) << input;
+    }
+}
+
+TEST_F(AnalyzeCommand, BracketsWhatItDoesNotKnow) {
+    std::filesystem::remove(folder_.path() / "build.ninja");
+    const nlohmann::json build = data("analyze .ninja_log --workers 4");
+    EXPECT_EQ(build["time"], 12);
+    EXPECT_EQ(build["timeIfIndependent"], 8);
+    EXPECT_THAT(run(".ninja_log").output, HasSubstr("build.ninja beside the log would state them"));
+}
+
+TEST_F(AnalyzeCommand, TheLoadLimitsTestsUntilOneFileDoes) {
+    EXPECT_EQ(data("analyze tests.json")["limit"], "load");
+    const nlohmann::json wide = data("analyze tests.json --workers 5");
+    EXPECT_EQ(wide["limit"], "path");
+    EXPECT_THAT(wide["changes"].dump(), HasSubstr("Split a.py into its tests"));
+}
+
+TEST_F(AnalyzeCommand, OptionsResizeTheClusterAndChangeTheTasks) {
+    for (const auto& [options, makespan] : {std::pair("--workers 1", 14),
+                                            {"--nodes 3 --set seed=2", 10},
+                                            {"--nodes 1 --cores 3", 10},
+                                            {"--workers 1 --speedup 'slow*=4'", 8},
+                                            {"--workers 1 --speedup link=0.5 --speedup a.o=2", 15},
+                                            {"--workers 3 --setup 1min", 70}})
+        EXPECT_EQ(data(std::string("run . ") + options)["makespan"], makespan) << options;
+    for (const auto& [options, cause] :
+         {std::pair("--speedup ld=2", "'ld'"), {"--speedup cc=0", "--speedup"}, {"--workers 0", "--workers"}}) {
+        const CommandResult refused = run(std::string("run . ") + options);
+        EXPECT_EQ(refused.status, 2) << options;
+        EXPECT_THAT(refused.errors, HasSubstr(cause));
+    }
+}
+
+TEST_F(AnalyzeCommand, APlanForTestsWritesItsShards) {
+    const CommandResult plan = run("plan tests.json --deadline 65s --shards out");
+    ASSERT_EQ(plan.status, 0) << plan.errors;
+    std::vector<std::string> shards;
+    for (const auto& entry : std::filesystem::directory_iterator(folder_.path() / "out"))
+        shards.push_back(readFile(entry.path()));
+    EXPECT_THAT(shards, testing::UnorderedElementsAre("a.py\n", "b.py\nc.py\nd.py\n"));
+}
+
+TEST_F(AnalyzeCommand, RunKeepsItsDetailsForVerbose) {
+    EXPECT_THAT(run("run .").output, Not(HasSubstr("ingerprint")));
+    EXPECT_THAT(run("run . --verbose").output, HasSubstr(data("run .")["fingerprint"].get<std::string>()));
+}
+
+TEST_F(AnalyzeCommand, ASavedRunNeedsNoneOfItsFiles) {
+    const nlohmann::json first = data("run . --speedup cc=2 --setup 1s --save build.loom");
+    std::filesystem::remove(folder_.path() / "build.ninja");
+    std::filesystem::remove(folder_.path() / ".ninja_log");
+    EXPECT_EQ(data("run build.loom")["fingerprint"], first["fingerprint"]);
+    EXPECT_EQ(data("analyze build.loom")["time"], 8);
+    EXPECT_EQ(data("analyze build.loom --setup 0")["time"], 7);
+}
+
+}  // namespace
+}  // namespace loom::test
