@@ -35,7 +35,8 @@ PLAN = " --runs 4 --no-assumptions"
 DURABILITY = "durability --nodes 12 --racks 3 --data 1GB --layout 3 --trials 50"
 COMMANDS = [
     "run tasks.json", "run jobs.csv", "run labelling[items=20]", "run transformer[model=gpt2,steps=2]",
-    "analyze tasks.json", "schedule tasks.json", "formulas tasks.json", "laws erlang-b 25 30", "compare tasks.json --schedulers heft,fifo",
+    "analyze tasks.json",
+    "schedule tasks.json", "formulas tasks.json", "laws erlang-b 25 30", "compare tasks.json --schedulers heft,fifo",
     "sweep tasks.json --vary platform.nodes=2,3", "plan tasks.json --deadline 1h" + PLAN,
     "plan labelling[items=5] --accuracy 60%" + PLAN, "plan transformer[model=llama3-8b,tokens=100B] --deadline 9d",
     "plan llm[count=20,output=8] --price h100=3",
@@ -150,7 +151,8 @@ def failing_examples(command: tuple[str, ...]) -> list[str]:
 
 class Help(unittest.TestCase):
     def test_groups_the_commands_and_names_the_manual(self) -> None:
-        self.assertRegex(help_of(), r"(?s)\nRun one scenario:\n  analyze.*\n  run .*\nReference:\n.*\nManual: /.*/manual/index.md")
+        self.assertRegex(help_of(),
+                         r"(?s)\nRun one scenario:\n  analyze.*\n  run .*\nReference:\n.*\nManual: /.*/manual/index.md")
         self.assertNotIn("index.md", "".join(outcome(["manual"])[1]))
 
     def test_every_command_ends_with_examples_that_work(self) -> None:

@@ -21,10 +21,8 @@ void BackgroundJob::compute(Function<Action(RunControl&, const Post&)> work, Fun
     lane_->submit([this, post, work = std::move(work), failed = std::move(failed)](RunControl& control) {
         post([this, failed, finish = MemoryWatch::attempt([&] { return Result<Action>(work(control, post)); })] {
             busy_ = false;
-            if (!finish)
-                failed(finish.error());
-            else if (*finish)
-                (*finish)();
+            if (!finish) failed(finish.error());
+            if (finish && *finish) (*finish)();
             emit busyChanged();
         });
     });

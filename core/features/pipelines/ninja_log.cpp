@@ -8,6 +8,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/base/trim.h"
 #include "core/features/pipelines/ninja_manifest.h"
 #include "core/features/pipelines/pipeline_formats.h"
 #include "core/io/text/lines.h"
@@ -32,6 +33,7 @@ struct NinjaCommand {
 // Returns whether nearly all are of it.
 bool markMainBuild(std::vector<NinjaCommand>& commands) {
     constexpr double kLeastShareOfOneBuild = 0.9;  // the others may have left an old output as it was
+    constexpr double kShortestBuild = 1;           // s
     const auto beginning = [](const NinjaEntry& entry) -> WeightedInterval {
         // The unit is 1 ns, on Windows 100 ns, and before Ninja 1.9 a second.
         const double unit = entry.modified > 1e17 ? 1e-9 : entry.modified > 1e13 ? 1e-7 : 1, slack = std::max(unit, 0.1);
@@ -43,8 +45,8 @@ bool markMainBuild(std::vector<NinjaCommand>& commands) {
     const IntervalOverlap main = greatestOverlap(beginnings);
     for (NinjaCommand& command : commands)
         if (const WeightedInterval own = beginning(*command.entry); command.entry->modified > 0) {
-            command.isOfLaterBuild = own.begin > main.at;
-            command.isOfMainBuild = !command.isOfLaterBuild && main.at < own.end;
+            command.isOfMainBuild = own.begin <= main.at && main.at < own.end;
+            command.isOfLaterBuild = own.begin > main.at + kShortestBuild;
         }
     return static_cast<double>(main.weight) >= kLeastShareOfOneBuild * static_cast<double>(beginnings.size());
 }
@@ -80,7 +82,7 @@ private:
         Lines lines(content);
         std::vector<std::string_view> fields;
         for (std::string_view line; lines.next(line);) {
-            if (line.empty() || line.starts_with('#')) continue;
+            if (trim(line).empty() || line.starts_with('#')) continue;
             splitFields(line, '\t', fields);
             fields.resize(std::max<std::size_t>(fields.size(), 5));
             const std::optional<double> start = finiteNumber(fields[0]), end = finiteNumber(fields[1]),
@@ -139,7 +141,9 @@ private:
     // One build may have had other targets than the default ones. What other builds have made, such as menuconfig, is left out.
     void keepNeededCommands() {
         forEachDependency([&](std::uint32_t parent, std::uint32_t child) {
-            isOneBuild_ = isOneBuild_ && commands_[parent].entry->end <= commands_[child].entry->start;
+            // A later `ninja install` begins at 0 again.
+            isOneBuild_ =
+                isOneBuild_ && (commands_[child].isOfLaterBuild || commands_[parent].entry->end <= commands_[child].entry->start);
         });
         const std::vector<bool> isNeeded = manifest_.neededByDefault();
         std::vector<NinjaCommand> kept;

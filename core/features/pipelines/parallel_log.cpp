@@ -7,7 +7,7 @@
 #include "core/base/trim.h"
 #include "core/features/jobs/logs/job_log.h"
 #include "core/features/pipelines/pipeline_formats.h"
-#include "core/features/readers/table/log_clock.h"
+#include "core/features/readers/table/log_table.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
@@ -23,8 +23,10 @@ bool isParallelHeading(std::string_view line) {
 struct ParallelCommand {
     double start = 0, runtime = 0;  // s; the start is a Unix time
     bool hasFailed = false;
-    std::string_view text;
+    std::string text;
 };
+
+constexpr Text kParallelColumns("expected the nine columns of the heading, with numbers under Seq, Starttime and JobRuntime");
 
 // A log that was aligned with blanks has no tabs.
 std::optional<std::pair<std::uint64_t, ParallelCommand>> parseParallelRow(std::string_view line, char separator) {
@@ -37,34 +39,80 @@ std::optional<std::pair<std::uint64_t, ParallelCommand>> parseParallelRow(std::s
     const std::optional<std::uint64_t> number = wholeNumber(trim(fields[0]));
     const std::optional<double> start = finiteNumber(trim(fields[2])), runtime = finiteNumber(trim(fields[3]));
     if (!number || !start || !runtime || *runtime < 0 || fields[7].empty()) return {};
-    return std::pair(*number, ParallelCommand{*start, *runtime, trim(fields[6]) != "0" || trim(fields[7]) != "0", trim(line)});
+    return std::pair(
+        *number, ParallelCommand{*start, *runtime, trim(fields[6]) != "0" || trim(fields[7]) != "0", std::string(trim(line))});
 }
 
-Status importParallelLog(std::string_view content, WorkloadDraft& draft) {
-    constexpr std::size_t kLongestName = 200;  // bytes, after which a name ends with its word
-    std::map<std::pair<std::uint64_t, std::string_view>, ParallelCommand> commands;  // by Seq and text
-    CaseTally repeated, failed;
+using ParallelRowSink = FunctionRef<void(std::uint64_t number, const ParallelCommand& command)>;
+
+Status readParallelLines(std::string_view content, WorkloadDraft& draft, ParallelRowSink take) {
     Lines lines(content);
     char separator = '\t';
     for (std::string_view line; lines.next(line);) {
         if (isParallelHeading(line)) separator = line.find('\t') != std::string_view::npos ? '\t' : ' ';
         if (isParallelHeading(line) || trim(line).empty()) continue;
-        const auto row = parseParallelRow(line, separator);
-        if (!row && lines.unended())
+        if (const auto row = parseParallelRow(line, separator))
+            take(row->first, row->second);
+        else if (lines.unended())
             draft.tellDropped(Message("the last line is cut off and is ignored"));
-        else if (!row)
-            return lines.wrong(
-                line, Message("expected the nine columns of the heading, with numbers under Seq, Starttime and JobRuntime"));
-        else if (!commands.insert_or_assign({row->first, row->second.text}, row->second).second)
-            repeated.add(std::to_string(row->first));
+        else
+            return lines.wrong(line, Message(kParallelColumns));
     }
+    return Done{};
+}
+
+// The log as a spreadsheet has saved it again.
+std::optional<SheetRows> headingOfParallelSheet(std::string_view text) {
+    return findHeadingRow(text, [](const std::vector<std::string>& titles) {
+        return placeOfTitle(titles, {"seq"}) != std::string::npos &&
+               placeOfTitle(titles, {"jobruntime", "job runtime"}) != std::string::npos;
+    });
+}
+
+Status readParallelSheet(std::string_view text, WorkloadDraft& draft, ParallelRowSink take) {
+    const std::optional<SheetRows> heading = headingOfParallelSheet(text);
+    if (!heading) return failure(kParallelColumns);
+    LogTable table(*heading, draft);
+    const LogTable::Column seq = table.column({"seq"}), start = table.column({"starttime"}),
+                           runtime = table.column({"jobruntime"});
+    const LogTable::Column status = table.column({"exitval"}), command = table.column({"command"});
+    table.survey({start, runtime}, {});
+    while (table.next()) {
+        const std::optional<std::uint64_t> number = wholeNumber(table.text(seq));
+        const ParallelCommand row{table.quantity(start, Dimension::number), table.quantity(runtime, Dimension::time),
+                                  status && table.text(status) != "0", std::string(table.text(command))};
+        if (number && !std::isnan(row.start + row.runtime))
+            take(*number, row);
+        else
+            table.refuse(seq, Message(kParallelColumns));
+    }
+    return Done{};
+}
+
+bool isPlainParallelLog(std::string_view content) {
+    const std::vector<std::string_view> first = firstLines(content, 1);
+    return !first.empty() && isParallelHeading(first.front());
+}
+
+Status importParallelLog(std::string_view content, WorkloadDraft& draft) {
+    constexpr std::size_t kLongestName = 200;                                   // bytes, after which a name ends with its word
+    std::map<std::pair<std::uint64_t, std::string>, ParallelCommand> commands;  // by Seq and text
+    CaseTally repeated, failed;
+    const auto take = [&](std::uint64_t number, const ParallelCommand& command) {
+        if (!commands.insert_or_assign({number, command.text}, command).second) repeated.add(std::to_string(number));
+    };
+    const auto readSheet = [&](std::string_view text) { return readParallelSheet(text, draft, take); };
+    if (Status read =
+            isPlainParallelLog(content) ? readParallelLines(content, draft, take) : withSheetText(content, draft, readSheet);
+        !read)
+        return read;
     LogClock clock;
     JobLog log(draft, JobLog::Width::oneNode);
     UniqueNames names;
     double first = LoggedJob::kUnstated;
     for (auto& [key, command] : commands) first = std::fmin(first, command.start = clock.count(command.start, 1));
     for (const auto& [key, command] : commands) {
-        std::string text(command.text.substr(0, command.text.find(' ', kLongestName)));
+        std::string text = command.text.substr(0, command.text.find(' ', kLongestName));
         std::ranges::replace_if(
             text, [](char c) { return c == '\0' || c == '\t'; }, ' ');
         const std::string program = text.substr(0, text.find(' '));
@@ -92,15 +140,12 @@ Status importParallelLog(std::string_view content, WorkloadDraft& draft) {
 
 }  // namespace
 
-const WorkloadImporter kParallelImporter{.name = "GNU parallel job log",
-                                         .recognises =
-                                             [](std::string_view content) {
-                                                 const std::vector<std::string_view> first = firstLines(content, 1);
-                                                 return !first.empty() && isParallelHeading(first.front());
-                                             },
-                                         .parse = byDraft<importParallelLog>,
-                                         .probeBytes = 1 << 12,
-                                         .recordsRun = true,
-                                         .syntax = "table"};
+const WorkloadImporter kParallelImporter{
+    .name = "GNU parallel job log",
+    .recognises = [](std::string_view content) { return isPlainParallelLog(content) || headingOfParallelSheet(content); },
+    .parse = byDraft<importParallelLog>,
+    .probeBytes = 1 << 12,
+    .recordsRun = true,
+    .syntax = "table"};
 
 }  // namespace loom

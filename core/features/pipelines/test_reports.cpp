@@ -106,19 +106,16 @@ private:
         const auto isOfSuite = [&](const XmlElement& test) { return test.text("classname") == name; };
         const bool namesClasses = name.empty() || name == "pytest" ||
                                   (isOnly && ranges::any_of(children, isOfOtherClass) && ranges::none_of(children, isOfSuite));
+        const std::string fileOfSuite = stated.empty() && !namesClasses ? name : stated;
         double sum = 0;
         std::set<std::string> files;
         bool hasSuites = false;
         for (const XmlElement& child : children) {
             const bool isTest = child.name() == "testcase";
             if (!isTest && !child.name().starts_with("testsuite")) continue;
-            const Result<double> seconds = isTest ? readTest(child,
-                                                             !stated.empty() ? stated
-                                                             : namesClasses  ? ""
-                                                                             : name,
-                                                             name == "pytest", files)
-                                                  : readSuite(child, stated, false);
-            if (!seconds) return seconds;
+            const Result<double> seconds =
+                isTest ? readTest(child, fileOfSuite, name == "pytest", files) : readSuite(child, stated, false);
+            if (!seconds) return seconds.error();
             sum += *seconds;
             hasSuites = hasSuites || !isTest;
         }

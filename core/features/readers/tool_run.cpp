@@ -76,7 +76,7 @@ std::vector<std::uint32_t> RecordedTimes::byStart() const {
 
 // In a pause, nothing is queued or running for longer than all the run's work takes.
 double RecordedTimes::pausesOf(std::size_t run) const {
-    constexpr double kShortestPause = 600;  // s
+    constexpr double kShortestPause = 3600;  // s; Nextflow has pulled containers for over ten minutes
     std::vector<WeightedInterval> active;
     double work = 0;
     for (const std::uint32_t task : tasksOfRun_[run]) {

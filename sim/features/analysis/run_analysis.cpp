@@ -92,6 +92,7 @@ private:
     Status simulate(std::set<std::uint32_t> counts) {
         std::erase_if(counts, [&](std::uint32_t count) { return tried_.contains(count); });
         std::vector<AnalysisVariants::Variant> all;
+        all.reserve(counts.size());
         for (const std::uint32_t count : counts) all.push_back({{workersSetting(count)}});
         const auto outcomes = variants_.simulate(all);
         if (!outcomes) return outcomes.error();

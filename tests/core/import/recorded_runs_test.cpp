@@ -136,6 +136,11 @@ TEST_F(RecordedFiles, CommandsOfGnuParallelAreIndependentAndTheLastAttemptCounts
     EXPECT_TRUE(says(log->warnings, "1 row is replaced"));
 }
 
+TEST_F(RecordedFiles, ALogOfGnuParallelFromASpreadsheetIsNoTableOfJobs) {
+    write("log.csv", "Command;Seq;Starttime;JobRuntime\na;1;1772442000;1,5\nb;2;1772442001,5;2\n");
+    EXPECT_EQ(jobsOf(open("log.csv")), "a@0+1.5x1 b@0+2x1");
+}
+
 TEST_F(RecordedFiles, TheSleepOfGnuParallelOnOneWorkerIsNoFixedPart) {
     write("log",
           "Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand\n"
