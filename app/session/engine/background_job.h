@@ -7,6 +7,7 @@
 #include <QObject>
 
 #include "core/base/function.h"
+#include "core/base/result.h"
 #include "sim/loop/control.h"
 
 namespace loom {
