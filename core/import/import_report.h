@@ -34,8 +34,6 @@ struct ImportReport {
     std::optional<RecordedReplay> replay = {};
     std::vector<std::string> files = {};  // paths of the files that were read beside the named one, or from the named folder
     [[nodiscard]] bool isOfOneRun() const { return replay && replay->runs == 1; }
-    // The outputs for jobs, such as waits, are kept for a run that is recorded in a log of jobs.
-    [[nodiscard]] bool replaysJobLog() const { return replay && cluster; }
     [[nodiscard]] bool empty() const { return read.empty() && assumed.empty() && dropped.empty(); }
 };
 

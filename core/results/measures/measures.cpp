@@ -121,9 +121,7 @@ std::vector<std::string> RunMeasures::names() const {
 
 std::optional<double> RunMeasures::listed(const MeasureDef& measure) const {
     if (measure.listing == MeasureListing::onRequest || describesOnlyWorkers(*run_->scenario, measure.name)) return std::nullopt;
-    if (measure.listing == MeasureListing::forJobs && !run_->scenario->report.replaysJobLog() &&
-        !statesReleases(*run_->scenario->graph))
-        return std::nullopt;
+    if (measure.listing == MeasureListing::forJobs && !hasJobTimes(*run_->scenario)) return std::nullopt;
     if (measure.listing == MeasureListing::forBills && !isBilled(*run_->scenario)) return std::nullopt;
     if (measure.listing == MeasureListing::forTries && !triesMatter(run_->scenario->file)) return std::nullopt;
     const std::optional<double> value = measure.read(*this);

@@ -104,9 +104,7 @@ private:
 };
 
 bool isTableOfTasks(const RunTableDef& table) { return std::string_view(table.name) == "tasks"; }
-bool tasksAreJobs(const Run& run) {
-    return statesJobFacts(*run.scenario->graph) || statesReleases(*run.scenario->graph) || run.scenario->report.replaysJobLog();
-}
+bool tasksAreJobs(const Run& run) { return statesJobFacts(*run.scenario->graph) || hasJobTimes(*run.scenario); }
 
 }  // namespace
 

@@ -59,6 +59,10 @@ bool statesEstimates(const TaskGraph& graph) {
     return false;
 }
 
+bool hasJobTimes(const Scenario& scenario) {
+    return statesReleases(*scenario.graph) || (scenario.report.replay && scenario.report.cluster);
+}
+
 bool arrivesOverTime(const TaskGraph& graph) {
     const std::span<const double> releases = graph.releases();
     return statesReleases(graph) && ranges::any_of(releases, [&](double release) { return release != releases.front(); });

@@ -26,7 +26,9 @@ JobCounts jobCounts(const Run& run);
 
 // Some task has a release time of its own. The time at which a piece is added does not count.
 bool statesReleases(const TaskGraph& graph);
-// The tasks have such times, and not all the same one, which would only delay the start of the run.
+// The tasks have such times, or are replayed from a log of jobs. Outputs then include their waits.
+bool hasJobTimes(const Scenario& scenario);
+// The tasks have release times, and not all the same one, which would only delay the start of the run.
 bool arrivesOverTime(const TaskGraph& graph);
 // Some task states how long it will take.
 bool statesEstimates(const TaskGraph& graph);

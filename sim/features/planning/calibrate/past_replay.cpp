@@ -29,7 +29,7 @@ bool hasPast(const Scenario& scenario) {
 
 std::optional<PastComparison> compareWithPast(const Run& run) {
     const TaskGraph& graph = *run.scenario->graph;
-    if (run.detail == RecordDetail::none || !(statesReleases(graph) || run.scenario->report.replaysJobLog())) return std::nullopt;
+    if (run.detail == RecordDetail::none || !hasJobTimes(*run.scenario)) return std::nullopt;
     std::vector<PastJob> jobs = recordedJobs(*run.scenario);
     if (!jobs.empty()) takeSimulatedTimes(run, jobs);
     ranges::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
