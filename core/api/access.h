@@ -1,6 +1,7 @@
 // How the library reaches what its public types keep.
 #pragma once
 
+#include "core/files/runfile/load_scenario.h"
 #include "core/include/clusterloom/result.h"
 #include "core/include/clusterloom/run.h"
 #include "core/include/clusterloom/scenario.h"
@@ -17,8 +18,7 @@ struct ScenarioHistory {
     const std::string& source;       // path of the file that it was read from; empty: none
     // Changes since then, in their order and as `--set` would say them. A value without a short text is "...".
     const std::vector<loom::Setting>& changes;
-    bool namesPlatform;   // its text or a change does; whether `source` does is not looked into
-    bool namesScheduler;  // likewise
+    loom::NamedKeys named;  // by its text or by a change
 };
 
 struct ScenarioAccess {

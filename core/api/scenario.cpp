@@ -26,12 +26,7 @@ namespace clusterloom {
 struct Scenario::State {
     State() = default;
     State(const State& other)
-        : file(other.file),
-          faults(other.faults),
-          source(other.source),
-          changes(other.changes),
-          textHasPlatform(other.textHasPlatform),
-          textHasScheduler(other.textHasScheduler) {
+        : file(other.file), faults(other.faults), source(other.source), changes(other.changes), namedInText(other.namedInText) {
         const std::lock_guard lock(other.mutex);
         resolved = other.resolved;
         isCurrent = other.isCurrent;
@@ -41,8 +36,7 @@ struct Scenario::State {
     std::map<std::string, Error, std::less<>> faults;  // by key: the error in the value that it was last given
     std::string source;                                // path of the file that it was read from; empty: none
     std::vector<loom::Setting> changes;                // see ScenarioHistory
-    bool textHasPlatform = false;                      // the text given to parse() names a platform
-    bool textHasScheduler = false;                     // likewise
+    loom::NamedKeys namedInText;                       // the text is that of `source`, or the one given to parse()
 
     // Records that `path` is set to `value`.
     void change(std::string_view path, std::string_view value) {
@@ -57,7 +51,9 @@ struct Scenario::State {
     [[nodiscard]] bool changed(std::string_view key) const {
         return std::ranges::any_of(changes, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
     }
-    [[nodiscard]] bool namesPlatform() const { return textHasPlatform || changed("platform") || changed("cluster"); }
+    [[nodiscard]] loom::NamedKeys named() const {
+        return {namedInText.platform || changed("platform") || changed("cluster"), namedInText.scheduler || changed("scheduler")};
+    }
     // Adds the file's name to the error, unless a later change may have caused it.
     [[nodiscard]] Error placed(const loom::Error& error) const {
         const std::string key = error.place.substr(0, error.place.find_first_of(".[, "));
@@ -96,7 +92,7 @@ void takeWorkload(State& state, std::string_view text, loom::Result<Value> read)
     state.file.workloads.clear();
     if (!state.changed("platform")) before.platform = state.file.platform;
     loom::followWorkload(state.file, before);
-    state.textHasPlatform = state.textHasPlatform && state.file.platform == before.platform;
+    state.namedInText.platform = state.namedInText.platform && state.file.platform == before.platform;
 }
 
 template <class State, class Value>
@@ -120,9 +116,9 @@ Scenario& Scenario::operator=(Scenario&& other) noexcept = default;
 
 Result<Scenario> Scenario::read(const std::string& path) {
     return guarded(path, [&]() -> Result<Scenario> {
-        loom::Result<loom::ScenarioFile> file = loom::loadScenarioFile(path);
-        if (!file) return errorOf(file.error().in(path));
         Scenario scenario;
+        loom::Result<loom::ScenarioFile> file = loom::loadScenarioFile(path, nullptr, &scenario.state_->namedInText);
+        if (!file) return errorOf(file.error().in(path));
         scenario.state_->file = std::move(*file);
         scenario.state_->source = path;
         return scenario;
@@ -136,8 +132,7 @@ Result<Scenario> Scenario::parse(std::string_view json, const std::string& folde
         Scenario scenario;
         scenario.state_->file = std::move(*file);
         scenario.state_->file.baseFolder = folder;
-        scenario.state_->textHasPlatform = loom::hasTopLevelKey(json, "platform");
-        scenario.state_->textHasScheduler = loom::hasTopLevelKey(json, "scheduler");
+        scenario.state_->namedInText = loom::keysNamedIn(json);
         loom::settleNetwork(scenario.state_->file, json);
         if (std::holds_alternative<loom::FileReference>(scenario.state_->file.workload))
             loom::followWorkloadFile(scenario.state_->file, json);
@@ -241,7 +236,7 @@ Scenario& Scenario::setPaths(const std::vector<std::pair<std::string, std::strin
         return std::ranges::any_of(settings, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
     };
     loom::ScenarioFile before = state_->file;
-    loom::pinNamedPlatform(before, state_->source, state_->namesPlatform());
+    if (state_->named().platform) loom::pinNamedPlatform(before);
     loom::Result<loom::ScenarioFile> changed = loom::ScenarioVariation(before).with(settings);
     if (!changed) {
         state_->faults.emplace(changed.error().text(), errorOf(changed.error()));
@@ -285,15 +280,14 @@ std::optional<Error> Scenario::check() const {
 Scenario ScenarioAccess::made(loom::ScenarioFile file) {
     Scenario scenario;
     scenario.state_->file = std::move(file);
-    scenario.state_->textHasScheduler = true;
+    scenario.state_->namedInText.scheduler = true;
     return scenario;
 }
 
 Result<ScenarioHistory> ScenarioAccess::history(const Scenario& scenario) {
     const Scenario::State& state = *scenario.state_;
     if (!state.faults.empty()) return state.faults.begin()->second;
-    return ScenarioHistory{state.file, state.source, state.changes, state.namesPlatform(),
-                           state.textHasScheduler || state.changed("scheduler")};
+    return ScenarioHistory{state.file, state.source, state.changes, state.named()};
 }
 
 Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {

@@ -298,15 +298,11 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
     }
     if (history->file.name.empty() && !input.name.empty())
         scenario.set("name", loom::writeJson(std::filesystem::path(input.name).stem().string()));
-    Result<loom::ScenarioPtr> resolved = ScenarioAccess::resolved(scenario);
-    if (!resolved) return resolved.error();
-    const loom::ScenarioInput opened{
-        .path = input.name, .label = {}, .file = history->file, .namesScheduler = history->namesScheduler};
-    if (std::string scheduler = loom::schedulerForPlan(opened, input.overrides, **resolved); !scheduler.empty()) {
-        input.overrides.scheduler = std::move(scheduler);
-        resolved = ScenarioAccess::resolved(scenario.setScheduler(input.overrides.scheduler));
-        if (!resolved) return resolved.error();
-    }
+    const Result<loom::ScenarioPtr> stated = ScenarioAccess::resolved(scenario);
+    if (!stated) return stated.error();
+    const loom::ScenarioInput opened{.path = input.name, .label = {}, .file = history->file, .named = history->named};
+    const loom::Result<loom::ScenarioPtr> resolved = loom::underSchedulerOfPlan(*stated, opened, input.overrides);
+    if (!resolved) return errorOf(resolved.error());
     for (const loom::Message& warning : (*resolved)->warnings) {
         if (warning.tag() == loom::MessageTag::unusedSetting)
             request->unusedSettings.push_back(warning);

@@ -5,13 +5,11 @@
 
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/io/archive/run_file_open.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/cluster/named_platform.h"
 #include "core/scenario/input_kind.h"
-#include "core/scenario/json_document.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
@@ -146,32 +144,22 @@ Status overrideSurroundings(ScenarioFile& file, const Overrides& overrides, cons
 }
 
 // The workers of a recorded run may follow from what is assumed. They are one core each, so a number of cores takes their place.
-void followAssumedRecord(ScenarioFile& file, const ScenarioInput& input, const Overrides& overrides, ImportCache& imports) {
-    auto* workload = std::get_if<FileReference>(&file.workload);
+void followAssumedRecord(ScenarioFile& file, NamedKeys named, const Overrides& overrides, ImportCache& imports) {
     const bool setsOnlyCores =
         overrides.sets(kClusterCores) && !overrides.sets(kClusterNodes) && !overrides.sets(kClusterWorkers);
-    if (workload == nullptr || (overrides.assume.empty() && !setsOnlyCores) || input.namesPlatform ||
-        !isWorkloadAlone(file, input.path))
-        return;
-    ScenarioFile assumed = file;
-    if (!applyAssumptions(overrides.assume, assumed, {})) return;  // reported when they are applied to `file`
-    const Result<ImportedWorkload> read = imports.read((std::filesystem::path(file.baseFolder) / workload->path).string(),
-                                                       std::get<FileReference>(assumed.workload).assume);
-    const std::optional<RecordedReplay> replay = read && !read->report.hasMixedNodes ? read->report.replay : std::nullopt;
-    if (!replay) return;
-    Spec platform = replay->platform;
-    if (setsOnlyCores && replay->runs == 1 && platform.find("cores") == nullptr) platform.set("nodes", "1");
-    file.platform = std::move(platform);
-    if (input.leavesSchedulerOpen(overrides)) file.scheduler = replay->scheduler();
+    if (overrides.assume.empty() && !setsOnlyCores) return;
+    const std::optional<RecordedReplay> replay = followRecordedRun(file, named, &imports);
+    Spec* platform = named.platform ? nullptr : std::get_if<Spec>(&file.platform);
+    if (setsOnlyCores && replay && replay->runs == 1 && platform != nullptr && platform->find("cores") == nullptr)
+        platform->set("nodes", "1");
 }
 
 // What was named stays as it is, unless a setting says otherwise. `listed`: schedulers will replace the scenario's.
-Status overridePaths(ScenarioFile& file, const ScenarioInput& input, const Overrides& overrides, bool listed,
-                     const Caller& caller) {
+Status overridePaths(ScenarioFile& file, bool namesPlatform, const Overrides& overrides, bool listed, const Caller& caller) {
     const std::vector<Spec> before = schedulersInUse(file);
     const Spec network = file.network;
     const PlatformSource platform = file.platform;
-    if (!overrides.settings.empty()) pinNamedPlatform(file, input.path, input.namesPlatform || !overrides.platform.empty());
+    if (!overrides.settings.empty() && namesPlatform) pinNamedPlatform(file);
     const bool named = !overrides.platform.empty() || file.platform != platform;
     if (Status set = applySettings(overrides, file, caller); !set) return set;
     if (!overrides.network.empty() && !overrides.sets("network")) file.network = network;  // a system that is set has its own
@@ -249,9 +237,8 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
 }
 
 bool ScenarioInput::leavesSchedulerOpen(const Overrides& overrides) const {
-    if (!file || namesScheduler || !overrides.scheduler.empty() || !overrides.system.empty()) return false;
-    if (overrides.sets("scheduler") || overrides.sets("system") || file->system || !file->workloads.empty()) return false;
-    return file->scheduler == ScenarioFile{}.scheduler && !looksLikeRun(path) && !hasTopLevelKey(peekJsonFile(path), "scheduler");
+    if (!file || named.scheduler || !overrides.scheduler.empty() || !overrides.system.empty()) return false;
+    return !overrides.sets("scheduler") && !overrides.sets("system") && !file->system && file->workloads.empty();
 }
 
 bool Overrides::sets(std::string_view key) const {
@@ -299,14 +286,15 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
     const std::shared_ptr<ImportCache> imports = overrides.imports ? overrides.imports
                                                  : input.imports   ? input.imports
                                                                    : std::make_shared<ImportCache>();
-    followAssumedRecord(*input.file, input, overrides, *imports);
+    const NamedKeys given{input.named.platform || !overrides.platform.empty(), !input.leavesSchedulerOpen(overrides)};
     ScenarioFile file = std::move(*input.file);
     // The user knows the files that the options name, so only those of the scenario count.
     std::vector<NamedFile> named = namedFiles(file);
     const bool keepsWorkload = !overrides.sets("workload");
     Status changed = overrideDecider(file, overrides, schedulers, caller);
     if (changed) changed = overrideSurroundings(file, overrides, caller);
-    if (changed) changed = overridePaths(file, input, overrides, !schedulers.empty(), caller);
+    if (changed && isWorkloadAlone(file, input.path)) followAssumedRecord(file, given, overrides, *imports);
+    if (changed) changed = overridePaths(file, given.platform, overrides, !schedulers.empty(), caller);
     if (!changed) return changed.error();
     Result<ScenarioPtr> scenario = resolveScenario(std::move(file), nullptr, *imports);
     if (!scenario) return saidBy(overrides, scenario.error(), input.path, caller);

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/files/runfile/load_scenario.h"
 #include "core/scenario/scenario.h"
 #include "sim/session/caller.h"
 
@@ -48,14 +49,13 @@ bool isFile(const std::string& word);
 
 // A scenario as it was read.
 struct ScenarioInput {
-    std::string path;                           // what errors call it; may be empty
-    std::string label;                          // what rows and warnings call it
-    Result<ScenarioFile> file;                  // an error is reported when its turn comes
-    bool namesPlatform = false;                 // apart from what the file at `path` says; see named_platform.h
-    bool namesScheduler = false;                // likewise
+    std::string path;           // what errors call it; may be empty
+    std::string label;          // what rows and warnings call it
+    Result<ScenarioFile> file;  // an error is reported when its turn comes
+    NamedKeys named = {};
     std::shared_ptr<ImportCache> imports = {};  // files that were read to open it; may be null
 
-    // Whether its scheduler is only the default, which a study may replace by one that suits the work.
+    // Whether nobody has named a scheduler, so that a study may choose one that suits the work.
     [[nodiscard]] bool leavesSchedulerOpen(const Overrides& overrides) const;
 };
 

@@ -55,11 +55,11 @@ Status checkNoSettings(const Overrides& overrides, const std::string& what) {
     return failure("%1 changes a scenario, and this is %2", {option, what});
 }
 
-Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* imports) {
+Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* imports, NamedKeys* named) {
     const Result<Spec> spec = parseSpec(word);
     if (!isFile(word))
-        if (std::optional<Result<ScenarioFile>> named = firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, word)) return std::move(*named);
-    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, Message("workload"))) return loadScenarioFile(word, imports);
+        if (std::optional<Result<ScenarioFile>> known = firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, word)) return std::move(*known);
+    if (isFile(word) || !spec || !findEntry(workloadRegistry(), spec->name, Message("workload"))) return loadScenarioFile(word, imports, named);
     ScenarioFile file;
     file.name = spec->text();
     file.workload = *spec;
@@ -69,12 +69,13 @@ Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* import
 
 ScenarioInput openInput(const std::string& path, std::shared_ptr<ImportCache> imports) {
     if (imports == nullptr) imports = std::make_shared<ImportCache>();
-    Result<ScenarioFile> file = scenarioOfWord(path, imports.get());
+    NamedKeys named;
+    Result<ScenarioFile> file = scenarioOfWord(path, imports.get(), &named);
     if (!file && !isFile(path) && !firstAnswer(cliFeatures(), &CliFeature::scenarioOfName, path)) return {path, path, Error{path, {}, Message("%1%2", {file.error().cause, hintForNoFile(path)})}};
     if (!file) return {path, path, file.error().in(path)};
     const std::string title = titleOf(path);
     if (file->name.empty() || (title != std::filesystem::path(path).stem() && isWorkloadAlone(*file, path))) file->name = title;
-    return {.path = path, .label = path, .file = std::move(file), .imports = std::move(imports)};
+    return {.path = path, .label = path, .file = std::move(file), .named = named, .imports = std::move(imports)};
 }
 
 Result<ScenarioPtr> loadScenario(const std::string& path, const Overrides& overrides, const Caller& caller) {

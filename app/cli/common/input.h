@@ -14,8 +14,8 @@
 
 namespace loom::cli {
 
-// A file, or else a generator's text. See loadScenarioFile() for `imports`.
-Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* imports = nullptr);
+// A file, or else a generator's text. See loadScenarioFile() for `imports` and `named`.
+Result<ScenarioFile> scenarioOfWord(const std::string& word, ImportCache* imports = nullptr, NamedKeys* named = nullptr);
 
 // The same with the name that headings give it. An error has a hint where there is no such file.
 ScenarioInput openInput(const std::string& path, std::shared_ptr<ImportCache> imports = nullptr);

@@ -76,7 +76,7 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
         opened.platform = platform;
     }
     if (const System* system = opened.workload ? systemOfLog(path) : nullptr) useSystem(*read, {system->entry.name, {}});
-    const bool isLog = opened.workload && replayAsJobLog(*read, !platform.isEmpty(), imports);
+    const bool isLog = opened.workload && replayAsJobLog(*read, {.platform = !platform.isEmpty()}, imports);
     Result<ScenarioPtr> scenario = resolveScenario(*read, nullptr, imports);
     if (!opened.workload)
         for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))

@@ -36,20 +36,8 @@ std::string pathOf(const FileReference& workload, const ScenarioFile& file) {
     return (fs::path(file.baseFolder) / workload.path).string();
 }
 
-// Resolving the scenario reports a file that cannot be read.
-void followRecordedRun(ScenarioFile& file, std::string_view text, ImportCache* imports) {
-    const auto* workload = std::get_if<FileReference>(&file.workload);
-    const bool namesPlatform = hasTopLevelKey(text, "platform"), namesScheduler = hasTopLevelKey(text, "scheduler");
-    if (workload == nullptr || file.system || (namesPlatform && namesScheduler)) return;
-    const std::string path = pathOf(*workload, file);
-    if (const WorkloadImporter* importer = importerOfFile(path); importer != nullptr && !importer->recordsRun) return;
-    const Result<ImportedWorkload> read =
-        imports != nullptr ? imports->read(path, workload->assume) : importWorkload(path, workload->assume);
-    const std::optional<RecordedReplay> replay = read ? read->report.replay : std::nullopt;
-    if (!replay) return;
-    if (!namesPlatform)
-        file.platform = read->report.hasMixedNodes ? PlatformSource(FileReference{workload->path}) : replay->platform;
-    if (!namesScheduler) file.scheduler = replay->scheduler();
+PlatformSource loggedPlatform(const FileReference& log, const ImportReport& report, const Spec& ofLikeNodes) {
+    return report.hasMixedNodes ? PlatformSource(FileReference{log.path}) : ofLikeNodes;
 }
 
 // A workload file alone: star[nodes=4], heft, as the defaults of ScenarioFile say; a file of ranks or of labels takes its own.
@@ -65,30 +53,46 @@ ScenarioFile aroundWorkload(const std::string& path, ImportCache* imports) {
 
 }  // namespace
 
-bool replayAsJobLog(ScenarioFile& file, bool keepsPlatform, ImportCache& imports) {
+NamedKeys keysNamedIn(std::string_view text) { return {hasTopLevelKey(text, "platform"), hasTopLevelKey(text, "scheduler")}; }
+
+std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys named, ImportCache* imports) {
+    const auto* workload = std::get_if<FileReference>(&file.workload);
+    if (workload == nullptr || file.system || (named.platform && named.scheduler)) return {};
+    const std::string path = pathOf(*workload, file);
+    if (const WorkloadImporter* importer = importerOfFile(path); importer != nullptr && !importer->recordsRun) return {};
+    const Result<ImportedWorkload> read =
+        imports != nullptr ? imports->read(path, workload->assume) : importWorkload(path, workload->assume);
+    std::optional<RecordedReplay> replay = read ? read->report.replay : std::nullopt;  // resolving the scenario reports an error
+    if (replay && !named.platform) file.platform = loggedPlatform(*workload, read->report, replay->platform);
+    if (replay && !named.scheduler) file.scheduler = replay->scheduler();
+    return replay;
+}
+
+bool replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports) {
     const auto* workload = std::get_if<FileReference>(&file.workload);
     if (workload == nullptr) return false;
     const Result<ImportedWorkload> log = imports.read(pathOf(*workload, file), {});
     const std::optional<Spec> cluster = log && !log->report.isOfOneRun() ? log->report.cluster : std::nullopt;
     if (!cluster) return false;
-    if (!keepsPlatform) file.platform = log->report.hasMixedNodes ? PlatformSource(FileReference{workload->path}) : *cluster;
-    file.scheduler = Spec{"easy-count", {}};
+    if (!named.platform) file.platform = loggedPlatform(*workload, log->report, *cluster);
+    if (!named.scheduler && !log->report.replay) file.scheduler = Spec{"easy-count", {}};
     return true;
 }
 
 void followWorkloadFile(ScenarioFile& file, std::string_view text, ImportCache* imports) {
     const Spec network = file.network;
+    const NamedKeys named = keysNamedIn(text);
     recogniseJobFile(file);
-    if (const char* own = ownSystemOf(file.workload); own != nullptr && !file.system && !hasTopLevelKey(text, "scheduler"))
+    if (const char* own = ownSystemOf(file.workload); own != nullptr && !file.system && !named.scheduler)
         useSystem(file, {own, {}});
     if (hasTopLevelKey(text, "network")) file.network = network;
-    followRecordedRun(file, text, imports);
-    if (!file.system || hasTopLevelKey(text, "platform")) return;
+    followRecordedRun(file, named, imports);
+    if (!file.system || named.platform) return;
     useRecordedExecutors(file);
     fitPlatform(file);
 }
 
-Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* imports) {
+Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* imports, NamedKeys* named) {
     std::error_code failed;
     if (fs::is_directory(path, failed)) {
         if (const std::string config = configOfFolder(path); !config.empty()) return aroundWorkload(config, imports);
@@ -96,7 +100,10 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* impo
         return aroundWorkload(fs::path(path).has_filename() ? path : folderOf(path), imports);
     }
     if (isKeptInRun(path)) return aroundWorkload(path, imports);
-    if (looksLikeRun(path)) return kInBrowser ? failure("a web page cannot read saved runs").in(path) : loadRunScenario(path);
+    if (looksLikeRun(path)) {
+        if (named != nullptr) named->scheduler = true;
+        return kInBrowser ? failure("a web page cannot read saved runs").in(path) : loadRunScenario(path);
+    }
     const std::uint64_t size = fs::file_size(path, failed);
     if (!failed && size > kLargestScenario) return aroundWorkload(path, imports);
     if (!namesScript({path, {}}) && !mayHoldJsonObject(path)) return aroundWorkload(path, imports);
@@ -120,6 +127,7 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* impo
             return Error{path, "clusterloom", Message("the key is missing: a scenario begins with \"clusterloom\": 1")};
         return aroundWorkload(path, imports);
     }
+    if (named != nullptr) *named = keysNamedIn(*text);
     Result<ScenarioFile> file = parseScenario(*text, path);
     if (file.ok()) file->baseFolder = isPipe(path) ? "" : folderOf(path);
     if (file.ok()) followWorkloadFile(*file, *text, imports);

@@ -20,10 +20,9 @@ std::string peekJsonFile(const std::string& path) {
     return text ? std::move(*text) : std::string();
 }
 
-void pinNamedPlatform(ScenarioFile& file, const std::string& input, bool namedByOption) {
+void pinNamedPlatform(ScenarioFile& file) {
     auto* platform = std::get_if<Spec>(&file.platform);
     if (platform == nullptr || ownSystemOf(file.workload) == nullptr || ownPlatformOf(file.workload) != nullptr) return;
-    if (!namedByOption && !hasTopLevelKey(peekJsonFile(input), "platform")) return;
     if (*platform != fittingPlatform(file).value_or(std::get<Spec>(ScenarioFile{}.platform))) return;
     if (platform->name != kGpuClusterName) return platform->set("cores", "1");
     if (const Result<GpuCluster> cluster = gpuClusterOf(*platform)) platform->set("gpus", std::to_string(cluster->gpus));

@@ -11,8 +11,8 @@ namespace loom {
 // The text of a file that may hold a JSON object. Empty for other files, and for a pipe, which can be read only once.
 std::string peekJsonFile(const std::string& path);
 
-// Keeps a platform that `input` or an option names from being mistaken for a fitted one, by spelling out one default parameter.
-// The cluster does not change.
-void pinNamedPlatform(ScenarioFile& file, const std::string& input, bool namedByOption);
+// Keeps a platform that the user has named from being mistaken for a fitted one, by spelling out one default parameter. The
+// cluster does not change.
+void pinNamedPlatform(ScenarioFile& file);
 
 }  // namespace loom

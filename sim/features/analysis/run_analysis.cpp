@@ -252,12 +252,10 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
 Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, const Caller& caller, const Progress& progress) {
     Overrides& overrides = request.overrides;
     overrides.imports = input.imports ? input.imports : std::make_shared<ImportCache>();
-    if (input.file && !input.file->system && isWorkloadAlone(*input.file, input.path)) {
-        const Spec scheduler = input.file->scheduler;
-        if (replayAsJobLog(*input.file, input.namesPlatform, *overrides.imports) && input.namesScheduler)
-            input.file->scheduler = scheduler;
-    }
-    if (input.leavesSchedulerOpen(overrides)) input.file->scheduler = Spec{"fifo", {}};
+    if (input.file && !input.file->system && isWorkloadAlone(*input.file, input.path))
+        replayAsJobLog(*input.file, input.named, *overrides.imports);
+    if (input.leavesSchedulerOpen(overrides) && input.file->scheduler == ScenarioFile{}.scheduler)
+        input.file->scheduler = Spec{"fifo", {}};
     const std::string path = input.path;
     std::vector<Spec> none;
     const Result<ScenarioPtr> scenario = resolveInput(std::move(input), overrides, none, caller);

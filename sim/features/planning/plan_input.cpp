@@ -9,10 +9,12 @@
 #include "core/io/text/shell_text.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/calibrate/past_replay.h"
+#include "sim/features/planning/cluster/shards.h"
 
 namespace loom {
 
@@ -45,12 +47,13 @@ std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
     return words;
 }
 
-std::string schedulerForPlan(const ScenarioInput& input, const Overrides& overrides, const Scenario& scenario) {
-    const std::optional<RecordedReplay>& replay = scenario.report.replay;
-    if (replay && replay->hasTests && scenario.file.scheduler == replay->scheduler() && overrides.scheduler.empty() &&
-        !overrides.sets("scheduler") && !input.namesScheduler && isWorkloadAlone(scenario.file, input.path))
-        return "priority-queue";
-    return input.leavesSchedulerOpen(overrides) && arrivesOverTime(*scenario.graph) ? "fifo" : "";
+Result<ScenarioPtr> underSchedulerOfPlan(const ScenarioPtr& scenario, const ScenarioInput& input, Overrides& overrides) {
+    const bool knowsFuture = scenario->file.scheduler == ScenarioFile{}.scheduler && arrivesOverTime(*scenario->graph);
+    if (!input.leavesSchedulerOpen(overrides) || !(hasTests(*scenario) || knowsFuture)) return scenario;
+    overrides.scheduler = knowsFuture ? "fifo" : "priority-queue";
+    ScenarioFile file = scenario->file;
+    useScheduler(file, Spec{overrides.scheduler, {}});
+    return resolveScenario(std::move(file), *scenario);
 }
 
 Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress) {

@@ -20,9 +20,9 @@ struct PlanInput {
     [[nodiscard]] std::vector<std::string> optionWords(const PlanPoint& point = {}) const;
 };
 
-// The scheduler to plan with where the input names none, or empty if that of its resolved `scenario` stays. Tests are dealt to
-// shards with the longest first, and jobs that arrive are not known in advance.
-std::string schedulerForPlan(const ScenarioInput& input, const Overrides& overrides, const Scenario& scenario);
+// Where `input` names no scheduler, tests are dealt to shards with the longest first, and jobs that arrive are not known in
+// advance. Returns its resolved `scenario` under such a scheduler, which is also put into `overrides`.
+Result<ScenarioPtr> underSchedulerOfPlan(const ScenarioPtr& scenario, const ScenarioInput& input, Overrides& overrides);
 
 // A log of jobs without a scenario would meet four nodes and a scheduler that knows the future. Where the input names none, it
 // gets the cluster that the log names or fits on, and the usual policy that explains its starts best. Gives the warning that says

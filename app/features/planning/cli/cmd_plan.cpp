@@ -83,15 +83,9 @@ int runPlanCommand(PlanCommandOptions& options) {
     if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
         reportWarning(warning);
     input.overrides.variesCores = true;
-    const auto load = [&] {
-        options.unusedSettings.clear();
-        return loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
-    };
-    Result<ScenarioPtr> scenario = load();
-    if (std::string scheduler = scenario ? schedulerForPlan(opened, input.overrides, **scenario) : ""; !scheduler.empty()) {
-        input.overrides.scheduler = std::move(scheduler);
-        scenario = load();
-    }
+    Result<ScenarioPtr> scenario =
+        loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
+    if (scenario) scenario = underSchedulerOfPlan(*scenario, opened, input.overrides);
     if (!scenario) return reportError(scenario.error());
     if (!options.shards.empty() && !hasTests(**scenario))
         return reportError(Error{"--shards", {}, Message("the workload is no report of tests")});

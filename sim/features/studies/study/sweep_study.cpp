@@ -19,10 +19,10 @@ namespace loom {
 
 namespace {
 
-ScenarioPtr baseOfSweep(const ScenarioPtr& loaded, const std::string& path, bool namesPlatform) {
-    if (ownSystemOf(loaded->file.workload) == nullptr) return loaded;
+ScenarioPtr baseOfSweep(const ScenarioPtr& loaded, bool namesPlatform) {
+    if (!namesPlatform || ownSystemOf(loaded->file.workload) == nullptr) return loaded;
     auto base = std::make_shared<Scenario>(*loaded);
-    pinNamedPlatform(base->file, path, namesPlatform);
+    pinNamedPlatform(base->file);
     return base;
 }
 
@@ -47,8 +47,7 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
     if (!schedulers) return schedulers.error();
     given.variesCores = ranges::any_of(axes, isCoresAxis);
     given.besideSystems = ranges::any_of(axes, [](const Axis& axis) { return axis.path == "system"; });
-    const std::string path = input.path;
-    const bool namesPlatform = input.namesPlatform || !given.platform.empty() || given.sets("platform") || given.sets("cluster");
+    const bool namesPlatform = input.named.platform || !given.platform.empty() || given.sets("platform") || given.sets("cluster");
     Messages unused;
     const Result<ScenarioPtr> scenario =
         resolveInput(std::move(input), given, *schedulers, holdingUnusedSettings(caller, unused));
@@ -56,7 +55,7 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
     for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis, caller);
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
     if (!networks) return networks.error();
-    SweepPlan plan{baseOfSweep(*scenario, path, namesPlatform),
+    SweepPlan plan{baseOfSweep(*scenario, namesPlatform),
                    std::move(axes),
                    std::move(*schedulers),
                    std::move(*networks),
