@@ -32,7 +32,9 @@ struct ImportReport {
     std::optional<Spec> cluster = {};  // the platform of the size that a log of jobs names or needs
     bool hasMixedNodes = false;        // the log tells unlike nodes apart, so it is itself a truer platform than `cluster`
     std::optional<RecordedReplay> replay = {};
-    std::vector<std::string> files = {};  // paths of the files that were read beside the named one, or from the named folder
+    // Only of a recorded run: its file, which may be one of the named folder, and the names of the FilesBeside that it needs.
+    std::string path = {};
+    std::vector<std::string> filesBeside = {};
     [[nodiscard]] bool isOfOneRun() const { return replay && replay->runs == 1; }
     [[nodiscard]] bool empty() const { return read.empty() && assumed.empty() && dropped.empty(); }
 };

@@ -1,7 +1,5 @@
 #include "core/import/importer.h"
 
-#include <filesystem>
-
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
@@ -15,14 +13,14 @@
 namespace loom {
 
 Result<ImportedWorkload> WorkloadImporter::read(std::string_view content, const ImportLimits& limits,
-                                                const Assumptions& assume, std::span<const std::string> paths) const {
+                                                const Assumptions& assume, const FilesBeside& beside) const {
     if (parse == nullptr) {
         const std::size_t entity = xmlRoot(content).empty() ? std::string_view::npos : xmlEntity(content);
         if (entity == std::string_view::npos) return failure("format %1 %2", {name, refusal});
         return failureAt(placeOf(content, entity), "entity declarations are not allowed in XML (%1)", {name});
     }
     TextWindow text(content);
-    return parse({name, text, limits, assume, {}, paths});
+    return parse({name, text, limits, assume, {}, &beside});
 }
 
 const std::vector<const WorkloadImporter*>& importers() {
@@ -47,20 +45,6 @@ const WorkloadImporter* importerOf(std::string_view content) {
 
 namespace {
 
-// Returns nothing unless the path is a folder whose files are read one by one.
-std::optional<Result<ImportedWorkload>> importFolder(const std::string& path, const Assumptions& assume, const ImportLimits& limits) {
-    std::error_code failed;
-    if (!std::filesystem::is_directory(path, failed)) return {};
-    const Result<RolledLogParts> parts = partsOfRolledLog(path);
-    if (!parts || parts->importer->streams) return {};
-    const Result<std::string> content = readContent(parts->paths.front(), limits);
-    if (!content) return content.error();
-    Result<ImportedWorkload> workload = parts->importer->read(*content, limits, assume, parts->paths);
-    if (!workload) return workload.error().in(parts->paths.front());
-    workload->report.files.insert(workload->report.files.end(), parts->paths.begin(), parts->paths.end());
-    return workload;
-}
-
 Message likeliestFormats(std::string_view content) {
     const std::string_view syntax = meansJson(content) ? "JSON" : xmlRoot(content).empty() ? "table" : "XML";
     std::vector<const WorkloadImporter*> readers = importers();
@@ -71,18 +55,13 @@ Message likeliestFormats(std::string_view content) {
 }  // namespace
 
 Result<ImportedWorkload> importWorkload(const std::string& path, const Assumptions& assume, const ImportLimits& limits) {
-    if (std::optional<Result<ImportedWorkload>> folder = importFolder(path, assume, limits)) return std::move(*folder);
     if (std::optional<Result<ImportedWorkload>> log = importLog(path, assume, limits)) {
         if (!*log) return log->error().in(path);
         return std::move(*log);
     }
     const Result<std::string> content = readContent(path, limits);
     if (!content) return content.error();
-    if (const WorkloadImporter* importer = importerOf(*content)) {
-        Result<ImportedWorkload> workload = importer->read(*content, limits, assume, {&path, 1});
-        if (!workload) return workload.error().in(path);
-        return workload;
-    }
+    if (const WorkloadImporter* importer = importerOf(*content)) return importFile(*importer, path, *content, {}, assume, limits);
     if (meansJson(*content))
         if (const std::optional<Error> fault = grammarFault(*content)) return fault->in(path);
     const Message known = likeliestFormats(*content);

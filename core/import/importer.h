@@ -15,6 +15,7 @@
 #include "core/base/wall_time.h"
 #include "core/model/graph/task_graph.h"
 #include "core/import/assumptions.h"
+#include "core/import/files_beside.h"
 #include "core/import/import_report.h"
 #include "core/import/logged_cluster.h"
 #include "core/import/recorded_run.h"
@@ -76,8 +77,7 @@ struct ImportInput {
     const ImportLimits& limits;
     const Assumptions& assume;
     Message missing = {};  // what the text is known to lack
-    // The file of the text, and then the others of its folder that belong to it. Empty if the text is streamed or in no file.
-    std::span<const std::string> paths = {};
+    const FilesBeside* beside = nullptr;  // null if the text is streamed
 };
 
 // One format. Stateless; thread-safe.
@@ -99,7 +99,7 @@ struct WorkloadImporter {
 
     // Errors carry a place (line:column, JSON path or task id). Never throws.
     [[nodiscard]] Result<ImportedWorkload> read(std::string_view content, const ImportLimits& limits = {},
-                                                const Assumptions& assume = {}, std::span<const std::string> paths = {}) const;
+                                                const Assumptions& assume = {}, const FilesBeside& beside = {}) const;
 };
 const std::vector<const WorkloadImporter*>& importers();
 // The first that recognises the content, or null.

@@ -106,12 +106,27 @@ std::optional<Result<ImportedWorkload>> readLog(TextPieces& pieces, const Assump
 
 }  // namespace
 
+Result<ImportedWorkload> importFile(const WorkloadImporter& importer, const std::string& path, std::string_view content,
+                                    const std::vector<std::string>& parts, const Assumptions& assume,
+                                    const ImportLimits& limits) {
+    const Result<FilesBeside> beside = importer.recordsRun ? FilesBeside::of(path, parts) : FilesBeside();
+    Result<ImportedWorkload> workload = beside ? importer.read(content, limits, assume, *beside) : beside.error();
+    if (!workload) return workload.error().in(path);
+    if (workload->report.replay) workload->report.path = path;
+    return workload;
+}
+
 std::optional<Result<ImportedWorkload>> importLog(const std::string& path, const Assumptions& assume,
                                                   const ImportLimits& limits) {
     std::error_code failed;
     if (std::filesystem::is_directory(path, failed)) {
         Result<RolledLogParts> parts = partsOfRolledLog(path);
         if (!parts) return parts.error();
+        if (const std::vector<std::string>& paths = parts->paths; !parts->importer->streams) {
+            const Result<std::string> first = readContent(paths.front(), limits);
+            if (!first) return first.error();
+            return importFile(*parts->importer, paths.front(), *first, {paths.begin() + 1, paths.end()}, assume, limits);
+        }
         RolledLog log(std::move(parts->paths), limits);
         return readLog(log, assume, limits, parts->gap);
     }

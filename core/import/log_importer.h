@@ -9,7 +9,7 @@
 
 namespace loom {
 
-// A log that was written as a folder of files. An importer that streams gets them as one text, and any other their paths.
+// A log that was written as a folder of files. An importer that streams gets them as one text, and any other the first.
 struct RolledLogParts {
     const WorkloadImporter* importer = nullptr;
     std::vector<std::string> paths;  // those that count, in order
@@ -20,7 +20,10 @@ Result<RolledLogParts> partsOfRolledLog(const std::string& folder);
 // A folder that is no rolled log stands for its config.json. Returns that path, or an empty one.
 std::string configOfFolder(const std::string& folder);
 
-// Streams a large log from disk. Returns nothing for any other file.
+// Imports the `content` of the file at `path`. See FilesBeside for `parts`. Errors name the file.
+Result<ImportedWorkload> importFile(const WorkloadImporter& importer, const std::string& path, std::string_view content,
+                                    const std::vector<std::string>& parts, const Assumptions& assume, const ImportLimits& limits);
+// Imports a folder, or streams a large log from disk. Returns nothing for any other file.
 std::optional<Result<ImportedWorkload>> importLog(const std::string& path, const Assumptions& assume, const ImportLimits& limits);
 
 // The decoded start of a file, for detecting its format. Empty if the file is unreadable or a pipe.

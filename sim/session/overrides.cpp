@@ -305,7 +305,7 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
         return (each.role == FileRole::workload && !keepsWorkload) ||
                (each.role == FileRole::platform && !overrides.platform.empty());
     });
-    if (keepsWorkload && (*scenario)->job != nullptr)
+    if (keepsWorkload && ((*scenario)->job != nullptr || overrides.assume.empty()))
         for (NamedFile& each : namedFiles(**scenario))
             if (each.role == FileRole::workload) named.push_back(std::move(each));
     if (const Message outside = warningOfFilesOutside(input.path, named); !outside.empty())

@@ -123,6 +123,43 @@ TEST_F(AnalyzeCommand, ASavedRunNeedsNoneOfItsFiles) {
     EXPECT_EQ(data("run build.loom")["fingerprint"], first["fingerprint"]);
     EXPECT_EQ(data("analyze build.loom")["time"], 8);
     EXPECT_EQ(data("analyze build.loom --setup 0")["time"], 7);
+    ASSERT_EQ(run("run build.loom --save again.loom").status, 0);
+    EXPECT_THAT(run("analyze again.loom").output, StartsWith("On 2 workers, the run takes 8 s (recorded: 12 s)"));
+    EXPECT_EQ(run("replay again.loom --check").errors, "");
+}
+
+TEST_F(AnalyzeCommand, ASavedRunKeepsTheReportsOfAFolderAndNoOtherFile) {
+    for (const std::string suite : {"a", "b"}) {
+        std::filesystem::create_directories(folder_.path() / "reports" / suite);
+        folder_.write("reports/" + suite + "/TEST.xml",
+                      "<testsuite name='" + suite + "'><testcase classname='" + suite + "' name='x' time='30'/></testsuite>");
+    }
+    folder_.write("reports/settings.xml", "<password/>");
+    ASSERT_EQ(run("run reports --save tests.loom").status, 0);
+    std::filesystem::remove_all(folder_.path() / "reports");
+    EXPECT_EQ(data("plan tests.loom --deadline 40s")["shards"].size(), 2U);
+    EXPECT_EQ(run("info tests.loom/workload/TEST.xml/../b/TEST.xml").status, 0);
+    EXPECT_THAT(run("info tests.loom/workload/TEST.xml/../settings.xml").errors, HasSubstr("keeps no file"));
+}
+
+TEST_F(AnalyzeCommand, TwoSavedBuildsKeepTheirOwnBuildFiles) {
+    std::filesystem::create_directory(folder_.path() / "other");
+    std::filesystem::copy(folder_.path() / ".ninja_log", folder_.path() / "other");
+    folder_.write("other/build.ninja", "build a.o: cc\nbuild b.o: cc\nbuild slow.o: cc a.o\nbuild app: link slow.o\n");
+    folder_.write("both.json", R"({"clusterloom": 1, "platform": "star[nodes=8]", "workloads": [
+        {"name": "one", "workload": {"file": ".ninja_log"}}, {"name": "two", "workload": {"file": "other"}}]})");
+    EXPECT_EQ(data("run both.json --save both.loom")["makespan"], 12);
+    std::filesystem::remove_all(folder_.path() / "other");
+    EXPECT_EQ(data("run both.loom")["makespan"], 12);
+}
+
+TEST_F(AnalyzeCommand, ASavedRunReadsNoFileOfDependenciesFromDisk) {
+    std::filesystem::rename(folder_.path() / "build.ninja", folder_.path() / "moved.ninja");
+    ASSERT_EQ(run("run .ninja_log --assume dependencies=moved.ninja --save named.loom").status, 0);
+    ASSERT_EQ(run("run .ninja_log --save alone.loom").status, 0);
+    EXPECT_THAT(run("run alone.loom --assume dependencies=moved.ninja").errors, HasSubstr("keeps no file"));
+    std::filesystem::remove(folder_.path() / "moved.ninja");
+    EXPECT_EQ(data("run named.loom --workers 3")["makespan"], 10);
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ struct GithubCall {
     std::uint32_t before = StepGraph::kNone, after = StepGraph::kNone, depth = 0;
 };
 
-Status addGithubJobs(const std::string& path, std::string_view content, const GithubCall& call, StepGraph& graph,
+Status addGithubJobs(const std::string& file, std::string_view content, const GithubCall& call, StepGraph& graph,
                      WorkloadDraft& draft) {
     constexpr std::uint32_t kDeepestCall = 10;  // as on GitHub
     constexpr std::size_t kMaxSteps = 100'000;
@@ -54,19 +54,20 @@ Status addGithubJobs(const std::string& path, std::string_view content, const Gi
         if (!job["uses"].text().starts_with("./") || call.depth == kDeepestCall || graph.size() > kMaxSteps) continue;
         // Without the called file, the run has jobs that no step names.
         const std::string called =
-            std::filesystem::path(path).replace_filename(std::filesystem::path(job["uses"].text()).filename()).string();
-        if (const Result<std::string> inner = readContent(called, draft.limits()))
-            if (const Status added = addGithubJobs(
-                    called, *inner, {id + "/", name + (isMatrix ? "* / " : " / "), needs, step, call.depth + 1}, graph, draft);
-                !added)
-                return added.error().in(called);
+            std::filesystem::path(file).replace_filename(std::filesystem::path(job["uses"].text()).filename()).string();
+        const Result<std::string> inner = draft.beside->read(called, draft.limits());
+        if (!inner) continue;
+        draft.keepFile(called);
+        const GithubCall next{id + "/", name + (isMatrix ? "* / " : " / "), needs, step, call.depth + 1};
+        if (const Status added = addGithubJobs(called, *inner, next, graph, draft); !added)
+            return added.error().in(draft.beside->pathOf(called));
     }
     return Done{};
 }
 
-Result<StepGraph> readGithubWorkflow(const std::string& path, std::string_view content, WorkloadDraft& draft) {
+Result<StepGraph> readGithubWorkflow(const std::string& file, std::string_view content, WorkloadDraft& draft) {
     StepGraph graph;
-    if (const Status added = addGithubJobs(path, content, {}, graph, draft); !added) return added.error();
+    if (const Status added = addGithubJobs(file, content, {}, graph, draft); !added) return added.error();
     return graph;
 }
 

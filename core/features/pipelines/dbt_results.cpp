@@ -46,8 +46,9 @@ void gateOnTests(StepGraph& graph) {
     }
 }
 
-Result<StepGraph> readDbtManifest(const std::string& path, bool isBuild, WorkloadDraft& draft) {
-    const Result<std::string> content = draft.readFile(path);
+Result<StepGraph> readDbtManifest(const std::string& name, bool isBuild, WorkloadDraft& draft) {
+    const std::string path = draft.beside->pathOf(name);
+    const Result<std::string> content = draft.readFile(name);
     const Result<DocumentTree> tree = content ? DocumentTree::read(*content, draft.limits()) : content.error();
     if (!tree) return tree.error().in(path);
     const TreeValue root = tree->firstDocument();
@@ -84,15 +85,15 @@ Result<TaskRecord> recordOfDbtResult(TreeValue result, LogClock& clock) {
 
 // Returns false if the manifest is missing, or is that of another project.
 Result<bool> addDbtDependencies(bool isBuild, WorkloadDraft& draft) {
-    const std::string path = pathOfDependencies(draft, "manifest.json");
-    if (path.empty()) return false;
-    const Result<StepGraph> graph = readDbtManifest(path, isBuild, draft);
+    const std::string manifest = fileOfDependencies(draft, "manifest.json");
+    if (manifest.empty()) return false;
+    const Result<StepGraph> graph = readDbtManifest(manifest, isBuild, draft);
     if (!graph) return graph.error();
     std::vector<StepTask> tasks;
     for (std::uint32_t task = 0; task < draft.taskCount(); ++task) {
         tasks.push_back({task, graph->find(draft.nameOf(task))});
         if (tasks.back().step != StepGraph::kNone) continue;
-        draft.tellDropped(Message("'%1' is not used, as it lacks '%2'", {path, draft.nameOf(task)}));
+        draft.tellDropped(Message("'%1' is not used, as it lacks '%2'", {draft.beside->pathOf(manifest), draft.nameOf(task)}));
         return false;
     }
     addStepDependencies(*graph, tasks, 0, draft);

@@ -57,23 +57,23 @@ public:
 
     Status read(std::string_view content) {
         if (Status lines = readEntries(content); !lines) return lines;
-        const std::string path = pathOfDependencies(draft_, "build.ninja");
-        if (path.empty()) {
+        const std::string buildFile = fileOfDependencies(draft_, "build.ninja");
+        if (buildFile.empty()) {
             findCommandsInLog();
         } else {
-            Result<NinjaManifest> manifest = readNinjaManifest(path, draft_);
+            Result<NinjaManifest> manifest = readNinjaManifest(buildFile, draft_);
             if (!manifest) return manifest.error();
             manifest_ = std::move(*manifest);
             findCommandsInManifest();
-            if (commands_.empty()) return failure("no output in the log is one of '%1'", {path});
+            if (commands_.empty()) return failure("no output in the log is one of '%1'", {draft_.beside->pathOf(buildFile)});
         }
         isOneBuild_ = markMainBuild(commands_);
-        if (!path.empty()) keepNeededCommands();
+        if (!buildFile.empty()) keepNeededCommands();
         isOneBuild_ = isOneBuild_ && ranges::count(commands_, true, &NinjaCommand::isOfLaterBuild) == 0;
         stableSort(commands_, [](const NinjaCommand& a, const NinjaCommand& b) { return a.entry->start < b.entry->start; });
         for (const NinjaCommand& command : commands_) addTask(command);
-        if (!path.empty()) addDependencies();
-        replay(path.empty());
+        if (!buildFile.empty()) addDependencies();
+        replay(buildFile.empty());
         return Done{};
     }
 

@@ -82,13 +82,14 @@ private:
 
 class NinjaManifestReader {
 public:
-    NinjaManifestReader(const std::string& path, WorkloadDraft& draft) : folder_(folderOf(path)), draft_(draft) {}
+    NinjaManifestReader(const std::string& name, WorkloadDraft& draft) : folder_(folderOf(name)), draft_(draft) {}
 
-    Status read(const std::string& path, NinjaScope& scope, std::uint32_t depth) {
+    Status read(const std::string& name, NinjaScope& scope, std::uint32_t depth) {
         constexpr std::size_t kMaxFiles = 200'000;
+        const std::string path = draft_.beside->pathOf(name);
         if (depth > draft_.limits().depth || ++files_ > kMaxFiles)
             return failure("the build files include each other without end").in(path);
-        const Result<std::string> content = draft_.readFile(path);
+        const Result<std::string> content = draft_.readFile(name);
         if (!content) return content.error();
         std::string block, blockName;  // the statement to which indented variables belong
         for (std::string_view rest = *content; !rest.empty();) {
@@ -125,7 +126,7 @@ public:
         CaseTally missing;
         for (const std::string& name : std::exchange(dynamicFiles_, {})) {
             NinjaScope scope;
-            if (std::error_code failed; !std::filesystem::is_regular_file(folder_ / name, failed))
+            if (!draft_.beside->hasFile((folder_ / name).string()))
                 missing.add(name);
             else if (Status done = read((folder_ / name).string(), scope, 1); !done)
                 return done;
@@ -194,10 +195,10 @@ std::vector<bool> NinjaManifest::neededByDefault() const {
     return isNeeded;
 }
 
-Result<NinjaManifest> readNinjaManifest(const std::string& path, WorkloadDraft& draft) {
-    NinjaManifestReader reader(path, draft);
+Result<NinjaManifest> readNinjaManifest(const std::string& name, WorkloadDraft& draft) {
+    NinjaManifestReader reader(name, draft);
     NinjaScope scope;
-    if (const Status read = reader.read(path, scope, 0); !read) return read.error();
+    if (const Status read = reader.read(name, scope, 0); !read) return read.error();
     if (const Status read = reader.readDynamicDependencies(); !read) return read.error();
     return std::move(reader.manifest);
 }

@@ -26,8 +26,8 @@ struct NinjaManifest {
     [[nodiscard]] std::vector<bool> neededByDefault() const;
 };
 
-// Also reads the files that it includes. Errors name the file and the place.
-Result<NinjaManifest> readNinjaManifest(const std::string& path, WorkloadDraft& draft);
+// Reads that one of the draft's FilesBeside, and those that it includes. Errors name the file and the place.
+Result<NinjaManifest> readNinjaManifest(const std::string& name, WorkloadDraft& draft);
 
 // One spelling for the paths of the manifest and of the log, which differ on Windows.
 std::string canonicalNinjaPath(std::string_view path);

@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <map>
 
-#include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 
@@ -16,36 +15,38 @@ namespace {
 struct PipelineFile {
     std::string path;
     StepGraph graph;
+    bool isUsed = false;
 };
 
 // A file that the user names must be readable. Of those that merely lie in the usual places, the others are passed over.
 Result<std::vector<PipelineFile>> readPipelineFiles(const PipelineTool& tool, WorkloadDraft& draft) {
-    namespace fs = std::filesystem;
     constexpr std::uint64_t kLargestUsualFile = 16 << 20;  // B
+    const FilesBeside& beside = *draft.beside;
     const std::string& named = draft.assume().dependencies;
-    if (named == kNoDependencies || (named.empty() && draft.paths.empty())) return std::vector<PipelineFile>();
-    const fs::path place = fs::absolute(draft.paths.empty() ? "file" : draft.paths.front()).parent_path() / named;
-    std::error_code failed;
-    const bool isOneFile = !named.empty() && !fs::is_directory(place, failed);
-    std::vector<std::string> paths;
-    if (isOneFile) paths.push_back(place.string());
-    for (const fs::path& folder : {place, place / ".github/workflows"})
-        for (fs::directory_iterator entry(folder, failed), end; !failed && entry != end; entry.increment(failed)) {
-            const auto fits = [&](std::string_view pattern) { return fitsPattern(pattern, entry->path().filename().string()); };
-            if (std::error_code unknown; ranges::any_of(tool.usualFiles, fits) && entry->file_size(unknown) <= kLargestUsualFile)
-                paths.push_back(entry->path().string());
+    if (named == kNoDependencies) return std::vector<PipelineFile>();
+    const bool isOneFile = !named.empty() && !beside.hasFolder(named);
+    std::vector<std::string> names;
+    for (const std::string& folder : {(std::filesystem::path(named) / ".github/workflows").string(), named})
+        for (std::string& name : beside.filesIn(folder)) {
+            const auto fits = [&](std::string_view pattern) { return fitsPattern(pattern, name.substr(name.rfind('/') + 1)); };
+            if (ranges::any_of(tool.usualFiles, fits)) names.push_back(std::move(name));
         }
-    std::ranges::sort(paths);
+    ImportLimits limits = draft.limits();
+    if (isOneFile)
+        names = {named};
+    else
+        limits.bytes = std::min(limits.bytes, kLargestUsualFile);
     std::vector<PipelineFile> files;
-    for (const std::string& path : paths) {
-        const Result<std::string> content = readContent(path, draft.limits());
-        Result<StepGraph> graph = content ? tool.read(path, *content, draft) : content.error();
-        if (graph)
-            files.push_back({path, std::move(*graph)});
-        else if (isOneFile)
-            return graph.error().in(path);
+    for (const std::string& name : names) {
+        const Result<std::string> content = beside.read(name, limits);
+        Result<StepGraph> graph = content ? tool.read(name, *content, draft) : content.error();
+        if (!graph && isOneFile) return graph.error().in(beside.pathOf(name));
+        if (!graph) continue;
+        draft.keepFile(name);
+        files.push_back({beside.pathOf(name), std::move(*graph)});
     }
-    if (files.empty() && !named.empty()) return failure("the folder has no file that states dependencies").in(place.string());
+    if (files.empty() && !named.empty())
+        return failure("the folder has no file that states dependencies").in(beside.pathOf(named));
     return files;
 }
 
@@ -57,7 +58,7 @@ public:
     // Returns false if no file has all tasks of the run.
     bool addDependencies(const std::vector<std::uint32_t>& run, double resolution) {
         std::vector<StepTask> best;
-        const PipelineFile* chosen = nullptr;
+        PipelineFile* chosen = nullptr;
         for (std::size_t file = 0; file < files_.size(); ++file) {
             std::vector<StepTask> known;
             for (const std::uint32_t task : run)
@@ -73,7 +74,8 @@ public:
         }
         if (chosen != nullptr && best.size() == run.size()) {
             addStepDependencies(chosen->graph, best, resolution, draft_);
-            draft_.noteDependencyFile(chosen->path);
+            if (!std::exchange(chosen->isUsed, true))
+                draft_.tellRead(Message("the dependencies are those of '%1'", {chosen->path}));
             return true;
         }
         if (chosen == nullptr && draft_.assume().dependencies.empty()) return false;

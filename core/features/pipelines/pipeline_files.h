@@ -10,8 +10,8 @@ namespace loom {
 
 struct PipelineTool {
     std::vector<std::string_view> usualFiles;  // patterns of the names that are tried beside the record
-    // Reads one such file. Errors name the place.
-    Result<StepGraph> (*read)(const std::string& path, std::string_view content, WorkloadDraft& draft) = nullptr;
+    // Reads one such file, which has this name among the draft's FilesBeside. Errors name the place.
+    Result<StepGraph> (*read)(const std::string& name, std::string_view content, WorkloadDraft& draft) = nullptr;
     Text advice = {};       // see ToolRun::missingDependencies
     double resolution = 0;  // see ToolRun
 };

@@ -5,7 +5,6 @@
 #include <map>
 #include <set>
 
-#include "core/base/file.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
@@ -128,14 +127,11 @@ void addStepDependencies(const StepGraph& graph, const std::vector<StepTask>& ta
     StepDependencies(tasks, resolution, draft).add(graph);
 }
 
-std::string pathOfDependencies(const WorkloadDraft& draft, const char* usual) {
-    namespace fs = std::filesystem;
+std::string fileOfDependencies(const WorkloadDraft& draft, const char* usual) {
     const std::string& named = draft.assume().dependencies;
-    if (named == kNoDependencies || (named.empty() && draft.paths.empty())) return {};
-    const fs::path folder = draft.paths.empty() ? std::string() : folderOf(draft.paths.front());
-    std::error_code failed;
-    if (named.empty()) return fs::exists(folder / usual, failed) ? (folder / usual).string() : std::string();
-    return fs::is_directory(folder / named, failed) ? (folder / named / usual).string() : (folder / named).string();
+    if (named == kNoDependencies) return {};
+    if (named.empty()) return draft.beside->hasFile(usual) ? usual : "";
+    return draft.beside->hasFolder(named) ? (std::filesystem::path(named) / usual).string() : named;
 }
 
 }  // namespace loom

@@ -53,8 +53,8 @@ struct StepTask {
 // Lets each task of one run wait for the tasks of its step's parents that had ended when it began.
 void addStepDependencies(const StepGraph& graph, const std::vector<StepTask>& tasks, double resolution, WorkloadDraft& draft);
 
-// The path that Assumptions::dependencies names, or else the file `usual` beside the workload. Empty if dependencies are not to
+// The name among the draft's FilesBeside that Assumptions::dependencies gives, or else `usual`. Empty if dependencies are not to
 // be read, and if that usual file is missing.
-std::string pathOfDependencies(const WorkloadDraft& draft, const char* usual);
+std::string fileOfDependencies(const WorkloadDraft& draft, const char* usual);
 
 }  // namespace loom

@@ -29,15 +29,17 @@ bool isTestDurations(std::string_view content) {
 // Calls `read` with the content, and with that of each further file of its folder that is of the same format.
 Status forEachReport(std::string_view content, bool (*isReport)(std::string_view), WorkloadDraft& draft,
                      FunctionRef<Status(std::string_view)> read) {
-    if (Status first = read(content); !first || draft.paths.empty()) return first;
+    if (Status first = read(content); !first) return first;
     CaseTally others;
-    for (const std::string& path : draft.paths.subspan(1)) {
-        const Result<std::string> further = readContent(path, draft.limits());
+    for (const std::string& name : draft.beside->parts()) {
+        const Result<std::string> further = draft.beside->read(name, draft.limits());
         if (!further) return further.error();
-        if (!isReport(*further))
-            others.add(path);
-        else if (const Status done = read(*further); !done)
-            return done.error().in(path);
+        if (!isReport(*further)) {
+            others.add(std::filesystem::path(name).filename().string());
+            continue;
+        }
+        draft.keepFile(name);
+        if (const Status done = read(*further); !done) return done.error().in(draft.beside->pathOf(name));
     }
     draft.tellDropped(
         others, Text("%1 %plural{file of the folder is no report and is|files of the folder are no reports and are}1 ignored"));
@@ -52,6 +54,7 @@ public:
         Status done =
             forEachReport(content, isJunitReport, draft_, [this](std::string_view report) { return readReport(report); });
         if (!done) return done;
+        takeElapsedTimes();
         draft_.tellAssumed(untimed_, Text("%1 %plural{test has no time and counts|tests have no time and count}1 as 0 s"));
         return files_.addTasks(run_, draft_);
     }
@@ -80,16 +83,17 @@ private:
         const Result<double> sum = readSuite(whole, {}, hasOneSuite);
         const Result<std::optional<double>> elapsed = sum ? secondsOf(whole) : sum.error();
         if (!elapsed) return elapsed.error();
-        takeElapsedTime(elapsed->value_or(0), *sum);
+        reports_.push_back({elapsed->value_or(0), *sum});
         return Done{};
     }
 
     // The time of the whole report exceeds that of its files by collecting the tests. It is less if they ran in parallel, though
     // CTest rounds it down to seconds.
-    void takeElapsedTime(double elapsed, double sum) {
-        const bool isParallel = elapsed > 0 && sum > 1.1 * elapsed + 1;
-        run_.fixedTime = std::max(run_.fixedTime, elapsed - sum);
-        if (draft_.paths.size() > 1 || elapsed == 0) return;
+    void takeElapsedTimes() {
+        for (const auto& [elapsed, sum] : reports_) run_.fixedTime = std::max(run_.fixedTime, elapsed - sum);
+        const auto [elapsed, sum] = reports_.front();
+        if (reports_.size() > 1 || elapsed == 0) return;
+        const bool isParallel = sum > 1.1 * elapsed + 1;
         draft_.declareMakespan(elapsed);
         run_.workers = isParallel ? static_cast<std::uint32_t>(std::min(std::ceil(sum / elapsed), 1e4)) : 1;
         run_.assumesWorkers = isParallel;
@@ -150,7 +154,12 @@ private:
         return seconds->value_or(0);
     }
 
+    struct ReportTimes {
+        double elapsed = 0, sum = 0;  // s; the first is 0 if it is not stated
+    };
+
     WorkloadDraft& draft_;
+    std::vector<ReportTimes> reports_;
     TestFiles files_;
     ToolRun run_;
     CaseTally untimed_;

@@ -5,7 +5,6 @@
 #include <cmath>
 
 #include "core/base/join.h"
-#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/text/text_window.h"
 #include "core/model/graph/graph_measures.h"
@@ -97,15 +96,9 @@ TaskRecord WorkloadDraft::recordOf(std::uint32_t task) const {
     return {.submit = at(recorded_.submit), .start = at(recorded_.start), .finish = at(recorded_.finish)};
 }
 
-Result<std::string> WorkloadDraft::readFile(const std::string& path) {
-    report_.files.push_back(path);
-    return readContent(path, limits_);
-}
-
-void WorkloadDraft::noteDependencyFile(const std::string& path) {
-    if (ranges::count(report_.files, path) > 0) return;
-    report_.files.push_back(path);
-    tellRead(Message("the dependencies are those of '%1'", {path}));
+Result<std::string> WorkloadDraft::readFile(const std::string& name) {
+    keepFile(name);
+    return beside->read(name, limits_);
 }
 
 void WorkloadDraft::replay(const ToolRun& run) {
@@ -256,7 +249,7 @@ std::string UniqueNames::take(const std::string& name) {
 Result<ImportedWorkload> importByDraft(const ImportInput& input, Status (*fill)(std::string_view content, WorkloadDraft& draft)) {
     assert(input.text.ended() && input.missing.empty());
     WorkloadDraft draft(input.format, input.limits, input.assume);
-    draft.paths = input.paths;
+    draft.beside = input.beside;
     if (const Status filled = fill(input.text.rest(), draft); !filled) return filled.error();
     return draft.build();
 }

@@ -61,14 +61,14 @@ public:
 
     // The tasks are those of a recorded run, and are replayed as its tool ran them. Their releases are replaced.
     void replayAs(ToolRun run) { toolRun_ = std::move(run); }
-    // Reads another file that belongs to the workload.
-    Result<std::string> readFile(const std::string& path);
-    // The dependencies come from this file, which was read otherwise.
-    void noteDependencyFile(const std::string& path);
+    // The workload depends on this file of `beside`, so a saved run keeps it.
+    void keepFile(const std::string& name) { report_.filesBeside.push_back(name); }
+    // Reads and keeps it.
+    Result<std::string> readFile(const std::string& name);
     // The task began before a step on which it is said to depend had ended.
     void contradictDependency(std::uint32_t task) { contradicted_.add(nameOf(task)); }
     // See ImportInput.
-    std::span<const std::string> paths;
+    const FilesBeside* beside = nullptr;
 
     // Tasks are jobs whose processors may be those of several nodes.
     void spanNodes() { result_.spansNodes = true; }

@@ -9,7 +9,8 @@
 
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
-#include "core/import/importer.h"
+#include "core/import/files_beside.h"
+#include "core/import/log_importer.h"
 #include "core/io/archive/input_file.h"
 #include "core/io/archive/packed.h"
 #include "core/base/file.h"
@@ -46,7 +47,7 @@ Result<std::string> readWhatIsNamed(const std::string& path) {
 // Every file once, under a name that no other has.
 class InputCollector {
 public:
-    InputCollector(const std::string& baseFolder, std::vector<RunInputFile>& inputs) : folder_(baseFolder), inputs_(inputs) {}
+    InputCollector(const std::string& baseFolder, std::vector<KeptFile>& inputs) : folder_(baseFolder), inputs_(inputs) {}
 
     // Reads the file; `path` becomes the name under which it is kept. `beside`: files that go with it, from its folder.
     Status take(std::string& path, const char* role, const std::vector<std::string>& beside = {}) {
@@ -71,9 +72,25 @@ public:
         return Done{};
     }
 
+    // The same for a record whose importer has read the files of `report`. Of a folder, the first file takes its place.
+    Status takeRecord(std::string& path, const ImportReport& report) {
+        const Result<FilesBeside> files = FilesBeside::of(report.path);
+        if (!files) return files.error();
+        path = fs::absolute(report.path).string();
+        if (Status taken = take(path, kWorkload); !taken) return taken;
+        for (const std::string& name : report.filesBeside) {
+            const std::string kept = FilesBeside::keptName(path, name);
+            if (!names_.insert(kept).second) continue;
+            Result<std::string> content = files->read(name, {});
+            if (!content) return content.error();
+            inputs_.push_back({kept, std::move(*content)});
+        }
+        return Done{};
+    }
+
 private:
     fs::path folder_;
-    std::vector<RunInputFile>& inputs_;
+    std::vector<KeptFile>& inputs_;
     std::map<std::string, std::string> nameOf_;  // by role and path
     std::set<std::string> names_;
 };
@@ -101,6 +118,17 @@ std::vector<std::string> namesReadBeside(const std::string& named, const Workloa
     return names;
 }
 
+// Empty unless the source is a file that may have others beside it. A scenario keeps the report of its only source.
+ImportReport reportOfRecord(const WorkloadSource& source, const ScenarioFile& file, const Scenario& scenario) {
+    const auto* reference = std::get_if<FileReference>(&source);
+    if (reference == nullptr) return {};
+    if (hasOneSource(file)) return scenario.report;
+    const std::string path = (fs::path(file.baseFolder) / reference->path).string();
+    if (const WorkloadImporter* importer = importerOfFile(path); importer == nullptr || !importer->recordsRun) return {};
+    const Result<ImportedWorkload> read = importWorkload(path, reference->assume);
+    return read ? read->report : ImportReport();
+}
+
 // A generator may take what looks like a path for the name of something built in, and then reads no such file.
 bool isOnlyAName(const std::string& path, const ScenarioFile& file, const SystemJob* job) {
     return job != nullptr && file.workloads.empty() && std::holds_alternative<Spec>(file.workload) &&
@@ -108,7 +136,7 @@ bool isOnlyAName(const std::string& path, const ScenarioFile& file, const System
 }
 
 // A platform file's profiles are files of their own.
-Status takeProfiles(const std::string& platform, std::vector<RunInputFile>& inputs) {
+Status takeProfiles(const std::string& platform, std::vector<KeptFile>& inputs) {
     const Result<std::string> content = unpackContent(inputs.back().content, {});
     if (!content) return content.error().in(platform);
     const std::string folder = folderOf(platform);
@@ -132,16 +160,19 @@ bool isKeptName(const std::string& name, const std::string& role) {
 
 }  // namespace
 
-Result<std::vector<RunInputFile>> takeInputFiles(ScenarioFile& file, const SystemJob* job) {
-    std::vector<RunInputFile> inputs;
+Result<std::vector<KeptFile>> takeInputFiles(ScenarioFile& file, const Scenario& scenario) {
+    const SystemJob* job = scenario.job.get();
+    std::vector<KeptFile> inputs;
     InputCollector collector(file.baseFolder, inputs);
     Status status = Done{};
     forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
         if (workloadPathOf(source).empty()) return;
         const WorkloadSource written = source;
+        const ImportReport record = reportOfRecord(source, file, scenario);
         visitWorkloadPath(source, [&](std::string& path) {
             if (!status) return;
-            const Status taken = collector.take(path, kWorkload, namesReadBeside(path, written, file, job));
+            const Status taken = !record.path.empty() ? collector.takeRecord(path, record)
+                                                      : collector.take(path, kWorkload, namesReadBeside(path, written, file, job));
             if (!taken && isOnlyAName(path, file, job)) path = kWorkload + lastName(path);
             else status = taken;
         });
@@ -161,7 +192,7 @@ Result<std::vector<RunInputFile>> takeInputFiles(ScenarioFile& file, const Syste
     return inputs;
 }
 
-RunInputFile keepWorkload(const Scenario& scenario) {
+KeptFile keepWorkload(const Scenario& scenario) {
     ScenarioFile file;
     file.workload = InlineWorkload{};
     file.additions = scenario.file.additions;
@@ -179,10 +210,10 @@ std::optional<ScenarioFile> keptWorkload(const std::string& path) {
     return std::move(*file);
 }
 
-Status writeInputFiles(SqliteFile& file, const std::vector<RunInputFile>& inputs) {
+Status writeInputFiles(SqliteFile& file, const std::vector<KeptFile>& inputs) {
     Result<SqliteStatement> row = file.prepare("INSERT INTO files(name, size, data) VALUES(?, ?, ?)");
     if (!row) return row.error();
-    for (const RunInputFile& input : inputs) {
+    for (const KeptFile& input : inputs) {
         const std::string_view content = input.content;
         for (std::size_t at = 0; at == 0 || at < content.size(); at += kPart) {
             const std::string_view part = content.substr(at, kPart);

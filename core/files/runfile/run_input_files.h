@@ -7,30 +7,26 @@
 #include <string>
 #include <vector>
 
+#include "core/io/archive/input_file.h"
 #include "core/io/archive/sqlite_file.h"
 #include "core/scenario/scenario.h"
 
 namespace loom {
 
-struct RunInputFile {
-    std::string name;     // "workload/montage.json", as the stored scenario names it
-    std::string content;  // as on disk, packed or not
-};
-
-// Reads what `file` names and lets it name what is kept instead. Errors name the file that cannot be read. `job` is that of
-// its workload, or null.
-Result<std::vector<RunInputFile>> takeInputFiles(ScenarioFile& file, const SystemJob* job);
+// Reads what `file` names and lets it name what is kept instead, such as "workload/montage.json". Errors name the file that cannot
+// be read. `scenario` was made of it.
+Result<std::vector<KeptFile>> takeInputFiles(ScenarioFile& file, const Scenario& scenario);
 
 // What a saved run keeps of its platform's file beside it: the ways that its data took (restore_platform.h).
 inline constexpr const char* kBuiltWays = "built/ways.json";
 
 // The graphs that were made of the workloads' files, as a scenario of inline forms: no later reading of those files can change
 // the run.
-RunInputFile keepWorkload(const Scenario& scenario);
+KeptFile keepWorkload(const Scenario& scenario);
 // Of the saved run at `path`; nullopt if it has none, as those of earlier builds.
 std::optional<ScenarioFile> keptWorkload(const std::string& path);
 
-Status writeInputFiles(SqliteFile& file, const std::vector<RunInputFile>& inputs);
+Status writeInputFiles(SqliteFile& file, const std::vector<KeptFile>& inputs);
 
 // Lets the stored scenario name the files where they are: in the saved run at `path`. Refuses names no saved run has.
 Status findInputFiles(ScenarioFile& file, const std::string& path);

@@ -1,6 +1,5 @@
 #include <algorithm>
 #include <cstdint>
-#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <variant>
 
@@ -29,7 +28,6 @@
 #include "core/scenario/inline_form.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/operations/billing_tariff.h"
-#include "core/scenario/resolve/resolve_graph.h"
 #include "core/scenario/scenario_fields.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/shapes_in_use.h"
@@ -125,7 +123,7 @@ Status remakes(ScenarioFile file, const Scenario& scenario) {
 
 struct StandingAlone {
     std::string text;  // of the scenario
-    std::vector<RunInputFile> inputs;
+    std::vector<KeptFile> inputs;
     bool keepsGraph = false;  // among them
     std::uint32_t formatOfKeys = 0;
 };
@@ -140,7 +138,7 @@ Result<StandingAlone> readBack(StandingAlone scenario) {
 // As it was written, with the files it names and what was made of the workload's.
 Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& folder) {
     ScenarioFile file = seenFrom(scenario.file, folder);
-    Result<std::vector<RunInputFile>> inputs = takeInputFiles(file, scenario.job.get());
+    Result<std::vector<KeptFile>> inputs = takeInputFiles(file, scenario);
     if (!inputs) return inputs.error();
     const bool keeps = hasWorkloadSource<FileReference>(file) && fitsText(*scenario.graph);
     if (keeps) inputs->push_back(keepWorkload(scenario));
@@ -148,15 +146,14 @@ Result<StandingAlone> asWritten(const Scenario& scenario, const std::string& fol
     return readBack({std::move(text), std::move(*inputs), keeps});
 }
 
-// What is named by file written inline, or `everything`. `unchanged` has the tasks before speed-ups and set-up, or is null.
-Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folder, bool everything, const Scenario* unchanged = nullptr) {
+// What is named by file written inline, or `everything`.
+Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folder, bool everything) {
     if (!fitsText(*scenario.graph)) return failure("its workload is too large for text");
     ScenarioFile file = seenFrom(scenario.file, folder);
     if (scenario.system != nullptr) {
         if (hasWorkloadSource<FileReference>(file)) file.workload = inlineJob(scenario);
     } else if (everything || hasWorkloadSource<FileReference>(file)) {
-        inlineWorkloads(unchanged != nullptr ? *unchanged : scenario, file);
-        if (unchanged != nullptr) file.taskChanges = scenario.file.taskChanges;
+        inlineWorkloads(scenario, file);
     }
     if (everything || std::holds_alternative<FileReference>(file.platform)) file.platform = inlinePlatform(*scenario.platform);
     std::string text = formatScenario(file);
@@ -165,16 +162,9 @@ Result<StandingAlone> inlined(const Scenario& scenario, const std::string& folde
     read->baseFolder = file.baseFolder;  // a job may name its graph
     read->modelRevision = file.modelRevision;
     if (const Status same = remakes(std::move(*read), scenario); !same) return same.error();
-    Result<std::vector<RunInputFile>> scripts = takeInputFiles(file, scenario.job.get());
+    Result<std::vector<KeptFile>> scripts = takeInputFiles(file, scenario);
     if (scripts && !scripts->empty()) return readBack({formatScenario(file), std::move(*scripts), false});
     return readBack({std::move(text), {}, false});  // a run is shown without its scripts, too
-}
-
-bool readsSeveralFiles(const Scenario& scenario) {
-    const std::string named = workloadPathOf(scenario.file.workload);
-    std::error_code failed;
-    const bool isFolder = !named.empty() && std::filesystem::is_directory(std::filesystem::path(scenario.file.baseFolder) / named, failed);
-    return scenario.report.files.size() > (isFolder ? 1U : 0U);
 }
 
 // The scenario as it can be read again from the saved run alone. Where its files are gone or have changed since, or it never
@@ -197,12 +187,6 @@ Result<StandingAlone> standingAlone(const Scenario& scenario, const std::string&
         whole.file = std::move(*embedded);
         return standingAlone(whole, folder);
     }
-    // An importer looks for its further files on disk, so it would not find them in the run.
-    if (readsSeveralFiles(scenario)) {
-        Scenario unchanged = scenario;
-        const bool isRead = std::exchange(unchanged.file.taskChanges, {}) != TaskChanges() && resolveGraph(unchanged);
-        if (Result<StandingAlone> text = inlined(scenario, folder, false, isRead ? &unchanged : nullptr)) return text;
-    }
     Result<StandingAlone> written = asWritten(scenario, folder);
     const Status same = written ? remakes(scenario.file, scenario) : Status(written.error());
     if (same) return written;
@@ -213,7 +197,7 @@ Result<StandingAlone> standingAlone(const Scenario& scenario, const std::string&
     return failure("the scenario cannot be stored in the run: %1", {same.error().message()});
 }
 
-Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<RunInputFile>& inputs) {
+Result<RunParts> partsOf(const Run& run, const std::string& path, std::vector<KeptFile>& inputs) {
     const Trace& trace = *run.trace;
     if (trace.empty() || trace[trace.size() - 1].kind != RecordKind::runEnd)
         return failure("a run can be saved once it has ended");
@@ -287,7 +271,7 @@ Status writeIncumbents(SqliteFile& file, const SearchReport& search) {
     return Done{};
 }
 
-Status writeRun(const std::string& path, const RunParts& parts, const std::vector<RunInputFile>& inputs, const Run& run) {
+Status writeRun(const std::string& path, const RunParts& parts, const std::vector<KeptFile>& inputs, const Run& run) {
     const bool small = run.trace->size() < kSmallRun;
     Result<SqliteFile> file = SqliteFile::create(path, small ? 4096 : 16384);
     if (!file) return file.error();
@@ -310,7 +294,7 @@ Status writeRun(const std::string& path, const RunParts& parts, const std::vecto
 }  // namespace
 
 Status saveRun(const Run& run, const std::string& path, const std::string& version) {
-    std::vector<RunInputFile> inputs;
+    std::vector<KeptFile> inputs;
     Result<RunParts> parts = partsOf(run, path, inputs);
     if (!parts) return parts.error().in(path);
     if (!version.empty()) parts->meta.emplace_back("version", version);

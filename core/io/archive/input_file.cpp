@@ -36,30 +36,31 @@ std::optional<Kept> insideRun(const std::string& path) {
     return std::nullopt;
 }
 
-Result<std::string> readKept(const Kept& kept, std::uint64_t limit) {
+// The files whose names meet an SQL condition, in which ?1 is the name in `kept`. A long file has several rows.
+Result<std::vector<KeptFile>> readKept(const Kept& kept, const std::string& condition, std::uint64_t limit) {
     Result<OpenedRun> run = openRunFile(kept.run, Seal::trusted);
     if (!run) return run.error();
-    const Error none = failure("keeps no file called '%1'", {kept.name});
-    if (run->version < 4) return none;
-    Result<SqliteStatement> rows = run->file.prepare("SELECT size, data FROM files WHERE name = ? ORDER BY id");
+    std::vector<KeptFile> files;
+    if (run->version < 4) return files;
+    Result<SqliteStatement> rows = run->file.prepare("SELECT size, data, name FROM files WHERE " + condition + " ORDER BY id");
     if (!rows) return rows.error();
     rows->text(kept.name);
-    std::string content;
-    std::size_t parts = 0;
-    for (Result<bool> there = rows->next();; there = rows->next(), ++parts) {
+    std::uint64_t left = limit;
+    for (Result<bool> there = rows->next();; there = rows->next()) {
         if (!there) return there.error();
-        if (!*there) break;
+        if (!*there) return files;
         const auto size = rows->integerAt(0);
         const auto data = rows->blobAt(1);
-        if (!size || !data || *size < 0) return failure("the file '%1' in it is damaged", {kept.name});
-        if (static_cast<std::uint64_t>(*size) > limit - std::min<std::uint64_t>(limit, content.size()))
-            return failure("the file '%1' in it is larger than the limit of %2 bytes", {kept.name, limit});
+        const std::string name(rows->textAt(2).value_or(""));
+        if (!size || !data || *size < 0) return failure("the file '%1' in it is damaged", {name});
+        if (static_cast<std::uint64_t>(*size) > left)
+            return failure("the file '%1' in it is larger than the limit of %2 bytes", {name, limit});
+        left -= static_cast<std::uint64_t>(*size);
         const Result<std::string> part = unpackExactly(*data, static_cast<std::size_t>(*size));
-        if (!part) return failure("the file '%1' in it %2", {kept.name, part.error().message()});
-        content += *part;
+        if (!part) return failure("the file '%1' in it %2", {name, part.error().message()});
+        if (files.empty() || files.back().name != name) files.push_back({name, {}});
+        files.back().content += *part;
     }
-    if (parts == 0) return none;
-    return content;
 }
 
 }  // namespace
@@ -67,9 +68,19 @@ Result<std::string> readKept(const Kept& kept, std::uint64_t limit) {
 Result<std::string> readInputFile(const std::string& path, std::uint64_t limit) {
     const std::optional<Kept> kept = insideRun(path);
     if (kInBrowser || !kept) return readWholeFile(path, limit);
-    Result<std::string> content = readKept(*kept, limit);
-    if (!content) return content.error().in(kept->run);
-    return content;
+    Result<std::vector<KeptFile>> files = readKept(*kept, "name = ?1", limit);
+    if (!files) return files.error().in(kept->run);
+    if (files->empty()) return failure("keeps no file called '%1'", {kept->name}).in(kept->run);
+    return std::move(files->front().content);
+}
+
+Result<std::vector<KeptFile>> readKeptBelow(const std::string& folder, std::uint64_t limit) {
+    const std::optional<Kept> kept = insideRun(folder + "/");
+    if (kInBrowser || !kept) return std::vector<KeptFile>();
+    Result<std::vector<KeptFile>> files = readKept(*kept, "substr(name, 1, length(?1)) = ?1", limit);
+    if (!files) return files.error().in(kept->run);
+    for (KeptFile& file : *files) file.name.erase(0, kept->name.size());
+    return files;
 }
 
 bool isKeptInRun(const std::string& path) { return insideRun(path).has_value(); }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "core/base/result.h"
 
@@ -10,6 +11,13 @@ namespace loom {
 
 // As readWholeFile; "RUN.loom/NAME" is what that saved run keeps under this name. Any thread.
 Result<std::string> readInputFile(const std::string& path, std::uint64_t limit);
+
+struct KeptFile {
+    std::string name;
+    std::string content;  // as on disk, packed or not
+};
+// What a saved run keeps as "RUN.loom/FOLDER/NAME", in the order in which it was written. `limit` is for all contents together.
+Result<std::vector<KeptFile>> readKeptBelow(const std::string& folder, std::uint64_t limit);
 
 // Whether the path leads into a saved run.
 bool isKeptInRun(const std::string& path);

@@ -101,7 +101,11 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
 
 std::vector<NamedFile> namedFiles(const Scenario& scenario) {
     std::vector<NamedFile> files = namedFiles(scenario.file);
-    for (const std::string& path : scenario.report.files) files.push_back({FileRole::workload, path});
+    if (const ImportReport& record = scenario.report; !record.path.empty() && !isKeptInRun(record.path)) {
+        files.push_back({FileRole::workload, record.path});
+        for (const std::string& name : record.filesBeside)
+            files.push_back({FileRole::workload, (fs::path(folderOf(record.path)) / name).string()});
+    }
     if (scenario.job == nullptr) return files;
     const std::vector<std::string> own = workloadPathsOf(scenario.file.workload);
     for (const auto& [name, hash] : scenario.job->files) {
