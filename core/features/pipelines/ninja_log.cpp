@@ -26,6 +26,7 @@ struct NinjaEntry {
 struct NinjaCommand {
     const NinjaEntry* entry = nullptr;
     const NinjaManifest::Build* build = nullptr;  // null without a manifest
+    StepGraph::Steps parents = {};                // the first output of each command that it needs
     bool isOfMainBuild = true, isOfLaterBuild = false;
 };
 
@@ -33,7 +34,6 @@ struct NinjaCommand {
 // Returns whether nearly all are of it.
 bool markMainBuild(std::vector<NinjaCommand>& commands) {
     constexpr double kLeastShareOfOneBuild = 0.9;  // the others may have left an old output as it was
-    constexpr double kShortestBuild = 1;           // s
     const auto beginning = [](const NinjaEntry& entry) -> WeightedInterval {
         // The unit is 1 ns, on Windows 100 ns, and before Ninja 1.9 a second.
         const double unit = entry.modified > 1e17 ? 1e-9 : entry.modified > 1e13 ? 1e-7 : 1, slack = std::max(unit, 0.1);
@@ -46,7 +46,7 @@ bool markMainBuild(std::vector<NinjaCommand>& commands) {
     for (NinjaCommand& command : commands)
         if (const WeightedInterval own = beginning(*command.entry); command.entry->modified > 0) {
             command.isOfMainBuild = own.begin <= main.at && main.at < own.end;
-            command.isOfLaterBuild = own.begin > main.at + kShortestBuild;
+            command.isOfLaterBuild = own.begin > main.at;
         }
     return static_cast<double>(main.weight) >= kLeastShareOfOneBuild * static_cast<double>(beginnings.size());
 }
@@ -68,7 +68,10 @@ public:
             if (commands_.empty()) return failure("no output in the log is one of '%1'", {draft_.beside->pathOf(buildFile)});
         }
         isOneBuild_ = markMainBuild(commands_);
-        if (!buildFile.empty()) keepNeededCommands();
+        if (!buildFile.empty()) {
+            findDependencies();
+            keepNeededCommands();
+        }
         isOneBuild_ = isOneBuild_ && ranges::count(commands_, true, &NinjaCommand::isOfLaterBuild) == 0;
         stableSort(commands_, [](const NinjaCommand& a, const NinjaCommand& b) { return a.entry->start < b.entry->start; });
         for (const NinjaCommand& command : commands_) addTask(command);
@@ -138,13 +141,24 @@ private:
                                          "default targets are not in the log and take}1 no time"));
     }
 
+    // A command that began before its parent had ended shows that there were several builds. A later `ninja install` begins at 0
+    // again, and the others may still be of one.
+    void findDependencies() {
+        std::vector<const NinjaEntry*> entryOfFile(manifest_.files.size());
+        for (const NinjaCommand& command : commands_) entryOfFile[command.build->outputs.front()] = command.entry;
+        const auto isCommand = [&](std::uint32_t file) { return entryOfFile[file] != nullptr; };
+        std::uint64_t count = 0;
+        for (NinjaCommand& command : commands_) {
+            command.parents = manifest_.files.nearestAncestors(command.build->outputs.front(), isCommand);
+            if (count += command.parents.size(); count > draft_.limits().edges)
+                return draft_.fail("", Message("more than %1 dependencies", {draft_.limits().edges}));
+            for (const std::uint32_t file : command.parents)
+                isOneBuild_ = isOneBuild_ && (command.isOfLaterBuild || entryOfFile[file]->end <= command.entry->start);
+        }
+    }
+
     // One build may have had other targets than the default ones. What other builds have made, such as menuconfig, is left out.
     void keepNeededCommands() {
-        forEachDependency([&](std::uint32_t parent, std::uint32_t child) {
-            // A later `ninja install` begins at 0 again.
-            isOneBuild_ =
-                isOneBuild_ && (commands_[child].isOfLaterBuild || commands_[parent].entry->end <= commands_[child].entry->start);
-        });
         const std::vector<bool> isNeeded = manifest_.neededByDefault();
         std::vector<NinjaCommand> kept;
         CaseTally others;
@@ -177,18 +191,12 @@ private:
                         .cores = {}});
     }
 
-    // Calls `take` with the places of both in `commands_`.
-    void forEachDependency(FunctionRef<void(std::uint32_t parent, std::uint32_t child)> take) const {
-        std::vector<std::uint32_t> commandOfFile(manifest_.files.size(), StepGraph::kNone);
-        for (std::uint32_t i = 0; i < commands_.size(); ++i) commandOfFile[commands_[i].build->outputs.front()] = i;
-        const auto isCommand = [&](std::uint32_t file) { return commandOfFile[file] != StepGraph::kNone; };
-        for (std::uint32_t i = 0; i < commands_.size() && !draft_.failed(); ++i)
-            for (const std::uint32_t file : manifest_.files.nearestAncestors(commands_[i].build->outputs.front(), isCommand))
-                take(commandOfFile[file], i);
-    }
-
     void addDependencies() {
-        forEachDependency([&](std::uint32_t parent, std::uint32_t child) { draft_.addEdge(parent, child); });
+        std::vector<std::uint32_t> taskOfFile(manifest_.files.size(), StepGraph::kNone);
+        for (std::uint32_t task = 0; task < commands_.size(); ++task) taskOfFile[commands_[task].build->outputs.front()] = task;
+        for (std::uint32_t task = 0; task < commands_.size(); ++task)
+            for (const std::uint32_t file : commands_[task].parents)
+                if (taskOfFile[file] != StepGraph::kNone) draft_.addEdge(taskOfFile[file], task);
         std::map<std::string, std::uint64_t> inPool;
         for (const NinjaCommand& command : commands_) ++inPool[command.build->pool];
         for (const auto& [pool, depth] : manifest_.poolDepths)

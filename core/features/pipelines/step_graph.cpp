@@ -81,8 +81,7 @@ private:
     }
 
     void connect(std::uint32_t parent, const Tasks& children) {
-        constexpr std::size_t kMaxPairs = 400'000, kLeastPairsOfTask = 4;  // beyond them, the last to end stand for the others
-        const std::size_t most = std::max(kLeastPairsOfTask, kMaxPairs / children.size());
+        const std::size_t most = mostParentsOfEach(children.size());
         const Tasks& all = ofStep_.at(parent);
         for (const StepTask* child : children) {
             // A step's only task gathers the results of all samples.

@@ -45,6 +45,11 @@ IntervalOverlap greatestOverlap(const std::vector<WeightedInterval>& intervals) 
     return greatest;
 }
 
+std::size_t mostParentsOfEach(std::size_t tasks) {
+    constexpr std::size_t kMaxPairs = 400'000, kLeastPairsOfTask = 4;
+    return std::max(kLeastPairsOfTask, kMaxPairs / std::max<std::size_t>(tasks, 1));
+}
+
 void RecordedTimes::add(TaskRecord record, std::uint32_t cores) {
     const auto task = static_cast<std::uint32_t>(records_.size());
     const std::size_t run = run_.runOfTask.empty() ? 0 : run_.runOfTask[task];
@@ -81,19 +86,14 @@ double RecordedTimes::pausesOf(std::size_t run) const {
     double work = 0;
     for (const std::uint32_t task : tasksOfRun_[run]) {
         const TaskRecord& record = records_[task];
-        active.push_back({run_.hasOwnWorkers ? record.start : record.submit, record.finish});
+        active.push_back({run_.longestSleep ? record.start : record.submit, record.finish});
         work += record.finish - record.start;
     }
     return uncoveredTime(std::move(active), std::max(work, kShortestPause));
 }
 
-double RecordedTimes::pauses() const {
-    double sum = 0;
-    for (std::size_t run = 0; run < runCount(); ++run) sum += pausesOf(run);
-    return sum;
-}
-
-std::vector<double> RecordedTimes::releases(std::optional<double> elapsed) const {
+RecordedTimes::Releases RecordedTimes::releases(std::optional<double> elapsed) const {
+    Releases releases;
     std::vector<double> ofRun(runCount(), beginning() + run_.fixedTime);
     for (std::size_t run = 0; run < runCount(); ++run) {
         if (tasksOfRun_[run].empty()) continue;
@@ -107,19 +107,19 @@ std::vector<double> RecordedTimes::releases(std::optional<double> elapsed) const
             end = std::max(end, record.finish);
         }
         active.push_back({arrival, arrival});
-        ofRun[run] = arrival + std::max(0.0, uncoveredTime(std::move(active), run_.longestSleep) - pausesOf(run)) +
+        const double pauses = pausesOf(run);
+        releases.pauses += pauses;
+        ofRun[run] = arrival + std::max(0.0, uncoveredTime(std::move(active), run_.longestSleep.value_or(0)) - pauses) +
                      std::max(0.0, elapsed.value_or(0) - (end - arrival));
     }
-    std::vector<double> releases(records_.size());
-    for (std::size_t task = 0; task < releases.size(); ++task)
-        releases[task] = ofRun[run_.runOfTask.empty() ? 0 : run_.runOfTask[task]];
+    for (std::size_t task = 0; task < records_.size(); ++task)
+        releases.ofTask.push_back(ofRun[run_.runOfTask.empty() ? 0 : run_.runOfTask[task]]);
     return releases;
 }
 
 // The pairs form an interval order. A task that had ended when another of the earlier ones was submitted is implied by that one.
 bool RecordedTimes::forEachEarlierTask(FunctionRef<void(std::uint32_t, std::uint32_t)> take) const {
-    constexpr std::size_t kMaxPairs = 400'000, kLeastPairsOfTask = 4;  // every simulation walks all of them
-    const std::size_t mostOfTask = std::max(kLeastPairsOfTask, kMaxPairs / std::max<std::size_t>(records_.size(), 1));
+    const std::size_t mostOfTask = mostParentsOfEach(records_.size());
     const auto endOf = [&](std::uint32_t task) { return records_[task].earliestFinish(run_.resolution); };
     bool areAll = true;
     for (std::size_t run = 0; run < runCount(); ++run) {

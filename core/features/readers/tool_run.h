@@ -33,8 +33,9 @@ struct ToolRun {
     std::vector<bool> runsWithDependencies = {};  // by run, those for which the reader has added them nevertheless
     bool readsDependencies = false;               // the reader has followed Assumptions::dependencies
     bool hasTests = false;
-    bool hasOwnWorkers = false;  // no task is queued while all workers are idle
-    double longestSleep = 0;     // s that the tool may sleep between two tasks if it has only one worker; no fixed part
+    // Only of a tool that queues no task while all its workers are idle: the seconds that it may sleep between two tasks on one
+    // worker. They are no fixed part.
+    std::optional<double> longestSleep = {};
 };
 
 struct WeightedInterval {
@@ -47,6 +48,10 @@ struct IntervalOverlap {
 };
 // The greatest sum of the weights of intervals that have a moment in common, and the first such moment.
 IntervalOverlap greatestOverlap(const std::vector<WeightedInterval>& intervals);
+
+// How many parents each of so many tasks may be given for one reason. Every simulation walks all pairs, so the last parents to
+// end stand for any others.
+std::size_t mostParentsOfEach(std::size_t tasks);
 
 class RecordedTimes {
 public:
@@ -63,11 +68,12 @@ public:
     [[nodiscard]] double beginning() const;
     // The tasks that have times.
     [[nodiscard]] std::vector<std::uint32_t> byStart() const;
-    // Seconds for which runs stood still, as before a retry by hand.
-    [[nodiscard]] double pauses() const;
-    // By task: the arrival of its run, plus the time in which that run had no task but did not pause. `elapsed` is what the file
-    // declares in all.
-    [[nodiscard]] std::vector<double> releases(std::optional<double> elapsed) const;
+    struct Releases {
+        std::vector<double> ofTask;  // the arrival of its run, plus the time in which that run had no task but did not pause
+        double pauses = 0;           // s for which runs stood still, as before a retry by hand
+    };
+    // `elapsed` is what the file declares in all.
+    [[nodiscard]] Releases releases(std::optional<double> elapsed) const;
     // Pairs each task with those of its run that had ended when it was submitted, except where other pairs imply that. Returns
     // false if there were too many, so that only the last to end were taken.
     bool forEachEarlierTask(FunctionRef<void(std::uint32_t earlier, std::uint32_t task)> take) const;

@@ -104,7 +104,8 @@ Result<std::string> WorkloadDraft::readFile(const std::string& name) {
 void WorkloadDraft::replay(const ToolRun& run) {
     RecordedTimes times(run);
     for (std::uint32_t task = 0; task < taskCount(); ++task) times.add(recordOf(task), tasks_.coresOf(task));
-    tasks_.releaseFrom(times.beginning(), times.releases(recorded_.makespan));
+    auto [releases, pauses] = times.releases(recorded_.makespan);
+    tasks_.releaseFrom(times.beginning(), std::move(releases));
     if (times.runCount() == 1) tasks_.prioritise(times.byStart());
 
     RecordedReplay& replay = report_.replay.emplace();
@@ -120,7 +121,7 @@ void WorkloadDraft::replay(const ToolRun& run) {
     replay.hasTests = run.hasTests;
     tellUsualAssumption(Message("the run is replayed on %1, and tasks take as long on any number of workers", {replay.platform.text()}));
 
-    if (const double pauses = times.pauses(); pauses > 0)
+    if (pauses > 0)
         tellAssumed(Message("nothing was queued or running for %1, as before a retry by hand; that time is left out", {formatQuantity(pauses, Dimension::time)}));
     if (contradicted_.count() > 0)
         tellUsualAssumption(contradicted_.line(Text("%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier")));

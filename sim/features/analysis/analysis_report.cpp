@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/scenario/scheduler_choice.h"
+#include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
 
 namespace loom {
@@ -16,12 +17,7 @@ namespace {
 constexpr std::size_t kShownSteps = 3;
 
 // Three digits, which is more than a prediction deserves.
-std::string analyzedTime(double time) {
-    if (time >= 2 * 86'400) return formatNumber(time / 86'400, time >= 1000.0 * 86'400 ? 9 : 3) + " d";
-    if (time >= 7200) return formatNumber(time / 3600, 3) + " h";
-    if (time >= 300) return formatNumber(time / 60, 3) + " min";
-    return time >= 1 ? formatNumber(time, 3) + " s" : time >= 1e-3 ? formatNumber(time * 1e3, 3) + " ms" : seconds(time);
-}
+std::string analyzedTime(double time) { return time >= 1e-3 ? roughDuration(time, 3) : seconds(time); }
 
 // The cores on which the run was recorded, or 0.
 std::uint32_t recordedCores(const Scenario& scenario) {
