@@ -44,73 +44,82 @@ ReportValue listedMeasuresData(const RunSectionInput& input) {
     return data;
 }
 
-void addWorkMetrics(ReportTable& table, const RunSectionInput& input) {
+// A brief report leaves out the details, except those that are notable in this run.
+struct MetricTable {
+    bool isBrief = false;
+    ReportTable rows = ReportTable::ofFacts(Text("metric"), Text("value"));
+
+    void add(const Message& name, const ReportCell& value) { rows.add({name, value}); }
+    void addDetail(const Message& name, const ReportCell& value, bool isNotable = false) {
+        if (!isBrief || isNotable) add(name, value);
+    }
+};
+
+void addWorkMetrics(MetricTable& table, const RunSectionInput& input) {
     const RunMeasures& measures = input.measures;
     const Metrics& m = measures.metrics();
     const auto known = [&](const char* name) { return measures.value(name).ok(); };
     const std::size_t needed = input.scenario().system != nullptr ? measures.fates().tasks : m.tasks;
     Message committed("%1 of %2", {m.committed, m.tasks});
     if (needed < m.tasks) committed += Message(", %1 not needed", {m.tasks - needed});
-    if (known("committed") && (!input.isBrief || m.committed < m.tasks)) table.add({Text("tasks committed"), committed});
-    if (!input.isBrief || m.failedAttempts > 0)
-        table.add({Text("attempts (failed)"), Message("%1 (%2)", {m.attempts, m.failedAttempts})});
-    if (known("throughput") && !input.isBrief) table.add({Text("throughput"), Message("%1 tasks/s", {figure(m.throughput, 4)})});
-    if (known("utilisation")) table.add({Text("utilisation"), metricPercent(m.utilisation)});
+    if (known("committed")) table.addDetail(Text("tasks committed"), committed, m.committed < m.tasks);
+    table.addDetail(Text("attempts (failed)"), Message("%1 (%2)", {m.attempts, m.failedAttempts}), m.failedAttempts > 0);
+    if (known("throughput")) table.addDetail(Text("throughput"), Message("%1 tasks/s", {figure(m.throughput, 4)}));
+    if (known("utilisation")) table.add(Text("utilisation"), metricPercent(m.utilisation));
     if (const Result<MeasureValue> gpus = measures.value("gpuUtilisation"))
-        table.add({Text("GPU utilisation"), metricPercent(gpus->value)});
-    if (input.isBrief) return;
-    table.add({Text("bytes moved"), Message("%1 in %2 transfers", {bytesText(m.bytesMoved), m.transfers})});
-    if (input.isForPage()) table.add({Text("busy core time"), seconds(m.busySeconds)});
-    if (known("wastedSeconds")) table.add({Text("wasted core time"), seconds(m.wastedSeconds)});
+        table.add(Text("GPU utilisation"), metricPercent(gpus->value));
+    table.addDetail(Text("bytes moved"), Message("%1 in %2 transfers", {bytesText(m.bytesMoved), m.transfers}));
+    if (input.isForPage()) table.addDetail(Text("busy core time"), seconds(m.busySeconds));
+    if (known("wastedSeconds")) table.addDetail(Text("wasted core time"), seconds(m.wastedSeconds));
     if (m.stoppedAttempts > 0)
-        table.add({Text("of it in stopped attempts"),
-                   Message("%1 in %2, another was first", {seconds(m.stoppedSeconds), m.stoppedAttempts})});
+        table.addDetail(Text("of it in stopped attempts"),
+                        Message("%1 in %2, another was first", {seconds(m.stoppedSeconds), m.stoppedAttempts}));
     if (m.savePoints > 0) {
-        table.add({Text("checkpoints"), Message("%1, %2 in all", {m.savePoints, bytesText(m.savedBytes)})});
-        table.add({Text("restores (core time kept)"), Message("%1 (%2)", {m.restores, seconds(m.restoredSeconds)})});
+        table.addDetail(Text("checkpoints"), Message("%1, %2 in all", {m.savePoints, bytesText(m.savedBytes)}));
+        table.addDetail(Text("restores (core time kept)"), Message("%1 (%2)", {m.restores, seconds(m.restoredSeconds)}));
     }
-    if (input.isForPage()) table.add({Text("node down time"), seconds(m.downSeconds)});
-    if (m.schedulerFailures > 0) table.add({Text("scheduler failures"), m.schedulerFailures});
-    if (m.lostSchedulerMessages > 0) table.add({Text("lost scheduler messages"), m.lostSchedulerMessages});
+    if (input.isForPage()) table.addDetail(Text("node down time"), seconds(m.downSeconds));
+    if (m.schedulerFailures > 0) table.addDetail(Text("scheduler failures"), m.schedulerFailures);
+    if (m.lostSchedulerMessages > 0) table.addDetail(Text("lost scheduler messages"), m.lostSchedulerMessages);
 }
 
-void addBoundMetrics(ReportTable& table, const RunSectionInput& input) {
+void addBoundMetrics(MetricTable& table, const RunSectionInput& input) {
     const Metrics& m = input.measures.metrics();
-    if (input.isForPage()) table.add({Text("all tasks on the best single node"), seconds(m.serialSeconds)});
+    if (input.isForPage()) table.addDetail(Text("all tasks on the best single node"), seconds(m.serialSeconds));
     // Runs saved before one worker was measured alone have the sum of their tasks' times.
-    table.add({input.run().world != WorldKind::real ? Text("speed-up over the best single node")
-               : input.run().cpuSeconds > 0         ? Text("speed-up over one worker alone")
-                                                    : Text("speed-up over the tasks one by one"),
-               m.speedup});
-    table.add({Text("efficiency"), m.efficiency});
-    table.add({Text("critical path (lower bound)"), seconds(m.criticalPathSeconds)});
-    table.add({Text("area bound (lower bound)"), seconds(m.areaBound)});
-    table.add({Text("schedule length ratio"), m.slr});
+    table.addDetail(input.run().world != WorldKind::real ? Text("speed-up over the best single node")
+                    : input.run().cpuSeconds > 0         ? Text("speed-up over one worker alone")
+                                                         : Text("speed-up over the tasks one by one"),
+                    m.speedup);
+    table.addDetail(Text("efficiency"), m.efficiency);
+    table.addDetail(Text("critical path (lower bound)"), seconds(m.criticalPathSeconds));
+    table.addDetail(Text("area bound (lower bound)"), seconds(m.areaBound));
+    table.addDetail(Text("schedule length ratio"), m.slr);
 }
 
-void addQueueMetrics(ReportTable& table, const RunSectionInput& input) {
+void addQueueMetrics(MetricTable& table, const RunSectionInput& input) {
     const RunMeasures& measures = input.measures;
-    const bool hasQueue = !input.isBrief || arrivesOverTime(*input.scenario().graph);
-    if (const std::optional<ResponseTimes>& responses = measures.responses(); responses && hasQueue) {
-        table.add({input.run().complete() ? Text("mean response time") : Text("mean response time of finished tasks"),
-                   seconds(responses->mean)});
-        table.add({Text("response time, 99th percentile"), seconds(responses->p99)});
+    const bool hasQueue = arrivesOverTime(*input.scenario().graph);
+    if (const std::optional<ResponseTimes>& responses = measures.responses()) {
+        table.addDetail(input.run().complete() ? Text("mean response time") : Text("mean response time of finished tasks"),
+                        seconds(responses->mean), hasQueue);
+        table.addDetail(Text("response time, 99th percentile"), seconds(responses->p99), hasQueue);
     }
-    if (statesReleases(*input.scenario().graph) && hasQueue && !measures.jobs().empty()) {
+    if (statesReleases(*input.scenario().graph) && !measures.jobs().empty()) {
         const auto of = [&](const char* name) { return measures.value(name)->value; };
-        table.add({Text("mean wait after release"), seconds(of("meanWait"))});
-        table.add({Text("mean slowdown (bounded)"),
-                   Message("%1 (%2)", {figure(of("meanSlowdown"), 4), figure(of("meanBoundedSlowdown"), 4)})});
+        table.addDetail(Text("mean wait after release"), seconds(of("meanWait")), hasQueue);
+        table.addDetail(Text("mean slowdown (bounded)"),
+                        Message("%1 (%2)", {figure(of("meanSlowdown"), 4), figure(of("meanBoundedSlowdown"), 4)}), hasQueue);
     }
     const JobCounts& jobs = measures.counts();
     if (const Result<MeasureValue> missed = measures.value("missedDeadlines"))
-        table.add({Text("missed deadlines"),
-                   Message("%1 (%2)", {Message("%1 of %2", {jobs.missed, jobs.withDeadline}), metricPercent(missed->value)})});
-    if (jobs.killed > 0) table.add({Text("jobs killed at their time limit"), jobs.killed});
-    if (jobs.preemptions > 0) table.add({Text("preemptions"), jobs.preemptions});
-    if (measures.value("meanReady").ok() && !input.isBrief)
-        table.add({Text("queue: mean, peak ready tasks"),
-                   Message("%1, %2", {figure(measures.metrics().meanReady, 4), measures.metrics().peakReady})});
+        table.add(Text("missed deadlines"),
+                  Message("%1 (%2)", {Message("%1 of %2", {jobs.missed, jobs.withDeadline}), metricPercent(missed->value)}));
+    if (jobs.killed > 0) table.add(Text("jobs killed at their time limit"), jobs.killed);
+    if (jobs.preemptions > 0) table.add(Text("preemptions"), jobs.preemptions);
+    if (measures.value("meanReady").ok())
+        table.addDetail(Text("queue: mean, peak ready tasks"),
+                        Message("%1, %2", {figure(measures.metrics().meanReady, 4), measures.metrics().peakReady}));
 }
 
 }  // namespace
@@ -128,20 +137,20 @@ ReportSection metricsSection(const RunSectionInput& input) {
     }
     const Run& run = input.run();
     const Metrics& m = input.measures.metrics();
-    ReportTable table = ReportTable::ofFacts(Text("metric"), Text("value"));
+    MetricTable table{input.isBrief};
     const bool nothingEnded = !run.complete() && m.committed == 0 && m.makespan == 0;
-    table.add({Text("makespan"), nothingEnded ? Message("none: no task has finished") : Message::verbatim(seconds(m.makespan))});
+    table.add(Text("makespan"), nothingEnded ? Message("none: no task has finished") : Message::verbatim(seconds(m.makespan)));
     if (const SystemPlan* plan = run.scenario->system.get(); plan != nullptr && !plan->doneTitle.empty() && !input.isForPage()) {
-        if (input.measures.value("committed").ok()) table.add({plan->doneTitle, Message("%1 of %2", {m.committed, m.tasks})});
+        if (input.measures.value("committed").ok()) table.add(plan->doneTitle, Message("%1 of %2", {m.committed, m.tasks}));
         if (input.measures.value("utilisation").ok() && !nothingEnded)
-            table.add({Text("utilisation"), metricPercent(m.utilisation)});
+            table.add(Text("utilisation"), metricPercent(m.utilisation));
     } else {
         addWorkMetrics(table, input);
-        if (!input.isBrief) addBoundMetrics(table, input);
+        addBoundMetrics(table, input);
         addQueueMetrics(table, input);
     }
-    if (!input.isBrief) table.add({Text("records"), run.trace->size()});
-    section.table(std::move(table));
+    table.addDetail(Text("records"), run.trace->size());
+    section.table(std::move(table.rows));
     if (const std::optional<double> planned = input.isBrief ? std::nullopt : plannedSeconds(run))
         section.paragraph(
             Message("planned %1, %select{did not finish|took %3}2", {seconds(*planned), run.complete(), seconds(m.makespan)}));
