@@ -33,7 +33,9 @@ public:
         job.user = field({"dag_id", "workflow_name"});
         job.kind = step.substr(0, std::min(step.find(" ("), step.find(": [")));  // the values of a matrix follow
         if (run.empty()) run = field({"dag_run_id", "run_id", "logical_date", "execution_date"});
-        std::string key = job.user + "\n" + std::string(run) + "\n" + std::string(field({"run_attempt"}));
+        // Airflow's ids of runs are unique only within their DAG.
+        std::string key = (run.empty() ? job.user : std::string(field({"dag_id"}))) + "\n" + std::string(run) + "\n" +
+                          std::string(field({"run_attempt"}));
         // Without the id of a run, the nth job of a name belongs to the nth run.
         if (run.empty()) key += std::to_string(repeats_[key + step + "\n" + std::string(field({"map_index"}))]++);
         tasks_[job.name] = {.step = step, .pipeline = job.user, .run = runs_.number(key)};

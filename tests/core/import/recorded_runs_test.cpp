@@ -286,6 +286,13 @@ TEST_F(RecordedFiles, SeparateRunsOfAirflowKeepTheirArrivals) {
     EXPECT_EQ(replayOf(open("tasks.csv")).runs, 2U);
 }
 
+TEST_F(RecordedFiles, JobsWithTheIdOfOneRunAreOneRunWhateverTheirWorkflowIsCalled) {
+    write("jobs.json", quoted("[{'run_id': 7, 'workflow_name': 'CI', 'name': 'a', 'started_at': '2026-03-02T08:00:00Z', "
+                              "'completed_at': '2026-03-02T08:01:00Z'}, {'run_id': 7, 'workflow_name': 'ci', 'name': 'b', "
+                              "'started_at': '2026-03-02T08:01:00Z', 'completed_at': '2026-03-02T08:02:00Z'}]"));
+    EXPECT_EQ(replayOf(open("jobs.json")).runs, 1U);
+}
+
 TEST(RecordedOrder, HasOnlyThePairsThatNoOthersImply) {
     const ToolRun run;
     RecordedTimes times(run);
