@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <string>
 
+#include "app/cli/common/output.h"
 #include "core/base/ranges.h"
 #include "core/base/result.h"
 #include "core/base/units.h"
@@ -41,25 +42,29 @@ void addSheet(CLI::App& command, Overrides& overrides, const std::string& key, c
 
 // Short for settings. A command that has an option of one of these names must declare it first.
 void addSizeAndSpeed(CLI::App& command, Overrides& overrides) {
+    const auto addSetting = [&command, &overrides](const std::string& option, const std::string& setting) {
+        if (command.count("--set") == 0) noteTypedAlias("--set", option);
+        overrides.settings.push_back(setting);
+    };
     for (const auto& [name, help] : {std::pair("workers", "number of nodes, or of cores if the cluster is one node"),
                                      {"nodes", "number of nodes"},
                                      {"cores", "cores of each node; for a recorded run without --nodes, of one machine"}}) {
         const std::string option = std::string("--") + name;
-        const auto set = [&overrides, path = std::string("cluster.") + name](const std::string& count) {
-            overrides.settings.push_back(path + "=" + count);
+        const auto set = [addSetting, option, path = std::string("cluster.") + name](const std::string& count) {
+            addSetting(option, path + "=" + count);
         };
         if (command.get_option_no_throw(option) == nullptr)
             command.add_option_function<std::string>(option, set, help)->type_name("N")->transform(wholeNumber(1, 1'000'000));
     }
-    const auto addSpeedups = [&overrides](const std::vector<std::string>& words) {
+    const auto addSpeedups = [addSetting](const std::vector<std::string>& words) {
         for (const std::string& word : words) {
             const std::size_t equals = word.rfind('=');
             const loom::Result<double> factor =
                 parseQuantity(equals == std::string::npos ? "" : word.substr(equals + 1), Dimension::number);
             if (!factor || *factor <= 0)
                 throw CLI::ValidationError("--speedup", "expected TASKS=FACTOR, such as 'compile*=2', found '" + word + "'");
-            overrides.settings.push_back("speedups.+={\"tasks\":" + jsonText(word.substr(0, equals)) +
-                                         ",\"factor\":" + exactNumber(*factor) + "}");
+            addSetting("--speedup",
+                       "speedups.+={\"tasks\":" + jsonText(word.substr(0, equals)) + ",\"factor\":" + exactNumber(*factor) + "}");
         }
     };
     command
@@ -70,7 +75,7 @@ void addSizeAndSpeed(CLI::App& command, Overrides& overrides) {
         ->allow_extra_args(false);
     command
         .add_option_function<std::string>(
-            "--setup", [&overrides](const std::string& time) { overrides.settings.push_back("setup=" + time); },
+            "--setup", [addSetting](const std::string& time) { addSetting("--setup", "setup=" + time); },
             "time that each worker needs before its first task")
         ->check(notEmpty());
 }

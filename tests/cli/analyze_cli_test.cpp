@@ -94,8 +94,11 @@ TEST_F(AnalyzeCommand, OptionsResizeTheClusterAndChangeTheTasks) {
                                             {"--workers 1 --speedup link=0.5 --speedup a.o=2", 15},
                                             {"--workers 3 --setup 1min", 70}})
         EXPECT_EQ(data(std::string("run . ") + options)["makespan"], makespan) << options;
-    for (const auto& [options, cause] :
-         {std::pair("--speedup ld=2", "'ld'"), {"--speedup cc=0", "--speedup"}, {"--workers 0", "--workers"}}) {
+    for (const auto& [options, cause] : {std::pair("--speedup ld=2", "'ld'"),
+                                         {"--speedup cc=0", "--speedup"},
+                                         {"--workers 0", "--workers"},
+                                         {"--setup soon", "--setup"},
+                                         {"--workers 2 --nodes 3", "--workers/--nodes"}}) {
         const CommandResult refused = run(std::string("run . ") + options);
         EXPECT_EQ(refused.status, 2) << options;
         EXPECT_THAT(refused.errors, HasSubstr(cause));

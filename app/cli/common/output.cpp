@@ -57,12 +57,14 @@ void keepQuiet() {
 
 std::optional<Error> unreportedError() { return firstUnreported; }
 
-void noteTypedAlias(const std::string& name, const std::string& alias) { typedAliases[name] = alias; }
+void noteTypedAlias(const std::string& name, const std::string& alias) {
+    if (std::string& typed = typedAliases[name]; typed.find(alias + "/") == std::string::npos) typed += alias + "/";
+}
 
 int reportError(const Error& error, int status) {
     std::string line = oneLine(error.text());
     if (const auto alias = typedAliases.find(line.substr(0, line.find_first_of(": "))); alias != typedAliases.end())
-        line.insert(0, alias->second + "/");
+        line.insert(0, alias->second);
     if (!keptQuiet) std::fprintf(stderr, "error: %s\n", line.c_str());
     else if (!firstUnreported) firstUnreported = failure(Message::verbatim(line));
     return status;

@@ -28,7 +28,7 @@ void keepQuiet();
 std::optional<Error> unreportedError();  // the first since then
 // Asked before any file is written. With --json nothing else may go to standard output, and features may protect their files.
 Status checkOutput(const std::string& path, bool json);
-// An error about the option `name` also gives the alias that the user typed: "--stops/--interruptions: ...".
+// An error about the option `name` also gives the aliases that the user typed: "--stops/--interruptions: ...".
 void noteTypedAlias(const std::string& name, const std::string& alias);
 // What errors, warnings and headings call a file that the user knows by another name than its path.
 void callFile(const std::string& path, const std::string& name);
