@@ -2282,6 +2282,8 @@
   <translation>未对“%1”建模，因此 KV 缓存大小和注意力耗时可能不准</translation></message>
 <message><source>'%1' is not read, although it may change the work of the requests</source>
   <translation>未读取“%1”，但它可能改变请求的计算量</translation></message>
+<message><source>'%1' is not used, as it is the workflow '%2' and the jobs are of '%3'</source>
+  <translation>未使用“%1”，因为它是工作流“%2”，而这些作业属于“%3”</translation></message>
 <message><source>'%1' is not used, as it lacks '%2'</source>
   <translation>未使用“%1”，因为其中没有“%2”</translation></message>
 <message><source>'%1' is out of range.</source>

@@ -58,16 +58,18 @@ public:
     // Returns false if no file has all tasks of the run.
     bool addDependencies(const std::vector<std::uint32_t>& run, double resolution) {
         std::vector<StepTask> best;
-        PipelineFile* chosen = nullptr;
+        PipelineFile *chosen = nullptr, *namedOtherwise = nullptr;
+        const std::string& wanted = tasks_[run.front()].pipeline;
         for (std::size_t file = 0; file < files_.size(); ++file) {
             std::vector<StepTask> known;
             for (const std::uint32_t task : run)
                 if (const std::uint32_t step = stepOf(file, tasks_[task].step); step != StepGraph::kNone)
                     known.push_back({task, step, tasks_[task].sample});
             // Workflows share names of jobs, such as "build".
-            const std::string &title = files_[file].graph.title, &wanted = tasks_[run.front()].pipeline;
+            const std::string& title = files_[file].graph.title;
             const bool isOther = !title.empty() && !wanted.empty() && title != wanted &&
                                  (files_.size() > 1 || draft_.assume().dependencies.empty());
+            if (isOther && known.size() == run.size()) namedOtherwise = &files_[file];
             if (isOther || known.size() <= best.size()) continue;
             best = std::move(known);
             chosen = &files_[file];
@@ -78,6 +80,9 @@ public:
                 draft_.tellRead(Message("the dependencies are those of '%1'", {chosen->path}));
             return true;
         }
+        if (namedOtherwise != nullptr && !std::exchange(hasWarned_, true))
+            draft_.tellDropped(Message("'%1' is not used, as it is the workflow '%2' and the jobs are of '%3'",
+                                       {namedOtherwise->path, namedOtherwise->graph.title, wanted}));
         if (chosen == nullptr && draft_.assume().dependencies.empty()) return false;
         const auto lacking =
             ranges::find_if(run, [&](std::uint32_t task) { return ranges::count(best, task, &StepTask::task) == 0; });

@@ -1,6 +1,8 @@
 // What ran in a pipeline: the jobs of GitHub Actions (WorkflowJob of its REST API) and of GitLab CI, and Airflow's task instances
 // (airflow/models/taskinstance.py) as a table or as JSON.
+#include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <map>
 #include <set>
@@ -20,12 +22,22 @@ namespace {
 
 using PipelineKeys = std::initializer_list<std::string_view>;
 
+// Airflow's web pages write task_id as "Task Id".
+std::size_t placeOfAirflowKey(const std::vector<std::string>& titles, PipelineKeys keys) {
+    const auto isSame = [](unsigned char ofTitle, char ofKey) { return (ofTitle == ' ' ? '_' : std::tolower(ofTitle)) == ofKey; };
+    for (const std::string_view key : keys)
+        for (std::size_t place = 0; place < titles.size(); ++place)
+            if (std::ranges::equal(titles[place], key, isSame)) return place;
+    return std::string::npos;
+}
+
 class PipelineLog {
 public:
     explicit PipelineLog(WorkloadDraft& draft) : draft_(draft), log_(draft, JobLog::Width::oneNode) {}
 
-    // `field` gives the value of the first of the keys that the job has. `run` tells its run, where no such key does.
-    LoggedJob& add(FunctionRef<std::string_view(PipelineKeys)> field, std::string_view run = {}) {
+    // `field` gives the value of the first of the keys that the job has. `run` tells its run, where no such key does. The job is
+    // the current row of `table`, unless that is null.
+    LoggedJob& add(FunctionRef<std::string_view(PipelineKeys)> field, std::string_view run, LogTable* table) {
         LoggedJob& job = jobs_.emplace_back();
         const std::string step(field({"task_id", "name"}));
         job.name = names_.take(step.empty() ? "job" : step);  // every run of a pipeline has the same names
@@ -52,7 +64,9 @@ public:
         const auto moment = [&](PipelineKeys keys) {
             const std::string_view text = field(keys);
             const bool isNull = text.find_first_of("0123456789") == std::string_view::npos || text.starts_with("0001-");
-            return log_.moment(isNull ? "" : text, job);
+            if (isNull) return LoggedJob::kUnstated;
+            return table != nullptr ? log_.noteMoment(table->moment({placeOfAirflowKey(table->titles(), keys)}))
+                                    : log_.moment(text, job);
         };
         // Airflow queues a task only when it has a slot, but schedules it when it is due.
         job.submit = moment({"scheduled_dttm", "scheduled_when", "queued_dttm", "queued_when", "created_at"});
@@ -101,7 +115,7 @@ void addPipelineItem(TreeValue item, PipelineLog& log) {
         const auto* key = ranges::find_if(keys, [&](std::string_view each) { return !item[each].text().empty(); });
         return key != keys.end() ? item[*key].text() : std::string_view();
     };
-    LoggedJob& job = log.add(field, runOfPipelineItem(item));
+    LoggedJob& job = log.add(field, runOfPipelineItem(item), nullptr);
     if (job.machine.empty()) job.machine = item["runner"]["description"].text();
     for (const TreeValue& label : item[item["labels"] ? "labels" : "tag_list"].items())
         job.queue += (job.queue.empty() ? "" : "+") + std::string(label.text());
@@ -180,9 +194,8 @@ bool isCiJobList(std::string_view content) {
 }
 
 bool isAirflowHeading(const std::vector<std::string>& titles) {
-    const auto has = [&](PipelineKeys names) { return placeOfTitle(titles, names) != std::string::npos; };
-    return has({"task_id"}) && has({"dag_id", "queued_dttm"}) && has({"start_date"}) && has({"end_date"}) &&
-           !has({"depends on", "depends_on"});
+    const auto has = [&](PipelineKeys names) { return placeOfAirflowKey(titles, names) != std::string::npos; };
+    return has({"task_id"}) && has({"dag_id", "queued_dttm"}) && has({"start_date"}) && has({"end_date"}) && !has({"depends_on"});
 }
 
 bool isAirflowExport(std::string_view content) {
@@ -194,9 +207,13 @@ Status readAirflowExport(std::string_view content, WorkloadDraft& draft) {
         const std::optional<SheetRows> heading = findHeadingRow(text, &isAirflowHeading);
         if (!heading) return readPipelineJson(text, draft);
         PipelineLog log(draft);
-        for (LogTable table(*heading, draft); table.next();)
+        LogTable table(*heading, draft);
+        const auto column = [&](PipelineKeys keys) { return LogTable::Column{placeOfAirflowKey(table.titles(), keys)}; };
+        table.survey({}, {column({"start_date"}), column({"end_date"})});
+        while (table.next())
             if (table.cells().size() > 1)  // psql adds a rule and a count
-                log.add([&](PipelineKeys keys) { return table.text({placeOfTitle(table.titles(), keys)}); });
+                log.add([&](PipelineKeys keys) { return table.text(column(keys)); }, {}, &table);
+        table.setClock();
         return log.finish(airflow());
     });
 }

@@ -293,6 +293,25 @@ TEST_F(RecordedFiles, JobsWithTheIdOfOneRunAreOneRunWhateverTheirWorkflowIsCalle
     EXPECT_EQ(replayOf(open("jobs.json")).runs, 1U);
 }
 
+TEST_F(RecordedFiles, AWorkflowOfAnotherNameIsNotUsedUnlessItIsNamed) {
+    write("jobs.json", quoted("[{'workflow_name': 'CI', 'name': 'test 1', 'started_at': '2026-03-02T08:00:00Z', "
+                              "'completed_at': '2026-03-02T08:01:00Z'}]"));
+    write("night.yml", "name: Nightly\njobs:\n  a: {name: test 1}\n");
+    const auto jobs = open("jobs.json");
+    EXPECT_THAT(inEnglish(jobs->warnings), testing::Contains(HasSubstr("it is the workflow 'Nightly' and the jobs are of 'CI'")));
+    EXPECT_EQ(jobs->graph->kindName(KindId(0)), "test");
+    Assumptions assume;
+    assume.dependencies = "night.yml";
+    EXPECT_TRUE(open("jobs.json", assume)->warnings.empty());
+}
+
+TEST_F(RecordedFiles, ATableOfAirflowMayComeFromItsPagesOrASpreadsheet) {
+    write("tasks.csv", "Task Id,Dag Id,Start Date,End Date\na,d,14/03/2026 08:00:00,14/03/2026 08:01:00\n");
+    EXPECT_EQ(jobsOf(open("tasks.csv")), "a@0+60x1");
+    write("tasks.csv", "task_id,dag_id,start_date,end_date\na,d,46095.25,46095.5\n");
+    EXPECT_TRUE(says(open("tasks.csv")->warnings, "the times look like a spreadsheet's numbers of days"));
+}
+
 TEST(RecordedOrder, HasOnlyThePairsThatNoOthersImply) {
     const ToolRun run;
     RecordedTimes times(run);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/trim.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -17,8 +18,12 @@ double AccountingLog::moment(std::string_view text, const LoggedJob& job) {
         draft_.fail(job.name, Message("%1 is neither a date nor a Unix time", {shown(text)}));
         return LoggedJob::kUnstated;
     }
-    last_ = std::fmax(last_, *seconds);
-    return *seconds;
+    return noteMoment(*seconds);
+}
+
+double AccountingLog::noteMoment(double seconds) {
+    last_ = std::fmax(last_, seconds);
+    return seconds;
 }
 
 void AccountingLog::addHost(LoggedJob& job, std::string_view host) {
@@ -33,7 +38,7 @@ void AccountingLog::add(LoggedJob job) {
     std::ranges::sort(job.hosts);
     job.hosts.erase(std::unique(job.hosts.begin(), job.hosts.end()), job.hosts.end());
     if (!job.hosts.empty()) job.nodes = static_cast<double>(job.hosts.size());
-    job.kind = !job.kind.empty() ? kindOfName(job.kind) : !job.queue.empty() ? "queue " + job.queue : "job";
+    job.kind = !job.kind.empty() ? std::string(trim(kindOfName(job.kind))) : !job.queue.empty() ? "queue " + job.queue : "job";
     if (std::isnan(job.finish))
         running_.push_back(std::move(job));
     else

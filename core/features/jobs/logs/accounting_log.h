@@ -18,6 +18,8 @@ public:
 
     // Seconds on the log's clock, of a date or a Unix time. NaN for 0 and for nothing; any other text fails the draft.
     double moment(std::string_view text, const LoggedJob& job);
+    // For a reader that has a clock of its own. Returns the seconds, which may be NaN.
+    double noteMoment(double seconds);
     // Adds a host of the current job. Consecutive repetitions count once.
     void addHost(LoggedJob& job, std::string_view host);
     // A job without a start never ran. One without an end runs until the last moment of the log.
