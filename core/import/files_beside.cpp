@@ -76,9 +76,9 @@ std::vector<std::string> FilesBeside::filesIn(const std::string& folder) const {
 }
 
 Result<std::string> FilesBeside::read(const std::string& name, const ImportLimits& limits) const {
-    if (kept_)
-        if (const auto file = kept_->find(normalName(name)); file != kept_->end()) return file->second;
-    return readContent(pathOf(name), limits);  // of a saved run, this says that it keeps no such file
+    if (!kept_) return readContent(pathOf(name), limits);
+    if (const auto file = kept_->find(normalName(name)); file != kept_->end()) return file->second;
+    return failure("the saved run does not keep this file, and reads none from disk; open the record itself").in(name);
 }
 
 }  // namespace loom

@@ -13094,6 +13094,8 @@
   <translation>不变</translation></message>
 <message><source>the same with recomputation</source>
   <translation>同上，计入重计算</translation></message>
+<message><source>the saved run does not keep this file, and reads none from disk; open the record itself</source>
+  <translation>保存的运行中没有这个文件，它也不从磁盘读取文件；请直接打开运行记录</translation></message>
 <message><source>the scenario %1 is different</source>
   <translation>场景 %1 不同</translation></message>
 <message><source>the scenario begins on no particular date</source>

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
@@ -305,7 +306,8 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
         return (each.role == FileRole::workload && !keepsWorkload) ||
                (each.role == FileRole::platform && !overrides.platform.empty());
     });
-    if (keepsWorkload && ((*scenario)->job != nullptr || overrides.assume.empty()))
+    const auto namesFile = [](const std::string& word) { return lowerCase(word).starts_with("dependencies"); };
+    if (keepsWorkload && ranges::none_of(overrides.assume, namesFile))
         for (NamedFile& each : namedFiles(**scenario))
             if (each.role == FileRole::workload) named.push_back(std::move(each));
     if (const Message outside = warningOfFilesOutside(input.path, named); !outside.empty())

@@ -145,6 +145,34 @@ TEST_F(AnalyzeCommand, ASavedRunKeepsTheReportsOfAFolderAndNoOtherFile) {
     EXPECT_THAT(run("info tests.loom/workload/TEST.xml/../settings.xml").errors, HasSubstr("keeps no file"));
 }
 
+TEST_F(AnalyzeCommand, ASavedRunKeepsAFolderApartFromItsFirstReport) {
+    std::filesystem::create_directory(folder_.path() / "reports");
+    folder_.write("reports/a.durations", R"({"a.py::x": 30})");
+    folder_.write("reports/b.durations", R"({"b.py::x": 30})");
+    folder_.write("both.json", R"({"clusterloom": 1, "platform": "star[nodes=1]", "workloads": [
+        {"name": "all", "workload": {"file": "reports"}}, {"name": "first", "workload": {"file": "reports/a.durations"}}]})");
+    EXPECT_EQ(data("run both.json --save both.loom")["makespan"], 90);
+    EXPECT_EQ(data("run both.loom")["makespan"], 90);
+}
+
+TEST_F(AnalyzeCommand, SavedTestsAreDealtWithTheLongestFirstToo) {
+    folder_.write("late.json", R"({"a.py::x": 10, "b.py::x": 10, "c.py::x": 20})");
+    ASSERT_EQ(run("run late.json --save late.loom").status, 0);
+    EXPECT_EQ(data("plan late.loom --deadline 21s")["shards"].size(), 2U);
+}
+
+TEST_F(AnalyzeCommand, SeveralRunsOfAPipelineAreServedAsTheyComeAndKeepOnlyTheirOwnGraph) {
+    folder_.write("runs.csv",
+                  "task_id,dag_id,run_id,start_date,end_date\na,d,1,2026-03-02T08:00,2026-03-02T08:01\n"
+                  "a,d,2,2026-03-02T09:00,2026-03-02T09:01\n");
+    folder_.write("own.dot", "digraph d { a }");
+    folder_.write("other.dot", "digraph e { b }");
+    EXPECT_EQ(data("analyze runs.csv")["scheduler"], "fifo");
+    ASSERT_EQ(run("run runs.csv --save runs.loom").status, 0);
+    EXPECT_THAT(run("info runs.loom").output, HasSubstr("runs.loom/workload/runs.csv/own.dot"));
+    EXPECT_THAT(run("info runs.loom/workload/runs.csv/other.dot").errors, HasSubstr("keeps no file"));
+}
+
 TEST_F(AnalyzeCommand, TwoSavedBuildsKeepTheirOwnBuildFiles) {
     std::filesystem::create_directory(folder_.path() / "other");
     std::filesystem::copy(folder_.path() / ".ninja_log", folder_.path() / "other");
@@ -160,7 +188,7 @@ TEST_F(AnalyzeCommand, ASavedRunReadsNoFileOfDependenciesFromDisk) {
     std::filesystem::rename(folder_.path() / "build.ninja", folder_.path() / "moved.ninja");
     ASSERT_EQ(run("run .ninja_log --assume dependencies=moved.ninja --save named.loom").status, 0);
     ASSERT_EQ(run("run .ninja_log --save alone.loom").status, 0);
-    EXPECT_THAT(run("run alone.loom --assume dependencies=moved.ninja").errors, HasSubstr("keeps no file"));
+    EXPECT_THAT(run("run alone.loom --assume dependencies=moved.ninja").errors, HasSubstr("reads none from disk"));
     std::filesystem::remove(folder_.path() / "moved.ninja");
     EXPECT_EQ(data("run named.loom --workers 3")["makespan"], 10);
 }

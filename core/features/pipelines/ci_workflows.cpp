@@ -57,7 +57,7 @@ Status addGithubJobs(const std::string& file, std::string_view content, const Gi
             std::filesystem::path(file).replace_filename(std::filesystem::path(job["uses"].text()).filename()).string();
         const Result<std::string> inner = draft.beside->read(called, draft.limits());
         if (!inner) continue;
-        draft.keepFile(called);
+        graph.calledFiles.push_back(called);
         const GithubCall next{id + "/", name + (isMatrix ? "* / " : " / "), needs, step, call.depth + 1};
         if (const Status added = addGithubJobs(called, *inner, next, graph, draft); !added)
             return added.error().in(draft.beside->pathOf(called));

@@ -34,6 +34,7 @@ struct NinjaCommand {
 // Returns whether nearly all are of it.
 bool markMainBuild(std::vector<NinjaCommand>& commands) {
     constexpr double kLeastShareOfOneBuild = 0.9;  // the others may have left an old output as it was
+    constexpr double kMaxClockSkew = 1;            // s by which a file server may date an output too late
     const auto beginning = [](const NinjaEntry& entry) -> WeightedInterval {
         // The unit is 1 ns, on Windows 100 ns, and before Ninja 1.9 a second.
         const double unit = entry.modified > 1e17 ? 1e-9 : entry.modified > 1e13 ? 1e-7 : 1, slack = std::max(unit, 0.1);
@@ -46,7 +47,7 @@ bool markMainBuild(std::vector<NinjaCommand>& commands) {
     for (NinjaCommand& command : commands)
         if (const WeightedInterval own = beginning(*command.entry); command.entry->modified > 0) {
             command.isOfMainBuild = own.begin <= main.at && main.at < own.end;
-            command.isOfLaterBuild = own.begin > main.at;
+            command.isOfLaterBuild = own.begin > main.at + kMaxClockSkew;
         }
     return static_cast<double>(main.weight) >= kLeastShareOfOneBuild * static_cast<double>(beginnings.size());
 }
@@ -173,6 +174,7 @@ private:
         }
         if (kept.empty()) return;
         commands_ = std::move(kept);
+        if (others.count() > 0) findDependencies();  // they lead through the commands that are left out
         draft_.tellDropped(
             others, Text("%1 %plural{command is|commands are}1 left out, as the default targets do not need %plural{it|them}1"));
     }
@@ -195,8 +197,7 @@ private:
         std::vector<std::uint32_t> taskOfFile(manifest_.files.size(), StepGraph::kNone);
         for (std::uint32_t task = 0; task < commands_.size(); ++task) taskOfFile[commands_[task].build->outputs.front()] = task;
         for (std::uint32_t task = 0; task < commands_.size(); ++task)
-            for (const std::uint32_t file : commands_[task].parents)
-                if (taskOfFile[file] != StepGraph::kNone) draft_.addEdge(taskOfFile[file], task);
+            for (const std::uint32_t file : commands_[task].parents) draft_.addEdge(taskOfFile[file], task);
         std::map<std::string, std::uint64_t> inPool;
         for (const NinjaCommand& command : commands_) ++inPool[command.build->pool];
         for (const auto& [pool, depth] : manifest_.poolDepths)

@@ -13,9 +13,10 @@ namespace loom {
 namespace {
 
 struct PipelineFile {
-    std::string path;
+    std::string name;  // among the draft's FilesBeside
     StepGraph graph;
-    bool isUsed = false;
+    bool isNamedAlone = false;  // by the user, and not as one of a folder
+    bool isKept = false, isUsed = false;
 };
 
 // A file that the user names must be readable. Of those that merely lie in the usual places, the others are passed over.
@@ -41,9 +42,7 @@ Result<std::vector<PipelineFile>> readPipelineFiles(const PipelineTool& tool, Wo
         const Result<std::string> content = beside.read(name, limits);
         Result<StepGraph> graph = content ? tool.read(name, *content, draft) : content.error();
         if (!graph && isOneFile) return graph.error().in(beside.pathOf(name));
-        if (!graph) continue;
-        draft.keepFile(name);
-        files.push_back({beside.pathOf(name), std::move(*graph)});
+        if (graph) files.push_back({name, std::move(*graph), isOneFile});
     }
     if (files.empty() && !named.empty())
         return failure("the folder has no file that states dependencies").in(beside.pathOf(named));
@@ -67,8 +66,7 @@ public:
                     known.push_back({task, step, tasks_[task].sample});
             // Workflows share names of jobs, such as "build".
             const std::string& title = files_[file].graph.title;
-            const bool isOther = !title.empty() && !wanted.empty() && title != wanted &&
-                                 (files_.size() > 1 || draft_.assume().dependencies.empty());
+            const bool isOther = !title.empty() && !wanted.empty() && title != wanted && !files_[file].isNamedAlone;
             if (isOther && known.size() == run.size()) namedOtherwise = &files_[file];
             if (isOther || known.size() <= best.size()) continue;
             best = std::move(known);
@@ -77,22 +75,31 @@ public:
         if (chosen != nullptr && best.size() == run.size()) {
             addStepDependencies(chosen->graph, best, resolution, draft_);
             if (!std::exchange(chosen->isUsed, true))
-                draft_.tellRead(Message("the dependencies are those of '%1'", {chosen->path}));
+                draft_.tellRead(Message("the dependencies are those of '%1'", {keep(*chosen)}));
             return true;
         }
         if (namedOtherwise != nullptr && !std::exchange(hasWarned_, true))
             draft_.tellDropped(Message("'%1' is not used, as it is the workflow '%2' and the jobs are of '%3'",
-                                       {namedOtherwise->path, namedOtherwise->graph.title, wanted}));
+                                       {keep(*namedOtherwise), namedOtherwise->graph.title, wanted}));
         if (chosen == nullptr && draft_.assume().dependencies.empty()) return false;
         const auto lacking =
             ranges::find_if(run, [&](std::uint32_t task) { return ranges::count(best, task, &StepTask::task) == 0; });
         if (!std::exchange(hasWarned_, true))
             draft_.tellDropped(Message("'%1' is not used, as it lacks '%2'",
-                                       {(chosen != nullptr ? *chosen : files_.front()).path, tasks_[*lacking].step}));
+                                       {keep(chosen != nullptr ? *chosen : files_.front()), tasks_[*lacking].step}));
         return false;
     }
 
 private:
+    // A saved run keeps the files that the report names, and no other workflow. Returns the path.
+    std::string keep(PipelineFile& file) {
+        if (!std::exchange(file.isKept, true)) {
+            draft_.keepFile(file.name);
+            for (const std::string& called : file.graph.calledFiles) draft_.keepFile(called);
+        }
+        return draft_.beside->pathOf(file.name);
+    }
+
     std::uint32_t stepOf(std::size_t file, const std::string& name) {
         const auto [known, isNew] = steps_[file].try_emplace(name);
         if (isNew) known->second = files_[file].graph.stepOfTask(name);

@@ -33,7 +33,8 @@ public:
     // The step with the most specific pattern that fits, or kNone.
     [[nodiscard]] std::uint32_t stepOfTask(std::string_view name) const;
 
-    std::string title;  // of the workflow, where the file states one
+    std::string title;                     // of the workflow, where the file states one
+    std::vector<std::string> calledFiles;  // the names of other files that have some of its steps
 
 private:
     TextTable ids_, exactNames_;

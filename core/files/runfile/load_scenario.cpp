@@ -101,8 +101,10 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* impo
     }
     if (isKeptInRun(path)) return aroundWorkload(path, imports);
     if (looksLikeRun(path)) {
-        if (named != nullptr) named->scheduler = true;
-        return kInBrowser ? failure("a web page cannot read saved runs").in(path) : loadRunScenario(path);
+        Result<ScenarioFile> saved = kInBrowser ? failure("a web page cannot read saved runs").in(path) : loadRunScenario(path);
+        // A run keeps the scheduler that it had, except for the order of a record, which is only a default.
+        if (saved && named != nullptr) named->scheduler = saved->scheduler != RecordedReplay().scheduler();
+        return saved;
     }
     const std::uint64_t size = fs::file_size(path, failed);
     if (!failed && size > kLargestScenario) return aroundWorkload(path, imports);

@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
 #include "core/import/files_beside.h"
@@ -49,10 +50,11 @@ class InputCollector {
 public:
     InputCollector(const std::string& baseFolder, std::vector<KeptFile>& inputs) : folder_(baseFolder), inputs_(inputs) {}
 
-    // Reads the file; `path` becomes the name under which it is kept. `beside`: files that go with it, from its folder.
-    Status take(std::string& path, const char* role, const std::vector<std::string>& beside = {}) {
+    // Reads the file; `path` becomes the name under which it is kept. `beside`: files that go with it, from its folder. The
+    // same file is kept again for another `use`.
+    Status take(std::string& path, const char* role, const std::vector<std::string>& beside = {}, const std::string& use = {}) {
         while (path.size() > 1 && path.ends_with('/')) path.pop_back();
-        std::string& name = nameOf_[role + path];
+        std::string& name = nameOf_[role + path + use];
         if (name.empty()) {
             Result<std::string> content = readWhatIsNamed((folder_ / path).string());
             if (!content) return content.error();
@@ -77,7 +79,7 @@ public:
         const Result<FilesBeside> files = FilesBeside::of(report.path);
         if (!files) return files.error();
         path = fs::absolute(report.path).string();
-        if (Status taken = take(path, kWorkload); !taken) return taken;
+        if (Status taken = take(path, kWorkload, {}, joinTexts(report.filesBeside, "\n")); !taken) return taken;
         for (const std::string& name : report.filesBeside) {
             const std::string kept = FilesBeside::keptName(path, name);
             if (!names_.insert(kept).second) continue;
@@ -91,7 +93,7 @@ public:
 private:
     fs::path folder_;
     std::vector<KeptFile>& inputs_;
-    std::map<std::string, std::string> nameOf_;  // by role and path
+    std::map<std::string, std::string> nameOf_;  // by role, path and use
     std::set<std::string> names_;
 };
 

@@ -124,7 +124,8 @@ std::vector<std::string> filesOutside(const std::string& own, const std::vector<
     for (const NamedFile& file : files) {
         if (file.path == own || !fs::exists(file.path, failed) || liesWithin(file.path, piped ? "." : folderOf(own))) continue;
         const std::string path = fs::weakly_canonical(file.path, failed).string();
-        if (ranges::count(paths, path) == 0) paths.push_back(path);
+        const auto holds = [&](const std::string& listed) { return path == listed || path.starts_with(listed + "/"); };
+        if (ranges::none_of(paths, holds)) paths.push_back(path);
     }
     return paths;
 }

@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kShownSteps = 3;
 
 // Three digits, which is more than a prediction deserves.
-std::string analyzedTime(double time) { return time >= 1e-3 ? roughDuration(time, 3) : seconds(time); }
+std::string analyzedTime(double time) { return time >= 1 ? roughDuration(time, 3) : seconds(time); }
 
 // The cores on which the run was recorded, or 0.
 std::uint32_t recordedCores(const Scenario& scenario) {

@@ -102,6 +102,20 @@ TEST_F(RecordedFiles, OneCommandThatIsBuiltAgainAddsNoWorker) {
     write(".ninja_log", log + "0\t10000\t1772450000000000000\t7.o\ty\n");
     EXPECT_EQ(replayOf(open("")).cores, 1U);
     EXPECT_FALSE(open("")->recordedMakespan());
+    write(".ninja_log", log + "200000\t210000\t1772442210500000000\tlate.o\ty\n");
+    EXPECT_EQ(open("")->recordedMakespan(), 210) << "half a second of skew is no other build";
+}
+
+TEST_F(RecordedFiles, DependenciesLeadThroughACommandOfAnotherBuild) {
+    std::string log = "# ninja log v5\n", build = "default t0\nbuild old: cc t1\nbuild t2: cc old\n";
+    for (int i = 0; i < 12; ++i) {
+        log += std::to_string(10'000 * i) + "\t" + std::to_string(10'000 * (i + 1)) + "\t" +
+               std::to_string(1'772'442'010 + 10 * i) + "000000000\tt" + std::to_string(i) + "\tx\n";
+        if (i != 2) build += "build t" + std::to_string(i) + ": cc\n";
+    }
+    write(".ninja_log", log + "20000\t20000\t1772000000000000000\told\ty\n");
+    write("build.ninja", build);
+    EXPECT_EQ(dependencies(""), "t1>t2");
 }
 
 TEST_F(RecordedFiles, NinjaReadsDynamicDependencies) {
