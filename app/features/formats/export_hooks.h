@@ -12,14 +12,14 @@ namespace loom {
 class MainWindow;
 class Studio;
 struct FigureOrder;
-struct FilesBeside;
+struct FigureFiles;
 
 // These are called through askFeatures().
 struct ExportHooks {
     // The path of a file that holds all that the figure shows. The hook removes the option that named it.
-    QString (*takeInput)(FigureOrder&, FilesBeside&) = nullptr;
+    QString (*takeInput)(FigureOrder&, FigureFiles&) = nullptr;
     // Sets FigureOrder::panes for a figure of several runs, which has no baseline.
-    bool (*describePanes)(Studio&, FigureOrder&, FilesBeside&) = nullptr;
+    bool (*describePanes)(Studio&, FigureOrder&, FigureFiles&) = nullptr;
     // Shows those panes and waits for their runs.
     std::optional<Error> (*showPanes)(MainWindow&, const FigureOrder&) = nullptr;
     // Names an input that has changed since the displayed results were recorded.

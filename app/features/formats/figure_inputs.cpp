@@ -23,7 +23,7 @@ namespace {
 
 double screenScale() { return QGuiApplication::primaryScreen()->logicalDotsPerInch() / 96; }
 
-QString inputOf(Studio& studio, FilesBeside& beside) {
+QString inputOf(Studio& studio, FigureFiles& beside) {
     const Document& document = studio.document();
     const RunPtr& run = studio.view().run();
     if (run && (run->world == WorldKind::real || run->outcome == Outcome::cancelled || !run->savedBy.empty()))
@@ -37,7 +37,7 @@ QString inputOf(Studio& studio, FilesBeside& beside) {
 }
 
 // A scenario with crashes opens with the run without them as its baseline, a real run with its simulation.
-std::optional<QString> baselineOf(Studio& studio, FilesBeside& beside) {
+std::optional<QString> baselineOf(Studio& studio, FigureFiles& beside) {
     const ViewState& view = studio.view();
     const bool crashes = !view.run()->scenario->file.failures.crashes.empty();
     if (!view.ghost()) return crashes || view.run()->world == WorldKind::real ? std::optional(QString()) : std::nullopt;
@@ -57,12 +57,12 @@ void describeMoment(const ViewState& view, FigureOrder& order) {
 
 }  // namespace
 
-QString FilesBeside::add(const QString& ending, Function<Status(const std::string&)> write) {
+QString FigureFiles::add(const QString& ending, Function<Status(const std::string&)> write) {
     files.push_back({figure.absoluteDir().filePath(figure.completeBaseName() + '.' + ending), std::move(write)});
     return files.back().path;
 }
 
-QString FilesBeside::addRun(const QString& role, const RunPtr& run) {
+QString FigureFiles::addRun(const QString& role, const RunPtr& run) {
     return add(role + ".loom", [run, version = QApplication::applicationVersion().toStdString()](const std::string& path) {
         return saveRun(fitToHandOn(*run), path, version);
     });
@@ -81,7 +81,7 @@ Result<int> addSavedRun(Studio& studio, const QString& path) {
 }
 
 std::vector<FigureInput> describeScene(Studio& studio, FigureOrder& order) {
-    FilesBeside beside{QFileInfo(order.output)};
+    FigureFiles beside{QFileInfo(order.output)};
     if (QLocale().language() == QLocale::Chinese) order.language = "zh_CN";
     if (const QFont font = QApplication::font(); QGuiApplication::platformName() != "offscreen")
         order.font = QFontInfo(font).family() + ',' + QString::number(font.pointSizeF() * screenScale());

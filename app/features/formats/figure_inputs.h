@@ -20,7 +20,7 @@ struct FigureInput {
 };
 
 // Each function returns the path of the file it adds.
-struct FilesBeside {
+struct FigureFiles {
     QFileInfo figure;
     std::vector<FigureInput> files{};
 

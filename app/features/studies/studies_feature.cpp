@@ -40,7 +40,7 @@ std::optional<Status> openTournament(const std::string& path, OpenedFiles& opene
 }
 
 // A tournament's paths are relative to its folder, so a plain copy would break them.
-QString takeTournamentInput(FigureOrder& order, FilesBeside& beside) {
+QString takeTournamentInput(FigureOrder& order, FigureFiles& beside) {
     QString file = order.options.take("tournament");
     if (file.isEmpty() || QFileInfo(file).absoluteDir() == beside.figure.absoluteDir()) return file;
     return beside.add("tournament." + QFileInfo(file).suffix(), [from = file.toStdString()](const std::string& path) -> Status {

@@ -95,7 +95,7 @@ void CompareCommands::fillMenu(WindowMenus& menus, QMenu* menu) {
                                  {Qt::CTRL | Qt::SHIFT | Qt::Key_A}, [this] { showAdversary(); });
 }
 
-bool describeComparedPanes(Studio& studio, FigureOrder& order, FilesBeside& beside) {
+bool describeComparedPanes(Studio& studio, FigureOrder& order, FigureFiles& beside) {
     if (order.key != "compare") return false;
     const Comparison& comparison = studio.part<Comparison>();
     for (const auto& side : comparison.sides()) {
