@@ -177,7 +177,7 @@ TEST_F(AnalyzeCommand, TwoSavedBuildsKeepTheirOwnBuildFiles) {
     std::filesystem::create_directory(folder_.path() / "other");
     std::filesystem::copy(folder_.path() / ".ninja_log", folder_.path() / "other");
     folder_.write("other/build.ninja", "build a.o: cc\nbuild b.o: cc\nbuild slow.o: cc a.o\nbuild app: link slow.o\n");
-    folder_.write("both.json", R"({"clusterloom": 1, "platform": "star[nodes=8]", "workloads": [
+    folder_.write("both.json", R"({"clusterloom": 1, "platform": "star[nodes=8]", "scheduler": "fifo", "workloads": [
         {"name": "one", "workload": {"file": ".ninja_log"}}, {"name": "two", "workload": {"file": "other"}}]})");
     EXPECT_EQ(data("run both.json --save both.loom")["makespan"], 12);
     std::filesystem::remove_all(folder_.path() / "other");
