@@ -4,7 +4,6 @@
 #include <tuple>
 
 #include "core/base/ranges.h"
-#include "core/base/typed_text.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
@@ -153,6 +152,11 @@ void followAssumedRecord(ScenarioFile& file, NamedKeys named, const Overrides& o
     Spec* platform = named.platform ? nullptr : std::get_if<Spec>(&file.platform);
     if (setsOnlyCores && replay && replay->runs == 1 && platform != nullptr && platform->find("cores") == nullptr)
         platform->set("nodes", "1");
+}
+
+bool assumesDependencies(const std::string& word) {
+    Assumptions assumed;
+    return readAssumption(word, assumed) && !assumed.dependencies.empty();
 }
 
 // What was named stays as it is, unless a setting says otherwise. `listed`: schedulers will replace the scenario's.
@@ -306,10 +310,8 @@ Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides
         return (each.role == FileRole::workload && !keepsWorkload) ||
                (each.role == FileRole::platform && !overrides.platform.empty());
     });
-    const auto namesFile = [](const std::string& word) { return lowerCase(word).starts_with("dependencies"); };
-    if (keepsWorkload && ranges::none_of(overrides.assume, namesFile))
-        for (NamedFile& each : namedFiles(**scenario))
-            if (each.role == FileRole::workload) named.push_back(std::move(each));
+    if (keepsWorkload && ranges::none_of(overrides.assume, assumesDependencies))
+        for (NamedFile& each : filesReadBeside(**scenario)) named.push_back(std::move(each));
     if (const Message outside = warningOfFilesOutside(input.path, named); !outside.empty())
         caller.warn(Message("%1: %2", {input.label, outside}));
     tellWarnings(**scenario, input.label, overrides, caller);

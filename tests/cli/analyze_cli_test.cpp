@@ -159,6 +159,8 @@ TEST_F(AnalyzeCommand, SavedTestsAreDealtWithTheLongestFirstToo) {
     folder_.write("late.json", R"({"a.py::x": 10, "b.py::x": 10, "c.py::x": 20})");
     ASSERT_EQ(run("run late.json --save late.loom").status, 0);
     EXPECT_EQ(data("plan late.loom --deadline 21s")["shards"].size(), 2U);
+    folder_.write("scenario.json", R"({"clusterloom": 1, "workload": {"file": "late.json"}})");
+    EXPECT_EQ(data("plan scenario.json --deadline 21s")["shards"].size(), 2U);
 }
 
 TEST_F(AnalyzeCommand, SeveralRunsOfAPipelineAreServedAsTheyComeAndKeepOnlyTheirOwnGraph) {

@@ -15,9 +15,18 @@ namespace {
 struct PipelineFile {
     std::string name;  // among the draft's FilesBeside
     StepGraph graph;
-    bool isNamedAlone = false;  // by the user, and not as one of a folder
-    bool isKept = false, isUsed = false;
+    bool isUsed = false;
 };
+
+std::vector<std::string> usualFilesIn(const std::string& root, const PipelineTool& tool, const FilesBeside& beside) {
+    std::vector<std::string> names;
+    for (const std::string& folder : {(std::filesystem::path(root) / ".github/workflows").string(), root})
+        for (std::string& name : beside.filesIn(folder)) {
+            const auto fits = [&](std::string_view pattern) { return fitsPattern(pattern, name.substr(name.rfind('/') + 1)); };
+            if (ranges::any_of(tool.usualFiles, fits)) names.push_back(std::move(name));
+        }
+    return names;
+}
 
 // A file that the user names must be readable. Of those that merely lie in the usual places, the others are passed over.
 Result<std::vector<PipelineFile>> readPipelineFiles(const PipelineTool& tool, WorkloadDraft& draft) {
@@ -26,23 +35,15 @@ Result<std::vector<PipelineFile>> readPipelineFiles(const PipelineTool& tool, Wo
     const std::string& named = draft.assume().dependencies;
     if (named == kNoDependencies) return std::vector<PipelineFile>();
     const bool isOneFile = !named.empty() && !beside.hasFolder(named);
-    std::vector<std::string> names;
-    for (const std::string& folder : {(std::filesystem::path(named) / ".github/workflows").string(), named})
-        for (std::string& name : beside.filesIn(folder)) {
-            const auto fits = [&](std::string_view pattern) { return fitsPattern(pattern, name.substr(name.rfind('/') + 1)); };
-            if (ranges::any_of(tool.usualFiles, fits)) names.push_back(std::move(name));
-        }
     ImportLimits limits = draft.limits();
-    if (isOneFile)
-        names = {named};
-    else
-        limits.bytes = std::min(limits.bytes, kLargestUsualFile);
+    if (!isOneFile) limits.bytes = std::min(limits.bytes, kLargestUsualFile);
     std::vector<PipelineFile> files;
-    for (const std::string& name : names) {
+    for (const std::string& name : isOneFile ? std::vector{named} : usualFilesIn(named, tool, beside)) {
         const Result<std::string> content = beside.read(name, limits);
         Result<StepGraph> graph = content ? tool.read(name, *content, draft) : content.error();
         if (!graph && isOneFile) return graph.error().in(beside.pathOf(name));
-        if (graph) files.push_back({name, std::move(*graph), isOneFile});
+        if (isOneFile) graph->title.clear();  // the user has chosen it, whatever its workflow is called
+        if (graph) files.push_back({name, std::move(*graph)});
     }
     if (files.empty() && !named.empty())
         return failure("the folder has no file that states dependencies").in(beside.pathOf(named));
@@ -66,7 +67,7 @@ public:
                     known.push_back({task, step, tasks_[task].sample});
             // Workflows share names of jobs, such as "build".
             const std::string& title = files_[file].graph.title;
-            const bool isOther = !title.empty() && !wanted.empty() && title != wanted && !files_[file].isNamedAlone;
+            const bool isOther = !title.empty() && !wanted.empty() && title != wanted;
             if (isOther && known.size() == run.size()) namedOtherwise = &files_[file];
             if (isOther || known.size() <= best.size()) continue;
             best = std::move(known);
@@ -92,11 +93,9 @@ public:
 
 private:
     // A saved run keeps the files that the report names, and no other workflow. Returns the path.
-    std::string keep(PipelineFile& file) {
-        if (!std::exchange(file.isKept, true)) {
-            draft_.keepFile(file.name);
-            for (const std::string& called : file.graph.calledFiles) draft_.keepFile(called);
-        }
+    std::string keep(const PipelineFile& file) {
+        draft_.keepFile(file.name);
+        for (const std::string& called : file.graph.calledFiles) draft_.keepFile(called);
         return draft_.beside->pathOf(file.name);
     }
 

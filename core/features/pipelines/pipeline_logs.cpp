@@ -2,12 +2,12 @@
 // (airflow/models/taskinstance.py) as a table or as JSON.
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cmath>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/jobs/logs/accounting_log.h"
@@ -23,21 +23,19 @@ namespace {
 using PipelineKeys = std::initializer_list<std::string_view>;
 
 // Airflow's web pages write task_id as "Task Id".
-std::size_t placeOfAirflowKey(const std::vector<std::string>& titles, PipelineKeys keys) {
-    const auto isSame = [](unsigned char ofTitle, char ofKey) { return (ofTitle == ' ' ? '_' : std::tolower(ofTitle)) == ofKey; };
-    for (const std::string_view key : keys)
-        for (std::size_t place = 0; place < titles.size(); ++place)
-            if (std::ranges::equal(titles[place], key, isSame)) return place;
-    return std::string::npos;
+std::vector<std::string> asAirflowKeys(std::vector<std::string> titles) {
+    for (std::string& title : titles) std::ranges::replace(title, ' ', '_');
+    return titles;
 }
 
 class PipelineLog {
 public:
     explicit PipelineLog(WorkloadDraft& draft) : draft_(draft), log_(draft, JobLog::Width::oneNode) {}
 
-    // `field` gives the value of the first of the keys that the job has. `run` tells its run, where no such key does. The job is
-    // the current row of `table`, unless that is null.
-    LoggedJob& add(FunctionRef<std::string_view(PipelineKeys)> field, std::string_view run, LogTable* table) {
+    // `field` gives the value of the first of the keys that the job has. `run` tells its run, where no such key does. A table
+    // reads moments on its own clock, through `momentInTable`.
+    LoggedJob& add(FunctionRef<std::string_view(PipelineKeys)> field, std::string_view run,
+                   const Function<double(PipelineKeys)>& momentInTable = {}) {
         LoggedJob& job = jobs_.emplace_back();
         const std::string step(field({"task_id", "name"}));
         job.name = names_.take(step.empty() ? "job" : step);  // every run of a pipeline has the same names
@@ -65,8 +63,7 @@ public:
             const std::string_view text = field(keys);
             const bool isNull = text.find_first_of("0123456789") == std::string_view::npos || text.starts_with("0001-");
             if (isNull) return LoggedJob::kUnstated;
-            return table != nullptr ? log_.noteMoment(table->moment({placeOfAirflowKey(table->titles(), keys)}))
-                                    : log_.moment(text, job);
+            return momentInTable ? log_.noteMoment(momentInTable(keys)) : log_.moment(text, job);
         };
         // Airflow queues a task only when it has a slot, but schedules it when it is due.
         job.submit = moment({"scheduled_dttm", "scheduled_when", "queued_dttm", "queued_when", "created_at"});
@@ -115,7 +112,7 @@ void addPipelineItem(TreeValue item, PipelineLog& log) {
         const auto* key = ranges::find_if(keys, [&](std::string_view each) { return !item[each].text().empty(); });
         return key != keys.end() ? item[*key].text() : std::string_view();
     };
-    LoggedJob& job = log.add(field, runOfPipelineItem(item), nullptr);
+    LoggedJob& job = log.add(field, runOfPipelineItem(item));
     if (job.machine.empty()) job.machine = item["runner"]["description"].text();
     for (const TreeValue& label : item[item["labels"] ? "labels" : "tag_list"].items())
         job.queue += (job.queue.empty() ? "" : "+") + std::string(label.text());
@@ -194,7 +191,8 @@ bool isCiJobList(std::string_view content) {
 }
 
 bool isAirflowHeading(const std::vector<std::string>& titles) {
-    const auto has = [&](PipelineKeys names) { return placeOfAirflowKey(titles, names) != std::string::npos; };
+    const std::vector<std::string> keys = asAirflowKeys(titles);
+    const auto has = [&](PipelineKeys names) { return placeOfTitle(keys, names) != std::string::npos; };
     return has({"task_id"}) && has({"dag_id", "queued_dttm"}) && has({"start_date"}) && has({"end_date"}) && !has({"depends_on"});
 }
 
@@ -208,11 +206,13 @@ Status readAirflowExport(std::string_view content, WorkloadDraft& draft) {
         if (!heading) return readPipelineJson(text, draft);
         PipelineLog log(draft);
         LogTable table(*heading, draft);
-        const auto column = [&](PipelineKeys keys) { return LogTable::Column{placeOfAirflowKey(table.titles(), keys)}; };
+        const std::vector<std::string> titles = asAirflowKeys(table.titles());
+        const auto column = [&](PipelineKeys keys) { return LogTable::Column{placeOfTitle(titles, keys)}; };
         table.survey({}, {column({"start_date"}), column({"end_date"})});
         while (table.next())
             if (table.cells().size() > 1)  // psql adds a rule and a count
-                log.add([&](PipelineKeys keys) { return table.text(column(keys)); }, {}, &table);
+                log.add([&](PipelineKeys keys) { return table.text(column(keys)); }, {},
+                        [&](PipelineKeys keys) { return table.moment(column(keys)); });
         table.setClock();
         return log.finish(airflow());
     });

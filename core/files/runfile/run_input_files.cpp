@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "core/base/function.h"
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
@@ -65,10 +66,8 @@ public:
         }
         for (const std::string& other : beside) {
             const std::string kept = name.substr(0, name.size() - lastName(path).size()) + fs::path(other).relative_path().string();
-            if (!names_.insert(kept).second) continue;
-            Result<std::string> content = readWhatIsNamed((folder_ / path).replace_filename(other).string());
-            if (!content) return content.error();
-            inputs_.push_back({kept, std::move(*content)});
+            const auto read = [&] { return readWhatIsNamed((folder_ / path).replace_filename(other).string()); };
+            if (Status taken = keepOnce(kept, read); !taken) return taken;
         }
         path = name;
         return Done{};
@@ -80,17 +79,21 @@ public:
         if (!files) return files.error();
         path = fs::absolute(report.path).string();
         if (Status taken = take(path, kWorkload, {}, joinTexts(report.filesBeside, "\n")); !taken) return taken;
-        for (const std::string& name : report.filesBeside) {
-            const std::string kept = FilesBeside::keptName(path, name);
-            if (!names_.insert(kept).second) continue;
-            Result<std::string> content = files->read(name, {});
-            if (!content) return content.error();
-            inputs_.push_back({kept, std::move(*content)});
-        }
+        for (const std::string& name : report.filesBeside)
+            if (Status taken = keepOnce(FilesBeside::keptName(path, name), [&] { return files->read(name, {}); }); !taken)
+                return taken;
         return Done{};
     }
 
 private:
+    Status keepOnce(const std::string& name, const Function<Result<std::string>()>& read) {
+        if (!names_.insert(name).second) return Done{};
+        Result<std::string> content = read();
+        if (!content) return content.error();
+        inputs_.push_back({name, std::move(*content)});
+        return Done{};
+    }
+
     fs::path folder_;
     std::vector<KeptFile>& inputs_;
     std::map<std::string, std::string> nameOf_;  // by role, path and use

@@ -105,7 +105,7 @@ void addQueueMetrics(MetricTable& table, const RunSectionInput& input) {
                         seconds(responses->mean), hasQueue);
         table.addDetail(Text("response time, 99th percentile"), seconds(responses->p99), hasQueue);
     }
-    if (statesReleases(*input.scenario().graph) && !measures.jobs().empty()) {
+    if ((hasQueue || !table.isBrief) && statesReleases(*input.scenario().graph) && !measures.jobs().empty()) {
         const auto of = [&](const char* name) { return measures.value(name)->value; };
         table.addDetail(Text("mean wait after release"), seconds(of("meanWait")), hasQueue);
         table.addDetail(Text("mean slowdown (bounded)"),

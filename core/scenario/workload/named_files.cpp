@@ -99,8 +99,8 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
     return files;
 }
 
-std::vector<NamedFile> namedFiles(const Scenario& scenario) {
-    std::vector<NamedFile> files = namedFiles(scenario.file);
+std::vector<NamedFile> filesReadBeside(const Scenario& scenario) {
+    std::vector<NamedFile> files;
     if (const ImportReport& record = scenario.report; !record.path.empty() && !isKeptInRun(record.path)) {
         files.push_back({FileRole::workload, record.path});
         for (const std::string& name : record.filesBeside)
@@ -113,6 +113,12 @@ std::vector<NamedFile> namedFiles(const Scenario& scenario) {
         if (ranges::count(own, name) == 0)
             files.push_back({FileRole::workload, fileHolding(path), isKeptInRun(path) ? path : ""});
     }
+    return files;
+}
+
+std::vector<NamedFile> namedFiles(const Scenario& scenario) {
+    std::vector<NamedFile> files = namedFiles(scenario.file);
+    for (NamedFile& beside : filesReadBeside(scenario)) files.push_back(std::move(beside));
     return files;
 }
 

@@ -24,8 +24,10 @@ bool isImageName(const std::filesystem::path& path);
 // Lists workload, platform with its profiles, script, images, the kernel's files, prices, power and the log of failures. Reads
 // the platform's file, if it has one.
 std::vector<NamedFile> namedFiles(const ScenarioFile& file);
-// Also lists the files that were read beside the workload's own: the truth of a label set, the vertices of a graph, the traces of
-// ranks, the dependencies of a recorded run.
+// The files that were read beside the workload's own: the truth of a label set, the vertices of a graph, the traces of ranks, the
+// dependencies of a recorded run.
+std::vector<NamedFile> filesReadBeside(const Scenario& scenario);
+// Both of these lists.
 std::vector<NamedFile> namedFiles(const Scenario& scenario);
 
 // The paths of those among `files` that exist outside the folder of the file `own`, each once. Whoever hands on a saved run or
