@@ -114,6 +114,19 @@ TEST_F(AnalyzeCommand, APlanForTestsWritesItsShards) {
     EXPECT_THAT(shards, testing::UnorderedElementsAre("a.py\n", "b.py\nc.py\nd.py\n"));
 }
 
+TEST_F(AnalyzeCommand, TheRecordedProgramIsTheKindOfTasksThatAreNamedAfterTheirInput) {
+    folder_.write("flow.json", R"({"schemaVersion": "1.5", "workflow": {
+        "specification": {"tasks": [{"id": "a", "name": "map_liver_ID1", "parents": [], "children": []},
+                                    {"id": "b", "name": "map_heart_ID2", "parents": [], "children": []},
+                                    {"id": "c", "name": "sum_ID3", "parents": [], "children": []}]},
+        "execution": {"tasks": [{"id": "a", "runtimeInSeconds": 5, "command": {"program": "map"}},
+                                {"id": "b", "runtimeInSeconds": 6, "command": {"program": "map"}},
+                                {"id": "c", "runtimeInSeconds": 1, "command": "sum it"}]}}})");
+    const nlohmann::json step = data("analyze flow.json")["load"]["steps"][0];
+    EXPECT_EQ(step["step"], "map");
+    EXPECT_EQ(step["time"], 11);
+}
+
 TEST_F(AnalyzeCommand, RunKeepsItsDetailsForVerbose) {
     EXPECT_THAT(run("run .").output, Not(HasSubstr("ingerprint")));
     EXPECT_THAT(run("run . --verbose").output, HasSubstr(data("run .")["fingerprint"].get<std::string>()));

@@ -106,6 +106,7 @@ private:
 
     void chooseKeys();
     void matchExecutions();
+    [[nodiscard]] std::vector<std::string> kindsOfTasks() const;
     void addTasks();
     [[nodiscard]] std::uint32_t resolve(std::uint32_t reference) const;
     void connect(std::uint32_t task, std::uint32_t reference, SharedNames::Side side);
@@ -165,7 +166,25 @@ void Judge::matchExecutions() {
     }
 }
 
+// Where most names would give a kind of their own, because they tell their task's input, the program that they begin with counts.
+std::vector<std::string> Judge::kindsOfTasks() const {
+    std::vector<std::string> kinds;
+    TextTable distinct;
+    std::size_t count = 0;
+    for (const WfTask& task : document_.tasks) {
+        kinds.push_back(task.category != kAbsent ? texts_.text(task.category)
+                                                 : kindOfName(texts_.text(task.name == kAbsent ? task.id : task.name)));
+        count = std::max<std::size_t>(count, distinct.number(kinds.back()) + 1);
+    }
+    for (std::size_t t = 0; 2 * count > kinds.size() && t < kinds.size(); ++t) {
+        if (executions_[t] == nullptr || executions_[t]->program == kAbsent || document_.tasks[t].category != kAbsent) continue;
+        if (const std::string& program = texts_.text(executions_[t]->program); kinds[t].starts_with(program + "_")) kinds[t] = program;
+    }
+    return kinds;
+}
+
 void Judge::addTasks() {
+    const std::vector<std::string> kinds = kindsOfTasks();
     for (std::size_t t = 0; t < document_.tasks.size() && !draft_.failed(); ++t) {
         const WfTask& task = document_.tasks[t];
         WfMeasures measures = task.measures;
@@ -174,9 +193,7 @@ void Judge::addTasks() {
             if (execution->measures.cores) measures.cores = execution->measures.cores;
             if (execution->measures.memory) measures.memory = execution->measures.memory;
         }
-        const std::string kind = task.category != kAbsent ? texts_.text(task.category)
-                                                        : kindOfName(texts_.text(task.name == kAbsent ? task.id : task.name));
-        draft_.addTask({task.label != kAbsent ? texts_.text(task.label) : nameOf(t), kind, measures.runtime, {}, measures.cores, measures.memory.value_or(0)});
+        draft_.addTask({task.label != kAbsent ? texts_.text(task.label) : nameOf(t), kinds[t], measures.runtime, {}, measures.cores, measures.memory.value_or(0)});
     }
 }
 

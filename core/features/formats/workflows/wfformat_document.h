@@ -42,6 +42,7 @@ struct WfTask {
 struct WfExecution {
     std::uint32_t id = TextTable::kNone;
     std::uint32_t machine = TextTable::kNone;  // the first, if there are several
+    std::uint32_t program = TextTable::kNone;
     WfMeasures measures;
 };
 

@@ -27,6 +27,7 @@ enum class Part {
     task,
     executedTasks,
     executedTask,
+    command,
     files,
     file,
     usedFiles,
@@ -166,7 +167,7 @@ Part Reader::partOfMember(const Frame& parent) const {
         case Part::executedTasks:
             return Part::executedTask;
         case Part::executedTask:
-            return key == "machines" ? Part::machineNames : Part::ignored;
+            return key == "machines" ? Part::machineNames : key == "command" ? Part::command : Part::ignored;
         case Part::machines:
             return Part::machine;
         case Part::machine:
@@ -191,7 +192,8 @@ bool isList(Part part) {
 
 // What is only compared with: in another shape it is passed over.
 bool isRecord(Part part) {
-    return part == Part::machines || part == Part::machine || part == Part::processor || part == Part::machineNames || part == Part::system;
+    return part == Part::machines || part == Part::machine || part == Part::processor || part == Part::machineNames || part == Part::system ||
+           part == Part::command;
 }
 
 bool Reader::open(bool array) {
@@ -334,6 +336,9 @@ bool Reader::scalar(const Scalar& value) {
             break;
         case Part::executedTask:
             fine = executedScalar(document.executions.back(), key, value);
+            break;
+        case Part::command:
+            if (key == "program" && value.kind == Scalar::Kind::text) document.executions.back().program = document.texts.number(*value.text);
             break;
         case Part::machineNames:
             if (document.executions.back().machine == TextTable::kNone && value.kind == Scalar::Kind::text)
