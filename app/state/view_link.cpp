@@ -33,6 +33,8 @@ void ViewLink::setViews(std::vector<ViewState*> views) {
         connect(view, &ViewState::selectionChanged, this, [this, view] {
             passOn(*view, [&](ViewState& other) { other.select(counterpartIn(other, *view, view->selection())); });
         });
+        connect(view, &ViewState::pathChanged, this,
+                [this, view] { passOn(*view, [&](ViewState& other) { other.setPathShown(view->showsPath()); }); });
         connect(view, &ViewState::hoverChanged, this, [this, view] {
             passOn(*view, [&](ViewState& other) { other.hover(counterpartIn(other, *view, view->hovered())); });
         });
@@ -55,6 +57,7 @@ void ViewLink::setLinked(bool linked) {
 void ViewLink::alignWith(const ViewState& first) {
     at_ = first.cursor();
     passOn(first, [&](ViewState& other) {
+        other.setPathShown(first.showsPath());
         other.setCursor(first.cursor());
         other.setRange(first.rangeBegin(), first.rangeEnd());
         other.select(counterpartIn(other, first, first.selection()));

@@ -1,13 +1,21 @@
 #include "app/state/view_state.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "app/common/picture/failure_history.h"
 #include "app/common/picture/pace.h"
 #include "core/base/stable_sort.h"
 #include "core/model/process/program.h"
+#include "core/results/trace/limiting_path.h"
 
 namespace loom {
+
+namespace {
+
+bool hasLastRecord(const Trace& trace) { return !trace.empty() && trace[trace.size() - 1].kind == RecordKind::runEnd; }
+
+}  // namespace
 
 ViewState::ViewState(QObject* parent)
     : QObject(parent), journey_(kSlice, [this](std::size_t records) {
@@ -27,6 +35,8 @@ void ViewState::setRun(RunPtr run) {
     replay_.reset();
     failures_.reset();
     pace_.reset();
+    path_.reset();
+    hasEnded_ = run_ && hasLastRecord(*run_->trace);
     if (run_ == next_) replay_ = std::move(nextReplay_);
     if (run_ && !replay_) replay_ = std::make_unique<Replay>(*run_->scenario->graph, *run_->scenario->platform, *run_->trace);
     wantedTime_ = sameGraph ? std::min(std::max(cursor_, journeyEnd), end()) : Time::zero();
@@ -64,6 +74,17 @@ const PlaybackPace& ViewState::pace() const {
     return *pace_;
 }
 
+std::shared_ptr<const LimitingPath> ViewState::path() const {
+    constexpr std::size_t kMostRecords = std::size_t{1} << 21;  // more would stall the window noticeably
+    if (!showsPath_ || !hasEnded_ || run_->scenario->graph->edgeCount() == 0 || run_->trace->size() > kMostRecords) return nullptr;
+    if (!path_) path_ = std::make_shared<const LimitingPath>(limitingPathOf(*run_));
+    return path_->chain.empty() ? nullptr : path_;
+}
+
+void ViewState::setPathShown(bool shown) {
+    if (std::exchange(showsPath_, shown) != shown) emit pathChanged();
+}
+
 void ViewState::setGhost(RunPtr ghost) {
     if (ghost_ == ghost) return;
     ghost_ = std::move(ghost);
@@ -81,6 +102,10 @@ void ViewState::setRecorded(RunPtr recorded) {
 void ViewState::announceGrowth() {
     followEnd();
     emit runGrew();
+    if (run_ && !hasEnded_ && hasLastRecord(*run_->trace)) {
+        hasEnded_ = true;
+        emit pathChanged();
+    }
 }
 
 void ViewState::setAliases(picture::Aliases aliases) {

@@ -31,6 +31,7 @@ struct Bookmark {
 
 class FailureHistory;
 class PlaybackPace;
+struct LimitingPath;
 
 // GUI thread only.
 class ViewState : public QObject {
@@ -82,6 +83,11 @@ public:
     [[nodiscard]] const FailureHistory& failures() const;
     // Made when first asked for. There is a run.
     [[nodiscard]] const PlaybackPace& pace() const;
+    // The critical path, found when first asked for. Null while it is hidden or the run goes on, for tasks without dependencies,
+    // and for a run of millions of records.
+    [[nodiscard]] std::shared_ptr<const LimitingPath> path() const;
+    [[nodiscard]] bool showsPath() const { return showsPath_; }
+    void setPathShown(bool shown);
     // Of what is published so far; or the horizon, or the end of the recorded run, where that is later.
     [[nodiscard]] Time end() const;
     // end() as it was last read for the range; the engine's thread may have moved it since.
@@ -120,6 +126,8 @@ signals:
     void ghostChanged();
     void recordedChanged();
     void runGrew();
+    // It was shown or hidden, or the run has ended. A new run emits only runChanged().
+    void pathChanged();
     void nextRunGrew(const loom::RunPtr& next);
     void cursorChanged();
     void rangeChanged();
@@ -143,6 +151,9 @@ private:
     std::unique_ptr<Replay> nextReplay_;
     mutable std::shared_ptr<FailureHistory> failures_;  // of run_
     mutable std::shared_ptr<const PlaybackPace> pace_;
+    mutable std::shared_ptr<const LimitingPath> path_;
+    bool showsPath_ = false;
+    bool hasEnded_ = false;  // as far as the growth of run_ has been announced
     Time cursor_;
     // Where the cursor is going: after every record of a time, or after so many records.
     Time wantedTime_;

@@ -1,6 +1,7 @@
 #include "app/window/main_window.h"
 
 #include <cassert>
+#include <utility>
 
 #include <QCloseEvent>
 #include <QDialog>
@@ -47,6 +48,7 @@ MainWindow::MainWindow(Remember remember, QWidget* parent) : QMainWindow(parent)
     });
     setMinimumSize(QSize(1024, 600).boundedTo(screen()->availableSize()));
     resize(1600, 960);
+    studio_.view().setPathShown(true);
     rebuild();
     connectStudio();
     parts_->preferences.restore();
@@ -81,7 +83,7 @@ void MainWindow::rebuild() {
     pages_->remake();
     followPage();
     showTitle();
-    followWorkloads();
+    followColors();
 }
 
 void MainWindow::connectStudio() {
@@ -100,7 +102,7 @@ void MainWindow::connectStudio() {
     });
     connect(&studio_, &Studio::viewWanted, this, &MainWindow::showView);
     connect(&studio_, &Studio::notice, &parts_->navigator.messages(), &MessageBar::say);
-    connect(&studio_.view(), &ViewState::runChanged, this, &MainWindow::followWorkloads);
+    connect(&studio_.view(), &ViewState::runChanged, this, &MainWindow::followColors);
     for (const WindowExtension* extension : parts_->navigator.extensions())
         connect(extension, &WindowExtension::changed, this, &MainWindow::followPage);
 }
@@ -133,13 +135,13 @@ void MainWindow::followPage() {
     status_->setVisible(!pageFillsScreen);
 }
 
-// Several workloads are coloured as such at first sight, unless kinds or nodes were chosen; another run of them changes nothing.
-void MainWindow::followWorkloads() {
+// Another kind of run gets the colours that suit it, unless the user has chosen kinds or nodes.
+void MainWindow::followColors() {
     const RunPtr& run = studio_.view().run();
-    const bool several = run && run->scenario->members.size() > 1;
-    if (several && !severalWorkloads_ && colorBy() == ColorBy::state) setColorBy(ColorBy::workload);
-    if (!several && colorBy() == ColorBy::workload) setColorBy(ColorBy::state);
-    severalWorkloads_ = several;
+    if (!run) return;
+    const ColorBy suited = suitedColors(*run->scenario), before = std::exchange(suitedColors_, suited), now = colorBy();
+    const bool isChosen = now != before && (now == ColorBy::kind || now == ColorBy::node);
+    if ((suited != before && !isChosen) || now == ColorBy::workload) setColorBy(suited);
 }
 
 void MainWindow::showTitle() {

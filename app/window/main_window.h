@@ -12,6 +12,7 @@
 
 namespace loom {
 
+enum class ColorBy : std::uint8_t;
 class StatusLine;
 class TopRow;
 class WindowMenus;
@@ -53,7 +54,7 @@ private:
     void connectStudio();
     void connectPage(Page* added);
     void followPage();
-    void followWorkloads();
+    void followColors();
     void showTitle();
 
     Studio studio_;
@@ -63,7 +64,7 @@ private:
     std::unique_ptr<WindowMenus> menus_;
     TopRow* top_ = nullptr;
     StatusLine* status_ = nullptr;
-    bool severalWorkloads_ = false;  // of the run on show
+    ColorBy suitedColors_{};  // for the run on show
 };
 
 }  // namespace loom

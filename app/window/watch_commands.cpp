@@ -10,7 +10,6 @@
 #include "app/text/marks.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/canvas/task_groups.h"
-#include "app/views/dag/dag_view.h"
 #include "app/views/runs/runs_panel.h"
 #include "app/views/timeline/recorded_pane.h"
 #include "app/views/timeline/timeline_view.h"
@@ -42,11 +41,9 @@ void WatchCommands::fillPictureMenu(QMenu* menu) {
     addWatchAction(menu, "fit", tr("&Fit everything"), {Qt::Key_Z}, [this] { watch().fit(); });
     addWatchAction(menu, "busiestLink", tr("Select the &busiest link"), {Qt::SHIFT | Qt::Key_B},
                    [this] { watch().selectBusiestLink(); });
-    QAction* critical = addWatchAction(menu, "criticalPath", tr("&Critical path"), {Qt::Key_C}, [this] {
-        navigator_.showView("graph");
-        watch().graph()->setCriticalPathShown(!watch().graph()->showsCriticalPath());
-    });
-    checkBy(menu, critical, [this] { return watch().graph()->showsCriticalPath(); });
+    QAction* critical = addWatchAction(menu, "criticalPath", tr("&Critical path"), {Qt::Key_C},
+                                       [this] { studio_.view().setPathShown(!studio_.view().showsPath()); });
+    checkBy(menu, critical, [this] { return studio_.view().showsPath(); });
     QAction* recorded = addWatchAction(menu, "recordedRun", tr("Re&corded run"), {Qt::Key_R}, [this] {
         RecordedPane* pane = watch().timeline()->recorded();
         if (!pane->available()) return navigator_.say(tr("The workload file contains no recorded run."));

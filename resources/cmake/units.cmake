@@ -50,7 +50,7 @@ loom_unit(kernels HOT sim/real/kernels/{busy_kernels,image,transpose} sim/featur
 loom_unit(views HOT app/views/canvas/{box_painting,pixels,drawing_painter,time_axis}
   app/common/picture/{cluster_history,drawing,network_shapes,node_shapes,pace}
   app/features/serving/{request_lanes,request_source} app/features/programs/course/{process_shapes,message_index,message_shapes}
-  app/views/dag/{block_layout,edge_layer,group_text,grouping,layer_order,layered_layout,node_painter,task_map}
+  app/views/dag/{block_layout,edge_layer,kind_graph,kind_picture,layer_order,layered_layout,node_painter,task_map}
   app/views/timecanvas/{time_layout,time_painter,time_plot,time_scene,time_shapes}
   app/views/timeline/{gantt_model,node_rows,schedule_bars,run_pair,lane_curve,schedule_index,schedule_source})
 

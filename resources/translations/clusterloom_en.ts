@@ -118,23 +118,6 @@
     </message>
 </context>
 <context>
-    <name>GraphViewport</name>
-    <message numerus="yes">
-        <source>%Ln task(s) shown as groups</source>
-        <translation>
-            <numerusform>%Ln task shown as groups</numerusform>
-            <numerusform>%Ln tasks shown as groups</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln line(s) between groups left out</source>
-        <translation>
-            <numerusform>%Ln line between groups left out</numerusform>
-            <numerusform>%Ln lines between groups left out</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>ImportText</name>
     <message numerus="yes">
         <source>%n task(s)</source>
@@ -669,16 +652,6 @@
     </message>
 </context>
 <context>
-    <name>loom::GroupText</name>
-    <message numerus="yes">
-        <source>%Ln task(s)</source>
-        <translation>
-            <numerusform>%Ln task</numerusform>
-            <numerusform>%Ln tasks</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>loom::InspectorPanel</name>
     <message numerus="yes">
         <source>%n task(s)</source>
@@ -894,6 +867,13 @@
 </context>
 <context>
     <name>loom::Studio</name>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln node</numerusform>
+            <numerusform>%Ln nodes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>loom::TablesPanel</name>

@@ -848,14 +848,6 @@
 </context>
 <context>
     <name>DagText</name>
-    <message>
-        <source>from %1 to %2</source>
-        <translation>从 %1 到 %2</translation>
-    </message>
-    <message>
-        <source>Double-click or Enter opens the group.</source>
-        <translation>双击或按 Enter 展开这一组。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln edge(s) from %1 to %2</source>
         <translation>
@@ -907,6 +899,23 @@
     <message>
         <source>Dots: data passed between tasks</source>
         <translation>圆点：任务之间传递的数据</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <extracomment>A number of tasks and their state: &quot;28 done&quot;</extracomment>
+        <translation>%1 个%2</translation>
+    </message>
+    <message>
+        <source>%1 of the work</source>
+        <translation>占计算量的 %1</translation>
+    </message>
+    <message>
+        <source>%1 on the critical path</source>
+        <translation>在关键路径上占 %1</translation>
+    </message>
+    <message>
+        <source>%2 depends on %1 through other kinds.</source>
+        <translation>%2 通过其他类别依赖于 %1。</translation>
     </message>
 </context>
 <context>
@@ -2161,10 +2170,6 @@
         <translation>调度器脚本</translation>
     </message>
     <message>
-        <source>Job logs</source>
-        <translation>作业日志</translation>
-    </message>
-    <message>
         <source>Platforms</source>
         <translation>平台</translation>
     </message>
@@ -2281,22 +2286,6 @@
     <message>
         <source>showing %L1 of %L2 edges</source>
         <translation>共 %L2 条边，显示 %L1 条</translation>
-    </message>
-    <message>
-        <source>showing only %1</source>
-        <translation>仅显示 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln task(s) shown as groups</source>
-        <translation>
-            <numerusform>%Ln 个任务按组显示</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln line(s) between groups left out</source>
-        <translation>
-            <numerusform>省略了 %Ln 条组间连线</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -3451,6 +3440,33 @@
     <message>
         <source>%1 per answer</source>
         <translation>每个回答 %1</translation>
+    </message>
+</context>
+<context>
+    <name>PathRow</name>
+    <message>
+        <source>critical path</source>
+        <translation>关键路径</translation>
+    </message>
+    <message>
+        <source>cannot start yet</source>
+        <translation>尚不能开始</translation>
+    </message>
+    <message>
+        <source>waits for a core</source>
+        <translation>等待核心</translation>
+    </message>
+    <message>
+        <source>waits for data</source>
+        <translation>等待数据</translation>
+    </message>
+    <message>
+        <source>runs</source>
+        <translation>运行</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1 至 %2</translation>
     </message>
 </context>
 <context>
@@ -8440,10 +8456,6 @@
         <translation>靠机器还是靠人？</translation>
     </message>
     <message>
-        <source>digits, a model, a crowd</source>
-        <translation>数字、模型、众包</translation>
-    </message>
-    <message>
         <source>Be one of the &amp;workers</source>
         <translation>当一回标注员(&amp;W)</translation>
     </message>
@@ -8496,28 +8508,12 @@
         <translation>图</translation>
     </message>
     <message>
-        <source>How many nodes do I need?</source>
-        <translation>我需要多少节点？</translation>
-    </message>
-    <message>
-        <source>deadline, cost, failures</source>
-        <translation>截止时间、费用、故障</translation>
-    </message>
-    <message>
         <source>Which scheduler is best here?</source>
         <translation>这里哪个调度器最好？</translation>
     </message>
     <message>
-        <source>a tournament on your job</source>
-        <translation>用你的作业比一比</translation>
-    </message>
-    <message>
         <source>Does theory match my computer?</source>
         <translation>理论与我的计算机相符吗？</translation>
-    </message>
-    <message>
-        <source>formula, simulation, real run</source>
-        <translation>公式、仿真、实际运行</translation>
     </message>
     <message>
         <source>You as a worker</source>
@@ -8584,10 +8580,6 @@
         <translation>显存与时间的构成</translation>
     </message>
     <message>
-        <source>model, tokens, deadline, failures</source>
-        <translation>模型、词元、截止时间、故障</translation>
-    </message>
-    <message>
         <source>Effects of failures</source>
         <translation>故障的影响</translation>
     </message>
@@ -8624,10 +8616,6 @@
         <translation>协议</translation>
     </message>
     <message>
-        <source>a classic, or your own in Lua</source>
-        <translation>经典协议，或用 Lua 自己编写</translation>
-    </message>
-    <message>
         <source>Labelling</source>
         <translation>标注</translation>
     </message>
@@ -8656,10 +8644,6 @@
         <translation>推理要多少 GPU？</translation>
     </message>
     <message>
-        <source>model, requests, latency goals</source>
-        <translation>模型、请求、延迟目标</translation>
-    </message>
-    <message>
         <source>Training</source>
         <translation>训练</translation>
     </message>
@@ -8682,6 +8666,58 @@
     <message>
         <source>vLLM command</source>
         <translation>vLLM 命令</translation>
+    </message>
+    <message>
+        <source>What would help</source>
+        <translation>怎样改进</translation>
+    </message>
+    <message>
+        <source>Write a scheduler</source>
+        <translation>编写调度器</translation>
+    </message>
+    <message>
+        <source>Choose a lesson</source>
+        <translation>选择一课</translation>
+    </message>
+    <message>
+        <source>Plan capacity</source>
+        <translation>规划容量</translation>
+    </message>
+    <message>
+        <source>Find out how many nodes you need, and what they cost.</source>
+        <translation>了解需要多少节点，以及它们的费用。</translation>
+    </message>
+    <message>
+        <source>Size a cluster</source>
+        <translation>确定集群规模</translation>
+    </message>
+    <message>
+        <source>Compare schedulers</source>
+        <translation>比较调度器</translation>
+    </message>
+    <message>
+        <source>See which one wins and why, or write your own.</source>
+        <translation>看看哪个胜出及其原因，或者自己编写一个。</translation>
+    </message>
+    <message>
+        <source>See a comparison</source>
+        <translation>查看对比</translation>
+    </message>
+    <message>
+        <source>Lessons and examples</source>
+        <translation>课程与示例</translation>
+    </message>
+    <message>
+        <source>Watch a cluster</source>
+        <translation>观看集群</translation>
+    </message>
+    <message>
+        <source>Learn and teach</source>
+        <translation>学习与教学</translation>
+    </message>
+    <message>
+        <source>Watch a cluster work, break it, and see what happens.</source>
+        <translation>观看集群工作，制造故障，看看会发生什么。</translation>
     </message>
 </context>
 <context>
@@ -8957,6 +8993,37 @@
     <message>
         <source>The search changes a small task graph step by step to maximise the ratio of A&apos;s makespan to B&apos;s. The same seed finds the same instance.</source>
         <translation>搜索会逐步修改一个小任务图，使 A 与 B 的完工时间之比最大。种子相同，找到的算例也相同。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::AdviceView</name>
+    <message>
+        <source>What would help</source>
+        <translation>怎样改进</translation>
+    </message>
+    <message>
+        <source>Only a simulated run that finishes is analyzed.</source>
+        <translation>只分析已完成的仿真运行。</translation>
+    </message>
+    <message>
+        <source>Click to simulate about twenty variants of this large run.</source>
+        <translation>这次运行规模较大，点击后将仿真约二十种变体。</translation>
+    </message>
+    <message>
+        <source>Simulating other sizes and changes…</source>
+        <translation>正在仿真其他规模和改动…</translation>
+    </message>
+    <message>
+        <source>Click to try it.</source>
+        <translation>点击即可尝试。</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>改动</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
     </message>
 </context>
 <context>
@@ -10714,20 +10781,8 @@ Click for the other formulas.</source>
         <translation>逐个显示任务</translation>
     </message>
     <message>
-        <source>Group by stage</source>
-        <translation>按阶段分组</translation>
-    </message>
-    <message>
         <source>Group by kind</source>
         <translation>按类别分组</translation>
-    </message>
-    <message>
-        <source>Group by level</source>
-        <translation>按层分组</translation>
-    </message>
-    <message>
-        <source>Open the group</source>
-        <translation>展开这一组</translation>
     </message>
     <message>
         <source>Critical path</source>
@@ -10760,10 +10815,6 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
         <translation>任务的分组方式</translation>
     </message>
     <message>
-        <source>Show single tasks or groups (V)</source>
-        <translation>逐个或分组显示任务（V）</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>返回</translation>
     </message>
@@ -10772,16 +10823,8 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
         <translation>返回上一级视图（Esc）</translation>
     </message>
     <message>
-        <source>Stages</source>
-        <translation>阶段</translation>
-    </message>
-    <message>
         <source>Kinds</source>
         <translation>类别</translation>
-    </message>
-    <message>
-        <source>Levels</source>
-        <translation>层</translation>
     </message>
     <message>
         <source>Tasks</source>
@@ -10792,6 +10835,14 @@ Open a scenario or a workflow file (Ctrl+O), or drop one on the window.</source>
 This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>正在读取文件并调度…
 任务较多时需要一些时间；按 Ctrl+. 可取消。</translation>
+    </message>
+    <message>
+        <source>Show single tasks or their kinds (V)</source>
+        <translation>显示单个任务或其类别（V）</translation>
+    </message>
+    <message>
+        <source>Show its tasks</source>
+        <translation>显示其中的任务</translation>
     </message>
 </context>
 <context>
@@ -11998,64 +12049,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Colour by partition</source>
         <translation>按分区着色</translation>
-    </message>
-</context>
-<context>
-    <name>loom::GroupText</name>
-    <message>
-        <source>Stages %L1–%L2</source>
-        <translation>阶段 %L1–%L2</translation>
-    </message>
-    <message>
-        <source>Kinds %L1–%L2</source>
-        <translation>类别 %L1–%L2</translation>
-    </message>
-    <message>
-        <source>Levels %L1–%L2</source>
-        <translation>第 %L1–%L2 层</translation>
-    </message>
-    <message>
-        <source>Stage %L1</source>
-        <translation>阶段 %L1</translation>
-    </message>
-    <message>
-        <source>Kind %L1</source>
-        <translation>类别 %L1</translation>
-    </message>
-    <message>
-        <source>Level %L1</source>
-        <translation>第 %L1 层</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln task(s)</source>
-        <translation>
-            <numerusform>%Ln 个任务</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>each feeds
-all the next</source>
-        <translation>后一组每个任务
-都依赖前一整组</translation>
-    </message>
-    <message>
-        <source>each %1 feeds
-every %2</source>
-        <translation>每个 %2 都
-依赖所有 %1</translation>
-    </message>
-    <message>
-        <source>%L1 %2</source>
-        <extracomment>A number of tasks and their state: &quot;28 done&quot;</extracomment>
-        <translation>%L1 个%2</translation>
-    </message>
-    <message>
-        <source>%L1 of them again</source>
-        <translation>其中 %L1 个重做</translation>
-    </message>
-    <message>
-        <source>%L1 of %L2 done</source>
-        <translation>已完成 %L1/%L2</translation>
     </message>
 </context>
 <context>
@@ -13500,65 +13493,6 @@ every %2</source>
     </message>
 </context>
 <context>
-    <name>loom::OpenColumn</name>
-    <message>
-        <source>or drop a file anywhere here</source>
-        <translation>或把文件拖到窗口任意位置</translation>
-    </message>
-    <message>
-        <source>Opening never changes your file.</source>
-        <translation>打开文件不会改动它。</translation>
-    </message>
-    <message>
-        <source>No cluster file? Draw one ›</source>
-        <translation>没有集群文件？画一个 ›</translation>
-    </message>
-    <message>
-        <source>Open your own</source>
-        <translation>打开你的文件</translation>
-    </message>
-    <message>
-        <source>Workflow or scenario…</source>
-        <translation>工作流或场景…</translation>
-    </message>
-    <message>
-        <source>WfFormat, DAX, DOT, STG, saved runs</source>
-        <translation>WfFormat、DAX、DOT、STG、运行记录</translation>
-    </message>
-    <message>
-        <source>Job log…</source>
-        <translation>作业日志…</translation>
-    </message>
-    <message>
-        <source>Slurm, SWF, CSV, Nextflow, Spark, Dask</source>
-        <translation>Slurm、SWF、CSV、Nextflow、Spark、Dask</translation>
-    </message>
-    <message>
-        <source>Cluster…</source>
-        <translation>集群…</translation>
-    </message>
-    <message>
-        <source>SimGrid XML, Clusterloom JSON</source>
-        <translation>SimGrid XML、Clusterloom JSON</translation>
-    </message>
-    <message>
-        <source>Recent</source>
-        <translation>最近打开</translation>
-    </message>
-    <message>
-        <source>%1 cannot be opened</source>
-        <translation>无法打开 %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be opened (at %2)</source>
-        <translation>无法打开 %1（位置 %2）</translation>
-    </message>
-    <message>
-        <source>Locate %1</source>
-        <translation>查找 %1</translation>
-    </message>
-</context>
-<context>
     <name>loom::OpenFailure</name>
     <message>
         <source>%1 cannot be opened</source>
@@ -13662,6 +13596,66 @@ every %2</source>
     <message>
         <source>Reads the output of &apos;sacctmgr -P show qos&apos; and &apos;sacctmgr -P show assoc tree&apos;, and slurm.conf</source>
         <translation>读取“sacctmgr -P show qos”和“sacctmgr -P show assoc tree”的输出以及 slurm.conf</translation>
+    </message>
+</context>
+<context>
+    <name>loom::OwnFiles</name>
+    <message>
+        <source>Open your own run: a workflow, a build, a test report, a job log</source>
+        <translation>打开你自己的运行：工作流、构建、测试报告或作业日志</translation>
+    </message>
+    <message>
+        <source>Recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>Drop it here, or</source>
+        <translation>拖放到这里，或者</translation>
+    </message>
+    <message>
+        <source>Choose a file…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Choose a folder…</source>
+        <translation>选择文件夹…</translation>
+    </message>
+    <message>
+        <source>Draw a cluster</source>
+        <translation>绘制集群</translation>
+    </message>
+    <message>
+        <source>Workflow</source>
+        <translation>工作流</translation>
+    </message>
+    <message>
+        <source>Build</source>
+        <comment>of software</comment>
+        <translation>构建</translation>
+    </message>
+    <message>
+        <source>Test report</source>
+        <translation>测试报告</translation>
+    </message>
+    <message>
+        <source>Job log</source>
+        <translation>作业日志</translation>
+    </message>
+    <message>
+        <source>Open your own</source>
+        <translation>打开你的文件</translation>
+    </message>
+    <message>
+        <source>Locate %1</source>
+        <translation>查找 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened</source>
+        <translation>无法打开 %1</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened (at %2)</source>
+        <translation>无法打开 %1（位置 %2）</translation>
     </message>
 </context>
 <context>
@@ -14856,17 +14850,6 @@ every %2</source>
     <message>
         <source>%1 (log scale)</source>
         <translation>%1（对数刻度）</translation>
-    </message>
-</context>
-<context>
-    <name>loom::Questions</name>
-    <message>
-        <source>Ask ›</source>
-        <translation>去看看 ›</translation>
-    </message>
-    <message>
-        <source>Answer a question</source>
-        <translation>解答问题</translation>
     </message>
 </context>
 <context>
@@ -16477,6 +16460,22 @@ or config.json</source>
         <source>All %1 applications ›</source>
         <translation>全部 %1 个应用 ›</translation>
     </message>
+    <message>
+        <source>What would you like to do?</source>
+        <translation>你想做什么？</translation>
+    </message>
+    <message>
+        <source>Clusterloom shows how work runs on a cluster, why it takes so long, and what would help.</source>
+        <translation>Clusterloom 展示任务如何在集群上运行、为什么耗时这么久，以及怎样改进。</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Lessons and examples</source>
+        <translation>课程与示例</translation>
+    </message>
 </context>
 <context>
     <name>loom::StatusLine</name>
@@ -16741,10 +16740,6 @@ or config.json</source>
         <translation>%1：发生网络分区</translation>
     </message>
     <message>
-        <source>Assumed: %1, network %2. You can change this on the Build page.</source>
-        <translation>假定集群为 %1，网络为 %2。可在“搭建”中修改。</translation>
-    </message>
-    <message>
         <source>The scenario reads files outside its folder, and a saved run or an export holds their content: %1</source>
         <translation>此场景会读取自身文件夹之外的文件，保存的运行记录或导出结果将包含这些文件的内容：%1</translation>
     </message>
@@ -16759,6 +16754,20 @@ or config.json</source>
     <message>
         <source>This run meets the deadline with %1 to spare.</source>
         <translation>这次运行比截止时间早 %1 完成。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln node(s)</source>
+        <translation>
+            <numerusform>%Ln 个节点</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Assumed: a cluster of %1. You can change it on the Build page.</source>
+        <translation>假定集群有 %1。可在“搭建”中修改。</translation>
+    </message>
+    <message>
+        <source>Assumed: a cluster of %1, with the network model %2. You can change both on the Build page.</source>
+        <translation>假定集群有 %1，网络模型为 %2。两者都可在“搭建”中修改。</translation>
     </message>
 </context>
 <context>

@@ -972,6 +972,8 @@
   <translation>%1 个作业编号重复使用；作业以另外的名字保留</translation></message>
 <message><source>%1 keys</source>
   <translation>%1 个键</translation></message>
+<message><source>%1 kinds</source>
+  <translation>%1 个类别</translation></message>
 <message><source>%1 layers, width %2, %3 heads, feed-forward %4</source>
   <translation>%1 层，宽度 %2，%3 个注意力头，前馈宽度 %4</translation></message>
 <message><source>%1 lies outside the folder of %2</source>
@@ -1090,6 +1092,8 @@
   <translation>%2 的 %1</translation></message>
 <message><source>%1 of the %2 messages and faults that led there:</source>
   <translation>导致这一结果的消息和故障共 %2 项，以下是其中 %1 项：</translation></message>
+<message><source>%1 of the %select{work|path}2</source>
+  <translation>占%select{计算量|路径}2 %1</translation></message>
 <message><source>%1 of the answers %plural{is|are}1 model-labelled.</source>
   <translation>其中 %1 个回答是模型标注。</translation></message>
 <message><source>%1 of the answers are right instead of %2</source>
@@ -1118,6 +1122,8 @@
   <translation>%1 或 %2</translation></message>
 <message><source>%1 or the end of the line</source>
   <translation>%1 或行尾</translation></message>
+<message><source>%1 other kinds</source>
+  <translation>其他 %1 个类别</translation></message>
 <message><source>%1 others</source>
   <translation>其他 %1 个</translation></message>
 <message><source>%1 outside the tasks</source>
@@ -3168,6 +3174,8 @@
   <translation>在 %1 按此规则选定：%2。</translation></message>
 <message><source>Classes</source><comment>label set</comment>
   <translation>类别</translation></message>
+<message><source>Click a box to see its tasks.</source>
+  <translation>点击方框可查看其中的任务。</translation></message>
 <message><source>Click a node or a link to break it</source>
   <translation>点击节点或链路可注入故障</translation></message>
 <message><source>Click a node or a message to break it</source>
@@ -3790,6 +3798,8 @@
   <translation>下一个事件</translation></message>
 <message><source>No bug was found in %1 %plural{trial|trials}1.</source>
   <translation>%1 次试验均未发现缺陷。</translation></message>
+<message><source>No change that was tried helps.</source>
+  <translation>所试的改动都没有帮助。</translation></message>
 <message><source>No checkpoint is ever due: the failure plan has no random crashes, and no mtbf is given.</source>
   <translation>不会写检查点：故障设置中没有随机崩溃，也没有给出 mtbf。</translation></message>
 <message><source>No checkpoints are taken in this scenario.</source>
@@ -7166,6 +7176,8 @@
   <translation>崩溃</translation></message>
 <message><source>crashes noticed</source>
   <translation>发现的崩溃</translation></message>
+<message><source>critical path</source>
+  <translation>关键路径</translation></message>
 <message><source>critical path (lower bound)</source>
   <translation>关键路径（下界）</translation></message>
 <message><source>critical tasks go in order, after their parents, to where they finish first, using idle gaps</source>
@@ -10236,6 +10248,8 @@
   <translation>等待过的其他租户作业</translation></message>
 <message><source>other work</source>
   <translation>其他工作</translation></message>
+<message><source>others</source>
+  <translation>其他</translation></message>
 <message><source>others</source><comment>player</comment>
   <translation>其他</translation></message>
 <message><source>out of memory</source>
@@ -10828,6 +10842,8 @@
   <translation>记录的 p95 等待时间</translation></message>
 <message><source>recorded wait</source><comment>replay</comment>
   <translation>记录的等待</translation></message>
+<message><source>recorded: %1%select{| on %3}2</source>
+  <translation>记录值：%1%select{|（%3）}2</translation></message>
 <message><source>recording</source><comment>protocol</comment>
   <translation>记录中</translation></message>
 <message><source>records</source>
@@ -11108,6 +11124,8 @@
   <translation>运行</translation></message>
 <message><source>runs again</source><comment>player</comment>
   <translation>重新运行</translation></message>
+<message><source>runs now</source>
+  <translation>正在运行</translation></message>
 <message><source>runs on %1</source><comment>player</comment>
   <translation>在 %1 上运行</translation></message>
 <message><source>runs on an accelerator and cannot scale with its cores</source>
@@ -11280,6 +11298,8 @@
   <translation>Dawid–Skene 估计的占比</translation></message>
 <message><source>share detected</source>
   <translation>发现的比例</translation></message>
+<message><source>share done</source>
+  <translation>已完成的比例</translation></message>
 <message><source>share done before the error</source>
   <translation>出错前完成的比例</translation></message>
 <message><source>share duplicated</source>
@@ -11940,6 +11960,8 @@
   <translation>%1 在进程 %2 上留下了错误的数值</translation></message>
 <message><source>the %1 is %2</source><comment>metric</comment>
   <translation>%1 为 %2</translation></message>
+<message><source>the %1 longest of %2 tasks</source>
+  <translation>%2 个任务中最长的 %1 个</translation></message>
 <message><source>the %1 of the known ones</source>
   <translation>已知值的 %1</translation></message>
 <message><source>the %1 tasks</source>
@@ -14268,6 +14290,8 @@
   <translation>tensorParallelSize=%1 时权重在每块 GPU 上占 %2，而可供权重和 KV 缓存使用的只有 %3；请增加 GPU、使用量化模型或减小 maxNumSeqs</translation></message>
 <message><source>with the initial parallelism, the bottleneck is %select{the operator|the network before}1 '%2'</source>
   <translation>按初始并行度，瓶颈是%select{算子|通往以下算子的网络：}1“%2”</translation></message>
+<message><source>with the longest tasks first</source>
+  <translation>最长的任务在前</translation></message>
 <message><source>within %1</source>
   <translation>%1 内完成</translation></message>
 <message><source>without a known price</source>
@@ -14380,6 +14404,8 @@
   <translation>赞成票</translation></message>
 <message><source>you are not among the people of this run</source>
   <translation>你不在这次运行的人员之中</translation></message>
+<message><source>your goal</source>
+  <translation>你的目标</translation></message>
 <message><source>your load</source>
   <translation>你的负载</translation></message>
 <message><source>zip files and workbooks need the library libzip, which is not installed</source>

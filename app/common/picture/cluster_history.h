@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/common/picture/process_layer.h"
+#include "app/common/picture/short_names.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/run.h"
 #include "core/scenario/failures/active_partitions.h"
@@ -28,6 +29,8 @@ class ClusterHistory {
 public:
     // The run must outlive it.
     explicit ClusterHistory(const Run& run);
+
+    [[nodiscard]] const ShortNames& names() const { return names_; }
 
     // All other functions answer for this state of the run.
     void seek(const Replay& replay);
@@ -77,6 +80,7 @@ private:
                                                 const Function<bool(const Record&)>& matches) const;
 
     const Run& run_;
+    ShortNames names_{*run_.scenario->graph};
     std::size_t read_ = 0, position_ = SIZE_MAX;
     std::vector<OfNode> nodes_;
     Records placements_, partitionChanges_;

@@ -22,11 +22,18 @@ Fill shadeOf(const ClusterFrame& frame, NodeId node) {
     return role.ink == Ink::panel ? Fill{Ink::border, 0.8} : role;
 }
 
-// A host's name is enough where its domain does not fit.
+// A host's name is enough where its domain does not fit. Generated names, such as those of Kubernetes, differ in their last
+// words.
 bool drawName(const ClusterFrame& frame, NodeId node, const Rect& room, const TextStyle& style) {
+    constexpr std::size_t kLongestPlainHost = 12;  // the number of a short name alone would say little
     const std::string name = frame.nameOf(node);
     if (node == frame.platform().storage() && name == "storage") return frame.out.text(room, Text("Storage", "node"), style);
-    return frame.out.text(room, name, style) || frame.out.text(room, name.substr(0, name.find('.')), style);
+    const std::string host = name.substr(0, name.find('.'));
+    if (frame.out.text(room, name, style) || frame.out.text(room, host, style)) return true;
+    for (std::size_t dash = host.find('-'); dash != std::string::npos && host.size() > kLongestPlainHost;
+         dash = host.find('-', dash + 1))
+        if (frame.out.text(room, "…" + host.substr(dash + 1), style)) return true;
+    return false;
 }
 
 // It stays large enough to be found among thousands.

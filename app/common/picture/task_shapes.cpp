@@ -33,9 +33,19 @@ std::optional<double> progressOf(const ClusterFrame& frame, CoreUse use) {
     return share < 1 ? std::optional(share) : std::nullopt;
 }
 
+// The task's short name in ever shorter forms.
+std::vector<std::string> titlesOfTask(const ClusterFrame& frame, TaskId task, bool isRepeated) {
+    std::vector<std::string> forms = shorterForms(
+        frame.history.names().of(frame.out.nameOf(frame.graph().name(task)), frame.graph().kindName(frame.graph().kind(task))));
+    for (std::string& form : forms) form.insert(0, isRepeated ? "↻ " : "");
+    return forms;
+}
+
+// The longest form that leaves room for several tasks in a row.
 std::string titleOfTask(const ClusterFrame& frame, TaskId task, bool isRepeated) {
-    const std::string name = frame.out.nameOf(frame.graph().name(task));
-    return (isRepeated ? "↻ " : "") + name.substr(name.rfind('/') + 1);
+    const std::vector<std::string> forms = titlesOfTask(frame, task, isRepeated);
+    return *std::find_if(forms.begin(), forms.end() - 1,
+                         [&](const std::string& form) { return frame.out.widthOf(form) <= 9 * frame.line(); });
 }
 
 void drawAttempt(const ClusterFrame& frame, const CoreUse& use, const Rect& bar) {
@@ -58,10 +68,7 @@ void drawAttempt(const ClusterFrame& frame, const CoreUse& use, const Rect& bar)
     Rect room{bar.x + 3, bar.y, bar.w - 6, std::max(bar.h - strip, 0.95 * frame.line())};
     const bool hasTwoLines = room.h > 2 * frame.line();
     const Rect first = hasTwoLines ? room.takeTop(room.h / 2) : room;
-    // Where the name is too long, the kind of task or the number at the end of the name still tells something.
-    const std::string title = titleOfTask(frame, use.task, isRepeated);
-    for (const std::string& form : {title, out.nameOf(frame.graph().kindName(frame.graph().kind(use.task))),
-                                    title.substr(title.find_last_not_of("0123456789") + 1)}) {
+    for (const std::string& form : titlesOfTask(frame, use.task, isRepeated)) {
         if (!out.text(first, form)) continue;
         if (!hasTwoLines) room.takeLeft(out.widthOf(form) + 0.4 * frame.line());
         break;

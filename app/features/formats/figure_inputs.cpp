@@ -51,7 +51,7 @@ std::optional<QString> baselineOf(Studio& studio, FigureFiles& beside) {
 void describeMoment(const ViewState& view, FigureOrder& order) {
     if (view.cursor() < view.end()) order.at = view.cursor();
     if (!view.isFitted()) order.range = {view.rangeBegin(), view.rangeEnd()};
-    if (colorBy() != ColorBy::state || view.run()->scenario->members.size() > 1 || isOfJobs(*view.run()->scenario))
+    if (colorBy() != ColorBy::state || suitedColors(*view.run()->scenario) != ColorBy::state)
         order.colouring = colouringNames().at(static_cast<int>(colorBy()));
 }
 

@@ -13,7 +13,6 @@
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/session/studio/studio.h"
-#include "app/views/canvas/task_groups.h"
 
 namespace loom {
 
@@ -36,7 +35,7 @@ void askForMoreNodes(WatchPage& page) {
     }
 }
 
-// At first sight jobs are coloured by their wait, with the queue and the reasons beside them and without the task graph.
+// At first sight jobs have the queue and the reasons beside them, and no task graph.
 void extendWatchForJobs(WatchPage& page, QObject* owner) {
     QAction* moreNodes = page.addSentenceAction("moreNodes", viewText(QT_TRANSLATE_NOOP("Views", "More nodes?")),
                                                 [&page] { askForMoreNodes(page); });
@@ -45,8 +44,6 @@ void extendWatchForJobs(WatchPage& page, QObject* owner) {
         const RunPtr& run = page.studio().view().run();
         if (!run || isOfJobs(*run->scenario) == *ofJobs) return;
         *ofJobs = !*ofJobs;
-        if (*ofJobs && colorBy() == ColorBy::state && run->scenario->members.size() < 2) setColorBy(ColorBy::wait);
-        if (!*ofJobs && colorBy() > ColorBy::workload) setColorBy(ColorBy::state);
         page.setHeldBack("graph", *ofJobs);
         page.setInspectorWanted(*ofJobs);
     };

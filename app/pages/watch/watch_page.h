@@ -67,7 +67,8 @@ public:
     void showNotice();
     // Call this when a view has created or destroyed canvases.
     void followCanvases();
-    [[nodiscard]] bool sceneHasOwnSentence() const { return sceneTexts_.contains(scene_->key); }
+    // False for an overview, whose headline is still that of the run once something has changed or failed.
+    [[nodiscard]] bool sceneHasOwnSentence() const { return sceneTexts_.contains(scene_->key) && scene_->tiles.empty(); }
 
 signals:
     // Emitted before the views of the new scene appear.

@@ -9,6 +9,7 @@ namespace loom {
 inline FilePtr newScenario() {
     auto file = std::make_shared<ScenarioFile>(*Document::blank());
     file->name = Document::tr("My scenario").toStdString();
+    file->network = Spec{"max-min", {}};  // as for a workflow that is opened
     return file;
 }
 

@@ -56,10 +56,17 @@ void sumUpJobWaits(JobLedger& ledger) {
 
 bool isBatchPolicy(const std::string& scheduler) { return familyOf(scheduler) == "batch queues"; }
 
+bool isImportedWorkflow(const Scenario& scenario) {
+    return std::holds_alternative<FileReference>(scenario.file.workload) && !scenario.system && !isOfJobs(scenario) &&
+           scenario.graph->taskCount() > 0;
+}
+
 bool isOfJobs(const Scenario& scenario) {
     const TaskGraph& graph = *scenario.graph;
     if (graph.taskCount() == 0 || scenario.system) return false;
-    if (graph.userCount() > 0 || graph.queueCount() > 0 || graph.estimate(TaskId(0)) > 0) return true;
+    // One run of a pipeline is a workflow, although its tasks name the pipeline as their user.
+    const bool hasOwners = graph.userCount() > 0 || graph.queueCount() > 0 || graph.estimate(TaskId(0)) > 0;
+    if (hasOwners && !scenario.report.isOfOneRun()) return true;
     return isBatchPolicy(schedulerOf(scenario, TaskId(0)).name);
 }
 

@@ -77,6 +77,8 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
     }
     if (const System* system = opened.workload ? systemOfLog(path) : nullptr) useSystem(*read, {system->entry.name, {}});
     const bool isLog = opened.workload && replayAsJobLog(*read, {.platform = !platform.isEmpty()}, imports);
+    // A workflow is shown as `analyze` shows it: few tools plan ahead as the default scheduler does.
+    if (opened.workload && !read->system && read->scheduler == ScenarioFile{}.scheduler) read->scheduler = Spec{"fifo", {}};
     Result<ScenarioPtr> scenario = resolveScenario(*read, nullptr, imports);
     if (!opened.workload)
         for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))

@@ -55,7 +55,9 @@ void DocumentRunner::followDocument() {
         draft_ = {};
         throttled_ = false;
         forgetRequest();  // a run still in progress has outdated inputs
-        display_.showAgainstBaseline(RunEntry(*known), runs_.bySerial(runs_.current()));
+        // Undo brings back the baseline from before the edit, and not the undone run.
+        const bool isUndone = document_.undoStack().canUndo() && document_.lastEdit().isEmpty();
+        display_.showAgainstBaseline(RunEntry(*known), runs_.bySerial(isUndone ? known->parent : runs_.current()));
         return;
     }
     if (draft_.title.isEmpty()) draft_.title = defaultTitle();

@@ -12,6 +12,7 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/model/platform/computing_nodes.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
@@ -21,10 +22,13 @@ namespace loom {
 
 namespace {
 
-// A workload's file names no cluster.
+// Empty for a recorded run that is replayed on the workers that it states.
 QString assumedCluster(const Scenario& scenario) {
-    return Studio::tr("Assumed: %1, network %2. You can change this on the Build page.")
-        .arg(registryText(scenario.platform->description()), toQString(scenario.file.network.text()));
+    if (scenario.report.replay && !scenario.report.replay->assumesWorkers) return {};
+    const QString nodes = Studio::tr("%Ln node(s)", nullptr, computingNodeCount(*scenario.platform));
+    if (scenario.graph->dataCount() == 0) return Studio::tr("Assumed: a cluster of %1. You can change it on the Build page.").arg(nodes);
+    return Studio::tr("Assumed: a cluster of %1, with the network model %2. You can change both on the Build page.")
+        .arg(nodes, toQString(scenario.file.network.name));
 }
 
 bool namesMachines(const Scenario& scenario) { return scenario.recorded && !scenario.recorded->machines.empty(); }

@@ -6,6 +6,7 @@
 #include <QFontInfo>
 #include <QPainter>
 
+#include "app/common/picture/short_names.h"
 #include "app/style/theme.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/state_glyph.h"
@@ -36,6 +37,14 @@ void paintTaskChip(QPainter& painter, const QRectF& box, TaskState state, std::u
                      text);
 }
 
+QString fittingName(const QFontMetricsF& metrics, const std::string& name, double width) {
+    for (const std::string& form : picture::shorterForms(name))
+        if (QString text = QString::fromStdString(form);
+            mayFit(text, metrics.height(), width) && metrics.horizontalAdvance(text) <= width)
+            return text;
+    return {};
+}
+
 bool paintTextIfFits(QPainter& painter, const QRectF& box, Qt::Alignment horizontal, const QString& text) {
     const QFontMetrics metrics = painter.fontMetrics();
     if (metrics.height() > box.height() + 1 || metrics.horizontalAdvance(text) > box.width()) return false;
@@ -47,9 +56,7 @@ void paintEmphasis(QPainter& painter, const QRectF& box, Emphasis emphasis) {
     const ThemeColors& colors = Theme::instance().colors();
     QRectF frame(0, 0, std::max(box.width() + 5, 10.0), std::max(box.height() + 5, 10.0));
     frame.moveCenter(box.center());
-    const bool strong = emphasis == Emphasis::selected || emphasis == Emphasis::critical;
-    painter.setPen(QPen(emphasis == Emphasis::critical ? colors.warning : colors.selection, strong ? 2.2 : 1.2,
-                        emphasis == Emphasis::related ? Qt::DashLine : Qt::SolidLine));
+    painter.setPen(QPen(colors.selection, emphasis == Emphasis::selected ? 2.2 : 1.2));
     painter.setBrush(Qt::NoBrush);
     painter.drawRoundedRect(frame, 6, 6);
 }

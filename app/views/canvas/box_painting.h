@@ -8,6 +8,7 @@
 
 #include "core/results/trace/replay.h"
 
+class QFontMetricsF;
 class QPainter;
 
 namespace loom {
@@ -26,10 +27,13 @@ inline constexpr double kChipPadding = 19;
 // Paints a box in the colours of a state or of a group (task_groups.h). If space is short, the text has priority over the glyph.
 void paintTaskChip(QPainter& painter, const QRectF& box, TaskState state, std::uint8_t group, const QString& text);
 
+// The longest of picture::shorterForms() that fits the width; empty if none does.
+QString fittingName(const QFontMetricsF& metrics, const std::string& name, double width);
+
 // Paints one line if all of it fits `box`; tells whether it did.
 bool paintTextIfFits(QPainter& painter, const QRectF& box, Qt::Alignment horizontal, const QString& text);
 
-enum class Emphasis : std::uint8_t { selected, hovered, related, critical };
+enum class Emphasis : std::uint8_t { selected, hovered };
 // A frame just outside `box`, large enough to be found however small the box is.
 void paintEmphasis(QPainter& painter, const QRectF& box, Emphasis emphasis);
 

@@ -48,6 +48,11 @@ inline QString numberInName(std::string_view name) {
     return toQString(name);
 }
 
+// False if the text is surely wider, which is much quicker to tell than its width. `line` is the height of its font.
+inline bool mayFit(const QString& text, double line, double width) {
+    return 0.3 * line * static_cast<double>(text.size()) <= width;
+}
+
 // The distance from `point` to the line segment.
 inline double distanceTo(const QLineF& line, QPointF point) {
     const QPointF along(line.dx(), line.dy()), to = point - line.p1();

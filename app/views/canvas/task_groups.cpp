@@ -7,11 +7,14 @@
 #include <QCoreApplication>
 
 #include "app/common/picture/light_colors.h"
+#include "app/common/picture/short_names.h"
+#include "app/session/engine/job_ledger.h"
 #include "app/text/system_text.h"
 #include "app/views/canvas/pixels.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/model/graph/graph_measures.h"
 
 namespace loom {
 
@@ -28,6 +31,12 @@ ColorBy chosen = ColorBy::state;
 }  // namespace
 
 ColorBy colorBy() { return chosen; }
+
+ColorBy suitedColors(const Scenario& scenario) {
+    if (scenario.members.size() > 1) return ColorBy::workload;
+    if (isOfJobs(scenario)) return ColorBy::wait;
+    return isImportedWorkflow(scenario) && scenario.graph->kindCount() > 1 ? ColorBy::kind : ColorBy::state;
+}
 
 void setColorBy(ColorBy by) {
     if (by == chosen) return;
@@ -47,6 +56,12 @@ std::uint8_t waitGroup(double seconds) {
 QColor waitColor(std::uint8_t group) { return QColor(kWaitColors[std::min<std::size_t>(group, std::size(kWaitLimits))]); }
 
 QColor workloadColor(std::size_t workload) { return groupColor(static_cast<std::uint8_t>(std::min<std::size_t>(workload, kOtherGroup))); }
+
+std::vector<double> workOfKinds(const TaskGraph& graph) {
+    std::vector<double> work(graph.kindCount());
+    for (std::size_t t = 0; t < graph.taskCount(); ++t) work[graph.kind(TaskId(t)).index()] += referenceSeconds(graph, TaskId(t));
+    return work;
+}
 
 TaskGroups::TaskGroups(const Scenario& scenario, ColorBy by) : graph_(scenario.graph), platform_(scenario.platform), by_(by) {
     if (by_ == ColorBy::kind) groupKinds();
@@ -92,15 +107,20 @@ std::uint8_t TaskGroups::workloadGroup(TaskId task) const {
 }
 
 void TaskGroups::groupKinds() {
-    std::vector<std::size_t> tasks(graph_->kindCount());
-    for (std::size_t t = 0; t < graph_->taskCount(); ++t) ++tasks[graph_->kind(TaskId(t)).index()];
-    std::vector<std::size_t> order(tasks.size());
+    const std::vector<double> work = workOfKinds(*graph_);
+    const picture::ShortNames names(*graph_);
+    std::vector<std::size_t> order(work.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    stableSort(order, [&](std::size_t a, std::size_t b) { return tasks[a] > tasks[b]; });
-    group_.assign(tasks.size(), kOtherGroup);
+    stableSort(order, [&](std::size_t a, std::size_t b) { return work[a] > work[b]; });
+    // Among those, colours go by the number of tasks, so that they stay when a kind is made faster.
+    std::vector<std::size_t> tasks(work.size());
+    for (std::size_t t = 0; t < graph_->taskCount(); ++t) ++tasks[graph_->kind(TaskId(t)).index()];
+    std::sort(order.begin(), order.begin() + std::min<std::ptrdiff_t>(std::ssize(order), kGroupColors),
+              [&](std::size_t a, std::size_t b) { return std::pair(tasks[b], a) < std::pair(tasks[a], b); });
+    group_.assign(work.size(), kOtherGroup);
     for (std::size_t i = 0; i < order.size() && i < kGroupColors; ++i) {
         group_[order[i]] = static_cast<std::uint8_t>(i);
-        const QString name = taskKindText(graph_->kindName(KindId(order[i])));
+        const QString name = taskKindText(names.of(graph_->kindName(KindId(order[i]))));
         legend_.push_back({group_[order[i]], name.isEmpty() ? QCoreApplication::translate("TaskGroups", "no kind") : name});
     }
     if (order.size() > kGroupColors) {

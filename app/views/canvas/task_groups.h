@@ -15,6 +15,8 @@ namespace loom {
 // What tasks are coloured by, in every view.
 enum class ColorBy : std::uint8_t { state, kind, node, workload, user, queue, wait };
 [[nodiscard]] ColorBy colorBy();
+// With which a run opens: workloads as such, jobs by their wait, and the tasks of a user's workflow by kind.
+[[nodiscard]] ColorBy suitedColors(const Scenario& scenario);
 // GUI thread; the views repaint as for another theme.
 void setColorBy(ColorBy by);
 
@@ -31,10 +33,13 @@ inline constexpr std::uint8_t kNoGroup = 255;
 // Of a workload, by its place in the scenario.
 [[nodiscard]] QColor workloadColor(std::size_t workload);
 
+// By kind: the reference seconds of its tasks.
+[[nodiscard]] std::vector<double> workOfKinds(const TaskGraph& graph);
+
 // Which tasks of a scenario share a group's colour. What has none of its own shares the last, kOtherGroup.
 class TaskGroups {
 public:
-    // The kinds of task with the most tasks; or the nodes: each, or rack by rack, or in blocks, so that the colours suffice;
+    // The kinds of task with the most work; or the nodes: each, or rack by rack, or in blocks, so that the colours suffice;
     // or the first workloads; or the users or queues with the most jobs. Of waits it has only the legend.
     TaskGroups(const Scenario& scenario, ColorBy by);
 

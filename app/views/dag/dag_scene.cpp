@@ -3,29 +3,25 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/model/graph/graph_measures.h"
+#include "app/text/system_text.h"
+#include "app/views/canvas/task_groups.h"
 
 namespace loom {
 
 namespace {
 
-std::vector<TaskId> longestChain(const TaskGraph& graph) {
-    const auto seconds = [&graph](TaskId task) { return referenceSeconds(graph, task); };
-    return criticalPath(graph, seconds, [](EdgeId) { return 0.0; }).tasks;
-}
-
 // A flat layout whose boxes hold the longest name. Widths are estimated, so that the layout does not depend on the font.
 LayoutOptions optionsForNames(const DagScene& scene) {
-    constexpr std::size_t kLongestName = 64;
+    constexpr std::size_t kLongestName = 24;
     constexpr double kLetterWidth = 0.64 * kNamePixelSize, kGlyphRoom = 20;
     std::size_t letters = 2;
     for (std::size_t task = 0; task < scene.graph->taskCount(); ++task) letters = std::max(letters, scene.labelOf(TaskId(task)).size());
     LayoutOptions options;
     options.nodeWidth = static_cast<float>(kGlyphRoom + kLetterWidth * static_cast<double>(std::min(letters, kLongestName)));
-    options.rowStep = kNodeHeight + 5;
+    options.rowStep = kNodeHeight + 2;
     options.columnStep = options.nodeWidth + 8;
     options.layerGap = options.nodeWidth + 28;
-    if (scene.blocks.empty()) options.aspect = 4;
+    if (scene.blocks.empty()) options.aspect = scene.aspect;
     return options;
 }
 
@@ -74,33 +70,46 @@ TaskId DagScene::taskAt(QPointF world) const {
 
 bool DagScene::sameShape(const TaskGraph& other) const {
     if (graph.get() == &other) return true;
+    if (graph->kindCount() != other.kindCount()) return false;
     if (graph->taskCount() != other.taskCount() || graph->edgeCount() != other.edgeCount()) return false;
     for (std::size_t e = 0; e < edgeSource.size(); ++e) {
         if (other.source(EdgeId(e)).value != edgeSource[e] || other.target(EdgeId(e)).value != edgeTarget[e]) return false;
     }
     for (const TaskId task : other.topologicalOrder())
-        if (other.name(task) != graph->name(task) || other.kindName(other.kind(task)) != graph->kindName(graph->kind(task))) return false;
+        if (other.name(task) != graph->name(task) || other.kind(task) != graph->kind(task) ||
+            other.kindName(other.kind(task)) != graph->kindName(graph->kind(task))) return false;
     return true;
 }
 
 DagScenePtr DagScene::reweighted(std::shared_ptr<const TaskGraph> other) const {
     auto scene = std::make_shared<DagScene>(*this);
-    scene->criticalPath = longestChain(*other);
+    scene->workOfKind = workOfKinds(*other);
     scene->graph = std::move(other);
     return scene;
 }
 
-GroupBy DagScene::suitedGrouping() const {
-    constexpr std::size_t kFewStages = 16, kMostKinds = 60;
-    const std::size_t stages = grouping(GroupBy::stage).groups.size(), kinds = grouping(GroupBy::kind).groups.size();
-    if (stages <= kFewStages) return GroupBy::stage;
-    if (kinds > 1 && kinds <= kMostKinds) return GroupBy::kind;
-    return blocks.empty() ? GroupBy::level : GroupBy::stage;
+DagScenePtr DagScene::fittedTo(QSizeF area) const {
+    auto scene = std::make_shared<DagScene>(*this);
+    if (!blocks.empty() || area.isEmpty()) return scene;
+    scene->aspect = area.width() / area.height();
+    scene->layout = layOut(*graph, optionsForNames(*scene));
+    scene->grid.build(scene->layout);
+    return scene;
 }
 
-std::string DagScene::labelOf(TaskId task) const {
-    const std::string name = aliases.nameOf(graph->name(task));
-    return blocks.empty() ? name : name.substr(name.rfind('/') + 1);
+Camera DagScene::wholeIn(const QRectF& area) const {
+    constexpr double kLargestFit = 2.4, kPieceNameHeight = 18;  // the names of workloads and additions stand above their frames
+    const QRectF room = blocks.empty() ? area : area.adjusted(6, kPieceNameHeight, -6, -6);
+    Camera camera;
+    camera.fit(bounds(), room.size().toSize(), 0, kLargestFit);
+    camera.pan(room.topLeft());
+    return camera;
+}
+
+std::string DagScene::labelOf(KindId kind) const {
+    const std::span<const TaskId> tasks = kinds->tasksOf(kind);
+    std::string name = names.of(taskKindText(aliases.nameOf(graph->kindName(kind))).toStdString()), first = labelOf(tasks.front());
+    return name.empty() || (tasks.size() == 1 && first.find(name) == std::string::npos) ? first : name;
 }
 
 DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks,
@@ -109,6 +118,7 @@ DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* p
     scene->graph = std::move(graph);
     scene->aliases = std::move(aliases);
     scene->blocks = std::move(blocks);
+    scene->names = picture::ShortNames(*scene->graph);
     const TaskGraph& tasks = *scene->graph;
     const LayoutOptions options = scene->isSmall() ? optionsForNames(*scene) : LayoutOptions();
     scene->layout = scene->blocks.empty() ? layOut(tasks, options, progress) : layOutBlocks(tasks, scene->blocks, scene->frames, options, progress);
@@ -120,13 +130,8 @@ DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* p
         scene->edgeSource[e] = tasks.source(EdgeId(e)).value;
         scene->edgeTarget[e] = tasks.target(EdgeId(e)).value;
     }
-    scene->criticalPath = longestChain(tasks);
-    auto groupings = std::make_shared<std::array<Grouping, 3>>();
-    for (const GroupBy by : {GroupBy::stage, GroupBy::kind, GroupBy::level}) {
-        if (progress != nullptr && progress->cancelled()) return nullptr;
-        (*groupings)[static_cast<std::size_t>(by)] = groupTasks(tasks, scene->blocks, by);
-    }
-    scene->groupings = std::move(groupings);
+    scene->kinds = std::make_shared<const KindGraph>(tasks);
+    scene->workOfKind = workOfKinds(tasks);
     return scene;
 }
 

@@ -2,14 +2,15 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <string>
 
 #include <QRectF>
 
+#include "app/common/picture/short_names.h"
+#include "app/views/canvas/camera.h"
 #include "app/views/dag/block_layout.h"
-#include "app/views/dag/grouping.h"
+#include "app/views/dag/kind_graph.h"
 #include "app/views/dag/layered_layout.h"
 #include "core/scenario/aliases.h"
 
@@ -62,33 +63,42 @@ inline constexpr double kNamePixelSize = 12;
 
 // Immutable once built; shared between the GUI thread and the edge worker.
 struct DagScene {
+    static constexpr double kUsualAspect = 4;
+
     std::shared_ptr<const TaskGraph> graph;
     picture::Aliases aliases;
     LayeredLayout layout;
+    double aspect = kUsualAspect;  // the width by the height at which the layout of a small graph aims
     NodeGrid grid;
     std::vector<TaskBlock> blocks;  // empty: the graph is laid out as a whole
     std::vector<QRectF> frames;     // by block
     std::vector<std::uint32_t> edgeSource, edgeTarget;  // task index per edge
-    std::vector<TaskId> criticalPath;                   // by reference seconds, communication left out
-    std::shared_ptr<const std::array<Grouping, 3>> groupings;  // by GroupBy
+    std::shared_ptr<const KindGraph> kinds;             // scenes of the same shape share it
+    std::vector<double> workOfKind;
+    picture::ShortNames names;
 
     // Small graphs have boxes as wide as their names, and are painted as shapes.
     [[nodiscard]] bool isSmall() const { return graph->taskCount() <= 120 && graph->edgeCount() <= 300; }
-    [[nodiscard]] const Grouping& grouping(GroupBy by) const { return (*groupings)[static_cast<std::size_t>(by)]; }
-    // The grouping that gives a handful of named groups, if any does.
-    [[nodiscard]] GroupBy suitedGrouping() const;
-    // The task's name without what the frame of its workload or addition says.
-    [[nodiscard]] std::string labelOf(TaskId task) const;
+    // Short names, without what the frame of a workload or addition says.
+    [[nodiscard]] std::string labelOf(TaskId task) const {
+        return names.of(aliases.nameOf(graph->name(task)), graph->kindName(graph->kind(task)));
+    }
+    // That of its only task, if this says something else.
+    [[nodiscard]] std::string labelOf(KindId kind) const;
     [[nodiscard]] QRectF boxOf(TaskId task) const {
         return {layout.x[task.index()] - layout.nodeWidth / 2, layout.y[task.index()] - kNodeHeight / 2, layout.nodeWidth, kNodeHeight};
     }
     [[nodiscard]] QRectF bounds() const { return QRectF(QPointF(layout.left, layout.top), QPointF(layout.right, layout.bottom)); }
+    // The camera that shows the whole graph in `area`.
+    [[nodiscard]] Camera wholeIn(const QRectF& area) const;
     // The task whose box holds the world point; none() if there is none.
     [[nodiscard]] TaskId taskAt(QPointF world) const;
     // Whether this scene shows `other` as well: the same tasks and edges, perhaps other weights.
     [[nodiscard]] bool sameShape(const TaskGraph& other) const;
     // This scene for a graph of the same shape.
     [[nodiscard]] std::shared_ptr<const DagScene> reweighted(std::shared_ptr<const TaskGraph> other) const;
+    // This scene of a small graph, with its layers spread over an area of that shape.
+    [[nodiscard]] std::shared_ptr<const DagScene> fittedTo(QSizeF area) const;
 };
 using DagScenePtr = std::shared_ptr<const DagScene>;
 

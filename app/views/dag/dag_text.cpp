@@ -4,12 +4,12 @@
 
 #include "app/style/theme.h"
 #include "app/text/marks.h"
+#include "app/text/run_messages.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/state_glyph.h"
-#include "app/views/dag/group_text.h"
 
 namespace loom {
 
@@ -21,29 +21,43 @@ enum class GraphColumn { name, state, node, since, attempts, kind, predecessors 
 
 QString DagText::nameOf(std::string_view raw) const { return toQString(view_.scene()->aliases.nameOf(raw)); }
 
+QString DagText::headingOf(const KindBox& box) const {
+    const QString title = titleOfKindBox(*view_.scene(), box);
+    if (box.kinds.size() > 1) return listed({title, tr("%Ln task(s)", nullptr, static_cast<int>(box.tasks))});
+    return box.tasks == 1 ? title : countText(box.tasks) + QStringLiteral(" × ") + title;
+}
+
+QString DagText::progressOf(const KindBox& box) const {
+    const std::array<std::size_t, kTaskStates> counts = countStates(*view_.scene(), box, replay_);
+    QStringList parts;
+    for (const TaskState state : {TaskState::done, TaskState::running, TaskState::failed, TaskState::retry, TaskState::transfer,
+                                  TaskState::ready, TaskState::waiting, TaskState::notAdded})
+        if (const std::size_t count = counts[static_cast<std::size_t>(state)]; count > 0)
+            //: A number of tasks and their state: "28 done"
+            parts << tr("%1 %2").arg(countText(count), stateName(state));
+    return listed(parts);
+}
+
 QString DagText::describeBox(int index) const {
-    const PlaceRange range = view_.box(index).range;
-    const auto tasks = view_.grouping().tasks(range);
-    return QStringList{
-        GroupText(view_.scenario(), view_.scene()->aliases, view_.grouping()).heading(range),
-        GroupText::progress(countStates(replay_, tasks)).front(),
-        tr("from %1 to %2")
-            .arg(nameOf(view_.scene()->graph->name(tasks.front())), nameOf(view_.scene()->graph->name(tasks.back())))}
-        .join(u'\n');
+    constexpr std::size_t kMaxNamed = 6;
+    const KindBox& box = view_.box(index);
+    QStringList lines{headingOf(box), progressOf(box), tr("%1 of the work").arg(percentText(100 * box.workShare, 0))};
+    if (box.pathSeconds > 0) lines << tr("%1 on the critical path").arg(briefSeconds(box.pathSeconds));
+    for (std::size_t i = 0; box.kinds.size() > 1 && i < std::min(box.kinds.size(), kMaxNamed); ++i)
+        lines << toQString(view_.scene()->labelOf(box.kinds[i]));
+    if (box.kinds.size() > kMaxNamed) lines << QStringLiteral("…");
+    return lines.join(u'\n');
 }
 
 QString DagText::tipAt(QPointF position) const {
-    if (const int index = view_.groups().boxAt(position); index >= 0)
-        return describeBox(index) +
-               (view_.box(index).range == view_.scope() ? QString() : u'\n' + tr("Double-click or Enter opens the group."));
-    const GroupText text(view_.scenario(), view_.scene()->aliases, view_.grouping());
-    for (const GroupLink& link : view_.groups().links) {
-        const QRectF reach =
-            link.band ? link.shape.boundingRect() : QRectF(link.shape[1], link.shape[2]).normalized().adjusted(0, -2, 0, 2);
-        if (reach.contains(position))
-            return tr("%Ln edge(s) from %1 to %2", nullptr, static_cast<int>(link.between.edges))
-                .arg(text.name(view_.groups().boxes[link.between.from].range),
-                     text.name(view_.groups().boxes[link.between.to].range));
+    constexpr double kReach = 4;  // pixels
+    if (const int index = view_.kinds().boxAt(fromQt(position)); index >= 0) return describeBox(index);
+    for (const KindEdge& edge : view_.kinds().edges) {
+        if (picture::distanceToPath(edge.path, fromQt(position)) > kReach) continue;
+        const auto title = [this](std::size_t box) { return titleOfKindBox(*view_.scene(), view_.kinds().boxes[box]); };
+        return (edge.edges > 0 ? tr("%Ln edge(s) from %1 to %2", nullptr, static_cast<int>(edge.edges))
+                               : tr("%2 depends on %1 through other kinds."))
+            .arg(title(edge.from), title(edge.to));
     }
     return {};
 }
@@ -55,8 +69,8 @@ QList<TwinColumn> DagText::twinColumns() {
 
 Selection DagText::twinThing(int row) const {
     if (row < view_.boxCount()) return {};
-    const auto index = static_cast<std::uint32_t>(row - view_.boxCount());
-    return view_.grouped() ? view_.grouping().order[view_.scope().begin + index] : TaskId(index);
+    const auto index = static_cast<std::size_t>(row - view_.boxCount());
+    return view_.board().tasks().empty() ? TaskId(index) : view_.board().tasks()[index];
 }
 
 TwinCell DagText::twinCell(int row, int column) const {
@@ -64,13 +78,11 @@ TwinCell DagText::twinCell(int row, int column) const {
     const auto what = static_cast<GraphColumn>(column);
     QStringList before;
     if (row < view_.boxCount()) {
-        const GroupText text(view_.scenario(), view_.scene()->aliases, view_.grouping());
-        if (what == GraphColumn::name) return {text.heading(view_.box(row).range)};
-        if (what == GraphColumn::state)
-            return {GroupText::progress(countStates(replay_, view_.grouping().tasks(view_.box(row).range))).front()};
+        if (what == GraphColumn::name) return {headingOf(view_.box(row))};
+        if (what == GraphColumn::state) return {progressOf(view_.box(row))};
         if (what != GraphColumn::predecessors) return {};
-        for (const GroupLink& link : view_.groups().links)
-            if (static_cast<int>(link.between.to) == row) before << text.name(view_.groups().boxes[link.between.from].range);
+        for (const KindEdge& edge : view_.kinds().edges)
+            if (static_cast<int>(edge.to) == row) before << titleOfKindBox(*view_.scene(), view_.kinds().boxes[edge.from]);
         return {listed(before)};
     }
     const TaskGraph& graph = *view_.scene()->graph;
@@ -113,8 +125,7 @@ void DagText::paintTitle(QPainter& painter, const QRectF& line, const QFont& fon
     paintTextIfFits(painter, rest, Qt::AlignRight, listed(facts));
 }
 
-// Progress bars show states, whatever the tasks are coloured by.
-void DagText::paintLegend(QPainter& painter, const GraphFrame& now, QRectF line, bool withBars) const {
+void DagText::paintLegend(QPainter& painter, const GraphFrame& now, QRectF line) const {
     const ThemeColors& colors = Theme::instance().colors();
     painter.setFont(detailFontOf(now.font));
     painter.setPen(colors.mutedText);
@@ -130,7 +141,7 @@ void DagText::paintLegend(QPainter& painter, const GraphFrame& now, QRectF line,
     for (std::size_t i = 0; i < kTaskStates; ++i) {
         const auto shown = static_cast<TaskState>(i);
         const std::size_t count = now.replay.countOf(shown);
-        if (count > 0 && (now.colors == nullptr || withBars || shown == TaskState::notAdded))
+        if (count > 0 && (now.colors == nullptr || shown == TaskState::notAdded))
             add(stateName(shown) + u' ' + countText(count), shown, kNoGroup);
     }
     if (!now.flows.empty()) paintTextIfFits(painter, line, Qt::AlignLeft, tr("Dots: data passed between tasks"));

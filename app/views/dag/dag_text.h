@@ -18,10 +18,13 @@ public:
     [[nodiscard]] Selection twinThing(int row) const;
     [[nodiscard]] TwinCell twinCell(int row, int column) const;
     void paintTitle(QPainter& painter, const QRectF& line, const QFont& font, const Trace& trace) const;
-    void paintLegend(QPainter& painter, const GraphFrame& now, QRectF line, bool withBars) const;
+    void paintLegend(QPainter& painter, const GraphFrame& now, QRectF line) const;
 
 private:
     [[nodiscard]] QString nameOf(std::string_view raw) const;
+    // "32 × map", and "28 done, 4 running".
+    [[nodiscard]] QString headingOf(const KindBox& box) const;
+    [[nodiscard]] QString progressOf(const KindBox& box) const;
 
     const GraphViewport& view_;
     const Replay& replay_;

@@ -1,6 +1,5 @@
 #include "app/views/dag/dag_view.h"
 
-#include <array>
 #include <utility>
 
 #include <QActionGroup>
@@ -12,13 +11,13 @@
 
 #include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
-#include "app/views/dag/group_painter.h"
+#include "core/base/ranges.h"
 
 namespace loom {
 
 namespace {
 
-constexpr int kGraphModes = static_cast<int>(GraphMode::levels) + 1;
+constexpr int kGraphModes = static_cast<int>(GraphMode::kinds) + 1;
 
 }  // namespace
 
@@ -40,7 +39,7 @@ DagView::DagView(ViewState* state, QWidget* parent)
     setZoomable(true);
     modeButton_->setObjectName(QStringLiteral("graphMode"));
     modeButton_->setAccessibleName(tr("Grouping of tasks"));
-    modeButton_->setToolTip(tr("Show single tasks or groups (V)"));
+    modeButton_->setToolTip(tr("Show single tasks or their kinds (V)"));
     backButton_->setObjectName(QStringLiteral("graphBack"));
     backButton_->setText(tr("Back"));
     backButton_->setAccessibleName(tr("Back"));
@@ -56,6 +55,7 @@ DagView::DagView(ViewState* state, QWidget* parent)
         leaveDetail();
     });
     connect(state, &ViewState::runChanged, this, &DagView::followRun);
+    connect(state, &ViewState::pathChanged, this, &DagView::arrange);
     connect(state, &ViewState::selectionChanged, this, [this] { currentBox_ = -1; });
     followRun();
 }
@@ -72,6 +72,7 @@ void DagView::followRun() {
             [graph, blocks, aliases](const Progress* progress) { return buildScene(graph, progress, blocks, aliases); }, true);
     }
     view_.setScene(run_->scenario, scene()->graph == graph ? scene() : scene()->reweighted(graph));
+    arrange();
 }
 
 void DagView::takeScene(DagScenePtr built) {
@@ -85,14 +86,13 @@ void DagView::takeScene(DagScenePtr built) {
 
 void DagView::arrange() {
     constexpr int kStripMargin = GraphViewport::kStripMargin;
-    view_.layOut();
+    if (run_ != state()->run()) return;  // followRun() is still to come
+    view_.layOut(scene() && isVisible() ? state()->path().get() : nullptr);  // a hidden view spares the search for the path
     currentBox_ = -1;
-    const QString shown = view_.grouped()
-                              ? std::array{tr("Stages"), tr("Kinds"), tr("Levels")}[static_cast<std::size_t>(view_.grouping().by)]
-                              : tr("Tasks");
-    modeButton_->setText(shown + QStringLiteral(" ▾"));
-    const QSize button = modeButton_->sizeHint().expandedTo({view_.gutterWidth() - 2 * kStripMargin, 0});
-    const bool isStrip = view_.isStrip(size());
+    modeButton_->setText((view_.showsMap() ? tr("Tasks") : tr("Kinds")) + QStringLiteral(" ▾"));
+    const bool isStrip = view_.legendHeight(height()) == 0;
+    const QSize button(std::max(modeButton_->sizeHint().width(), view_.gutterWidth() - 2 * kStripMargin),
+                       isStrip ? modeButton_->sizeHint().height() : view_.legendHeight(height()) - 1);
     modeButton_->setGeometry({QPoint(kStripMargin - 2, isStrip ? kStripMargin : height() - button.height() - 2), button});
     backButton_->setGeometry(modeButton_->geometry().translated(isStrip ? QPoint(0, button.height() + 4) : QPoint(view_.gutterWidth(), 0)));
     modeButton_->setVisible(scene() != nullptr);
@@ -105,7 +105,7 @@ QSize DagView::sizeHint() const {
     constexpr int kUsualWidth = 1200, kHintedWidth = 720;
     const int present = isVisible() ? width() : kUsualWidth;
     if (scene() && (!hint_ || hint_->width() != present)) {
-        // Above a timeline of few rows there is room for taller groups, long bands between them, and the legend.
+        // Above a timeline of few rows there is room for taller boxes and the legend.
         const bool isRoomy = scene()->isSmall() && scenario().graph->taskCount() > 12 && scenario().platform->totalCores() <= 6;
         hint_ = QSize(present, std::max(isRoomy ? 200 : 0, view_.suitedHeight(present)));
     }
@@ -113,6 +113,8 @@ QSize DagView::sizeHint() const {
 }
 
 void DagView::resizeEvent(QResizeEvent*) { arrange(); }
+
+void DagView::showEvent(QShowEvent*) { arrange(); }
 
 void DagView::changeEvent(QEvent* event) {
     RunCanvas::changeEvent(event);
@@ -124,7 +126,7 @@ void DagView::changeEvent(QEvent* event) {
 void DagView::finishRendering() {
     sceneJob_.wait();
     arrange();
-    if (ready() && !view_.grouped()) view_.map().finishEdges(frame());
+    if (ready() && view_.showsMap()) view_.map().finishEdges(frame());
 }
 
 void DagView::setMode(GraphMode mode) {
@@ -133,7 +135,7 @@ void DagView::setMode(GraphMode mode) {
 }
 
 void DagView::zoomAt(QPointF position, double factor) {
-    if (!ready() || (view_.grouped() && factor <= 1)) return;
+    if (!ready() || (!view_.showsMap() && factor <= 1)) return;
     view_.zoomAt(position, factor);
     arrange();
 }
@@ -145,7 +147,7 @@ void DagView::centreOn(TaskId task) {
 }
 
 void DagView::pan(QPointF pixels) {
-    if (!ready() || view_.grouped()) return;
+    if (!ready() || !view_.showsMap()) return;
     view_.map().pan(pixels);
     arrange();
 }
@@ -153,11 +155,6 @@ void DagView::pan(QPointF pixels) {
 void DagView::setAwaited(bool awaited) {
     awaited_ = awaited;
     if (!scene()) update();
-}
-
-void DagView::setCriticalPathShown(bool shown) {
-    showsCriticalPath_ = shown;
-    update();
 }
 
 bool DagView::onMinimap(QPointF position) const { return ready() && view_.map().minimap().contains(position); }
@@ -171,20 +168,17 @@ void DagView::dragMoved(const CanvasPointer& pointer) {
 
 void DagView::clicked(const CanvasPointer& pointer) {
     if (onMinimap(pointer.position)) return dragMoved(pointer);
-    if (at(pointer.position).empty()) return setCurrentBox(groups().boxAt(pointer.position));
-    RunCanvas::clicked(pointer);
+    clickHasOpened_ = at(pointer.position).empty() && openBox(kinds().boxAt(fromQt(pointer.position)));
+    if (!clickHasOpened_) RunCanvas::clicked(pointer);
 }
 
 void DagView::doubleClicked(const CanvasPointer& pointer) {
-    if (at(pointer.position).empty())
-        openBox(groups().boxAt(pointer.position));
-    else
-        RunCanvas::doubleClicked(pointer);
+    if (!clickHasOpened_) RunCanvas::doubleClicked(pointer);
 }
 
 Qt::CursorShape DagView::pointedAt(QPointF position) {
     const Qt::CursorShape shape = RunCanvas::pointedAt(position);
-    return onMinimap(position) || groups().boxAt(position) >= 0 ? Qt::PointingHandCursor : shape;
+    return onMinimap(position) || kinds().boxAt(fromQt(position)) >= 0 ? Qt::PointingHandCursor : shape;
 }
 
 void DagView::setCurrentBox(int index) {
@@ -194,18 +188,18 @@ void DagView::setCurrentBox(int index) {
 }
 
 bool DagView::openBox(int index) {
-    if (!view_.open(index)) return false;
+    if (index < 0) return false;
+    view_.open(index);
     arrange();
     return true;
 }
 
 bool DagView::leaveDetail() {
     if (!view_.inDetail()) return false;
-    const bool zoomed = !view_.map().fitted();
-    const PlaceRange left = view_.scope();
+    const TaskId left = board().tasks().empty() ? TaskId() : board().tasks().front();
     view_.leaveDetail();
     arrange();
-    if (!zoomed && state()->selection().empty()) setCurrentBox(groups().boxWith(left.begin));
+    if (left.valid() && state()->selection().empty()) setCurrentBox(kinds().boxAt(fromQt(taskPosition(left))));
     return true;
 }
 
@@ -219,8 +213,7 @@ bool DagView::goBack() {
 }
 
 void DagView::addModeActions(QMenu& menu) {
-    const QStringList titles{tr("Group automatically"), tr("Single tasks"), tr("Group by stage"), tr("Group by kind"),
-                             tr("Group by level")};
+    const QStringList titles{tr("Group automatically"), tr("Single tasks"), tr("Group by kind")};
     auto* exclusive = new QActionGroup(&menu);
     for (int index = 0; index < kGraphModes; ++index) {
         const auto choice = static_cast<GraphMode>(index);
@@ -232,14 +225,14 @@ void DagView::addModeActions(QMenu& menu) {
 
 void DagView::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
     RunCanvas::fillMenu(menu, position, byMouse);
-    if (byMouse && at(position).empty() && groups().boxAt(position) >= 0) setCurrentBox(groups().boxAt(position));
-    if (currentBox_ >= 0 && view_.boxCount() > 1) menu.addAction(tr("Open the group"), this, [this] { openBox(currentBox_); });
+    if (byMouse && at(position).empty() && kinds().boxAt(fromQt(position)) >= 0) setCurrentBox(kinds().boxAt(fromQt(position)));
+    if (currentBox_ >= 0) menu.addAction(tr("Show its tasks"), this, [this] { openBox(currentBox_); });
     menu.addSeparator();
     addModeActions(menu);
     menu.addSeparator();
-    QAction* path = menu.addAction(tr("Critical path"), this, &DagView::setCriticalPathShown);
+    QAction* path = menu.addAction(tr("Critical path"), state(), &ViewState::setPathShown);
     path->setCheckable(true);
-    path->setChecked(showsCriticalPath_);
+    path->setChecked(state()->showsPath());
 }
 
 // Along an edge it goes to the predecessor whose state changed last, or to the successor whose state changed first.
@@ -266,7 +259,7 @@ void DagView::keyPressEvent(QKeyEvent* event) {
     if (key == Qt::Key_BracketLeft || (alt && key == Qt::Key_Left)) return step(true, false);
     if (key == Qt::Key_BracketRight || (alt && key == Qt::Key_Right)) return step(true, true);
     if (alt && (key == Qt::Key_Up || key == Qt::Key_Down)) return step(false, key == Qt::Key_Down);
-    if (plain && key == Qt::Key_C) return setCriticalPathShown(!showsCriticalPath_);
+    if (plain && key == Qt::Key_C) return state()->setPathShown(!state()->showsPath());
     if (plain && key == Qt::Key_V) return setMode(static_cast<GraphMode>((static_cast<int>(mode()) + 1) % kGraphModes));
     if (const TaskId task = state()->selection().task();
         plain && key == Qt::Key_Z && ready() && task.valid() && !view_.inDetail()) {
@@ -277,7 +270,7 @@ void DagView::keyPressEvent(QKeyEvent* event) {
 }
 
 GraphFrame DagView::frame() {
-    return {scenario(), *state()->replay(), colors_.of(scenario(), colorBy()), font(), showsCriticalPath_, &state()->failures()};
+    return {scenario(), *state()->replay(), colors_.of(scenario(), colorBy()), font(), state()->path().get(), &state()->failures()};
 }
 
 void DagView::paintCanvas(QPainter& painter) {
@@ -292,19 +285,18 @@ void DagView::paintCanvas(QPainter& painter) {
     now.selected = state()->selection().task();
     now.hovered = state()->hovered().task();
     now.flows = edgeFlows(*scenario().graph, now.replay, state()->end());
-    if (view_.grouped()) {
-        painter.fillRect(rect(), ground);
-        paintGroups(painter, now, *scene(), view_.grouping(), groups(), currentBox_);
-    } else {
-        view_.map().setViewport(size(), view_.areaIn(size()), devicePixelRatioF());  // the window may have moved to another screen
-        view_.map().paint(painter, now);
-    }
+    view_.paint(painter, now);
+    if (currentBox_ >= 0) paintEmphasis(painter, toQt(view_.box(currentBox_).rect), Emphasis::selected);
     const int legend = view_.legendHeight(height());
     if (legend == 0) return;
     const QRect line(0, height() - legend, width(), legend);
     painter.fillRect(line, ground);
-    const int buttons = view_.inDetail() && !view_.isStrip(size()) ? 2 : 1;
-    texts().paintLegend(painter, now, line.adjusted(buttons * view_.gutterWidth(), 0, 0, -2), groups().tasksInCards() > 0);
+    paintLegend(painter, now, kinds(), line.adjusted((view_.inDetail() ? 2 : 1) * view_.gutterWidth(), 0, -12, -2));
+}
+
+void DagView::paintLegend(QPainter& painter, const GraphFrame& now, const KindLayout& layout, const QRectF& line) {
+    if (layout.boxes.empty()) return texts().paintLegend(painter, now, line);
+    view_.paintKindLegend(painter, layout, line);
 }
 
 void DagView::paintVector(QPainter& painter, const QRect& target) {
@@ -316,16 +308,12 @@ void DagView::paintVector(QPainter& painter, const QRect& target) {
     // A figure as low as the strip has room for the graph only.
     const int line = view_.legendHeight(target.height());
     const QRect area = target.adjusted(12, line + 6, -12, -line - 6);
-    GroupLayout boxes;
-    if (!view_.showsTasksIn(area) || !view_.map().paintFigure(painter, frame(), area)) {
-        boxes = layOutGroups(scenario(), scene()->aliases, view_.grouping(), view_.scope(), area, font());
-        paintGroups(painter, frame(), *scene(), view_.grouping(), boxes, -1);
-    }
+    const KindLayout layout = view_.paintFigure(painter, frame(), area);
     // Qt's SVG generator ignores clipping, so the lines of text get a ground of their own.
     const QRect top(target.left(), target.top(), target.width(), line), bottom = top.translated(0, target.height() - line);
     for (const QRect& strip : {top, bottom}) painter.fillRect(strip, ground);
     texts().paintTitle(painter, top.adjusted(12, 0, -12, 0), font(), *run_->trace);
-    texts().paintLegend(painter, frame(), bottom.adjusted(12, 0, -12, 0), boxes.tasksInCards() > 0);
+    paintLegend(painter, frame(), layout, bottom.adjusted(12, 0, -12, 0));
     painter.restore();
 }
 
@@ -339,26 +327,27 @@ QString DagView::summary() const {
 
 int DagView::twinRowCount() const {
     if (!ready()) return 0;
-    return view_.boxCount() + static_cast<int>(view_.grouped() ? view_.scope().size() : scene()->graph->taskCount());
+    return view_.boxCount() + static_cast<int>(board().tasks().empty() ? scene()->graph->taskCount() : board().tasks().size());
 }
 
 QRectF DagView::twinRect(int row) const {
-    return row < view_.boxCount() ? view_.box(row).frame : view_.boxOf(twinThing(row).task());
+    return row < view_.boxCount() ? toQt(view_.box(row).rect) : view_.boxOf(twinThing(row).task());
 }
 
 int DagView::selectedTwinRow() const {
     if (!ready()) return -1;
     const TaskId task = state()->selection().task();
     if (!task.valid()) return currentBox_;
-    if (!view_.grouped()) return static_cast<int>(task.value);
-    const std::uint32_t place = view_.grouping().place[task.index()];
-    return view_.scope().has(place) ? view_.boxCount() + static_cast<int>(place - view_.scope().begin) : -1;
+    const std::vector<TaskId>& tasks = board().tasks();
+    if (tasks.empty()) return view_.boxCount() + static_cast<int>(task.value);
+    const auto place = ranges::find(tasks, task);
+    return place == tasks.end() ? -1 : static_cast<int>(place - tasks.begin());
 }
 
 void DagView::selectTwinRow(int row) {
     if (row < view_.boxCount()) return setCurrentBox(row);
     RunCanvas::selectTwinRow(row);
-    if (!view_.grouped()) centreOn(state()->selection().task());
+    if (view_.showsMap()) centreOn(state()->selection().task());
 }
 
 int DagView::figureHeight(int width) const {
@@ -368,13 +357,13 @@ int DagView::figureHeight(int width) const {
 
 FigureOptions DagView::figureOptions() const {
     FigureOptions options = view_.figureOptions();
-    if (showsCriticalPath_) options["critical-path"] = "on";
+    options["critical-path"] = state()->showsPath() ? "on" : "off";
     return options;
 }
 
 void DagView::setFigureOptions(const FigureOptions& options) {
     if (!ready()) return;
-    showsCriticalPath_ = options["critical-path"] == "on";
+    if (const QString path = options["critical-path"]; !path.isEmpty()) state()->setPathShown(path != "off");
     view_.setFigureOptions(options);
     arrange();
 }

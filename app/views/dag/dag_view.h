@@ -1,4 +1,4 @@
-// The task graph at the cursor: task by task where the names can be read, else in groups.
+// The task graph at the cursor: task by task where the names can be read, else by kind.
 #pragma once
 
 #include <optional>
@@ -11,8 +11,8 @@ class QToolButton;
 namespace loom {
 
 // GUI thread; the scene is built by a pool thread. Keys besides those of RunCanvas: V changes the mode, C shows the critical
-// path, [ and ] and Alt with the arrows walk the graph. Zooming into groups shows the single tasks there.
-// The twin has a row for each group on show, then one for each of their tasks.
+// path, [ and ] and Alt with the arrows walk the graph. Zooming into a kind shows the single tasks there.
+// The twin has a row for each box of kinds on show, then one for each task.
 class DagView : public RunCanvas {
     Q_OBJECT
 
@@ -22,23 +22,22 @@ public:
     // Of the run on show; null while it is being built, and for a run without tasks.
     [[nodiscard]] const DagScenePtr& scene() const { return view_.scene(); }
     [[nodiscard]] const TaskMap& map() const { return view_.map(); }
-    // Without boxes while single tasks are shown.
-    [[nodiscard]] const GroupLayout& groups() const { return view_.groups(); }
-    // The centre of a task's box, or of the card that stands for it.
+    // These two are empty while something else is shown.
+    [[nodiscard]] const KindLayout& kinds() const { return view_.kinds(); }
+    [[nodiscard]] const TaskBoard& board() const { return view_.board(); }
+    // The centre of a task's box, or of that of its kind.
     [[nodiscard]] QPointF taskPosition(TaskId task) const { return ready() ? view_.boxOf(task).center() : QPointF(); }
 
     [[nodiscard]] GraphMode mode() const { return view_.mode(); }
     void setMode(GraphMode mode);
-    [[nodiscard]] bool showsCriticalPath() const { return showsCriticalPath_; }
-    void setCriticalPathShown(bool shown);
-    // Pans, or opens groups, until the task itself is visible.
+    // Pans, or opens its kind, until the task itself is visible.
     void centreOn(TaskId task);
     // A run is on its way: an empty canvas says so.
     void setAwaited(bool awaited);
     // Blocks until scene and edges are exact; for pictures and tests.
     void finishRendering();
 
-    // The least height, from 110 to 260 pixels, that shows this graph well at the present width.
+    // The least height, from 110 to 290 pixels, that shows this graph well at the present width.
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 90}; }
     void paintVector(QPainter& painter, const QRect& target) override;
@@ -68,6 +67,7 @@ signals:
 protected:
     void paintCanvas(QPainter& painter) override;
     void resizeEvent(QResizeEvent* event) override;
+    void showEvent(QShowEvent* event) override;
     void changeEvent(QEvent* event) override;
 
     bool pressed(const CanvasPointer& pointer) override;
@@ -84,7 +84,7 @@ protected:
 private:
     void followRun();
     void takeScene(DagScenePtr built);
-    // Chooses between tasks and groups and lays them out.
+    // Chooses between tasks and kinds and lays them out.
     void arrange();
     [[nodiscard]] const Scenario& scenario() const { return *run_->scenario; }
     // False between a change of the run and followRun(), which other listeners may precede.
@@ -97,13 +97,15 @@ private:
     void addModeActions(QMenu& menu);
     void step(bool alongEdge, bool forward);
     [[nodiscard]] GraphFrame frame();
+    void paintLegend(QPainter& painter, const GraphFrame& now, const KindLayout& layout, const QRectF& line);
 
     RunPtr run_;
     LatestJob<DagScenePtr> sceneJob_;
     GraphViewport view_;
-    int currentBox_ = -1;  // a group is no Selection: it exists in this view only
+    int currentBox_ = -1;  // a kind is no Selection: it exists in this view only
     GroupsOnShow colors_;
-    bool showsCriticalPath_ = false, awaited_ = false;
+    bool awaited_ = false;
+    bool clickHasOpened_ = false;  // so the second click of a double click selects nothing
     mutable std::optional<QSize> hint_;
     QToolButton *modeButton_, *backButton_;
 };

@@ -9,13 +9,14 @@
 namespace loom {
 
 class FailureHistory;
+struct LimitingPath;
 
 struct GraphFrame {
     const Scenario& scenario;
     const Replay& replay;
     const TaskGroups* colors = nullptr;  // null: tasks have the colours of their states
     QFont font{};
-    bool criticalPath = false;
+    const LimitingPath* path = nullptr;  // null: the critical path is not shown
     const FailureHistory* failures = nullptr;
     TaskId selected{}, hovered{};
     std::vector<EdgeFlow> flows{};  // empty in an exported figure

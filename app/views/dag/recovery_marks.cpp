@@ -33,28 +33,27 @@ void paintRecoveryArrow(QPainter& painter, const QPainterPath& path, Qt::PenStyl
 
 }  // namespace
 
-void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf,
-                        const Function<QRectF(TaskId)>& groupOf) {
+void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf) {
     constexpr std::ptrdiff_t kMaxMarked = 32;
     if (frame.failures == nullptr) return;
     const std::vector<Redo>& redos = frame.failures->redos();
     const auto end = ranges::upper_bound(redos, frame.replay.time(), {}, &Redo::lostAt);
-    std::set<std::tuple<double, double, double, double>> drawn;  // tasks of a group share a box
+    std::set<std::tuple<double, double, double, double>> drawn;  // tasks of a kind may share a box
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     for (auto redo = end - std::min(kMaxMarked, end - redos.begin()); redo != end; ++redo) {
-        const QRectF box = boxOf(redo->task), reader = redo->neededBy.valid() ? groupOf(redo->neededBy) : QRectF();
+        const QRectF box = boxOf(redo->task), reader = redo->neededBy.valid() ? boxOf(redo->neededBy) : QRectF();
         if (box.isEmpty()) continue;
         if (box.height() >= 10 && drawn.emplace(box.x(), box.y(), 0, 0).second) {
-            const QPointF corner = box.topRight();
-            QPainterPath loop(corner + QPointF(-10, 0));
-            loop.cubicTo(corner + QPointF(-8, -10), corner + QPointF(6, -9), corner + QPointF(-2, 6));
+            // The loop lies beside the box, where it cannot be taken for that of the box above.
+            const QPointF side(box.left(), box.center().y());
+            QPainterPath loop(side + QPointF(0, -4));
+            loop.cubicTo(side + QPointF(-18, -10), side + QPointF(-18, 10), side + QPointF(0, 4));
             paintRecoveryArrow(painter, loop);
         }
-        const QRectF maker = groupOf(redo->task);
-        if (reader.isEmpty() || reader == maker || !drawn.emplace(maker.x(), maker.y(), reader.x(), reader.y()).second) continue;
+        if (reader.isEmpty() || reader == box || !drawn.emplace(box.x(), box.y(), reader.x(), reader.y()).second) continue;
         const auto levelOf = [](const QRectF& end) { return std::max(end.center().y(), end.bottom() - 14); };
-        const QPointF tail(reader.left(), levelOf(reader)), tip(maker.right() + 1, levelOf(maker));
+        const QPointF tail(reader.left(), levelOf(reader)), tip(box.right() + 1, levelOf(box));
         const QPointF bend(std::max(12.0, (tail.x() - tip.x()) / 2), 0);
         QPainterPath back(tail);
         back.cubicTo(tail - bend, tip + bend, tip);

@@ -11,9 +11,7 @@ class QPainter;
 namespace loom {
 
 // Paints a loop on each task that has had to run again by the frame's time, and a dashed arrow from the task that needed a lost
-// result to the one that recomputes it. Only the latest recoveries are shown. `boxOf` is empty for a hidden task. Arrows end at
-// `groupOf`, so that they cross no other task of the group.
-void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf,
-                        const Function<QRectF(TaskId)>& groupOf);
+// result to the one that recomputes it. Only the latest recoveries are shown. `boxOf` is empty for a hidden task.
+void paintRecoveryMarks(QPainter& painter, const GraphFrame& frame, const Function<QRectF(TaskId)>& boxOf);
 
 }  // namespace loom

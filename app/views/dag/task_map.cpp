@@ -1,6 +1,7 @@
 #include "app/views/dag/task_map.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <limits>
 #include <map>
@@ -14,16 +15,16 @@
 #include "app/views/canvas/paint_helpers.h"
 #include "app/views/canvas/pixels.h"
 #include "app/views/canvas/state_glyph.h"
-#include "app/views/dag/group_text.h"
 #include "app/views/dag/recovery_marks.h"
 #include "core/base/function.h"
+#include "core/results/trace/limiting_path.h"
+#include "core/scenario/task_workload.h"
 
 namespace loom {
 
 namespace {
 
-constexpr double kLargestMapFit = 2.4, kLargestMapScale = 10;
-constexpr double kPieceNameHeight = 18;  // pixels above the frames of workloads and additions
+constexpr double kLargestMapScale = 10;
 
 constexpr std::size_t kMaxEmphasised = 400;
 constexpr std::size_t kMaxFigureTasks = 3000, kMaxFigureEdges = 5000, kMaxFigureChips = 250;
@@ -82,11 +83,10 @@ struct SceneShapes {
         if (scene.isSmall())
             font.setPixelSize(std::clamp(static_cast<int>(camera.scale * 10), font.pixelSize(), 2 * font.pixelSize()));
         painter.setFont(font);
-        const bool named = kNodeHeight * camera.scale >= painter.fontMetrics().height();
+        const QFontMetricsF metrics(font);
+        const bool named = kNodeHeight * camera.scale >= font.pixelSize();
         for (const TaskId task : tasks) {
-            QString text = named ? toQString(scene.labelOf(task)) : QString();
-            if (named && painter.fontMetrics().horizontalAdvance(text) + 4 > boxOf(task).width())
-                text = numberInName(scene.labelOf(task));
+            const QString text = named ? fittingName(metrics, scene.labelOf(task), boxOf(task).width() - 4) : QString();
             paintTaskChip(painter, boxOf(task), shownState(frame.status(task)), frame.colorOf(task), text);
         }
     }
@@ -113,7 +113,9 @@ struct SceneShapes {
             const QRectF box = camera.toScreen(scene.frames[block]) + (QMarginsF() + std::min(5.0, 8 * camera.scale));
             if (box.width() < 16 || !box.intersects(area)) continue;
             const TaskId first(scene.blocks[block].first);
-            const QString name = GroupText::pieceName(frame.scenario, first);
+            const Addition* piece = scene.graph->additionOf(first);
+            const QString name =
+                toQString(piece != nullptr ? piece->name : workloadName(frame.scenario, workloadOf(frame.scenario, first)));
             if (name.isEmpty()) continue;
             painter.setPen(colors.border);
             painter.drawRoundedRect(box, 4, 4);
@@ -123,16 +125,14 @@ struct SceneShapes {
     }
 
     void criticalPath() const {
-        const std::vector<TaskId>& path = scene.criticalPath;
-        const QPen pen(Theme::instance().colors().warning, 2.5);
-        const bool framed = kNodeHeight * camera.scale >= 3;
+        const std::vector<ChainStep>& path = frame.path->chain;
+        painter.setPen(QPen(Theme::instance().colors().text, 2.5));
         painter.setBrush(Qt::NoBrush);
-        for (std::size_t i = 0, last = 0; i < path.size(); ++i) {
-            const QRectF box = boxOf(path[i]), before = boxOf(path[last]);
-            if (i > 0 && std::abs(box.left() - before.left()) < 3) continue;  // at most one step for three pixels
-            painter.setPen(pen);
-            if (i > 0 && (box | before).intersects(area)) edge(path[last], path[i]);
-            if (framed && box.intersects(area)) paintEmphasis(painter, box, Emphasis::critical);
+        for (std::size_t i = 1, last = 0; i < path.size(); ++i) {
+            const QRectF box = boxOf(path[i].task), before = boxOf(path[last].task);
+            const bool isEdge = path[i].cause == ChainCause::input;            // a retry follows a loss instead
+            if (isEdge && std::abs(box.left() - before.left()) < 3) continue;  // at most one step for three pixels
+            if (isEdge && (box | before).intersects(area) && frame.isAdded(path[i].task)) edge(path[last].task, path[i].task);
             last = i;
         }
     }
@@ -148,10 +148,9 @@ struct SceneShapes {
 
     void overlays() const {
         pieces();
+        if (frame.path != nullptr) criticalPath();
         for (const EdgeFlow& flow : frame.flows) paintEdgeFlow(painter, curve(flow.from, flow.to), flow);
-        if (frame.criticalPath) criticalPath();
-        const auto place = [this](TaskId task) { return boxOf(task); };
-        paintRecoveryMarks(painter, frame, place, place);
+        paintRecoveryMarks(painter, frame, [this](TaskId task) { return boxOf(task); });
         emphasise(frame.hovered, Emphasis::hovered);
         emphasise(frame.selected, Emphasis::selected);
     }
@@ -166,7 +165,7 @@ TaskMap::TaskMap(Function<void()> edgesArrived)
       }) {}
 
 void TaskMap::setScene(DagScenePtr scene) {
-    const bool sameShape = scene_ && scene && scene_->groupings == scene->groupings;
+    const bool sameShape = scene_ && scene && scene_->kinds == scene->kinds;
     scene_ = std::move(scene);
     if (sameShape) return;
     names_.clear();
@@ -181,22 +180,14 @@ void TaskMap::setViewport(QSize size, const QRectF& area, double pixelRatio) {
     if (fitted_) fit();
 }
 
-Camera TaskMap::wholeIn(const QRectF& area) const {
-    const QRectF room = scene_->blocks.empty() ? area : area.adjusted(6, kPieceNameHeight, -6, -6);
-    Camera camera;
-    camera.fit(scene_->bounds(), room.size().toSize(), 0, kLargestMapFit);
-    camera.pan(room.topLeft());
-    return camera;
-}
-
 void TaskMap::fit() {
     figurePart_ = {};
     fitted_ = true;
-    if (scene_) camera_ = wholeIn(area_);
+    if (scene_) camera_ = scene_->wholeIn(area_);
 }
 
 void TaskMap::zoomAt(QPointF position, double factor) {
-    const double whole = wholeIn(area_).scale;
+    const double whole = scene_->wholeIn(area_).scale;
     if (factor < 1 && camera_.scale * factor <= whole) return fit();
     camera_.zoomAt(position, factor, whole, kLargestMapScale);
     fitted_ = false;
@@ -293,27 +284,22 @@ void TaskMap::paint(QPainter& painter, const GraphFrame& frame) {
 }
 
 void TaskMap::paintNames(QPainter& painter, const GraphFrame& frame, const std::vector<LabelledNode>& nodes) {
-    constexpr std::size_t kMaxCached = 20000, kLongest = 200;  // no box is wide enough for more letters
+    constexpr std::size_t kMaxCached = 20000;
     const ThemeColors& colors = Theme::instance().colors();
     const QFont font = detailFontOf(frame.font);
-    if (font != namesFont_ || names_.size() > kMaxCached) names_.clear();
+    if (font != namesFont_ || camera_.scale != namesScale_ || names_.size() > kMaxCached) names_.clear();
     namesFont_ = font;
+    namesScale_ = camera_.scale;
     painter.setFont(font);
     for (const LabelledNode& node : nodes) {
         const auto [cached, fresh] = names_.try_emplace(node.task.value);
-        auto& [whole, number] = cached->second;
-        if (fresh) {
-            const QString name = toQString(scene_->labelOf(node.task).substr(0, kLongest));
-            whole.setText(name);
-            number.setText(numberInName(scene_->labelOf(node.task)));
-            for (QStaticText& form : cached->second) {
-                form.setTextFormat(Qt::PlainText);
-                form.prepare(QTransform(), font);
-            }
-        }
         const QRectF box(node.box.topLeft() / pixelRatio_, node.box.size() / pixelRatio_);
-        const QStaticText& text = whole.size().width() + 4 <= box.width() ? whole : number;
-        if (text.size().width() + 4 > box.width()) continue;
+        QStaticText& text = cached->second;
+        if (fresh) {
+            text.setText(fittingName(QFontMetricsF(font), scene_->labelOf(node.task), box.width() - 4));
+            text.setTextFormat(Qt::PlainText);
+            text.prepare(QTransform(), font);
+        }
         const double middle = box.top() + box.height() * (node.state == TaskState::waiting ? 0.5 : 0.72);  // below the glyph
         painter.setPen(inkOf(groupStyle(colors, node.state, node.group), colors.panel));
         painter.drawStaticText(QPointF(box.center().x() - text.size().width() / 2, middle - text.size().height() / 2), text);
@@ -353,7 +339,8 @@ void TaskMap::paintMinimap(QPainter& painter, const GraphFrame& frame) const {
 }
 
 bool TaskMap::paintFigure(QPainter& painter, const GraphFrame& frame, const QRectF& area) const {
-    SceneShapes shapes{painter, frame, *scene_, wholeIn(area), area};
+    const DagScenePtr scene = fitted_ && scene_->isSmall() ? scene_->fittedTo(area.size()) : scene_;
+    SceneShapes shapes{painter, frame, *scene, scene->wholeIn(area), area};
     if (!fitted_) {
         shapes.camera.fit(figurePart(), area.size().toSize(), 0, std::numeric_limits<double>::max());
         shapes.camera.pan(area.topLeft());

@@ -1,7 +1,6 @@
 // The graph task by task under a camera: boxes, edges, names and a minimap.
 #pragma once
 
-#include <array>
 #include <unordered_map>
 
 #include <QStaticText>
@@ -25,8 +24,6 @@ public:
     void setViewport(QSize size, const QRectF& area, double pixelRatio);
 
     [[nodiscard]] const Camera& camera() const { return camera_; }
-    // The camera that shows the whole graph in `area`.
-    [[nodiscard]] Camera wholeIn(const QRectF& area) const;
     // Until a person moves the camera, it follows the viewport.
     [[nodiscard]] bool fitted() const { return fitted_; }
     void fit();
@@ -74,8 +71,9 @@ private:
     LatestJob<EdgeLayer> layerJob_;
     QImage image_;
     NodePainter nodes_;
-    std::unordered_map<std::uint32_t, std::array<QStaticText, 2>> names_;  // by task: its name and its number
+    std::unordered_map<std::uint32_t, QStaticText> names_;  // by task, for that font and scale
     QFont namesFont_;
+    double namesScale_ = 0;
 };
 
 }  // namespace loom

@@ -4,6 +4,7 @@
 
 #include <QFontMetricsF>
 
+#include "app/views/canvas/paint_helpers.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -215,6 +216,7 @@ bool LabelPlacer::placeNameInside(std::size_t bar, const QStringList& candidates
     const QRectF room = widestStretchOf(scene_.bars, bar);
     const bool isSequence = scene_.source.outline().isSequence;
     for (const QString& name : candidates) {
+        if (!mayFit(name, 0.8 * layout_.lineHeight, room.width())) continue;
         for (const QFont* font : {isSequence ? &layout_.boldFont : &layout_.largeFont, &layout_.font, &layout_.smallFont}) {
             if (font == &layout_.font && room.height() < layout_.lineHeight + 2) continue;
             if (font == &layout_.largeFont && room.height() < 2.2 * layout_.lineHeight) continue;

@@ -13,6 +13,16 @@
 
 namespace loom {
 
+namespace {
+
+// A system's stages take the place of that row, and a measured run stands below another that has it.
+bool hasPathRow(const ViewState& state) {
+    const RunPtr& run = state.run();
+    return run && run->world == WorldKind::simulated && !run->scenario->system && run->scenario->graph->edgeCount() > 0;
+}
+
+}  // namespace
+
 ScheduleCanvas::ScheduleCanvas(ViewState* state, QWidget* parent)
     : ScheduleCanvas(state, std::make_unique<ScheduleSource>(), parent) {}
 
@@ -30,6 +40,7 @@ ScheduleCanvas::ScheduleCanvas(ViewState* state, std::unique_ptr<ScheduleSource>
     }
     connect(state, &ViewState::runChanged, this, &ScheduleCanvas::followRuns);
     connect(state, &ViewState::ghostChanged, this, &ScheduleCanvas::followRuns);
+    connect(state, &ViewState::pathChanged, this, &ScheduleCanvas::followRuns);
     connect(state, &ViewState::runGrew, this, [this] {
         if (shownRows() == nullptr) reading_.start();
     });
@@ -55,7 +66,8 @@ void ScheduleCanvas::followRuns() {
                                  : tr("One row for each node, one lane for each core, one bar for each attempt of a task"));
     setEmptyText(shown != nullptr ? QString() : tr("What each node does, and when, appears here once a run has begun."));
     setSource(shown != nullptr ? &shown->source() : schedule_.get());
-    schedule_->setRuns(shown != nullptr ? nullptr : state()->run(), state()->ghost(), state()->aliases());
+    schedule_->setRuns(shown != nullptr ? nullptr : state()->run(), state()->ghost(), state()->aliases(),
+                       hasPathRow(*state()) ? state()->path() : nullptr);
     for (const auto& rows : featureRows_) rows->followRuns();
     reading_.restart();
     followJob();
@@ -144,6 +156,7 @@ FaultRequest ScheduleCanvas::faultTargetAt(QPointF position) const {
 FigureOptions ScheduleCanvas::figureOptions() const {
     FigureOptions options = TimeCanvas::figureOptions();
     if (schedule_->stages() != nullptr && schedule_->stagesAreOpen()) options["stages"] = "open";
+    if (hasPathRow(*state()) && !state()->showsPath()) options["critical-path"] = "off";
     if (const TimelineRows* rows = suitingRows()) {
         if (wantsNodes_) options["rows-of"] = "nodes";
         rows->addFigureOptions(options);
@@ -153,6 +166,7 @@ FigureOptions ScheduleCanvas::figureOptions() const {
 
 void ScheduleCanvas::setFigureOptions(const FigureOptions& options) {
     wantsNodes_ = options["rows-of"] == "nodes";
+    if (options["critical-path"] == "off") state()->setPathShown(false);
     for (const auto& rows : featureRows_) rows->setFigureOptions(options);
     if (suitingRows() != nullptr) {
         followRuns();

@@ -33,6 +33,18 @@ ScheduleIndex::ScheduleIndex(RunPtr run, std::vector<std::uint32_t> groups)
     if (scenario().system) stages_.emplace(model_, *phases_);
 }
 
+QStringList ScheduleIndex::labelsOf(TaskId task) const {
+    constexpr std::size_t kLongestName = 400;  // bytes
+    const std::string name = aliases_.nameOf(scenario().graph->name(task).substr(0, kLongestName));
+    QStringList labels;
+    // The name begins with that of its workload, which only a colour can replace.
+    if (scenario().members.size() > 1 && colorBy() != ColorBy::workload) labels << QString::fromStdString(name);
+    for (const std::string& form :
+         picture::shorterForms(names_.of(name, scenario().graph->kindName(scenario().graph->kind(task)))))
+        labels << QString::fromStdString(form);
+    return labels;
+}
+
 bool ScheduleIndex::update(std::size_t records) {
     const std::size_t firstRecord = model_.read(), firstBar = model_.bars().size();
     const Time from = model_.readEnd();

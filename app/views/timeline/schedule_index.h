@@ -6,9 +6,10 @@
 #include <optional>
 #include <vector>
 
-#include <QString>
+#include <QStringList>
 
 #include "app/common/picture/failure_history.h"
+#include "app/common/picture/short_names.h"
 #include "app/views/timeline/attempt_style.h"
 #include "app/views/timeline/gantt_model.h"
 #include "app/views/timeline/lane_curve.h"
@@ -42,6 +43,8 @@ public:
     [[nodiscard]] const picture::Aliases& aliases() const { return aliases_; }
     void setAliases(const picture::Aliases& aliases) { aliases_ = aliases; }
     [[nodiscard]] QString nameOf(const QString& raw) const { return QString::fromStdString(aliases_.nameOf(raw.toStdString())); }
+    // The name of the task for its bars, in ever shorter forms.
+    [[nodiscard]] QStringList labelsOf(TaskId task) const;
     [[nodiscard]] const AttemptStyle* style() const { return style_.get(); }  // may be null
     [[nodiscard]] const LostWork& lost() const { return lost_; }
     [[nodiscard]] const FailureHistory& failures() const { return failures_; }
@@ -78,6 +81,7 @@ private:
 
     GanttModel model_;
     picture::Aliases aliases_;
+    picture::ShortNames names_{*scenario().graph};
     std::unique_ptr<AttemptStyle> style_;
     LostWork lost_;
     FailureHistory failures_;

@@ -34,6 +34,9 @@ std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows
     looks[kSchedulerLook] = {pale(colors.accent, 50)};
     looks[kLostMessageLook] = {colors.warning, {}, BarShape::cross};
     looks[kWrongLook] = {fill(TaskState::ready), colors.warning, BarShape::box, running, future};
+    looks[kPathWaitLooks] = {colors.ghost, {}, BarShape::hatched};
+    looks[kPathWaitLooks + 1] = {fill(TaskState::ready), {}, BarShape::hatched};
+    looks[kPathWaitLooks + 2] = {fill(TaskState::transfer), {}, BarShape::slim};
     for (std::size_t phase = 0; phase < kAttemptPhases; ++phase)
         looks[kPhaseLooks + phase] = phaseLook(static_cast<AttemptPhase>(phase));
     if (stages != nullptr) std::ranges::copy(stages->looks(), looks.begin() + kStageLooks);

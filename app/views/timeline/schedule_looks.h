@@ -18,7 +18,8 @@ struct ScheduleLooks {
     static constexpr std::uint8_t kAdditionLook = kLostMessageLook + 1;       // the id indexes the additions
     static constexpr std::uint8_t kGroupLooks = kAdditionLook + 1, kAdditionGroupLooks = kGroupLooks + kOtherGroup + 1;
     static constexpr std::uint8_t kWrongLook = kAdditionGroupLooks + kOtherGroup + 1;
-    static constexpr std::uint8_t kPhaseLooks = kWrongLook + 1;                       // by AttemptPhase
+    static constexpr std::uint8_t kPathWaitLooks = kWrongLook + 1;                    // of PathRow
+    static constexpr std::uint8_t kPhaseLooks = kPathWaitLooks + 3;                   // by AttemptPhase
     static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;         // of StageBand
     static constexpr std::uint8_t kTroubleLooks = kStageLooks + StageBand::kLooks;    // of TroubleRows
     static constexpr std::uint8_t kStyleLooks = kTroubleLooks + TroubleRows::kLooks;  // of AttemptStyle

@@ -18,8 +18,10 @@
 
 namespace loom {
 
-void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases) {
+void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases,
+                             std::shared_ptr<const LimitingPath> path) {
     outline_ = {};
+    path_.reset();
     notes_.reset();
     jobs_.reset();
     stages_.reset();
@@ -30,6 +32,8 @@ void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline, const pi
     notes_ = std::make_unique<NoteRows>(*runs_.main(), outline_);
     if (showsQueue(*run))
         jobs_ = firstAnswer(viewExtensions(), &ViewExtensions::makeQueueRows, *runs_.main(), runs_.thin(), kJobLooks, outline_);
+    else if (path != nullptr)
+        path_ = std::make_unique<PathRow>(*runs_.main(), std::move(path), outline_);
     plainRows_ = outline_.rows.size();
     remakeStagesAndTroubles();
 }
@@ -37,6 +41,7 @@ void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline, const pi
 const SchedulePart& ScheduleSource::partOf(const TimeBar& bar) const {
     assert(bar.place.row < outline_.rows.size());
     if (troubles_->isOwn(bar)) return *troubles_;
+    if (path_ && path_->row() == bar.place.row) return *path_;
     if (isJobRow(bar.place.row)) return *jobs_;
     if (isStageRow(bar.place.row)) return *stages_;
     if (outline_.rows[bar.place.row].isNote) return *notes_;
@@ -44,6 +49,7 @@ const SchedulePart& ScheduleSource::partOf(const TimeBar& bar) const {
 }
 
 void ScheduleSource::bars(std::uint32_t row, const TimeScale& range, Time shortest, std::vector<TimeBar>& out) const {
+    if (path_ && path_->row() == row) return path_->bars(range, out);
     if (isJobRow(row)) return jobs_->bars(row, out);
     if (isStageRow(row)) return stages_->bars(row, range, out);
     if (troubles_->isOwnRow(row)) return troubles_->bars(row, range, out);
@@ -85,6 +91,7 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
         return entries;
     }
     if (runs_.thin()) entries.push_back({runs_.thinName(), looks[kThinLook], 7});
+    if (path_) path_->addLegend(looks, entries);
     if (runs_.style() != nullptr && colorBy() == ColorBy::state)
         for (const TimeLegendEntry& entry : runs_.style()->looks())
             if (!entry.text.isEmpty()) entries.push_back(entry);

@@ -3,19 +3,22 @@
 
 #include "app/views/timeline/feature_rows.h"
 #include "app/views/timeline/note_rows.h"
+#include "app/views/timeline/path_row.h"
 #include "app/views/timeline/schedule_bars.h"
 #include "app/views/timeline/schedule_text.h"
 
 namespace loom {
 
 // GUI thread. Beneath the nodes stand note rows, for added work, schedulers that live on a node, jobs and troubles. Under a
-// system the band of stages stands above them.
+// system the band of stages stands above them, and otherwise the critical path.
 class ScheduleSource : public TimeSource, ScheduleLooks {
     Q_DECLARE_TR_FUNCTIONS(ScheduleSource)
 
 public:
     // `baseline` is drawn thin where it differs from `run`. Either may be null; what was read of an unchanged one is kept.
-    void setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases);
+    // `path` is that of `run`; null gives it no row.
+    void setRuns(const RunPtr& run, const RunPtr& baseline, const picture::Aliases& aliases,
+                 std::shared_ptr<const LimitingPath> path = {});
     // Reads at most `records` of each; true while some are left.
     bool update(std::size_t records);
     void readAhead(const RunPtr& next, std::size_t records) { runs_.readAhead(next, records); }
@@ -77,6 +80,7 @@ private:
     ScheduleBars bars_{runs_};
     ScheduleText text_{runs_, outline_};
     std::unique_ptr<NoteRows> notes_;  // null without a run, as is `troubles_`
+    std::unique_ptr<PathRow> path_;    // may be null
     std::unique_ptr<QueueRows> jobs_;  // null unless the run is of jobs
     std::size_t plainRows_ = 0;        // the number of rows before those of stages and troubles
     std::unique_ptr<StageBand> stages_;

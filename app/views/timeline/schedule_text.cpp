@@ -129,8 +129,6 @@ Selection ScheduleText::thingOf(const TimeBar& shown) const {
 QStringList ScheduleText::namesOf(const TimeBar& shown) const {
     if (shown.look == kDownLook || shown.look == kOffLook || shown.look == kStartingLook) return {};
     const Bar& bar = runs_.model()->bars()[shown.id];
-    QString name = nameOfBar(bar, *runs_.main());
-    if (colorBy() == ColorBy::workload) name = name.mid(name.indexOf(QLatin1Char('/')) + 1);  // the colour shows the workload
     QString remark = bar.isCopy ? copyWord(runs_.main()->scenario()) : QString();
     if (const SavePoint* saved = runs_.model()->restoreOf(bar)) remark = tr("resumes from %1").arg(savedShare(*saved));
     if (bar.kind == BarKind::stopped) remark = tr("stopped at %1").arg(briefSeconds(bar.end.seconds()));
@@ -141,10 +139,10 @@ QStringList ScheduleText::namesOf(const TimeBar& shown) const {
 
     if (bar.isAbandoned) remark = tr("timed out");
     if (const QString verdict = verdictOfBar(bar, *runs_.main()); !verdict.isEmpty()) remark = verdict;
-    QStringList names{name};
+    QStringList names = bar.task.valid() ? runs_.main()->labelsOf(bar.task) : QStringList{nameOfBar(bar, *runs_.main())};
     if (GanttModel::useOf(bar) == SlotUse::repeated && shown.look < kStyleLooks) {
         const QString& sign = Theme::instance().style(TaskState::retry).glyph;
-        names = {sign + QLatin1Char(' ') + name, name, sign};
+        names = {sign + QLatin1Char(' ') + names.front(), names.front(), sign};
     }
     if (remark.isEmpty() && runs_.main()->phases() != nullptr) remark = toQString(runs_.main()->phases()->deviceOf(bar));
     if (!remark.isEmpty()) names.prepend(names.front() + QStringLiteral(" · ") + remark);

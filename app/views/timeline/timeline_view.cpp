@@ -9,7 +9,7 @@
 namespace loom {
 
 namespace {
-constexpr int kHeightForTwo = 220;  // below it the recorded run drops out
+constexpr int kHeightForTwo = 260;  // below it the recorded run drops out
 }
 
 TimelineView::TimelineView(ViewState* state, QWidget* parent) : QWidget(parent), canvas_(new ScheduleCanvas(state, this)), recorded_(new RecordedPane(state, this)) {

@@ -260,7 +260,7 @@ private:
         for (const auto& [begin, end] : transfers) {
             if (end <= since) continue;
             step.moving += end - std::max(begin, since);
-            since = end;
+            step.moved = since = end;
         }
     }
 

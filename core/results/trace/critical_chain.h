@@ -29,6 +29,7 @@ struct ChainStep {
     Time useful = Time::zero();      // of the attempt: work that was kept, and is not counted as done again
     // Of the attempt, under a system: it read, fetched or wrote; it was started, or waited for others.
     Time movingWithin = Time::zero(), waitingWithin = Time::zero();
+    Time moved = Time::zero();  // the moment at which `moving` ended; 0 if nothing moved
 };
 
 // From the first attempt to the last; each waited for the one before it. Where an input and the lane came free at the same

@@ -62,7 +62,7 @@ std::vector<StepTotal> stepsOfLongestChain(const TaskGraph& graph) {
 }
 
 std::string shortStepName(std::string_view name) {
-    constexpr std::size_t kLongestWholePath = 56, kLongestWhole = 36, kLeastKept = 6;
+    constexpr std::size_t kLongestWholePath = 56, kLongestWhole = 30, kLeastKept = 6;
     const bool isTitle = name.find(' ') < name.find_first_of("/:.");  // or a command
     if (isTitle || name.size() <= (name.find('/') != std::string_view::npos ? kLongestWholePath : kLongestWhole))
         return std::string(name);

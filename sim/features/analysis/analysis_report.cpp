@@ -16,18 +16,6 @@ namespace {
 
 constexpr std::size_t kShownSteps = 3;
 
-// Three digits, which is more than a prediction deserves.
-std::string analyzedTime(double time) { return time >= 1 ? roughDuration(time, 3) : seconds(time); }
-
-// The cores on which the run was recorded, or 0.
-std::uint32_t recordedCores(const Scenario& scenario) {
-    double cores = 0;
-    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
-    if (scenario.recorded != nullptr)
-        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
-    return static_cast<std::uint32_t>(std::min(cores, 1e9));
-}
-
 Message recordedClause(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     const double time = scenario.recordedMakespan.value_or(0);
@@ -45,16 +33,6 @@ ReportValue workerPointData(const WorkerPoint& point) {
     if (point.cost) data["cost"] = point.cost;
     if (point.timeIfIndependent) data["timeIfIndependent"] = point.timeIfIndependent;
     return data;
-}
-
-Message enoughWorkersSentence(const RunAnalysis& analysis) {
-    if (!analysis.enough)
-        return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
-    const Message size = workersPhrase(analysis.enough->workers, analysis.unit);
-    if (analysis.limit != Bottleneck::load)
-        return Message("Beyond %1, more hardly help: the best is %2.", {size, analyzedTime(analysis.leastTime)});
-    return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
-                   {size, analyzedTime(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
 }
 
 // The numbers of workers stand side by side, which saves lines.
@@ -112,23 +90,6 @@ double sumOfSteps(std::span<const StepTotal> steps) {
     double sum = 0;
     for (const StepTotal& step : steps) sum += step.seconds;
     return sum;
-}
-
-Message limitCaption(const RunAnalysis& analysis) {
-    const PathTimes& path = analysis.path.total;
-    Messages parts;
-    if (analysis.isOfLoad()) {
-        const double work = sumOfSteps(analysis.loadSteps), share = work / analysis.run->scenario->platform->totalCores();
-        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {analyzedTime(work)});
-        const double idle = analysis.own.time - share - path.beforeRelease;
-        parts.push_back(Message("%1 of work", {analyzedTime(share)}));
-        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {analyzedTime(idle)}));
-        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {analyzedTime(path.beforeRelease)}));
-        return Message("The load on the average core: %1.", {joinMessages(parts, Text("%1 + %2"))});
-    }
-    for (const PathTimeRow& row : kPathTimeRows)
-        if (path.*row.time > 0 || parts.empty()) parts.emplace_back(row.phrase, Message::Arguments{analyzedTime(path.*row.time)});
-    return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
 }
 
 ReportSection limitSection(const RunAnalysis& analysis) {
@@ -219,6 +180,45 @@ ReportSection changesSection(const RunAnalysis& analysis) {
 }
 
 }  // namespace
+
+std::string analyzedTime(double time) {
+    return time >= 0.9995 ? roughDuration(time, 3) : time >= 1e-3 ? formatNumber(1e3 * time, 3) + " ms" : seconds(time);
+}
+
+std::uint32_t recordedCores(const Scenario& scenario) {
+    double cores = 0;
+    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
+    if (scenario.recorded != nullptr)
+        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
+    return static_cast<std::uint32_t>(std::min(cores, 1e9));
+}
+
+Message enoughWorkersSentence(const RunAnalysis& analysis) {
+    if (!analysis.enough)
+        return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
+    const Message size = workersPhrase(analysis.enough->workers, analysis.unit);
+    if (analysis.limit != Bottleneck::load)
+        return Message("Beyond %1, more hardly help: the best is %2.", {size, analyzedTime(analysis.leastTime)});
+    return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
+                   {size, analyzedTime(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
+}
+
+Message limitCaption(const RunAnalysis& analysis) {
+    const PathTimes& path = analysis.path.total;
+    Messages parts;
+    if (analysis.isOfLoad()) {
+        const double work = sumOfSteps(analysis.loadSteps), share = work / analysis.run->scenario->platform->totalCores();
+        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {analyzedTime(work)});
+        const double idle = analysis.own.time - share - path.beforeRelease;
+        parts.push_back(Message("%1 of work", {analyzedTime(share)}));
+        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {analyzedTime(idle)}));
+        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {analyzedTime(path.beforeRelease)}));
+        return Message("The load on the average core: %1.", {joinMessages(parts, Text("%1 + %2"))});
+    }
+    for (const PathTimeRow& row : kPathTimeRows)
+        if (path.*row.time > 0 || parts.empty()) parts.emplace_back(row.phrase, Message::Arguments{analyzedTime(path.*row.time)});
+    return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
+}
 
 Message analysisHeadline(const RunAnalysis& analysis) {
     const Message workers = workersPhrase(analysis.own.workers, analysis.unit);

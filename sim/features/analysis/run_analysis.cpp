@@ -155,8 +155,7 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     std::vector<Improvement> changes;
     const std::uint32_t own = analysis.own.workers, enough = analysis.enough ? analysis.enough->workers : UINT32_MAX;
-    if (const std::uint32_t more = std::min(2 * own, enough); more > own)
-        changes.push_back({Message("Use %1", {workersPhrase(more, analysis.unit)}), {workersSetting(more)}});
+    if (const std::uint32_t more = std::min(2 * own, enough); more > own) changes.push_back(changeOfWorkers(more, analysis.unit));
     if (scenario.system != nullptr) return changes;
     // The step that has most work may help even if it is not on the path, whose tasks wait for it to free a core.
     std::vector<std::string> names;
@@ -166,12 +165,14 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
             if (ranges::count(names, step.name) == 0) names.push_back(step.name);
     for (const std::string& name : names)
         changes.push_back({Message("Make %1 twice as fast", {shortStepName(name)}),
-                           {{"speedups.+", "{\"tasks\":" + jsonText(name) + ",\"factor\":2}"}}});
+                           {{"speedups.+", "{\"tasks\":" + jsonText(name) + ",\"factor\":2}"}},
+                           name});
     if (scenario.report.replay && scenario.report.replay->hasTests && !analysis.loadSteps.empty()) {
         const std::string_view file = scenario.graph->kindName(
             scenario.graph->kind(std::ranges::max(analysis.loadSteps, {}, &StepTotal::longestSeconds).longest));
         changes.push_back({Message("Split %1 into its tests", {shortStepName(file)}),
-                           {{"workload.assume.split.+", jsonText(std::string(file))}}});
+                           {{"workload.assume.split.+", jsonText(std::string(file))}},
+                           std::string(file)});
     }
     if (analysis.limit == Bottleneck::arrivals) return changes;
     // HEFT also keeps tasks near their data, but only a workflow system could follow its plan.
@@ -206,6 +207,10 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
 Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit) {
     return Message("%1 %select{%plural{worker|workers}1|%plural{node|nodes}1|%plural{core|cores}1}2",
                    {count, static_cast<int>(unit)});
+}
+
+Improvement changeOfWorkers(std::uint32_t count, RunAnalysis::Unit unit) {
+    return {Message("Use %1", {workersPhrase(count, unit)}), {workersSetting(count)}};
 }
 
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,

@@ -30,6 +30,7 @@ struct WorkerPoint {
 struct Improvement {
     Message what;
     std::vector<Setting> settings;  // make it in the analyzed scenario
+    std::string step = {};          // which it concerns; may be empty
     double time = 0;
 };
 
@@ -56,6 +57,8 @@ struct RunAnalysis {
 
 // "8 workers".
 Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit);
+// "Use 8 workers", without its time.
+Improvement changeOfWorkers(std::uint32_t count, RunAnalysis::Unit unit);
 
 // Simulates the scenario about twenty times. The overrides are not applied, but the files that they have read are used.
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,

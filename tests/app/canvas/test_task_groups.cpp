@@ -53,7 +53,7 @@ class TestTaskGroups : public QObject {
 private slots:
     void cleanup() { setColorBy(ColorBy::state); }
 
-    void theKindsWithTheMostTasksHaveColoursOfTheirOwn() {
+    void theKindsWithTheMostWorkHaveColoursOfTheirOwn() {
         const RunPtr run = sampleRun(graphOfKinds(11), rackPlatform(2, 1, 2));
         const TaskGroups groups = groupsOf(run, ColorBy::kind);
         QCOMPARE(names(groups).first(), QStringLiteral("k10"));

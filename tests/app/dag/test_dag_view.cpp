@@ -8,7 +8,6 @@
 
 #include "app/style/theme.h"
 #include "app/views/dag/dag_view.h"
-#include "app/views/dag/group_text.h"
 #include "app/views/export/export_widget.h"
 #include "tests/app/support/menu_clicks.h"
 #include "tests/app/support/qt_test.h"
@@ -62,6 +61,7 @@ private slots:
         state_.setRun(nullptr);
         state_.setRun(test::choleskyRun());
         state_.select({});
+        state_.setPathShown(false);
         state_.setCursor(Time::fromSeconds(12));
         view_ = std::make_unique<DagView>(&state_);
         view_->setMode(GraphMode::tasks);
@@ -105,10 +105,11 @@ private slots:
 
     void dataMovesAlongEdgesBetweenEvents() {
         test::ShapedWindow window;
-        QVERIFY(window.open(R"("scheduler": "fifo", "workload": {"tasks": [{"id": "a", "work": 1}, {"id": "b", "work": 9}],
+        QVERIFY(window.open(R"("scheduler": "fifo", "workload": {"tasks": [{"id": "a", "kind": "a", "work": 1},
+            {"id": "b", "kind": "b", "work": 9}],
             "edges": [{"from": "a", "to": "b", "bytes": 8}]})"));
         state_.setRun(window.studio().view().run());
-        for (const GraphMode mode : {GraphMode::stages, GraphMode::tasks}) {
+        for (const GraphMode mode : {GraphMode::kinds, GraphMode::tasks}) {
             view_->setMode(mode);
             view_->finishRendering();
             state_.setCursor(Time::fromSeconds(0.54 * state_.end().seconds()));
@@ -147,14 +148,19 @@ QTest::mouseClick(view_.get(), Qt::LeftButton);
 QVERIFY(!hasRing());
 }
 
-void cardsShowTheCriticalPath() {
-showInStrip(test::choleskyRun(16, false)->scenario->graph);
-const int before = pixelsOf(Theme::instance().colors().warning);
-QTest::keyClick(view_.get(), Qt::Key_C);
-QVERIFY(pixelsOf(Theme::instance().colors().warning) > before + 1000);
-}
+    void keyCShowsTheCriticalPathInBothPictures() {
+        showInStrip(test::choleskyRun(7, false)->scenario->graph);
+        view_->resize(1224, 400);
+        for (const GraphMode mode : {GraphMode::kinds, GraphMode::tasks}) {
+            state_.setPathShown(false);
+            view_->setMode(mode);
+            const int before = pixelsOf(Theme::instance().colors().text);
+            QTest::keyClick(view_.get(), Qt::Key_C);
+            QVERIFY(pixelsOf(Theme::instance().colors().text) > before + 100);
+        }
+    }
 
-void hoverIsShared() {
+    void hoverIsShared() {
         QTest::mouseMove(view_.get(), QPoint(2, 2));
         QTest::mouseMove(view_.get(), at(TaskId(3)));
         QTRY_COMPARE(state_.hovered().task(), TaskId(3));
@@ -199,7 +205,7 @@ void hoverIsShared() {
     }
 
     // 32 maps feed 8 reduces each. At the start each of the eight nodes runs a map.
-    void wideLayersFoldIntoNumberedBlocks() {
+    void aClickOpensAKindIntoItsTasks() {
         GraphBuilder builder;
         for (int i = 0; i < 40; ++i) {
             TaskAttributes task;
@@ -211,64 +217,84 @@ void hoverIsShared() {
         }
         showInStrip(std::make_shared<const TaskGraph>(std::move(builder.build()).value()));
         QCOMPARE(view_->sizeHint().height(), 110);
-        const GroupLayout& groups = view_->groups();
-        QCOMPARE(groups.boxes.size(), std::size_t{2});
-        QCOMPARE(groups.boxes[0].title, QStringLiteral("32 × map"));
-        QCOMPARE(groups.boxes[0].labels.at(10), "10");
-        QCOMPARE(groups.links.at(0).label, "each map feeds\nevery reduce");
-        QCOMPARE(view_->tipAt(groups.links[0].shape.boundingRect().center()), "256 edge(s) from map to reduce");
+        QCOMPARE(view_->kinds().boxes.size(), std::size_t{2});
+        QCOMPARE(view_->twinCell(0, 0).text, QStringLiteral("32 × map"));
+        QCOMPARE(view_->tipAt(toQt(picture::pathUntil(view_->kinds().edges.at(0).path, 0.5).back())), "256 edge(s) from map to reduce");
         QCOMPARE(view_->twinCell(0, 1).text, "8 running, 24 ready");
         QCOMPARE(view_->twinCell(1, 1).text, "8 waiting");
-        QCOMPARE(view_->notice(), QString());
         for (std::size_t task = 0; task < 40; ++task) {
+            QTest::mouseClick(view_.get(), Qt::LeftButton, {}, at(TaskId(task)));
+            QCOMPARE(view_->board().chips(), std::size_t{task < 32 ? 32U : 8U});
             QVERIFY(view_->rect().contains(at(TaskId(task))));
             QTest::mouseClick(view_.get(), Qt::LeftButton, {}, at(TaskId(task)));
             QCOMPARE(state_.selection().task(), TaskId(task));
+            QTest::keyClick(view_.get(), Qt::Key_Escape);
         }
-        QCOMPARE(GroupText::progress({{0, 0, 0, 4, 28}, 2, 32}).front(), "28 done, 4 running, 2 of them again");
     }
 
-    void groupsOpenDownToEveryTaskAndEscGoesBack() {
-        showInStrip(test::layeredGraph(20, 300, 1));
-        QCOMPARE(view_->groups().tasksInCards(), std::size_t{6000});
-        for (const GroupLink& link : view_->groups().links) QCOMPARE(link.between.edges, std::uint64_t{300});
-        const TaskId task(4321);
-        int depth = 0;
-        for (; view_->at(at(task)).empty() && depth < 9; ++depth) QTest::mouseDClick(view_.get(), Qt::LeftButton, {}, at(task));
-        QCOMPARE(view_->at(at(task)).task(), task);
-        QVERIFY(view_->notice().startsWith("showing only Level 15"));
-        for (; depth > 0; --depth) QTest::keyClick(view_.get(), Qt::Key_Escape);
-        QCOMPARE(view_->groups().tasksInCards(), std::size_t{6000});
-        QTest::keyClick(view_.get(), Qt::Key_Return);  // the group that was left is the current one
-        QVERIFY(view_->groups().tasksInCards() < 6000);
-        for (const TaskId other : {TaskId(0), TaskId(5999)}) {
+    void everyTaskOfALargeKindCanBeReachedAndEscGoesBack() {
+        showInStrip(test::choleskyGraph(30));
+        const TaskGraph& graph = *view_->scene()->graph;
+        const TaskId task = graph.find("GEMM(29,28,27)").value();
+        const QPoint box = at(task);
+        QTest::mouseClick(view_.get(), Qt::LeftButton, {}, box);
+        QTest::mouseDClick(view_.get(), Qt::LeftButton, {}, box);
+        QVERIFY(state_.selection().empty());
+        QCOMPARE(view_->twinRowCount(), 30 * 29 * 28 / 6);
+        QTest::keyClick(view_.get(), Qt::Key_Escape);
+        QCOMPARE(view_->kinds().boxes.size(), std::size_t{4});
+        QTest::keyClick(view_.get(), Qt::Key_Return);  // the box that was left is the current one
+        QCOMPARE(view_->board().tasks().size(), std::size_t{30 * 29 * 28 / 6});
+        for (const TaskId other : {TaskId(0), task}) {
             view_->centreOn(other);
             QCOMPARE(view_->at(at(other)).task(), other);
         }
     }
 
-    // Cholesky of 7 tiles has 7 POTRF, 21 TRSM, 21 SYRK and 35 GEMM on 19 levels.
+    // Cholesky of 7 tiles has 7 POTRF, 21 TRSM, 21 SYRK and 35 GEMM.
     void theButtonAndKeyVChooseTheGrouping() {
         QTest::mouseClick(view_->findChild<QWidget*>("graphMode"), Qt::LeftButton);
         auto* menu = view_->findChild<QMenu*>();
-        loom::test::clickMenuEntry(menu, menu->actions().at(3));
+        loom::test::clickMenuEntry(menu, menu->actions().at(2));
         QCOMPARE(view_->mode(), GraphMode::kinds);
         QCOMPARE(view_->twinRowCount(), 4 + 84);
-        QCOMPARE(view_->twinCell(3, 0).text, QStringLiteral("35 × GEMM"));
+        QCOMPARE(view_->twinCell(0, 0).text, QStringLiteral("35 × GEMM"));
         QTest::keyClick(view_.get(), Qt::Key_V);
-        QCOMPARE(view_->twinRowCount(), 19 + 84);
+        QCOMPARE(view_->mode(), GraphMode::automatic);
     }
 
-    void zoomingIntoGroupsShowsTasksAndAMinimap() {
-        showInStrip(test::layeredGraph(60, 20, 1));
+    void theOptionsOfEarlierFiguresShowKinds() {
+        for (const char* show : {"stages", "levels"}) {
+            view_->setFigureOptions({{"show", show}});
+            QCOMPARE(view_->kinds().boxes.size(), std::size_t{4});
+        }
+        view_->setFigureOptions({{"show", "kinds"}, {"group", "7,28"}});
+        QCOMPARE(view_->board().tasks().size(), std::size_t{21});
+        QCOMPARE(view_->twinCell(0, 5).text, "TRSM");
+        const FigureOptions options = view_->figureOptions();
+        QCOMPARE(options["group"], "7,28");
+        view_->fit();
+        view_->setFigureOptions(options);
+        QCOMPARE(view_->twinCell(0, 5).text, "TRSM");
+    }
+
+    void aGraphOfOneKindShowsItsTasks() {
+        showInStrip(test::layeredGraph(20, 300, 1));
+        QVERIFY(view_->kinds().boxes.empty());
+        QVERIFY(at(TaskId(0)).x() < at(TaskId(5999)).x());
+    }
+
+    void zoomingIntoKindsShowsTasksAndAMinimap() {
+        showInStrip(test::choleskyGraph(20));
+        const TaskId last(view_->scene()->graph->taskCount() - 1);
         QVERIFY(view_->map().minimap().isEmpty());
         QTest::keyClick(view_.get(), Qt::Key_W);
-        QVERIFY(view_->groups().boxes.empty());
-        QVERIFY(at(TaskId(1199)).x() > view_->width());
+        QVERIFY(view_->kinds().boxes.empty());
+        QVERIFY(at(last).x() > view_->width());
         QTest::mouseClick(view_.get(), Qt::LeftButton, {}, view_->map().minimap().toRect().bottomRight());
-        QVERIFY(std::abs(at(TaskId(1199)).x() - view_->width() / 2) < 50);
+        QVERIFY(std::abs(at(last).x() - view_->width() / 2) < 50);
         QTest::mouseClick(view_->findChild<QWidget*>("graphBack"), Qt::LeftButton);
-        QVERIFY(!view_->groups().boxes.empty());
+        QVERIFY(!view_->kinds().boxes.empty());
     }
 
     void figuresStaySmallInEveryMode() {

@@ -252,7 +252,9 @@ private slots:
     }
 
     void thePlanSaysOnlyWhatApplies() {
-        QVERIFY(openPlan("task,minutes,memory (GB),after\na,70,24\nb,70,1\nc,70,1\nd,1,1,a\n") && ask("planMemory", "8"));
+        QVERIFY(openPlan("task,minutes,memory (GB),after\na,70,24\nb,70,1\nc,70,1\nd,1,1,a\n"));
+        studio().tryScheduler("heft");
+        QVERIFY(waitForRun() && waitForPlan() && ask("planMemory", "8"));
         QCOMPARE(window_->page().sentence().detail,
                  "No number of nodes can run the job: a task needs 24 GB of memory. No goal was given, so this assumes "
                  "'end within 90 min'. Today's cluster is assumed to have 4 nodes, with 4 cores in all.");

@@ -115,7 +115,7 @@ private slots:
         choose(QStringLiteral("@%1").arg(half));
         QVERIFY(std::abs(view().cursor().seconds() - half) < view().end().seconds() / 10);
         choose(QStringLiteral("critical path"));
-        QVERIFY(window_->findChild<DagView*>()->showsCriticalPath());
+        QVERIFY(!view().showsPath());  // the window begins with it
         const RunPtr before = view().run();
         choose(QStringLiteral("scheduler min-min"));
         QVERIFY(waitUntil([&] { return view().run() != before && window_->ready(); }));

@@ -62,10 +62,11 @@ private slots:
     void eachKindOfRunHasItsOwnViews_data() {
         for (const char* column : {"keys", "listed", "shown", "ownFolds"}) QTest::addColumn<QString>(column);
         const QString pair = "'platform': 'star[nodes=4]', 'workload': 'chain[tasks=2]'";
-        QTest::newRow("task graph") << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
-                                    << "Schedule, Cluster, Network, Side by side, Overview, Serial and parallel work"
-                                    << "timeline graph cluster throughput"
-                                    << "charts tables";
+        QTest::newRow("task graph")
+            << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
+            << "Schedule, Cluster, Network, Side by side, Overview, What would help, Serial and parallel work"
+            << "timeline graph cluster throughput"
+            << "charts tables";
         QTest::newRow("job log") << "'platform': 'star[nodes=2]', 'scheduler': 'easy-count', 'workload': {'tasks': ["
                                     "{'id': 'a', 'work': 1e9, 'user': 'ann'}, {'id': 'b', 'work': 1e9, 'user': 'bo'}]}"
                                  << "Schedule, Cluster, Side by side, Overview"
@@ -107,7 +108,7 @@ private slots:
         QTest::newRow("alerts") << pair +
                                        ", 'failures': {'crashes': [{'node': 'n3', 'at': 0.1}]}, 'monitoring': {'rules': "
                                        "[{'name': 'Down', 'when': 'up == 0'}]}"
-                                << "Schedule, Cluster, Network, Side by side, Overview"
+                                << "Schedule, Cluster, Network, Side by side, Overview, What would help"
                                 << "timeline graph cluster throughput"
                                 << "charts costs alerts tables";
     }

@@ -121,6 +121,18 @@ private slots:
         QVERIFY(!child<QAction>("addNode")->isEnabled());
     }
 
+    void theGraphShowsEachTaskWithItsEdges() {
+        window_->finishRendering();
+        const auto* graph = child<DagView>("dagView");
+        for (std::size_t batch = 0; batch < 14; ++batch) {
+            const auto placeOf = [&](const char* kind) {
+                return graph->taskPosition(shown().graph->find(kind + std::to_string(batch)).value());
+            };
+            QVERIFY(std::abs(placeOf("load_").y() - placeOf("infer_").y()) < 3);
+            QCOMPARE(graph->at(placeOf("infer_")).task(), shown().graph->find("infer_" + std::to_string(batch)).value());
+        }
+    }
+
     void theViewsFillTheWindowAndAPanelLeavesTheTimelineItsRoom() {
         auto* graph = child<DagView>("dagView");
         for (const QSize size : {QSize(2560, 1440), QSize(1280, 720)}) {

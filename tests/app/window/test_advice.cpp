@@ -1,0 +1,123 @@
+// The overview of a user's own file at 1280x720, and the way there.
+#include <QComboBox>
+
+#include "app/features/analysis/advice_view.h"
+#include "app/views/canvas/task_groups.h"
+#include "app/views/cluster/cluster_view.h"
+#include "app/views/timeline/schedule_canvas.h"
+#include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+
+using namespace loom;
+
+class TestAdvice : public test::OpeningTest {
+    Q_OBJECT
+
+    AdviceView& advice() { return *child<AdviceView>("adviceView"); }
+    double makespan() { return studio().digest()->metrics.makespan; }
+    // The bars of the timeline's first row, by the second line of their tooltips.
+    QStringList barsOfPath() {
+        window_->finishRendering();
+        const TimeScene& scene = child<ScheduleCanvas>("scheduleCanvas")->scene();
+        QStringList bars;
+        for (const auto& [bar, box] : scene.bars)
+            if (scene.source.outline().rows[bar.place.row].isHead) bars << scene.source.describe(bar).section('\n', 1, 1);
+        return bars;
+    }
+
+private slots:
+    // Four nodes take "fetch" for 2 s and then four "align" for 10 s. The fifth follows, and "report" ends at 23 s.
+    void init() {
+        QVERIFY(installLanguage("en"));
+        QVERIFY(show());
+        window_->resize(1280, 720);
+        QByteArray dot = R"(digraph g { fetch [size="2e9"]; report [size="1e9"];)";
+        for (const char* task : {"align_1", "align_2", "align_3", "align_4", "align_5"})
+            dot += QByteArray(R"( @ [size="10e9"]; fetch -> @; @ -> report;)").replace('@', task);
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("own.dot", dot + "}")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        studio().playback().toEnd();
+    }
+    void cleanup() { closeWindow(); }
+
+    void aWorkflowOpensWithTheAnswerOfAnalyze() {
+        QCOMPARE(window_->page().viewsInSight().join(' '), "timeline graph cluster advice");
+        QCOMPARE(document().effective()->scheduler.name, "fifo");
+        QCOMPARE(window_->page().sentence().text, "On 4 nodes, the run takes 23 s; the load limits it, mostly align.");
+        QCOMPARE(colorBy(), ColorBy::kind);
+        QCOMPARE(child<QComboBox>("sceneCombo")->currentText(), "Overview");
+        QVERIFY(child<QComboBox>("sceneCombo")->findText("Throughput") >= 0);
+    }
+
+    void theTimelineBeginsWithThePathAndItsWaits() {
+        QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waits for a core: 10 s", "runs: 10 s", "runs: 1 s"}));
+        child<QAction>("criticalPath")->trigger();
+        QCOMPARE(barsOfPath(), QStringList());
+    }
+
+    // The plan sends the data as soon as it is made, for 5 s, while "long" has the core.
+    void aPlannedTransferComesBeforeTheWaitForACore() {
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths(
+            {write("plan.json", R"({"clusterloom": 1, "scheduler": "heft", "platform": "star[nodes=2,bandwidth=1GBps,latency=0]",
+            "workload": {"tasks": [{"id": "a", "work": "2 Gflop", "on": "n0"}, {"id": "long", "work": "20 Gflop", "on": "n1"},
+                                   {"id": "b", "work": "1 Gflop", "on": "n1"}],
+                         "edges": [{"from": "a", "to": "b", "bytes": "5 GB"}]}})")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waits for data: 5 s", "waits for a core: 13 s", "runs: 1 s"}));
+    }
+
+    void oneRunOfAPipelineIsAWorkflow() {
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("tasks.csv",
+                                  "dag_id,task_id,start_date,end_date\n"
+                                  "shop,load,2026-03-01 10:00:00,2026-03-01 10:01:00\n"
+                                  "shop,mail,2026-03-01 10:01:00,2026-03-01 10:01:10\n")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        QVERIFY2(window_->page().sentence().text.endsWith("mostly load."), qPrintable(window_->page().sentence().text));
+    }
+
+    void theDoorToAComparisonOpensAnExampleForIt() {
+        window_ = std::make_unique<MainWindow>(Remember::no);
+        window_->show();
+        click("compareLink");
+        QVERIFY(waitForRun());
+        QTRY_VERIFY(window_->page().viewsInSight().contains("compare"));
+    }
+
+    void theClusterShortensNamesAndDropsNone() {
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("names.json", R"({"clusterloom": 1, "scheduler": "fifo",
+            "platform": {"nodes": [{"id": "gke-production-default-pool-1a2b3c4d-x7ka"}, {"id": "b"}, {"id": "c"}, {"id": "d"}],
+                         "links": {"star": {"bandwidth": "1 Gbps"}}},
+            "workload": {"tasks": [{"id": "read I/O", "work": "5 Gflop"}]}})")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        studio().playback().setPlaying(false);
+        studio().view().setCursor(Time::fromSeconds(2));
+        QString texts;
+        for (const picture::Shape& shape : child<ClusterView>("clusterView")->drawing().shapes())
+            texts += QString::fromStdString(shape.text);
+        QVERIFY2(texts.contains("x7ka") && texts.contains("read I/O"), qPrintable(texts));
+    }
+
+    void aClickTriesEachChangeAndGivesThePromisedTime() {
+        QCOMPARE(advice().twinCell(0, 0).text, "Use 5 nodes");
+        for (int row = 0; row < advice().twinRowCount(); ++row) {
+            advice().repaint();
+            const double promised = advice().twinCell(row, 1).bare.toDouble();
+            QTest::mouseClick(&advice(), Qt::LeftButton, {}, advice().twinRect(row).center().toPoint());
+            QVERIFY(waitForRun());
+            QCOMPARE(makespan(), promised);
+            QVERIFY2(window_->page().sentence().text.contains("23 s"), qPrintable(window_->page().sentence().text));
+            child<QAction>("undo")->trigger();
+            QVERIFY(waitForRun());
+            QCOMPARE(makespan(), 23);
+            QVERIFY(window_->page().sentence().text.startsWith("On 4 nodes, the run takes 23 s"));
+        }
+    }
+};
+
+LOOM_QT_TEST(TestAdvice)
+
+#include "test_advice.moc"
