@@ -22,10 +22,12 @@
 class QCommandLineParser;
 class QMenu;
 class QObject;
-class QPainter;
-class QRectF;
 
 namespace loom {
+
+namespace picture {
+class Drawing;
+}
 
 class AnswersWording;
 class FeatureDigest;
@@ -87,11 +89,17 @@ struct SceneInfo {
     const char* after = "";           // the key of the preceding scene, as in Listing::add()
 };
 
-// A tile of the Start page.
+// One of the uses of the program, with which the Start page begins.
+struct DoorInfo {
+    const char *key = nullptr, *english = nullptr, *hint = nullptr;
+    void (*draw)(picture::Drawing&) = nullptr;
+};
+
+// A button of the Start page. The first of a door is its main one.
 struct QuestionInfo {
     const char* key = nullptr;  // the view that answers the question, unless `ask` is set
-    const char *english = nullptr, *hint = nullptr;
-    void (*paintEmblem)(QPainter&, const QRectF&) = nullptr;
+    const char* english = nullptr;
+    std::string_view door = {};       // its key; without one, the question stands in the gallery
     std::string_view after = kAtEnd;  // the key of the preceding question, as in Listing::add()
     void (*ask)(Page&, Studio&) = nullptr;
 };
@@ -101,9 +109,9 @@ struct ViewCommand {
     const char *name, *english, *shortcut, *view;
 };
 
-// A menu of things to begin with: a submenu of File, and a tile of the Start page.
+// A menu of things to begin with: a submenu of File, and a link of the Start page.
 struct OpenMenu {
-    const char *name, *english, *hint, *icon;
+    const char *name, *english;
     void (*fill)(QMenu&, Studio&);  // called before the empty menu is first shown
 };
 
@@ -139,6 +147,7 @@ struct Feature : ViewExtensions, SessionHooks, TypedValues {
 
     std::vector<ViewInfo> views{};
     std::vector<SceneInfo> scenes{};
+    std::vector<DoorInfo> doors{};
     std::vector<QuestionInfo> questions{};
     std::vector<ViewCommand> commands{};
     std::vector<KeyHelp> keyHelp{};

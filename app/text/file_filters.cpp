@@ -94,8 +94,6 @@ QString openFilters() {
             jobLogs() + platforms());
 }
 
-QString jobLogFilters() { return filters(FileFilters::tr("Job logs"), jobLogs()); }
-
 QString labelSetFilters() {
     return filterOf(labelSets().name, patternsOf(labelSets())) + ";;" + filterOf(FileFilters::tr("All files"), {"*"});
 }

@@ -7,7 +7,6 @@ namespace loom {
 
 // Everything that can be opened, then each format for itself. In the window's language.
 QString openFilters();
-QString jobLogFilters();
 QString labelSetFilters();
 QString platformFilters();
 

@@ -22,7 +22,13 @@ void Navigator::showView(const QString& key) const {
     const ViewInfo* view = findView(key);
     if (view == nullptr) return say(tr("This view has not been built yet."));
     pages_.showView(*view);
-    if (pageOf(*view).needsDocument && studio_.document().empty() && !studio_.engine().busy()) studio_.openFirstExample();
+    if (!pageOf(*view).needsDocument || !studio_.document().empty() || studio_.engine().busy()) return;
+    // A new document opens with a scene of its own, which would replace the view that was asked for.
+    if (view->kind != ViewKind::page)
+        QObject::connect(
+            &studio_, &Studio::opened, &pages_, [this, view] { pages_.showView(*view); },
+            static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+    studio_.openFirstExample();
 }
 
 void Navigator::showTab(MainTab tab) const {

@@ -46,9 +46,9 @@ for language in zh en; do
   wait $! || true
 done
 
-# A very wide start page has all applications in one row, which is cut out and folded.
-(QT_QPA_PLATFORM=offscreen size=3200x760 window --view start --screenshot shot.png)
-convert shot.png -crop 2888x286+300+379 +repage -crop 2x1@ +repage -append shot.png
+# A very wide gallery has all applications in one row, which is cut out and folded.
+(QT_QPA_PLATFORM=offscreen size=2900x1100 window --view gallery --screenshot shot.png)
+convert shot.png -crop 2876x284+12+440 +repage -crop 2x1@ +repage -append shot.png
 keep gallery-cards
 
 # The first transfers are short, so they get more frames, as in playback.

@@ -1,6 +1,5 @@
 // People as workers: the scene Crowd, the user as a worker, and the crowd's parts of the timeline, the inspector and Answers.
 #include <QCoreApplication>
-#include <QPainter>
 #include <QSplitter>
 #include <QVBoxLayout>
 
@@ -26,7 +25,6 @@
 #include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
 #include "app/state/run_figure.h"
-#include "app/style/theme.h"
 #include "app/text/text.h"
 #include "app/views/timeline/schedule_canvas.h"
 #include "app/views/timeline/timeline_rows.h"
@@ -102,15 +100,6 @@ QString crowdRemark(const Run& run, bool isOneOfSeveral) {
 }
 
 // The emblem is a grid of items, most of them labelled by the model.
-void paintCrowdEmblem(QPainter& painter, const QRectF& area) {
-    const ThemeColors& colors = Theme::instance().colors();
-    const double pitch = area.width() / 4;
-    for (int row = 0; row < 4; ++row)
-        for (int column = 0; column < 4; ++column)
-            painter.fillRect(QRectF(column * pitch, row * pitch, pitch - 3, pitch - 3),
-                             (4 * row + column) % 5 == 2 ? colors.accent : colors.border);
-}
-
 void askMachineOrPeople(Page& page, Studio& studio) {
     if (Participant& participant = studio.part<Participant>(); !participant.possible()) return participant.openDigits();
     emit page.viewRequested("watch");
@@ -198,8 +187,7 @@ Feature crowdFeature() {
     };
     feature.questions = {{.key = "crowd",
                           .english = QT_TRANSLATE_NOOP("Views", "Machine or people?"),
-                          .hint = QT_TRANSLATE_NOOP("Views", "digits, a model, a crowd"),
-                          .paintEmblem = paintCrowdEmblem,
+
                           .ask = askMachineOrPeople}};
     feature.commands = {{"beAWorker", QT_TRANSLATE_NOOP("Views", "Be one of the &workers"), "Ctrl+U", "participant"}};
     feature.keyHelp = {{QT_TRANSLATE_NOOP("Views", "As one of the workers"),

@@ -99,6 +99,7 @@ Feature editorFeature() {
     addBuildPages(feature);
     feature.addFiles = [](Listing<FeatureFiles>& files) { files.add("program", {{"script", EditorCommands::openFiles}}); };
     feature.extendWindow = [](WindowParts& parts) { new EditorCommands(parts.navigator, parts.saver, parts.opener); };
+    feature.questions = {{.key = "script", .english = QT_TRANSLATE_NOOP("Views", "Write a scheduler"), .door = "compare"}};
     return feature;
 }
 

@@ -144,6 +144,7 @@ Feature lessonsFeature() {
     // It comes first, because a lesson may hold a table of any kind.
     feature.addFiles = [](Listing<FeatureFiles>& files) { files.add(kAtFront, {{"lesson", LessonCommands::openFiles}}); };
     feature.extendWindow = [](WindowParts& parts) { new LessonCommands(parts.navigator, parts.opener, parts.remember); };
+    feature.questions = {{.key = "course", .english = QT_TRANSLATE_NOOP("Views", "Choose a lesson"), .door = "learn"}};
     feature.extendStart = addLessonSection;
     feature.extendReason = addLessonAboutRounds;
     return feature;

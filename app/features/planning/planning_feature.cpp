@@ -2,12 +2,11 @@
 #include <optional>
 
 #include <QLocale>
-#include <QPainter>
 
+#include "app/common/picture/drawing.h"
 #include "app/features/planning/plan_page.h"
 #include "app/frame/feature.h"
 #include "app/pages/answers/answers_text.h"
-#include "app/style/theme.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "sim/features/planning/calibrate/past_replay.h"
@@ -16,17 +15,25 @@ namespace loom {
 
 namespace {
 
-void paintPlanEmblem(QPainter& painter, const QRectF& area) {
-    const ThemeColors& colors = Theme::instance().colors();
-    QPolygonF curve;
-    for (int step = 0; step < 8; ++step)
-        curve << QPointF(area.width() * (0.05 + step / 7.8), area.height() * (1.1 - 2 / (step + 2.0)));
-    painter.setPen(QPen(colors.down.fill, 1.5, Qt::DashLine));
-    painter.drawLine(QLineF(0, area.height() * 0.6, area.width(), area.height() * 0.6));
-    painter.setPen(QPen(colors.accent, 2.5));
-    painter.drawPolyline(curve);
-    painter.setBrush(colors.accent);
-    painter.drawEllipse(curve[3], 4, 4);
+// The wait falls with the size of the cluster, and meets the goal.
+void drawPlanningDoor(picture::Drawing& out) {
+    const double line = out.lineHeight();
+    picture::Rect plot = out.bounds().inset(0.8 * line, 0.5 * line);
+    out.text(plot.takeBottom(1.3 * line), Text("nodes"), {picture::Ink::muted, 1});
+    out.text(plot.takeTop(1.3 * line), Text("mean wait"), {picture::Ink::muted});
+    const auto at = [&](double share) {
+        return picture::Point{plot.x + share * plot.w, plot.bottom() - plot.h / (1 + 5 * share)};
+    };
+    const picture::Point choice = at(0.35);
+    out.box({plot.x, choice.y, plot.w, plot.bottom() - choice.y}, {picture::Ink::done, 0.1});
+    out.line({{plot.x, choice.y}, {plot.right(), choice.y}}, {picture::Ink::done, 1.5, true});
+    out.line({{plot.x, plot.y}, {plot.x, plot.bottom()}, {plot.right(), plot.bottom()}}, {picture::Ink::edge});
+    picture::Path curve;
+    for (int step = 0; step <= 40; ++step) curve.push_back(at(step / 40.0));
+    out.line(curve, {picture::Ink::accent, 2.5});
+    out.line({choice, {choice.x, plot.bottom()}}, {picture::Ink::accent, 1, true});
+    out.box(picture::Rect::around(choice, 0.8 * line, 0.8 * line), {picture::Ink::accent}, {}, line);
+    out.label({plot.right() - 3 * line, choice.y - line}, out.say(Text("your goal")), {picture::Ink::done});
 }
 
 QString describeRecordedWaits(const Run& run) {
@@ -57,11 +64,10 @@ Feature planningFeature() {
                      panelRow("plan-rates", QT_TRANSLATE_NOOP("Views", "Other failure rates")),
                      panelRow("plan-links", QT_TRANSLATE_NOOP("Views", "Other links")),
                      panelRow("plan-command", QT_TRANSLATE_NOOP("Views", "Command line"))});
-    feature.questions = {{.key = "plan",
-                          .english = QT_TRANSLATE_NOOP("Views", "How many nodes do I need?"),
-                          .hint = QT_TRANSLATE_NOOP("Views", "deadline, cost, failures"),
-                          .paintEmblem = paintPlanEmblem,
-                          .after = kAtFront}};
+    feature.doors = {{"plan", QT_TRANSLATE_NOOP("Views", "Plan capacity"),
+                      QT_TRANSLATE_NOOP("Views", "Find out how many nodes you need, and what they cost."), drawPlanningDoor}};
+    feature.questions = {
+        {.key = "plan", .english = QT_TRANSLATE_NOOP("Views", "Size a cluster"), .door = "plan", .after = kAtFront}};
     feature.fitToRecord = [](const ScenarioPtr& scenario) { return underPolicyOfLog(scenario); };
     feature.compareWithRecord = describeRecordedWaits;
     return feature;

@@ -108,8 +108,7 @@ Feature programsFeature() {
                        .choosesScheduler = false,
                        .pose = [](Studio& studio) { studio.part<RunVerdict>().showViolation(); }}};
     feature.addFiles = [](Listing<FeatureFiles>& files) { files.add(kAtEnd, {{"program", ProgramEditor::openIfProgram}}); };
-    feature.openMenus = {{"openProtocol", QT_TRANSLATE_NOOP("Views", "Protocol"),
-                          QT_TRANSLATE_NOOP("Views", "a classic, or your own in Lua"), "fork", ProgramEditor::fillProtocols}};
+    feature.openMenus = {{"openProtocol", QT_TRANSLATE_NOOP("Views", "Protocol"), ProgramEditor::fillProtocols}};
     return feature;
 }
 

@@ -96,16 +96,6 @@ std::shared_ptr<const MiniatureDrawing> makeRequestMiniature(const Run& run) {
 }
 
 // Three requests, each a prefill and its tokens.
-void paintServingEmblem(QPainter& painter, const QRectF& area) {
-    const ThemeColors& colors = Theme::instance().colors();
-    const double step = area.width() / 10, pitch = area.height() / 3;
-    for (int request = 0; request < 3; ++request) {
-        painter.fillRect(QRectF(2 * request * step, request * pitch, 2 * step - 2, 0.6 * pitch), colors.accent);
-        for (int token = 2 * request + 2; token < 8 + request; ++token)
-            painter.fillRect(QRectF(token * step, request * pitch, step - 2, 0.6 * pitch), colors.border);
-    }
-}
-
 QWidget* makeBatchCurves(Studio& studio) {
     auto* curves = static_cast<SystemCurves*>(findView("system")->make(studio));
     curves->setObjectName("batchCurves");
@@ -188,11 +178,8 @@ Feature servingFeature() {
                      panelRow("sizing-fit", QT_TRANSLATE_NOOP("Views", "Calibration")),
                      panelRow("sizing-vllm", QT_TRANSLATE_NOOP("Views", "vLLM command")),
                      panelRow("sizing-command", QT_TRANSLATE_NOOP("Views", "Command line"))});
-    feature.questions = {{.key = "sizing",
-                          .english = QT_TRANSLATE_NOOP("Views", "How many GPUs to serve?"),
-                          .hint = QT_TRANSLATE_NOOP("Views", "model, requests, latency goals"),
-                          .paintEmblem = paintServingEmblem,
-                          .after = "training"}};
+    feature.questions = {
+        {.key = "sizing", .english = QT_TRANSLATE_NOOP("Views", "How many GPUs to serve?"), .door = "plan", .after = "training"}};
     return feature;
 }
 

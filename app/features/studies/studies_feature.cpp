@@ -11,20 +11,26 @@
 #include "app/features/studies/tournament_page.h"
 #include "app/features/studies/tournament_study.h"
 #include "app/frame/feature.h"
-#include "app/pages/start/questions.h"
+#include "app/pages/start/door_pictures.h"
 #include "app/session/studio/studio.h"
-#include "app/style/theme.h"
 #include "core/features/studies/tournament_file.h"
 
 namespace loom {
 
 namespace {
 
-void paintTournamentEmblem(QPainter& painter, const QRectF& area) {
-    const ThemeColors& colors = Theme::instance().colors();
-    paintEmblemBars(
-        painter, area,
-        {{0.6, colors.accent}, {0.66, colors.border}, {0.72, colors.border}, {0.8, colors.border}, {1, colors.border}});
+// Three schedules of one job, each with its critical path in the first row.
+void drawComparingDoor(picture::Drawing& out) {
+    picture::Rect room = out.bounds().inset(0.5 * out.lineHeight(), 0.3 * out.lineHeight());
+    const double height = room.h / 3;
+    const auto schedule = [&](const std::string& name, std::initializer_list<std::string_view> rows) {
+        picture::Rect own = room.takeTop(height);
+        out.text(own.takeLeft(4.5 * out.lineHeight()), name, {.bold = true});
+        drawBarRows(out, own.inset(0, 0.1 * height), rows);
+    };
+    schedule("heft", {"ddDDDDddddDDD           ", "gggGGgggGGg", "ggGGGGggGG"});
+    schedule("fifo", {"wrrwRRRRwrrrrwRRR       ", "gggGGgggGGg", "ggGGGGggGG"});
+    schedule("min-min", {"www44wwww4444www4444w444", "gggGGgggGGg", "ggGGGGggGG"});
 }
 
 std::optional<Status> openTournament(const std::string& path, OpenedFiles& opened) {
@@ -64,11 +70,11 @@ Feature studiesFeature() {
                      panelRow("tournament-table", QT_TRANSLATE_NOOP("Views", "Table of ranks")),
                      panelRow("tournament-runs", QT_TRANSLATE_NOOP("Views", "All runs")),
                      panelRow("tournament-citation", QT_TRANSLATE_NOOP("Views", "Citation and method"))});
-    feature.questions = {{.key = "tournament",
-                          .english = QT_TRANSLATE_NOOP("Views", "Which scheduler is best here?"),
-                          .hint = QT_TRANSLATE_NOOP("Views", "a tournament on your job"),
-                          .paintEmblem = paintTournamentEmblem,
-                          .after = "sizing"}};
+    feature.doors = {{"compare", QT_TRANSLATE_NOOP("Views", "Compare schedulers"),
+                      QT_TRANSLATE_NOOP("Views", "See which one wins and why, or write your own."), drawComparingDoor}};
+    feature.questions = {
+        {.key = "compare", .english = QT_TRANSLATE_NOOP("Views", "See a comparison"), .door = "compare"},
+        {.key = "tournament", .english = QT_TRANSLATE_NOOP("Views", "Which scheduler is best here?"), .door = "compare"}};
     feature.readOwnFile = openTournament;
     ExportHooks& exports = feature.of<ExportHooks>();
     exports.takeInput = takeTournamentInput;

@@ -10,11 +10,13 @@ namespace loom {
 
 Feature generalPages() {
     Feature feature;
-    feature.addPage(MainTab::start, {.key = "start",
-                                     .english = QT_TRANSLATE_NOOP("Views", "Start"),
-                                     .make = makeWithStudio<StartPage>,
-                                     .needsDocument = false,
-                                     .manual = "index.md"});
+    feature.addPage(MainTab::start,
+                    {.key = "start",
+                     .english = QT_TRANSLATE_NOOP("Views", "Start"),
+                     .make = makeWithStudio<StartPage>,
+                     .needsDocument = false,
+                     .manual = "index.md"},
+                    {panelRow("gallery", QT_TRANSLATE_NOOP("Views", "Lessons and examples"))});
     feature.addPage(MainTab::watch, {.key = "watch",
                                      .english = QT_TRANSLATE_NOOP("Views", "Watch"),
                                      .make = makeWithStudio<WatchPage>,

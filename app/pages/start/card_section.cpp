@@ -49,11 +49,6 @@ void CardSection::setCards(const QList<Card*>& cards) {
     arrange();
 }
 
-void CardSection::hideFirstRow() {
-    foldedRows_ = 0;
-    arrange();
-}
-
 void CardSection::resizeEvent(QResizeEvent*) {
     constexpr int kLeastCardEms = 22;
     const int columns = std::max(1, (width() + grid_->spacing()) / (kLeastCardEms * QFontInfo(font()).pixelSize()));
@@ -62,13 +57,13 @@ void CardSection::resizeEvent(QResizeEvent*) {
 
 void CardSection::arrange() {
     for (int index = 0; index < cards_.size(); ++index) {
-        const bool shown = all_ || index < foldedRows_ * columns_;
+        const bool shown = all_ || index < columns_;
         grid_->removeWidget(cards_[index]);
         if (shown) grid_->addWidget(cards_[index], index / columns_, index % columns_);
         cards_[index]->setVisible(shown);
     }
     for (int column = 0; column < grid_->columnCount(); ++column) grid_->setColumnStretch(column, column < columns_ ? 1 : 0);
-    showAll_->setVisible(!unfolds_ || cards_.size() > qsizetype{foldedRows_} * columns_);
+    showAll_->setVisible(!unfolds_ || cards_.size() > columns_);
 }
 
 }  // namespace loom

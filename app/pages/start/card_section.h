@@ -25,8 +25,6 @@ public:
 
     // Takes ownership of the cards and deletes the previous ones.
     void setCards(const QList<Card*>& cards);
-    // Leaves only the heading until all cards are asked for.
-    void hideFirstRow();
 
 signals:
     void unfolded();
@@ -40,7 +38,6 @@ private:
     QList<Card*> cards_;
     bool unfolds_;
     int columns_ = 0;
-    int foldedRows_ = 1;
     bool all_ = false;
     QGridLayout* grid_;
     QPushButton* showAll_;

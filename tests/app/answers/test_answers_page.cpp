@@ -206,7 +206,7 @@ private slots:
     }
 
     void cardsAreRealRunsThatPlayAndOpen() {
-        QVERIFY(show<StartPage>() && settle());
+        QVERIFY(show<StartPage>() && click("Lessons and examples") && settle());
         QVERIFY(!click("18-shared-cluster") && showAllExamples());
         QVERIFY(says("10 tasks · 3 nodes · 80 s"));
         const QList<Card*> cards =
@@ -219,18 +219,20 @@ private slots:
         Theme::instance().setReducedMotion(true);
         QVERIFY(!cards[0]->playing());
         QTest::keyClick(cards[0], Qt::Key_Return);
-        QVERIFY(settle() && says("Scenario · 10 tasks"));
+        QVERIFY(settle());
 
         const QSignalSpy views(page_.get(), &Page::viewRequested);
-        QVERIFY(click("planLink") && click("tournamentLink") && click("answersLink") && click("drawCluster"));
-        QCOMPARE(views[0] + views[1] + views[2] + views[3], QVariantList({"plan", "tournament", "answers", "build"}));
+        QVERIFY(click("answersLink") && click("Back") && says("Scenario · 10 tasks"));
+        QVERIFY(click("planLink") && click("tournamentLink") && click("drawCluster"));
+        QCOMPARE(views[0] + views[1] + views[2] + views[3], QVariantList({"answers", "plan", "tournament", "build"}));
     }
 
     void aBegunLessonComesFirst() {
         const QString begun = "course:/06-shortest-first.en.md";
         studio_->part<LessonPlayer>().progress().store("course:/01-fifth-computer.zh.md", {.finished = true});
         studio_->part<LessonPlayer>().progress().store(begun, {.step = 2, .furthest = 2});
-        QVERIFY(show<StartPage>() && says("Continue") && says("15 min · step 2 of") && !says("The fifth computer"));
+        QVERIFY(show<StartPage>() && click("Lessons and examples") && says("Continue") && says("15 min · step 2 of") &&
+                !says("The fifth computer"));
         page_->disconnect(studio_.get());
         const QSignalSpy opened(page_.get(), &Page::openRequested), views(page_.get(), &Page::viewRequested);
         QVERIFY(click("lessonCard") && click("showAllElsewhere"));
@@ -262,7 +264,7 @@ private slots:
         QVERIFY(show<StartPage>());
         page_->setCompact(false);
         const QSignalSpy views(page_.get(), &Page::viewRequested);
-        QVERIFY(showAllExamples() && click("05-node-crash"));
+        QVERIFY(click("Lessons and examples") && showAllExamples() && click("05-node-crash"));
         QTRY_VERIFY(views.contains(QVariantList{"hints"}));
         QVERIFY(adopt(threeTasks()) && exampleOf(studio_->document()).isEmpty());
     }

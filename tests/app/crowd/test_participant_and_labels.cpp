@@ -161,7 +161,7 @@ private slots:
     }
 
     void theStartPageLeadsToACrowdWhoseAnswersAreStudied() {
-        window_->showView("start");
+        window_->showView("gallery");
         click("crowdLink");
         QVERIFY(waitForRun() && participant().possible());
         window_->showView("answers");

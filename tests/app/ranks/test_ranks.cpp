@@ -211,7 +211,7 @@ private slots:
 
     void aTrainingPlanShowsItsWarnings() {
         window_->showView("start");
-        QTest::mouseClick(child<QAbstractButton>("trainingTile"), Qt::LeftButton);
+        QTest::mouseClick(child<QAbstractButton>("trainingLink"), Qt::LeftButton);
         studio().part<TrainingPlanStudy>().type(TrainingPlanStudy::kGpu, "h200");
         studio().part<TrainingPlanStudy>().type("budget", "100M USD");
         QTRY_VERIFY(sentence().contains("is assumed for the h200"));
@@ -220,7 +220,7 @@ private slots:
 
     void aTighterDeadlineTakesMoreGpus() {
         window_->showView("start");
-        QTest::mouseClick(child<QAbstractButton>("trainingTile"), Qt::LeftButton);
+        QTest::mouseClick(child<QAbstractButton>("trainingLink"), Qt::LeftButton);
         const TrainingPlanStudy& sheet = studio().part<TrainingPlanStudy>();
         type(child<QLineEdit>("training-weights"), "1B");
         type(child<QLineEdit>("training-tokens"), "20B");

@@ -54,8 +54,9 @@ private slots:
     void anUnfoldedSectionScrollsIntoView() {
         QVERIFY(show());
         window_->resize(1280, 720);
-        window_->showView("start");
-        for (const auto& [section, card] : {std::pair("exampleSection", "04-straggler"), {"gallerySection", "06-smart-grid"}}) {
+        window_->showView("gallery");
+        for (const auto& [section, card] :
+             {std::pair("exampleSection", "06-cholesky-four-schedulers"), {"gallerySection", "06-smart-grid"}}) {
             const QWidget* second = child<QWidget>(card);  // in the second row
             QTRY_VERIFY(child<QWidget>("03-genome-analysis")->isVisible() && !second->isVisible());
             child<QWidget>(section)->findChild<QPushButton*>("showAllCards")->click();

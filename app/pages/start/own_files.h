@@ -1,12 +1,12 @@
-// The user's own files: the ways to choose one, the drop area, the recent ones, and why one could not be opened.
+// The user's own files: the place to drop or choose one, the recent ones, and why one could not be opened.
 #pragma once
 
 #include <QStringList>
 #include <QWidget>
 
-#include "core/base/function.h"
 #include "core/base/result.h"
 
+class QBoxLayout;
 class QLabel;
 
 namespace loom {
@@ -14,14 +14,11 @@ namespace loom {
 class RecentList;
 class Studio;
 
-class OpenColumn : public QWidget {
+class OwnFiles : public QWidget {
     Q_OBJECT
 
 public:
-    explicit OpenColumn(Studio* studio);
-
-    // Leaves out the names of the formats.
-    void setCompact(bool compact);
+    explicit OwnFiles(Studio* studio);
 
 signals:
     void openRequested(const QStringList& paths);
@@ -31,17 +28,16 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    QWidget* openTile(const QString& name, const QString& icon, const QString& title, const QString& formats,
-                      const Function<void(QWidget* tile)>& open);
+    QBoxLayout* makeChoices();
+    static QBoxLayout* makeFormats();
     // The chosen file replaces the recent file `missing`, if that is given.
-    void chooseFiles(const QString& filters, const QString& missing = {});
+    void choose(bool isFolder, const QString& missing = {});
     void showFailure(const QString& path, const Error& error);
     void clearFailure();
 
     Studio* studio_;
     QLabel* failure_;
     RecentList* recent_;
-    QList<QLabel*> formats_;
 };
 
 }  // namespace loom
