@@ -9,7 +9,7 @@ namespace loom::picture {
 
 namespace {
 
-constexpr std::size_t kNowhere = std::string_view::npos;
+constexpr std::size_t kNotInName = std::string_view::npos;
 constexpr std::string_view kBetweenWords = "_-. #";
 
 // Whatever is not ASCII counts as a letter.
@@ -18,7 +18,7 @@ bool isNameLetter(char byte) { return (byte | 0x20) >= 'a' ? (byte | 0x20) <= 'z
 // Unlike a word, the extension of a file is short, and a hash has only hexadecimal digits.
 bool isTellingWord(std::string_view word) {
     constexpr std::size_t kLongestExtension = 5;
-    return word.size() > kLongestExtension && isNameLetter(word[0]) && word.find_first_not_of("0123456789abcdef") != kNowhere;
+    return word.size() > kLongestExtension && isNameLetter(word[0]) && word.find_first_not_of("0123456789abcdef") != kNotInName;
 }
 
 // Where each character begins in UTF-8.
@@ -42,7 +42,7 @@ std::string withoutSerialNumber(std::string name) {
 std::string withTargetFirst(std::string_view name) {
     const std::string_view rule = name.substr(0, name.find("__"));
     const std::size_t begin = name.find_first_not_of('_', rule.size());
-    if (begin == kNowhere || !(rule.ends_with("_COMPILER") || rule.ends_with("_LINKER"))) return std::string(name);
+    if (begin == kNotInName || !(rule.ends_with("_COMPILER") || rule.ends_with("_LINKER"))) return std::string(name);
     return std::string(name.substr(begin, name.find_last_not_of('_') + 1 - begin)) + " " +
            lowerCase(rule.substr(rule.rfind('_') + 1));
 }
@@ -53,7 +53,7 @@ std::string lastPartOfName(std::string_view name) {
     const std::string_view head = name.substr(0, name.find_first_of(" (["));  // arguments and parameters follow
     std::size_t begin = head.find_last_of("/:") + 1;
     if (begin == 0 && ranges::count(head, '.') > 1) {
-        for (std::size_t dot = head.find('.'); dot != kNowhere; dot = head.find('.', dot + 1))
+        for (std::size_t dot = head.find('.'); dot != kNotInName; dot = head.find('.', dot + 1))
             if (isTellingWord(head.substr(dot + 1, head.find('.', dot + 1) - dot - 1))) begin = dot + 1;
     }
     return begin > 0 && ranges::any_of(head.substr(begin), isNameLetter) ? std::string(name.substr(begin))
@@ -89,7 +89,7 @@ ShortNames::ShortNames(const TaskGraph& graph) {
 }
 
 std::string ShortNames::of(std::string_view name, std::string_view kind) const {
-    if (name.starts_with("ID0") && name.find_first_not_of("0123456789", 2) == kNowhere && !kind.empty() && kind != "ID")
+    if (name.starts_with("ID0") && name.find_first_not_of("0123456789", 2) == kNotInName && !kind.empty() && kind != "ID")
         return lastPartOfName(kind) + "_" + std::string(name);
     const std::string part = lastPartOfName(name);
     const bool leavesWord = part.size() > common_.size() && isNameLetter(part[common_.size()]) &&

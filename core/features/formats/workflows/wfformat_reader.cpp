@@ -150,8 +150,7 @@ Part Reader::partOfMember(const Frame& parent) const {
         case Part::outside:
             return Part::root;
         case Part::root:
-            if (key == "runtimeSystem" || key == "wms") return Part::system;
-            return key == "workflow" ? Part::workflow : Part::ignored;
+            return key == "runtimeSystem" || key == "wms" ? Part::system : key == "workflow" ? Part::workflow : Part::ignored;
         case Part::workflow:
             if (key == "specification") return Part::specification;
             if (key == "execution") return Part::execution;
@@ -160,8 +159,7 @@ Part Reader::partOfMember(const Frame& parent) const {
         case Part::specification:
             return key == "tasks" ? Part::tasks : key == "files" ? Part::files : Part::ignored;
         case Part::execution:
-            if (key == "machines") return Part::machines;
-            return key == "tasks" ? Part::executedTasks : Part::ignored;
+            return key == "machines" ? Part::machines : key == "tasks" ? Part::executedTasks : Part::ignored;
         case Part::tasks:
             return Part::task;
         case Part::executedTasks:
