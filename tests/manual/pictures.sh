@@ -48,7 +48,7 @@ done
 
 # A very wide gallery has all applications in one row, which is cut out and folded.
 (QT_QPA_PLATFORM=offscreen size=2900x1100 window --view gallery --screenshot shot.png)
-convert shot.png -crop 2876x284+12+440 +repage -crop 2x1@ +repage -append shot.png
+convert shot.png -crop 2876x278+12+444 +repage -crop 2x1@ +repage -append shot.png
 keep gallery-cards
 
 # The first transfers are short, so they get more frames, as in playback.
