@@ -68,6 +68,8 @@ def summarise(log: str) -> None:
     for name, output, _ in tests:
         for sample in re.findall(r"sample: (.*)", output):
             print(f"{name} took a sample: {sample}")
+    # These come last, because a log that is cut off in the middle keeps its end.
+    print(*re.findall(r"(?m)^FAIL! .*\n.*|^.*: Failure\n.*", log)[:20], sep="\n")
 
 
 def run_tests(build: Path, names: list[str]) -> int:

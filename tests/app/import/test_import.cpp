@@ -262,8 +262,9 @@ private slots:
         QTRY_VERIFY(child<QLabel>("planMistakes")->isVisible());
         QCOMPARE(child<QLabel>("planMistakes")->text(), "Runs within goals: Write a percentage, such as 95 %.");
         QCoreApplication::processEvents();
+        // Each layout around the form takes a turn of the event loop to make room for the label.
         for (const QWidget* field : child<QLabel>("planMistakes")->parentWidget()->findChildren<QComboBox*>())
-            QVERIFY2(field->parentWidget()->height() >= field->sizeHint().height(), qPrintable(field->objectName()));
+            QTRY_VERIFY2(field->parentWidget()->height() >= field->sizeHint().height(), qPrintable(field->objectName()));
         QVERIFY(ask("planShare", "90") && !child<QLabel>("planMistakes")->isVisible());
         QVERIFY(!planView("plan-report")->summary().contains("plans once"));
         QVERIFY(ask("planMemory", "64") && ask("planNights", "20") && ask("planMttf", "30 days"));
