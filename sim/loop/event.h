@@ -14,7 +14,8 @@ namespace loom {
 struct ComputeDone { ActivityId id; bool corrupt = false; };
 struct ComputeFailed { ActivityId id; Reason reason = Reason::none; };
 struct Arrived { ActivityId id; bool corrupt = false; };                // a transfer is complete
-struct Lost { ActivityId id; Reason reason = Reason::none; };           // a transfer broke off
+// A transfer broke off. `cutOff` is the end of it that will never reach most other nodes again, if there is one.
+struct Lost { ActivityId id; Reason reason = Reason::none; NodeId cutOff = NodeId::none(); };
 struct Received { LogicId from; std::uint64_t payload = 0; };         // a message
 struct Unreceived { std::uint64_t payload = 0; Reason reason = Reason::none; };  // a message that was lost, to who should get it
 struct TimerFired { std::uint32_t id = 0; };

@@ -111,7 +111,7 @@ void Coordinator::hear(const Arrived& arrived, Context& context) {
 
 void Coordinator::hear(const Lost& lost, Context& context) {
     if (!activities_[lost.id].data.valid()) return checkpointer_.transferEnded(lost.id, false, context);
-    mover_.transferLost(lost);
+    mover_.transferLost(lost, context);
 }
 
 void Coordinator::hear(const TimerFired& timer, Context& context) {

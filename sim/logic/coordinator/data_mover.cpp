@@ -103,12 +103,17 @@ void DataMover::transferArrived(const Arrived& arrived, Context& context) {
     arrive(transfer.data, transfer.to, false, context);
 }
 
-void DataMover::transferLost(const Lost& lost) {
+void DataMover::transferLost(const Lost& lost, Context& context) {
     const ActivityRow transfer = activities_.end(lost.id);
     data_.dropTransfer(transfer.data, transfer.to);
     const std::string& node = setup_.platform.node(transfer.to).name;
-    if (lost.reason == Reason::cannotRun && !tasks_.finished())
-        return tasks_.fail(Message("no route leads to node %1 for data it needs", {node}));
+    if (lost.reason == Reason::cannotRun && !tasks_.finished()) {
+        if (!lost.cutOff.valid()) return tasks_.fail(Message("no route leads to node %1 for data it needs", {node}));
+        if (lost.cutOff == setup_.platform.storage())
+            return tasks_.fail(Message("node %1 needs data from %2, which is cut off for good; give the link a repair time",
+                                       {node, setup_.platform.node(lost.cutOff).name}));
+        context.request(SwitchNode{lost.cutOff, SwitchNode::To::off, Reason::linkFailed});
+    }
     if (lost.reason == Reason::corrupted && checks_.refuse(transfer.data, transfer.to) == TaskTable::kMaxLosses &&
         !tasks_.finished())
         return tasks_.fail(Message("data for node %1 had a wrong checksum %2 times in a row", {node, TaskTable::kMaxLosses}));

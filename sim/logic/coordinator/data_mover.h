@@ -42,7 +42,8 @@ public:
     void publishOutputs(TaskId task, Context& context);
 
     void transferArrived(const Arrived& arrived, Context& context);
-    void transferLost(const Lost& lost);
+    // A node that is cut off for good is switched off, so that its work is recovered as after a crash.
+    void transferLost(const Lost& lost, Context& context);
     // A read from the store has arrived or has broken off.
     void readEnded(const StoreNews& news, Context& context);
     // The store may be able to serve the object now, so placed tasks that could get it from nowhere ask again.

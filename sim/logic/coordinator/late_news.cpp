@@ -53,7 +53,7 @@ Message LateNews::failure() const {
 void LateNews::handle(const Event& event, Context& context) {
     if (const auto* change = std::get_if<NodeChanged>(&event)) return hear(*change, context);
     if (const auto* failed = std::get_if<ComputeFailed>(&event)) return noteFailure(failed->id, failed->reason);
-    if (const auto* lost = std::get_if<Lost>(&event)) return noteFailure(lost->id, lost->reason);
+    if (const auto* lost = std::get_if<Lost>(&event)) return noteFailure(lost->id, lost->reason, lost->cutOff);
     const auto* done = std::get_if<ComputeDone>(&event);
     const auto* arrived = std::get_if<Arrived>(&event);
     if (done != nullptr || arrived != nullptr) {
@@ -67,11 +67,12 @@ void LateNews::handle(const Event& event, Context& context) {
 }
 
 // Whether a crash is the cause is known when the instant settles.
-void LateNews::noteFailure(ActivityId id, Reason reason) {
+void LateNews::noteFailure(ActivityId id, Reason reason, NodeId cutOff) {
     Activity& activity = activities_[id.index()];
     if (!activity.isOpen()) return;  // it was stopped in this instant
     activity.state = Activity::State::failed;
     activity.reason = reason;
+    activity.cutOff = cutOff;
     failed_.push_back(id);
 }
 
@@ -116,7 +117,8 @@ void LateNews::tellFailure(ActivityId id, Context& context) {
     activity.state = Activity::State::idle;
     held_.erase(id);
     verdicts_->countActivity();
-    tell(activity.computes ? Event(ComputeFailed{id, activity.reason}) : Event(Lost{id, activity.reason}), context);
+    tell(activity.computes ? Event(ComputeFailed{id, activity.reason}) : Event(Lost{id, activity.reason, activity.cutOff}),
+         context);
 }
 
 // Holds the failure back until the coordinator gives the node up.

@@ -46,6 +46,7 @@ private:
         bool computes = false;
         bool pauses = false;  // it pauses, rather than ends, when its compute is done
         Reason reason = Reason::none;
+        NodeId cutOff;              // as in Lost
         std::vector<NodeId> nodes;  // the nodes that it needs; of a held one also that of a member of its gang
 
         [[nodiscard]] bool isOpen() const { return state == State::running || state == State::paused; }
@@ -64,7 +65,7 @@ private:
     void call(Context& context, Call&& body);
     void tell(const Event& event, Context& context);
     void hear(const NodeChanged& change, Context& context);
-    void noteFailure(ActivityId id, Reason reason);
+    void noteFailure(ActivityId id, Reason reason, NodeId cutOff = NodeId::none());
     void tellFailure(ActivityId id, Context& context);
 
     void pass(std::vector<Effect>& effects, Context& context);

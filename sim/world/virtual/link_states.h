@@ -51,6 +51,10 @@ public:
         const auto it = states_.find(link);
         return it != states_.end() && !it->second.gate.up();
     }
+    [[nodiscard]] bool downForGood(LinkId link) const {
+        const auto it = states_.find(link);
+        return it != states_.end() && it->second.gate.downForGood();
+    }
     [[nodiscard]] double latency(LinkId link) const {
         const auto it = states_.find(link);
         return it != states_.end() ? it->second.latency : platform_->link(link).latency;

@@ -73,9 +73,9 @@ void SimTransfers::stop(ActivityId id) {
     events_.retire(a);
 }
 
-void SimTransfers::fail(ActivityId id, Reason reason) {
+void SimTransfers::fail(ActivityId id, Reason reason, NodeId cutOff) {
     stop(id);
-    events_.deliver(events_[id].owner, Lost{id, reason});
+    events_.deliver(events_[id].owner, Lost{id, reason, cutOff});
 }
 
 void SimTransfers::completeFlows() {
@@ -334,7 +334,28 @@ void SimTransfers::startTimeout(ActivityId id) {
 void SimTransfers::timeOut(ActivityId id) {
     const SimActivity& a = events_[id];
     const bool forGood = links_.cutForGood(network_.demand(a.node, a.to, a.since).uses) || partitions_.partForGood(a.node, a.to);
-    fail(id, forGood ? Reason::cannotRun : Reason::linkIsDown);
+    fail(id, forGood ? Reason::cannotRun : Reason::linkIsDown, forGood && a.data.valid() ? cutOffEnd(a) : NodeId::none());
+}
+
+bool SimTransfers::isCutForGood(NodeId from, NodeId to) {
+    route_.clear();
+    return partitions_.partForGood(from, to) ||
+           (platform_->route(from, to, route_) && ranges::any_of(route_, [&](LinkId link) { return links_.downForGood(link); }));
+}
+
+// The end that has lost more of the nodes that are up, if that is more than half of them. Of only two nodes, neither is at fault.
+NodeId SimTransfers::cutOffEnd(const SimActivity& a) {
+    std::size_t others = 0, ofSender = 0, ofReceiver = 0;
+    for (std::size_t n = 0; n < status_.count(); ++n) {
+        const NodeId other(n);
+        if (!status_.isUp(other)) continue;
+        const auto lacks = [&](NodeId end) { return end != other && (isCutForGood(end, other) || isCutForGood(other, end)); };
+        others += other != a.node ? 1 : 0;
+        ofSender += lacks(a.node) ? 1 : 0;
+        ofReceiver += lacks(a.to) ? 1 : 0;
+    }
+    if (others < 2 || 2 * std::max(ofSender, ofReceiver) <= others) return NodeId::none();
+    return ofSender > ofReceiver ? a.node : a.to;
 }
 
 }  // namespace loom

@@ -23,7 +23,7 @@ public:
     // Handles the calendar entry of a transfer: it has started up, arrived or timed out.
     void advance(ActivityId id);
     void stop(ActivityId id);
-    void fail(ActivityId id, Reason reason);
+    void fail(ActivityId id, Reason reason, NodeId cutOff = NodeId::none());
     [[nodiscard]] Time nextCompletion() { return flows_->nextCompletion(); }
     void completeFlows();
 
@@ -69,6 +69,8 @@ private:
     void hold(ActivityId id);
     void startTimeout(ActivityId id);
     void timeOut(ActivityId id);
+    bool isCutForGood(NodeId from, NodeId to);
+    NodeId cutOffEnd(const SimActivity& a);
 
     SimEvents& events_;
     SimNodes& status_;

@@ -101,7 +101,11 @@ void SimWorld::ripen(const SimEntry& entry) {
 
 void SimWorld::switchNode(LogicId from, const SwitchNode& order) {
     NodeState& state = nodes_[order.node.index()];
-    if (order.to == SwitchNode::To::off || order.to == SwitchNode::To::on) {
+    if (order.reason == Reason::linkFailed) {
+        const bool worked = works(order.node);
+        state.isCutOff = true;
+        noticeLife(order.node, worked, order.reason);
+    } else if (order.to == SwitchNode::To::off || order.to == SwitchNode::To::on) {
         state.switchedOffBy = order.to == SwitchNode::To::off ? from : LogicId::none();
         updateNode(order.node, order.reason);
     } else if (status_.isUp(order.node)) {
@@ -169,7 +173,8 @@ void SimWorld::updateNode(NodeId node, Reason reason) {
     const bool up = works(node) && !state.switchedOffBy.valid();
     const bool wasGone = state.gone;
     // A person may repair what a person has broken.
-    state.gone = !up && (wasGone || (reason != Reason::nodeKilled && (state.gate.downForGood() || holds_.isDownForGood(node))));
+    state.gone = !up && (wasGone || state.isCutOff ||
+                         (reason != Reason::nodeKilled && (state.gate.downForGood() || holds_.isDownForGood(node))));
     if (status_.isUp(node) == up) {
         if (state.gone && !wasGone) events_.announce(NodeChanged{node, false, reason, NodeChanged::What::gone, true});
         return;

@@ -44,6 +44,7 @@ private:
     // The causes from which the status and the speed of a node follow.
     struct NodeState {
         bool gone = false;  // down, and known to stay so
+        bool isCutOff = false;  // it was switched off for its links, and nothing brings it back
         Gate gate;
         LogicId switchedOffBy;  // none() while it is switched on
         double planSpeed = 1, profileSpeed = 1;
@@ -64,7 +65,7 @@ private:
     void changePause(NodeId node);
     void release(NodeId node);
     void changeDisk(const Fault& fault);
-    [[nodiscard]] bool works(NodeId node) const { return nodes_[node.index()].gate.up() && !holds_.isDown(node); }
+    [[nodiscard]] bool works(NodeId node) const { return !nodes_[node.index()].isCutOff && nodes_[node.index()].gate.up() && !holds_.isDown(node); }
 
     Timetable timetable_;
     SlotList<Fault> faults_;  // by index of the entry

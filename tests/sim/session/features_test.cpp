@@ -91,6 +91,26 @@ TEST(Features, LinksFailAndChange) {
     EXPECT_EQ(failure, "no route leads to node n2 for data it needs");
 }
 
+TEST(Features, ANodeThatIsCutOffForGoodCountsAsLost) {
+    const auto job = [](const std::string& scheduler, const std::string& failures) {
+        return R"("platform": "star[nodes=4,storage=true,speed=20Gf,bandwidth=200Mbps]", "network": "fair-share", "scheduler": ")" + scheduler +
+               R"(", "workload": "image-recognition[images=240,partitions=14]", "failures": {)" + failures + "}";
+    };
+    for (const std::string scheduler : {"fifo", "heft"})
+        for (const std::string link : {"n0", "n1.up", "n2.down", "n3"})
+            for (const std::string at : {"0.5", "2", "6", "10"}) {
+                std::string failure;
+                const double end = makespanOf(job(scheduler, R"("cuts": [{"link": ")" + link + R"(", "at": )" + at + "}]"), &failure);
+                EXPECT_TRUE(end > 13 && end < 100) << scheduler << ", " << link << " at " << at << ": " << end << " " << failure;
+            }
+    EXPECT_GT(makespanOf(job("fifo", R"("partitions": [{"groups": [["n0", "n1"], ["*"]], "at": 2}])")), 62);
+    EXPECT_GT(makespanOf(job("fifo", R"("cuts": [{"link": "n0", "at": 6}, {"link": "n3", "at": 6}])")), 66);
+    EXPECT_GT(makespanOf(job("fifo", R"("cuts": [{"link": "n1", "at": 6}], "stallTimeout": 1)") + R"(, "detection": "heartbeat")"), 15);
+    std::string failure;
+    EXPECT_EQ(makespanOf(job("fifo", R"("cuts": [{"link": "storage", "at": 0}])"), &failure), -1);
+    EXPECT_EQ(failure, "node n0 needs data from storage, which is cut off for good; give the link a repair time");
+}
+
 TEST(Features, NodesFollowTheirProfiles) {
     const auto node = [](const std::string& profile) {
         return R"("platform": {"nodes": [{"id": "n", "speed": 1, )" + profile + R"(}]}, "workload": {"tasks": [{"id": "a", "work": 10}]})";
