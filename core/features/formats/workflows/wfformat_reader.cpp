@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/formats/workflows/wfformat_document.h"
+#include "core/features/formats/workflows/wfformat_parts.h"
 #include "core/io/text/json_fault.h"
 #include "core/io/text/recognise.h"
 
@@ -14,31 +15,7 @@ namespace loom {
 namespace {
 
 using WfJson = nlohmann::json;
-
-// What the object or array being read is.
-enum class Part {
-    outside,
-    root,
-    system,
-    workflow,
-    specification,
-    execution,
-    tasks,
-    task,
-    executedTasks,
-    executedTask,
-    command,
-    files,
-    file,
-    usedFiles,
-    usedFile,
-    texts,
-    machines,
-    machine,
-    processor,
-    machineNames,
-    ignored
-};
+using Part = WfPart;
 
 struct Scalar {
     enum class Kind { null, boolean, number, text } kind = Kind::null;
@@ -121,7 +98,6 @@ private:
         }
         return text;
     }
-    [[nodiscard]] Part partOfMember(const Frame& parent) const;
     bool open(bool array);
     bool enter(Part part);
     bool close();
@@ -143,60 +119,9 @@ private:
     std::string filePath_, fileName_;  // of the used file being read
 };
 
-// What the value under the parent's current key is, when it is an object or an array.
-Part Reader::partOfMember(const Frame& parent) const {
-    const std::string& key = parent.key;
-    switch (parent.part) {
-        case Part::outside:
-            return Part::root;
-        case Part::root:
-            return key == "runtimeSystem" || key == "wms" ? Part::system : key == "workflow" ? Part::workflow : Part::ignored;
-        case Part::workflow:
-            if (key == "specification") return Part::specification;
-            if (key == "execution") return Part::execution;
-            if (key == "machines") return Part::machines;
-            return key == "tasks" || key == "jobs" ? Part::tasks : Part::ignored;
-        case Part::specification:
-            return key == "tasks" ? Part::tasks : key == "files" ? Part::files : Part::ignored;
-        case Part::execution:
-            return key == "machines" ? Part::machines : key == "tasks" ? Part::executedTasks : Part::ignored;
-        case Part::tasks:
-            return Part::task;
-        case Part::executedTasks:
-            return Part::executedTask;
-        case Part::executedTask:
-            return key == "machines" ? Part::machineNames : key == "command" ? Part::command : Part::ignored;
-        case Part::machines:
-            return Part::machine;
-        case Part::machine:
-            return key == "cpu" ? Part::processor : Part::ignored;
-        case Part::files:
-            return Part::file;
-        case Part::usedFiles:
-            return Part::usedFile;
-        case Part::task:
-            if (key == "files") return Part::usedFiles;
-            return key == "parents" || key == "children" || key == "inputFiles" || key == "outputFiles" ? Part::texts
-                                                                                                        : Part::ignored;
-        default:
-            return Part::ignored;
-    }
-}
-
-bool isList(Part part) {
-    return part == Part::tasks || part == Part::executedTasks || part == Part::files || part == Part::usedFiles ||
-           part == Part::texts || part == Part::machines || part == Part::machineNames;
-}
-
-// What is only compared with: in another shape it is passed over.
-bool isRecord(Part part) {
-    return part == Part::machines || part == Part::machine || part == Part::processor || part == Part::machineNames || part == Part::system ||
-           part == Part::command;
-}
-
 bool Reader::open(bool array) {
     if (frames_.size() > limits_.depth) return fail(path(), Message("nested deeper than %1 levels", {limits_.depth}));
-    Part part = partOfMember(frames_.back());
+    Part part = partOfMember(frames_.back().part, frames_.back().key);
     if (isRecord(part) && isList(part) != array) part = Part::ignored;
     if (frames_.back().part == Part::texts) return fail(path(), Message("expected text"));
     if (part != Part::ignored && isList(part) != array)
@@ -312,7 +237,7 @@ bool Reader::fileScalar(WfFile& file, const std::string& key, const Scalar& valu
 bool Reader::scalar(const Scalar& value) {
     Frame& frame = frames_.back();
     const std::string& key = frame.key;
-    const Part expected = partOfMember(frame);
+    const Part expected = partOfMember(frame.part, key);
     // Null says that a member is not there; in a list it is no element.
     if (expected != Part::ignored && !isRecord(expected) && (value.kind != Scalar::Kind::null || frame.array))
         return fail(path(), isList(expected) ? Message("expected an array") : Message("expected an object"));
