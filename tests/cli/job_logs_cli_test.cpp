@@ -111,6 +111,13 @@ TEST(QueuesCli, UnderAnAutoscalerOnlineSchedulersAreCompared) {
     EXPECT_THAT(said.output, ::testing::HasSubstr("easy-count"));
 }
 
+TEST(QueuesCli, ALogIsComparedOnItsOwnCluster) {
+    const std::string log = "jobLog/sacct-jobs.txt", compare = "compare " + log + " --schedulers fcfs,sjf";
+    const auto ofLog = answerBesideCorpus(compare + " --platform " + log)["rows"];
+    EXPECT_EQ(answerBesideCorpus(compare)["rows"][0]["utilisation"], ofLog[0]["utilisation"]);
+    EXPECT_NE(answerBesideCorpus(compare + " --platform 'star[nodes=4]'")["rows"][0]["utilisation"], ofLog[0]["utilisation"]);
+}
+
 TEST(QueuesCli, FixedArrivalsAreNotRandom) {
     EXPECT_THAT(
         besideCorpus("plan 'arrivals[tasks=20,sizes=fixed,gaps=fixed]' --scheduler fifo --goal 'end within 1 h' --check").output,

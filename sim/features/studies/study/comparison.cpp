@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/files/runfile/load_scenario.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/studies/study/spec_lists.h"
@@ -16,11 +19,16 @@ namespace loom {
 namespace {
 
 // `alone`: it is the only input.
-Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& request, bool alone, const Caller& caller) {
+Result<SweepPlan> planRound(ScenarioInput input, const GridRequest& request, bool alone, const Caller& caller) {
     const std::vector<std::string> usual = splitList(kComparedSchedulers);
     const std::vector<std::string>& words = request.schedulers.empty() ? usual : request.schedulers;
     Result<std::vector<Spec>> schedulers = schedulerList(words, caller);
     if (!schedulers) return schedulers.error();
+    if (!input.imports) input.imports = request.overrides.imports ? request.overrides.imports : std::make_shared<ImportCache>();
+    // A log of jobs is compared on its own cluster.
+    const bool hasPlatform = !request.overrides.platform.empty() || request.overrides.sets("platform");
+    if (input.file && !input.file->system && !hasPlatform && isWorkloadAlone(*input.file, input.path))
+        replayAsJobLog(*input.file, {input.named.platform, true}, *input.imports);
     Messages unused;
     const Result<ScenarioPtr> scenario =
         resolveInput(input, request.overrides, *schedulers, holdingUnusedSettings(caller, unused));
