@@ -17,8 +17,8 @@ struct ChangeReason {
 // Formats seconds with enough digits to tell them from `other`.
 using SecondsFormat = Function<std::string(double seconds, double other)>;
 
-// Compares the critical paths of two complete simulated runs. The sentence states what the traces show, whichever input was
-// changed. Tasks are matched by name. Thread-safe.
+// Compares the critical paths (limiting_path.h) of two complete simulated runs. The sentence states what the traces show,
+// whichever input was changed. Tasks are matched by name. Thread-safe.
 ChangeReason changeReasonOf(const Run& run, const Run& baseline, const SecondsFormat& format);
 
 }  // namespace loom

@@ -60,14 +60,15 @@ TEST(ChangeReason, AChainHasNoRounds) {
 
 TEST(ChangeReason, TellsSlowerTasksFromASlowNode) {
     EXPECT_EQ(reasonOfCases({"nodes=4,speed=0.5Gf"}), "every task takes 2 times as long.");
-    EXPECT_EQ(reasonOfCases({.more = "'scheduler': 'fifo', 'failures': {'slowdowns': [{'node': 'n2', 'at': 0, 'factor': 10}]},"}),
-              "branch_2 on n2 takes 10 s instead of 1 s.");
+    EXPECT_EQ(
+        reasonOfCases({.more = "'scheduler': 'fifo', 'failures': {'slowdowns': [{'node': 'n2', 'at': 0, 'factor': 10}]},"}),
+        "on the critical path, branch_2 on n2 takes 10 s instead of 1 s, although waiting for a core takes 0 s instead of 2 s.");
 }
 
 TEST(ChangeReason, NamesTransfers) {
     const std::string pair = "'fork-join[width=2,bytes=1MB]'", fifo = "'scheduler': 'fifo',";
     EXPECT_EQ(reasonOfCases({"nodes=2,bandwidth=1MBps", fifo, pair}, {"nodes=2,bandwidth=2MBps", fifo, pair}),
-              "moving data on the critical path takes 2 s instead of 1 s.");
+              "on the critical path, waiting for data takes 2 s instead of 1 s (1 s before branch_1).");
 }
 
 TEST(ChangeReason, RepeatedWorkCountsOnlyOnThePath) {
@@ -76,7 +77,7 @@ TEST(ChangeReason, RepeatedWorkCountsOnlyOnThePath) {
         return reasonOfCases({"nodes=4", "'failures': {'crashes': [{'node': '" + node + "', 'at': 1}]},", tasks},
                              {.workload = tasks});
     };
-    EXPECT_EQ(crash("n0"), "1 task runs again, and wasted work and recovery on the critical path take 1 s instead of 0 s.");
+    EXPECT_EQ(crash("n0"), "1 task runs again, and on the critical path, lost work and recovery take 1 s instead of 0 s.");
     EXPECT_EQ(crash("n1"), "the work that is done again is not on the critical path.");
     EXPECT_EQ(crash("n3"), "the tasks on the critical path run at the same times as before.");
 }
@@ -84,12 +85,30 @@ TEST(ChangeReason, RepeatedWorkCountsOnlyOnThePath) {
 TEST(ChangeReason, ALongTaskThatStartsLateHasWaitedForACore) {
     const std::string tasks = "{'tasks': [{'id': 'a', 'work': 1e9}, {'id': 'b', 'work': 1e9}, {'id': 'c', 'work': 4e9}]}";
     EXPECT_EQ(reasonOfCases({"nodes=2", "'scheduler': 'fifo',", tasks}, {"nodes=2", "'scheduler': 'heft',", tasks}),
-              "the critical path has 1 wait for a free core instead of 0, with 5 s instead of 4 s of computing.");
+              "on the critical path, waiting for a core takes 1 s instead of 0 s (1 s before c).");
+}
+
+TEST(ChangeReason, NamesANodeThatIsCutOff) {
+    const std::string job = "'fork-join[width=12,bytes=1MB]'", fifo = "'scheduler': 'fifo',";
+    EXPECT_EQ(reasonOfCases({"nodes=4", fifo + "'failures': {'cuts': [{'link': 'n2', 'at': 0}], 'stallTimeout': 5},", job},
+                            {"nodes=4", fifo, job}),
+              "n2 is cut off, and counts as lost only at 5.1 s, after a transfer has stalled for 5 s.");
+}
+
+// The sum of the differences "A s instead of B s" in the sentence, whose seconds are exact.
+double namedDelay(const Run& run, const Run& baseline) {
+    const std::string said =
+        changeReasonOf(run, baseline, [](double seconds, double) { return formatNumber(seconds, 15) + " s"; }).sentence.english();
+    const std::string between = " s instead of ";
+    double sum = 0;
+    for (std::size_t at = said.find(between); at != std::string::npos; at = said.find(between, at + 1))
+        sum += std::stod(said.substr(said.rfind(' ', at - 1))) - std::stod(said.substr(at + between.size()));
+    return sum;
 }
 
 // The first two numbers that the sentence compares must differ in the direction in which the makespan has moved.
-TEST(ChangeReason, PointsTheRightWayInRandomScenarios) {
-    int compared = 0;
+TEST(ChangeReason, PointsTheRightWayAndAddsUpInRandomScenarios) {
+    int compared = 0, added = 0;
     for (std::uint64_t seed = 0; seed < 200; ++seed) {
         ScenarioFile file = seed % 4 < 2 ? test::randomScenario(seed) : test::plainerScenario(seed);
         RunControl control;
@@ -110,8 +129,13 @@ TEST(ChangeReason, PointsTheRightWayInRandomScenarios) {
         const double first = std::stod(said.substr(said.rfind(' ', said.find_last_of("0123456789", at))));
         EXPECT_EQ(first > std::stod(said.substr(at + between.size())), a.makespan > b.makespan) << seed << ": " << said;
         ++compared;
+        if (said.find("round") != std::string::npos) continue;
+        const double delay = a.makespan - b.makespan;
+        EXPECT_NEAR(namedDelay(**now, **before), delay, 0.1001 * std::abs(delay)) << seed << ": " << said;
+        ++added;
     }
     EXPECT_GT(compared, 40);
+    EXPECT_GT(added, 30);
 }
 
 }  // namespace
