@@ -26,6 +26,15 @@ PageStack::PageStack(Studio* studio, QWidget* parent) : QWidget(parent), studio_
     column->setContentsMargins(0, 0, 0, 0);
 }
 
+QString PageStack::whyNotListed(const ViewInfo& view) const {
+    const ViewInfo& holder = pageOf(view);
+    if (isMade(view) && pages_.at(&holder)->viewsInSight().contains(view.key)) return {};
+    if (QString why = view.whyAbsent(*studio_); !why.isEmpty()) return why;
+    if (!view.isOffered(*studio_)) return tr("It has nothing to show for this scenario.");
+    const bool isOpen = &holder == &view || &holder == firstPageOf(MainTab::watch) || isMade(view);
+    return isOpen ? QString() : tr("It is on the page “%1”.").arg(holder.title());
+}
+
 const ViewInfo& PageStack::lastPage(MainTab tab) const {
     const ViewInfo* last = lastPages_[static_cast<std::size_t>(tab)];
     assert(firstPageOf(tab) != nullptr);

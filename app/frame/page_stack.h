@@ -26,6 +26,8 @@ public:
     [[nodiscard]] Page* page(const ViewInfo& view);
     [[nodiscard]] bool isMade(const ViewInfo& view) const { return pages_.contains(&pageOf(view)); }
     [[nodiscard]] QList<Page*> madePages() const;
+    // Why menus and the export leave the view out; empty if they list it. A page stands for its parts until it has been opened.
+    [[nodiscard]] QString whyNotListed(const ViewInfo& view) const;
     void showView(const ViewInfo& view);
     void setCompact(bool compact);
     // Calls Page::applyEdits() on all pages, and shows the first page that fails.

@@ -198,7 +198,7 @@ QString RecordText::state(TaskState state) {
         case TaskState::waiting:
             return tr("Waiting for predecessors");
         case TaskState::ready:
-            return tr("Ready");
+            return tr("Waiting for a core");
         case TaskState::transfer:
             return tr("Waiting for data");
         case TaskState::running:

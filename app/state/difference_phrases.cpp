@@ -5,7 +5,9 @@
 #include "app/state/view_extensions.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "core/base/ranges.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/results/trace/limiting_path.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {
@@ -54,6 +56,11 @@ QStringList differencePhrases(const Scenario& scenario, const Scenario& other) {
         phrases << RunPhrases::tr("%n task(s) instead of %1", nullptr, static_cast<int>(tasks)).arg(other.graph->taskCount());
     else if (scenario.graph != other.graph && workloadsDiffer(a.workload, b.workload))
         phrases << RunPhrases::tr("a changed workload");
+    for (const Speedup& each : a.taskChanges.speedups)
+        if (ranges::count(a.taskChanges.speedups, each) > ranges::count(b.taskChanges.speedups, each))
+            phrases << RunPhrases::tr("%1 at %2 times the speed")
+                           .arg(toQString(shortStepName(each.tasks)), toQString(formatNumber(each.factor, 3)));
+    phrases.removeDuplicates();
     add(RunPhrases::tr("network %1 instead of %2"), a.network.text(), b.network.text());
     add(RunPhrases::tr("compute model %1 instead of %2"), a.compute.text(), b.compute.text());
     add(RunPhrases::tr("information %1 instead of %2"), a.information.text(), b.information.text());

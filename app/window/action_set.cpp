@@ -47,4 +47,18 @@ void checkBy(QMenu* menu, QAction* action, const Function<bool()>& on) {
     QObject::connect(menu, &QMenu::aboutToShow, action, [action, on] { action->setChecked(on()); });
 }
 
+// An invisible entry keeps the action's place.
+void offerUnless(QMenu* menu, QAction* action, const Function<QString()>& whyNot) {
+    assert(menu->actions().last() == action);
+    QAction* place = menu->addAction(QString());
+    place->setVisible(false);
+    place->setData(QVariant::fromValue(action));
+    QObject::connect(menu, &QMenu::aboutToShow, action, [menu, action, place, whyNot] {
+        place->setText(whyNot());
+        place->text().isEmpty() ? menu->insertAction(place, action) : menu->removeAction(action);
+    });
+}
+
+QAction* actionLeftOutAt(const QAction& entry) { return entry.text().isEmpty() ? nullptr : entry.data().value<QAction*>(); }
+
 }  // namespace loom

@@ -37,4 +37,9 @@ private:
 // Updates the action's check mark whenever the menu opens.
 void checkBy(QMenu* menu, QAction* action, const Function<bool()>& on);
 
+// Keeps the action, which must be the menu's last, out of the menu while `whyNot` says something. Its keys still work.
+void offerUnless(QMenu* menu, QAction* action, const Function<QString()>& whyNot);
+// The action that an entry of a menu stands for while it is left out, or null. The entry's text then says why.
+QAction* actionLeftOutAt(const QAction& entry);
+
 }  // namespace loom

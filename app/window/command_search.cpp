@@ -9,6 +9,7 @@
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/views/search/search_popup.h"
+#include "app/window/action_set.h"
 #include "app/window/window_extension.h"
 #include "core/schedule/scheduler.h"
 
@@ -18,7 +19,9 @@ namespace {
 
 // Read from the menus themselves, so that the list is never behind. What a menu offers is filled in as it is opened.
 void addCommands(const QList<QAction*>& actions, const QString& where, std::vector<SearchCommand>& commands) {
-    for (QAction* action : actions) {
+    for (QAction* entry : actions) {
+        QAction* leftOut = actionLeftOutAt(*entry);
+        QAction* action = leftOut != nullptr ? leftOut : entry;
         if (action->isSeparator() || !action->isEnabled() || !action->isVisible()) continue;
         const QString text = where + plainActionText(action->text());
         if (action->menu() != nullptr) {
@@ -27,9 +30,13 @@ void addCommands(const QList<QAction*>& actions, const QString& where, std::vect
             continue;
         }
         const QPointer<QAction> still(action);
-        commands.push_back({text, action->shortcut().toString(QKeySequence::NativeText), action->objectName(), [still] {
-                                if (still) still->trigger();
-                            }});
+        const auto trigger = [still] {
+            if (still) still->trigger();
+        };
+        // Menus own only the examples and other files that they offer to open. Of a reason, only the first sentence has room.
+        const QString whyNot = leftOut != nullptr ? entry->text().section(". ", 0, 0, QString::SectionIncludeTrailingSep) : QString();
+        commands.push_back({text, action->shortcut().toString(QKeySequence::NativeText), action->objectName(), trigger,
+                            leftOut == nullptr && qobject_cast<QMenu*>(action->parent()) == nullptr, whyNot.trimmed()});
     }
 }
 
@@ -47,10 +54,11 @@ std::vector<SearchCommand> CommandSearch::gather(const Navigator& navigator, con
     for (WindowExtension* extension : navigator.extensions()) extension->addSearchCommands(commands);
     if (studio.document().empty()) return commands;
     const auto addChoice = [&](const QString& text, const QString& choice) {
-        commands.push_back({text, {}, choice, [&navigator, &studio, choice] {
-                                QString error;
-                                if (!studio.setScheduler(choice, &error)) navigator.say(error);
-                            }});
+        const auto choose = [&navigator, &studio, choice] {
+            QString error;
+            if (!studio.setScheduler(choice, &error)) navigator.say(error);
+        };
+        commands.push_back({text, {}, choice, choose, false});  // the toolbar lists them
     };
     for (const RegistryEntry& scheduler : schedulerRegistry())
         addChoice(tr("Scheduler %1").arg(withSchedulerTitles(scheduler.name)), toQString(scheduler.name));

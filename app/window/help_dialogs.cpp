@@ -12,13 +12,16 @@
 #include "app/frame/feature.h"
 #include "app/style/icons.h"
 #include "app/text/action_text.h"
+#include "app/window/action_set.h"
 
 namespace loom {
 
 namespace {
 
 void addShortcuts(QTreeWidgetItem* group, const QMenu* menu, const QString& where) {
-    for (const QAction* action : menu->actions()) {
+    for (const QAction* entry : menu->actions()) {
+        const QAction* leftOut = actionLeftOutAt(*entry);
+        const QAction* action = leftOut != nullptr ? leftOut : entry;
         const QString text = where + plainActionText(action->text());
         if (action->menu() != nullptr) addShortcuts(group, action->menu(), text + QStringLiteral(" › "));
         if (action->shortcuts().isEmpty()) continue;

@@ -29,17 +29,16 @@ MainWindow::MainWindow(Remember remember, QWidget* parent) : QMainWindow(parent)
     setAcceptDrops(true);
     setWindowIcon(programIcon());
     pages_ = new PageStack(&studio_);
-    auto* messages = new MessageBar;
+    auto* messages = new MessageBar(this);
     auto* centre = new QWidget;
     auto* column = new QVBoxLayout(centre);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
-    column->addWidget(messages);
     column->addWidget(pages_, 1);
     setCentralWidget(centre);
     parts_ = std::make_unique<WindowParts>(Navigator(*this, studio_, *pages_, *messages), remember);
     callEach(features(), &Feature::extendWindow, *parts_);
-    column->insertWidget(1, &parts_->recovery);
+    column->insertWidget(0, &parts_->recovery);
     connect(pages_, &PageStack::pageMade, this, &MainWindow::connectPage);
     connect(pages_, &PageStack::currentChanged, this, &MainWindow::followPage);
     connect(&parts_->preferences, &Preferences::scaleChosen, this, [this](double scale) {
@@ -101,7 +100,9 @@ void MainWindow::connectStudio() {
         if (const RunPtr& replaced = studio_.view().ghost()) messages->withdraw(messageText(replaced->failure));
     });
     connect(&studio_, &Studio::viewWanted, this, &MainWindow::showView);
-    connect(&studio_, &Studio::notice, &parts_->navigator.messages(), &MessageBar::say);
+    connect(&studio_, &Studio::notice, messages, [this, messages](const QString& sentence) {
+        if (!page().sentence().detail.contains(sentence)) messages->say(sentence);
+    });
     connect(&studio_.view(), &ViewState::runChanged, this, &MainWindow::followColors);
     for (const WindowExtension* extension : parts_->navigator.extensions())
         connect(extension, &WindowExtension::changed, this, &MainWindow::followPage);

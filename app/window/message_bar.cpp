@@ -3,13 +3,15 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QPainter>
 #include <QToolButton>
+
+#include "app/style/theme.h"
 
 namespace loom {
 
-MessageBar::MessageBar() : text_(new QLabel), close_(new QToolButton) {
+MessageBar::MessageBar(QWidget* window) : QFrame(window), text_(new QLabel), close_(new QToolButton) {
     setObjectName(QStringLiteral("messageBar"));
-    setFrameShape(QFrame::StyledPanel);
     text_->setObjectName(QStringLiteral("messageText"));
     text_->setWordWrap(true);
     text_->setTextFormat(Qt::PlainText);  // it holds names from files
@@ -19,10 +21,11 @@ MessageBar::MessageBar() : text_(new QLabel), close_(new QToolButton) {
     close_->setObjectName(QStringLiteral("messageClose"));
     close_->setAccessibleName(tr("Close the message"));
     auto* line = new QHBoxLayout(this);
-    line->setContentsMargins(8, 4, 4, 4);
+    line->setContentsMargins(10, 1, 4, 1);
     line->addWidget(text_, 1);
     line->addWidget(close_);
     hide();
+    window->installEventFilter(this);
     connect(close_, &QToolButton::clicked, this, &QWidget::hide);
 }
 
@@ -30,6 +33,7 @@ void MessageBar::say(const QString& sentence) {
     if (sentence.isEmpty()) return;
     text_->setText(sentence);
     show();
+    place();
 }
 
 void MessageBar::withdraw(const QString& sentence) {
@@ -38,9 +42,33 @@ void MessageBar::withdraw(const QString& sentence) {
 
 void MessageBar::addButton(QWidget* button) { static_cast<QBoxLayout*>(layout())->insertWidget(1, button); }
 
-void MessageBar::changeEvent(QEvent* event) {
+// The end of the status line stays free for the progress and Cancel.
+void MessageBar::place() {
+    const int width = parentWidget()->width() - 13 * fontMetrics().height();
+    const int height = heightForWidth(width);
+    setGeometry(0, parentWidget()->height() - height, width, height);
+    raise();
+}
+
+bool MessageBar::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) close_->setAccessibleName(tr("Close the message"));
-    QFrame::changeEvent(event);
+    if (event->type() == QEvent::LayoutRequest) place();
+    return QFrame::event(event);
+}
+
+bool MessageBar::eventFilter(QObject* /*window*/, QEvent* event) {
+    if (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest) place();
+    return false;
+}
+
+void MessageBar::paintEvent(QPaintEvent* /*event*/) {
+    const ThemeColors& colors = Theme::instance().colors();
+    QColor tint = colors.warning;
+    tint.setAlphaF(0.14F);
+    QPainter painter(this);
+    painter.fillRect(rect(), colors.panel);
+    painter.fillRect(rect(), tint);
+    painter.fillRect(0, 0, 4, height(), colors.warning);
 }
 
 }  // namespace loom

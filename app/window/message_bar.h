@@ -1,4 +1,4 @@
-// The sentence above the tabs that says what has just happened or gone wrong.
+// The sentence at the bottom of the window that says what has just happened or gone wrong.
 #pragma once
 
 #include <QFrame>
@@ -8,12 +8,12 @@ class QToolButton;
 
 namespace loom {
 
-// The bar is hidden until it has a message.
+// The bar is hidden until it has a message. It then lies over the beginning of the status line, so that no page moves.
 class MessageBar : public QFrame {
     Q_OBJECT
 
 public:
-    MessageBar();
+    explicit MessageBar(QWidget* window);
 
     // An empty sentence changes nothing.
     void say(const QString& sentence);
@@ -23,9 +23,13 @@ public:
     void addButton(QWidget* button);
 
 protected:
-    void changeEvent(QEvent* event) override;
+    bool event(QEvent* event) override;
+    bool eventFilter(QObject* window, QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
 
 private:
+    void place();
+
     QLabel* text_;
     QToolButton* close_;
 };

@@ -37,17 +37,30 @@ QAction* WatchCommands::addWatchAction(QMenu* menu, const QString& name, const Q
     return watchActions_.last();
 }
 
+void WatchCommands::offerWithView(QMenu* menu, const char* key) {
+    offerUnless(menu, watchActions_.last(), [this, key] {
+        const ViewInfo* view = findView(key);
+        return view != nullptr ? navigator_.pages().whyNotListed(*view) : Navigator::tr("This view has not been built yet.");
+    });
+}
+
 void WatchCommands::fillPictureMenu(QMenu* menu) {
     addWatchAction(menu, "fit", tr("&Fit everything"), {Qt::Key_Z}, [this] { watch().fit(); });
     addWatchAction(menu, "busiestLink", tr("Select the &busiest link"), {Qt::SHIFT | Qt::Key_B},
                    [this] { watch().selectBusiestLink(); });
+    offerWithView(menu, "network");
     QAction* critical = addWatchAction(menu, "criticalPath", tr("&Critical path"), {Qt::Key_C},
                                        [this] { studio_.view().setPathShown(!studio_.view().showsPath()); });
+    offerWithView(menu, "graph");
     checkBy(menu, critical, [this] { return studio_.view().showsPath(); });
     QAction* recorded = addWatchAction(menu, "recordedRun", tr("Re&corded run"), {Qt::Key_R}, [this] {
         RecordedPane* pane = watch().timeline()->recorded();
         if (!pane->available()) return navigator_.say(tr("The workload file contains no recorded run."));
         pane->setWanted(!pane->wanted());
+    });
+    offerUnless(menu, recorded, [this] {
+        const bool hasRecord = studio_.view().run() && studio_.view().run()->scenario->recorded;
+        return hasRecord ? QString() : tr("The workload file contains no recorded run.");
     });
     checkBy(menu, recorded, [this] { return studio_.view().recorded() != nullptr; });
     fillColorMenu(menu->addMenu(tr("Colour tasks b&y")));
@@ -71,7 +84,9 @@ void WatchCommands::fillColorMenu(QMenu* menu) {
     connect(&studio_.view(), &ViewState::runChanged, this, enable);
     enable();
     add("colorByUser", tr("&User"), Qt::Key_5, ColorBy::user);
+    offerWithView(menu, "queue");
     add("colorByQueue", tr("&Queue"), Qt::Key_6, ColorBy::queue);
+    offerWithView(menu, "queue");
     add("colorByWait", tr("W&ait"), Qt::Key_7, ColorBy::wait);
 }
 
@@ -110,8 +125,10 @@ void WatchCommands::fillRunMenu(QMenu* menu, const Function<void()>& addFeatureA
 
     for (const Feature& feature : features())
         for (const ViewCommand& command : feature.commands)
-            actions_.add(menu, command.name, viewText(command.english), {QKeySequence(command.shortcut)},
-                         [this, &command] { navigator_.showView(command.view); });
+            offerUnless(menu,
+                        actions_.add(menu, command.name, viewText(command.english), {QKeySequence(command.shortcut)},
+                                     [this, &command] { navigator_.showView(command.view); }),
+                        [this, &command] { return navigator_.pages().whyNotListed(*findView(command.view)); });
     const auto measure = [this] {
         navigator_.showView("answers");
         studio_.real().start();
@@ -128,8 +145,9 @@ void WatchCommands::addNodeCommand(QMenu* menu, const QString& name, int change,
     QAction* action = addWatchAction(menu, name, text, {}, [this, document, slider, change] {
         const SliderState nodes = slider();
         const double count = nodes.value + change;
+        const bool hasEnded = studio_.view().cursor() >= studio_.view().end();  // otherwise a paused run stays paused
         studio_.edit(withSliderAt(*document, "nodes", count), labelled(nodes.name, QString::number(count)), -1);
-        studio_.playback().autoPlay();
+        if (hasEnded) studio_.playback().autoPlay();
     });
     const auto follow = [=] {
         const SliderState nodes = slider();
@@ -146,18 +164,22 @@ void WatchCommands::fillStepMenu(QMenu* menu) {
     addWatchAction(menu, "toEnd", tr("To the &end"), {Qt::Key_End}, [playback] { playback->toEnd(); });
     addWatchAction(menu, "goTo", tr("To a &time"), {Qt::Key_G}, [this] { watch().playControls()->editTime(); });
     const auto addPair = [&](const QString& name, bool (Playback::*step)(int), const QString& back, const QKeySequence& backKey,
-                             const QString& forward, const QKeySequence& forwardKey) {
+                             const QString& forward, const QKeySequence& forwardKey, const char* view = nullptr) {
         menu->addSeparator();
         addWatchAction(menu, name + "Back", back, {backKey}, [playback, step] { (playback->*step)(-1); });
+        if (view != nullptr) offerWithView(menu, view);
         addWatchAction(menu, name + "Forward", forward, {forwardKey}, [playback, step] { (playback->*step)(1); });
+        if (view != nullptr) offerWithView(menu, view);
     };
     addPair("step", &Playback::stepEvent, tr("&Previous event"), Qt::Key_Left, tr("&Next event"), Qt::Key_Right);
     addPair("decision", &Playback::stepDecision, tr("Previous decision"), Qt::SHIFT | Qt::Key_Left, tr("Next decision"),
             Qt::SHIFT | Qt::Key_Right);
     addPair("failure", &Playback::stepFailure, tr("Previous failure"), Qt::CTRL | Qt::Key_Left, tr("Next failure"),
             Qt::CTRL | Qt::Key_Right);
-    addPair("message", &Playback::stepMessage, tr("Previous message"), Qt::SHIFT | Qt::Key_M, tr("Next message"), Qt::Key_M);
-    addPair("turn", &Playback::stepTurn, tr("Previous state change"), Qt::SHIFT | Qt::Key_E, tr("Next state change"), Qt::Key_E);
+    addPair("message", &Playback::stepMessage, tr("Previous message"), Qt::SHIFT | Qt::Key_M, tr("Next message"), Qt::Key_M,
+            "programs");
+    addPair("turn", &Playback::stepTurn, tr("Previous state change"), Qt::SHIFT | Qt::Key_E, tr("Next state change"), Qt::Key_E,
+            "programs");
     addPair("bookmark", &Playback::stepBookmark, tr("Previous bookmark"), Qt::SHIFT | Qt::Key_J, tr("Next bookmark"), Qt::Key_J);
 }
 

@@ -24,6 +24,8 @@ public:
                             const Function<void()>& action, const QString& icon = {});
 
 private:
+    // Offers the action that was added last only while this view is listed.
+    void offerWithView(QMenu* menu, const char* key);
     void fillColorMenu(QMenu* menu);
     void fillStepMenu(QMenu* menu);
     void addNodeCommand(QMenu* menu, const QString& name, int change, const QString& text, const QString& textForRacks);

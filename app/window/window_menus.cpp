@@ -1,8 +1,5 @@
 #include "app/window/window_menus.h"
 
-#include <utility>
-#include <vector>
-
 #include <QMenuBar>
 
 #include "app/frame/feature.h"
@@ -113,28 +110,17 @@ void WindowMenus::fillViewMenu(QMenu* menu) {
     parts_.preferences.fillMenu(*this, menu);
 }
 
-// Views that are irrelevant to the displayed run move to a submenu. Shortcuts and Ctrl+K still reach them.
 void WindowMenus::fillTabMenu(QMenu* menu, MainTab tab) {
-    std::vector<std::pair<const ViewInfo*, QAction*>> entries;
     for (const ViewInfo& view : viewTable()) {
         if (pageOf(view).tab != tab || view.title() == tabTitle(tab)) continue;
-        if (view.kind == ViewKind::page) entries.emplace_back(&view, menu->addSeparator());
+        if (view.kind == ViewKind::page) menu->addSeparator();
         const QString key = view.key;
         QList<QKeySequence> keys;
         if (view.shortcut != nullptr) keys << QKeySequence(view.shortcut);
-        entries.emplace_back(&view, add(menu, "view/" + key, view.title(), keys, [this, key] { navigator_.showView(key); }));
+        offerUnless(menu, add(menu, "view/" + key, view.title(), keys, [this, key] { navigator_.showView(key); }),
+                    [this, &view] { return navigator_.pages().whyNotListed(view); });
     }
-    if (entries.empty()) menu->menuAction()->setVisible(false);
-    auto* rest = new QMenu(tr("Nothing to show in this run"), menu);
-    connect(menu, &QMenu::aboutToShow, this, [studio = &navigator_.studio(), menu, rest, entries = std::move(entries)] {
-        menu->removeAction(rest->menuAction());
-        for (const auto& [view, action] : entries) {
-            menu->removeAction(action);
-            rest->removeAction(action);
-            (!studio->view().run() || view->isOffered(*studio) ? menu : rest)->addAction(action);
-        }
-        if (!rest->isEmpty()) menu->addMenu(rest);
-    });
+    if (menu->actions().isEmpty()) menu->menuAction()->setVisible(false);
 }
 
 void WindowMenus::fillHelpMenu(QMenu* menu) {

@@ -3453,20 +3453,20 @@
         <translation>尚不能开始</translation>
     </message>
     <message>
-        <source>waits for a core</source>
-        <translation>等待核心</translation>
-    </message>
-    <message>
-        <source>waits for data</source>
-        <translation>等待数据</translation>
-    </message>
-    <message>
         <source>runs</source>
         <translation>运行</translation>
     </message>
     <message>
         <source>%1 to %2</source>
         <translation>%1 至 %2</translation>
+    </message>
+    <message>
+        <source>waiting for a core</source>
+        <translation>等待核心</translation>
+    </message>
+    <message>
+        <source>waiting for data</source>
+        <translation>接收输入</translation>
     </message>
 </context>
 <context>
@@ -4623,10 +4623,6 @@
         <translation>等待前驱</translation>
     </message>
     <message>
-        <source>Ready</source>
-        <translation>就绪</translation>
-    </message>
-    <message>
         <source>Waiting for data</source>
         <translation>接收输入</translation>
     </message>
@@ -4862,6 +4858,10 @@
     <message>
         <source>the device left</source>
         <translation>设备已离开</translation>
+    </message>
+    <message>
+        <source>Waiting for a core</source>
+        <translation>等待核心</translation>
     </message>
 </context>
 <context>
@@ -5212,10 +5212,6 @@
         <source>The job</source>
         <translation>作业</translation>
     </message>
-    <message>
-        <source>With %1.</source>
-        <translation>%1。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln block(s)</source>
         <translation>
@@ -5441,6 +5437,14 @@
     <message>
         <source>The log records %1.</source>
         <translation>日志记录的是 %1。</translation>
+    </message>
+    <message>
+        <source>This run uses %1.</source>
+        <translation>本次运行：%1。</translation>
+    </message>
+    <message>
+        <source>With %1, %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -5758,6 +5762,10 @@
     <message>
         <source>The repair of %1 came at %2</source>
         <translation>%1 在 %2 时修复</translation>
+    </message>
+    <message>
+        <source>%1 at %2 times the speed</source>
+        <translation>%1 的速度变为 %2 倍</translation>
     </message>
 </context>
 <context>
@@ -7430,10 +7438,6 @@
         <translation>等待前驱</translation>
     </message>
     <message>
-        <source>ready</source>
-        <translation>就绪</translation>
-    </message>
-    <message>
         <source>running</source>
         <translation>运行中</translation>
     </message>
@@ -7454,8 +7458,12 @@
         <translation>尚未加入</translation>
     </message>
     <message>
-        <source>waiting for a core or data</source>
-        <translation>等待核心或数据</translation>
+        <source>waiting for a core</source>
+        <translation>等待核心</translation>
+    </message>
+    <message>
+        <source>waiting for data</source>
+        <translation>接收输入</translation>
     </message>
 </context>
 <context>
@@ -8718,6 +8726,10 @@
     <message>
         <source>Watch a cluster work, break it, and see what happens.</source>
         <translation>观看集群工作，制造故障，看看会发生什么。</translation>
+    </message>
+    <message>
+        <source>This view needs a task graph that runs under a scheduler.</source>
+        <translation>此视图需要由调度器运行的任务图。</translation>
     </message>
 </context>
 <context>
@@ -11719,6 +11731,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>a request, such as x=7</source>
         <translation>请求，例如 x=7</translation>
     </message>
+    <message>
+        <source>Sent at %1 and lost on its way: %2.</source>
+        <translation>于 %1 发送，在途中丢失：%2。</translation>
+    </message>
 </context>
 <context>
     <name>loom::FaultEditor</name>
@@ -13663,6 +13679,17 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Export…</source>
         <translation>导出…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PageStack</name>
+    <message>
+        <source>It has nothing to show for this scenario.</source>
+        <translation>它对这个场景没有可显示的内容。</translation>
+    </message>
+    <message>
+        <source>It is on the page “%1”.</source>
+        <translation>它在“%1”页面上。</translation>
     </message>
 </context>
 <context>
@@ -16382,6 +16409,17 @@ or config.json</source>
     </message>
 </context>
 <context>
+    <name>loom::SliderCurve</name>
+    <message>
+        <source>The mean wait along the slider</source>
+        <translation>平均等待时间随滑块的变化</translation>
+    </message>
+    <message>
+        <source>The makespan along the slider</source>
+        <translation>完工时间随滑块的变化</translation>
+    </message>
+</context>
+<context>
     <name>loom::SourcePanel</name>
     <message>
         <source>Start from</source>
@@ -18144,10 +18182,6 @@ or config.json</source>
     <message>
         <source>&amp;Reset layout</source>
         <translation>重置布局(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Nothing to show in this run</source>
-        <translation>本次运行中没有内容的视图</translation>
     </message>
     <message>
         <source>&amp;Write your own scheduler…</source>

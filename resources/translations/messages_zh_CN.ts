@@ -414,6 +414,8 @@
   <translation>%1 个资源申请已按槽位取整；每个核心有 %2 个槽位，每个 GPU 有 %3 个</translation></message>
 <message><source>%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out</source>
   <translation>已略去 %1 个失败或没有词元的请求</translation></message>
+<message><source>%1 %plural{request waits|requests wait}1</source>
+  <translation>%1 个请求在等待</translation></message>
 <message><source>%1 %plural{row has|rows have}1 a separator that may belong to either of two texts, so these and the columns between them may be misread; give sacct another --delimiter</source>
   <translation>有 %1 行的分隔符无法确定属于两段文本中的哪一段，这两列及其间的列可能被误读；请给 sacct 另设 --delimiter</translation></message>
 <message><source>%1 %plural{row has|rows have}1 no name or no time (first: line %2)</source>
@@ -586,6 +588,8 @@
   <translation>%1 '%2'，%3</translation></message>
 <message><source>%1 '%2': %3</source>
   <translation>%1 '%2'：%3</translation></message>
+<message><source>%1 (%2 before %3)</source>
+  <translation>%1（其中 %2 在 %3 之前）</translation></message>
 <message><source>%1 (%2 of %3)</source>
   <translation>%1（%3 个中的 %2 个）</translation></message>
 <message><source>%1 (%2 to %3)</source>
@@ -680,6 +684,8 @@
   <translation>%1（按假设的价格）</translation></message>
 <message><source>%1 at random</source>
   <translation>%1，随机放置</translation></message>
+<message><source>%1 becomes “%2” in place of %4, at %3.</source>
+  <translation>%1 取代 %4 成为“%2”，时间为 %3。</translation></message>
 <message><source>%1 billion</source>
   <translation>%2 亿</translation></message>
 <message><source>%1 by rack</source>
@@ -868,6 +874,8 @@
   <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation></message>
 <message><source>%1 is cut off for %2</source>
   <translation>%1 与网络隔离 %2</translation></message>
+<message><source>%1 is cut off, and counts as lost only at %2, after a transfer has stalled for %3</source>
+  <translation>%1 与网络隔离，在一次传输停滞 %3 之后，到 %2 才被视为丢失</translation></message>
 <message><source>%1 is cut off; run sacctmgr with -P</source>
   <translation>%1 被截断；请在运行 sacctmgr 时加上 -P</translation></message>
 <message><source>%1 is left out: %2</source>
@@ -1192,6 +1200,8 @@
   <translation>%1 没有给出速度和网络：按 1 Gflop/s 的核和 10 Gbps、50 us 的星形网络计</translation></message>
 <message><source>%1 steps of %2 flows each are too many to simulate; %select{only synchronous steps repeat, so take fewer `steps` or `shards`, or buckets=single|lower `simulate`}3</source>
   <translation>%1 个训练步、每步 %2 个流，数量太多，无法仿真；%select{只有同步的训练步才会重复，所以请减少 `steps` 或 `shards`，或使用 buckets=single|请减小 `simulate`}3</translation></message>
+<message><source>%1 still becomes “%2”, at %3.</source>
+  <translation>%1 仍然成为“%2”，时间为 %3。</translation></message>
 <message><source>%1 still ends at %2.</source>
   <translation>%1 仍在 %2 结束。</translation></message>
 <message><source>%1 still take %2 %plural{round|rounds}2</source>
@@ -1212,8 +1222,6 @@
   <translation>%1 个任务</translation></message>
 <message><source>%1 tasks are not done, of which %2 are queued; %3 workers run</source>
   <translation>%1 个任务尚未完成，其中 %2 个在排队；%3 个工作进程在运行</translation></message>
-<message><source>%1 tasks of the %select{former |}2critical path</source>
-  <translation>%select{原|}2关键路径上的 %1 个任务</translation></message>
 <message><source>%1 tasks share %2 cores, so some wait.</source>
   <translation>%1 个任务共用 %2 个核心，所以有些要等待。</translation></message>
 <message><source>%1 tasks, %2 edges</source>
@@ -1558,6 +1566,8 @@
   <translation>%1workload：此前没有名为 '%2' 的文件，所以它是工作负载的一个 0 字节的新输入</translation></message>
 <message><source>%1× slower</source>
   <translation>速度为 1/%1</translation></message>
+<message><source>%1× speed</source>
+  <translation>%1× 速度</translation></message>
 <message><source>%2 jobs of lower priority are stopped for it, among them %1.</source>
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
 <message><source>%hint{  &lt;- the answer}</source>
@@ -6570,6 +6580,8 @@
   <translation>在时刻 %1，%2</translation></message>
 <message><source>at %1:%select{| nothing is pending or firing}2</source>
   <translation>在时刻 %1：%select{|没有待触发或已触发的告警}2</translation></message>
+<message><source>at 0 s</source><comment>a node is added</comment>
+  <translation>0 s 起</translation></message>
 <message><source>at Daly's interval</source>
   <translation>按 Daly 间隔</translation></message>
 <message><source>at Young's interval</source>
@@ -7084,8 +7096,6 @@
   <translation>计算</translation></message>
 <message><source>computing on device</source>
   <translation>在设备上计算</translation></message>
-<message><source>computing on the critical path takes %1</source>
-  <translation>关键路径上的计算耗时 %1</translation></message>
 <message><source>computing on the devices uses %1 instead of %2</source>
   <translation>设备计算耗能 %1，而不是 %2</translation></message>
 <message><source>concurrent users</source>
@@ -7280,13 +7290,13 @@
   <translation>决定</translation></message>
 <message><source>declared dead</source>
   <translation>判定故障</translation></message>
-<message><source>declares %1 but holds %2, which counts</source>
-  <translation>声明有 %1，实际为 %2，以实际为准</translation></message>
 <message><source>declares %1 tasks besides two dummies, which agrees</source>
   <translation>声明有 %1 个任务，另有两个虚任务，与内容相符</translation></message>
 <message><source>declares %1, which agrees</source>
   <translation>声明有 %1，与内容相符</translation></message>
 <message><source>decode</source>
+  <translation>解码</translation></message>
+<message><source>decode</source><comment>request</comment>
   <translation>解码</translation></message>
 <message><source>dedicated shards (%1) leave none of the machines (%2) to the workers; take fewer, or dedicated=false</source>
   <translation>专用的分片（%1 个）占满了全部节点（%2 个），工作进程没有节点可用；请减少分片，或设置 dedicated=false</translation></message>
@@ -8218,6 +8228,8 @@
   <translation>在 Cluster 或 Vivaldi 区域中，路由只能从一台主机通向它自己</translation></message>
 <message><source>in a Vivaldi zone it needs coordinates, three numbers</source>
   <translation>在 Vivaldi 区域中，它需要由三个数组成的坐标</translation></message>
+<message><source>in a batch</source><comment>request</comment>
+  <translation>在批次中</translation></message>
 <message><source>in a collective</source>
   <translation>集合通信</translation></message>
 <message><source>in a tree of switches</source>
@@ -8890,6 +8902,8 @@
   <translation>检查点之后丢失的</translation></message>
 <message><source>lost then</source>
   <translation>一次丢失</translation></message>
+<message><source>lost work and recovery take %1</source>
+  <translation>丢失的工作和恢复耗时 %1</translation></message>
 <message><source>lost: a link was down</source><comment>player</comment>
   <translation>丢失：链路中断</translation></message>
 <message><source>lost: dropped in transit</source><comment>player</comment>
@@ -9378,8 +9392,6 @@
   <translation>单节点工作进程峰值</translation></message>
 <message><source>moved</source>
   <translation>传输量</translation></message>
-<message><source>moving data on the critical path takes %1</source>
-  <translation>关键路径上的数据传输耗时 %1</translation></message>
 <message><source>mpi: %1 is made for %2 ranks, not %3; leave out the parameter `ranks`</source>
   <translation>mpi：%1 是为 %2 个进程编写的，而不是 %3 个；请省略参数 `ranks`</translation></message>
 <message><source>mpi: %1 ranks do not fit: the cluster has capacity for %2%select{, one per core| with that ranksPerNode}3%select{|, beside its spares}4; give it more nodes or cores</source>
@@ -9904,6 +9916,8 @@
   <translation>节点 %1 没有磁盘 %2</translation></message>
 <message><source>node %1 is down, and no live node has noticed</source>
   <translation>节点 %1 已宕机，但没有存活节点察觉</translation></message>
+<message><source>node %1 needs data from %2, which is cut off for good; give the link a repair time</source>
+  <translation>节点 %1 需要 %2 上的数据，但后者已永久与网络隔离；请为链路设置修复时间</translation></message>
 <message><source>node %1 of the object store is down</source>
   <translation>对象存储的节点 %1 已宕机</translation></message>
 <message><source>node %1 states no allocatable cpu and memory</source>
@@ -10150,6 +10164,8 @@
   <translation>在节点“%1”上，没有“%3”时“%2”不起作用</translation></message>
 <message><source>on the critical path</source>
   <translation>关键路径上</translation></message>
+<message><source>on the critical path, %1</source>
+  <translation>在关键路径上，%1</translation></message>
 <message><source>on the device</source>
   <translation>设备</translation></message>
 <message><source>once</source>
@@ -10553,6 +10569,8 @@
 <message><source>preemptions</source>
   <translation>抢占次数</translation></message>
 <message><source>prefill</source>
+  <translation>预填充</translation></message>
+<message><source>prefill</source><comment>request</comment>
   <translation>预填充</translation></message>
 <message><source>prefix cache hit rate</source>
   <translation>前缀缓存命中率</translation></message>
@@ -12164,8 +12182,6 @@
   <translation>这里的费用是付给人的报酬；场景的 'prices' 和 'power' 未计入，它们的账单可用 'run' 查看</translation></message>
 <message><source>the course has no such lesson</source>
   <translation>课程中没有这一课</translation></message>
-<message><source>the critical path has %1 %plural{wait|waits}1 for a free core instead of %2, with %3 of computing</source>
-  <translation>关键路径上等待空闲核心 %1 次而不是 %2 次，计算耗时 %3</translation></message>
 <message><source>the cuts multiply the shots by %1; make fewer cuts</source>
   <translation>切割使采样次数变为 %1 倍；请减少切割</translation></message>
 <message><source>the data names exceed 4 GiB</source>
@@ -12262,6 +12278,8 @@
   <translation>其中的文件 '%1' 超过了 %2 字节的上限</translation></message>
 <message><source>the file declares %1 tasks but ends after %2</source>
   <translation>文件声明有 %1 个任务，但在 %2 个之后就结束了</translation></message>
+<message><source>the file declares %1, but its content has %2, and that number is used</source>
+  <translation>文件声明有 %1，但其内容为 %2，以内容为准</translation></message>
 <message><source>the file does not name the GPU that was measured; check that the platform has it</source>
   <translation>文件未指明测量所用的 GPU；请确认平台使用的是同一型号</translation></message>
 <message><source>the file has %1 results, and the last is read; 'result' chooses another</source>
@@ -13754,6 +13772,8 @@
   <translation>写入时刻</translation></message>
 <message><source>time open</source>
   <translation>断开时间</translation></message>
+<message><source>time outside the tasks takes %1</source>
+  <translation>任务之外的时间为 %1</translation></message>
 <message><source>time paused so far</source>
   <translation>累计暂停时间</translation></message>
 <message><source>time pending</source>
@@ -14170,6 +14190,10 @@
   <translation>等待</translation></message>
 <message><source>waiting</source><comment>protocol</comment>
   <translation>等待中</translation></message>
+<message><source>waiting for a core or a device takes %1</source>
+  <translation>等待核心或设备耗时 %1</translation></message>
+<message><source>waiting for a core takes %1</source>
+  <translation>等待核心耗时 %1</translation></message>
 <message><source>waiting for a late receiver</source>
   <translation>等待迟到的接收方</translation></message>
 <message><source>waiting for a late sender</source>
@@ -14180,10 +14204,10 @@
   <translation>等全体到达</translation></message>
 <message><source>waiting for calibration</source>
   <translation>等待校准</translation></message>
+<message><source>waiting for data takes %1</source>
+  <translation>等待数据耗时 %1</translation></message>
 <message><source>waiting of a rank for late ones</source>
   <translation>每个进程等待迟到者的时间</translation></message>
-<message><source>waiting on the critical path takes %1</source>
-  <translation>关键路径上的等待耗时 %1</translation></message>
 <message><source>waits</source>
   <translation>等待时间</translation></message>
 <message><source>waits + iterations × (execution + network + classical step)</source>
@@ -14202,8 +14226,6 @@
   <translation>由更新版本的程序写入</translation></message>
 <message><source>wasted core time</source>
   <translation>浪费的核心时间</translation></message>
-<message><source>wasted work and recovery on the critical path take %1</source>
-  <translation>关键路径上浪费的工作和恢复耗时 %1</translation></message>
 <message><source>waves of maps</source>
   <translation>map 的波数</translation></message>
 <message><source>waves of reduces</source>
@@ -14316,6 +14338,8 @@
   <translation>丢失的工作</translation></message>
 <message><source>work repeated after interruptions</source>
   <translation>中断后重做</translation></message>
+<message><source>work takes %1</source>
+  <translation>计算耗时 %1</translation></message>
 <message><source>worker</source>
   <translation>工作进程</translation></message>
 <message><source>worker</source><comment>crowd</comment>

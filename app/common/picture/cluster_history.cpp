@@ -14,6 +14,16 @@ namespace {
 
 constexpr std::size_t kLookAhead = 200'000;  // records
 
+double slowestOfUnequalSpeeds(const Platform& platform) {
+    double slowest = HUGE_VAL, fastest = 0;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+        if (!platform.computes(NodeId(n))) continue;
+        slowest = std::min(slowest, platform.node(NodeId(n)).speed);
+        fastest = std::max(fastest, platform.node(NodeId(n)).speed);
+    }
+    return fastest > slowest ? slowest : 0;
+}
+
 }  // namespace
 
 ClusterHistory::ClusterHistory(const Run& run)
@@ -22,6 +32,8 @@ ClusterHistory::ClusterHistory(const Run& run)
       holdsCore_(run.scenario->graph->taskCount()),
       firstRetry_(holdsCore_.size(), Record::kNone),
       processes_(firstAnswer(pictureExtensions(), &PictureExtensions::makeProcessLayer, run)),
+      requests_(firstAnswer(pictureExtensions(), &PictureExtensions::makeRequestLayer, run)),
+      slowestSpeed_(slowestOfUnequalSpeeds(*run.scenario->platform)),
       countsBytes_(!run.scenario->system && !run.scenario->hasStore),
       partitions_(run.scenario->file.failures.partitions, *run.scenario->platform) {}
 
@@ -40,6 +52,7 @@ void ClusterHistory::seek(const Replay& replay) {
         read_ = end;
     }
     if (processes_) processes_->update(read_ - readBefore);
+    if (requests_) requests_->seek(replay.time(), read_);
     if (std::exchange(position_, replay.position()) == replay.position()) return;
     readTasks(replay);
     partitions_.clear();

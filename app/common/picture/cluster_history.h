@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/common/picture/process_layer.h"
+#include "app/common/picture/request_layer.h"
 #include "app/common/picture/short_names.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/run.h"
@@ -63,6 +64,10 @@ public:
 
     // Null for a run without programs.
     [[nodiscard]] const ProcessLayer* processes() const { return processes_.get(); }
+    // Null for a run without a service.
+    [[nodiscard]] const RequestLayer* requests() const { return requests_.get(); }
+    // Of a core of the slowest node that computes; 0 if all are equally fast.
+    [[nodiscard]] double slowestSpeed() const { return slowestSpeed_; }
 
 private:
     using Records = std::vector<std::uint32_t>;  // ascending indices into the trace
@@ -87,6 +92,8 @@ private:
     std::vector<bool> holdsCore_;  // by task, after the records that have been read
     Records firstRetry_;           // by task
     std::unique_ptr<ProcessLayer> processes_;
+    std::unique_ptr<RequestLayer> requests_;
+    double slowestSpeed_;  // flop/s
     bool countsBytes_;
 
     // They are sorted by node when first asked for, which a heat map never does.

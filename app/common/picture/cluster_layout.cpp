@@ -125,7 +125,7 @@ void ClusterLayout::placeTiers(Rect area) {
         area.takeTop(0.02 * whole);
     }
     if (request_.hasAddButton && area.w > 30 * line && nodes <= kMaxOwnCables)
-        addButton_ = area.takeRight(3 * line).takeRight(2.6 * line);
+        addButton_ = area.takeRight(3.3 * line).takeRight(3 * line);
     if (isDirect) return placeAsSuggested(area);
 
     const std::vector<std::vector<std::uint32_t>> levels = switchLevels();

@@ -97,6 +97,9 @@ void drawAddButton(const ClusterFrame& frame) {
     const Point centre = box.centre() - Point{0, 0.5 * frame.line()}, arm{0.45 * frame.line(), 0};
     for (const Point each : {arm, arm.normal()}) frame.out.line({centre - each, centre + each}, {Ink::accent, 2});
     frame.out.text({box.x, centre.y + 0.6 * frame.line(), box.w, frame.line()}, Text("node", "add"), {Ink::accent, 0.5});
+    // Unlike a crash, the node does not wait for the cursor.
+    if (const Rect since{box.x, centre.y + 1.5 * frame.line(), box.w, frame.line()}; since.bottom() <= box.bottom())
+        frame.out.text(since, Text("at 0 s", "a node is added"), {Ink::muted, 0.5});
 }
 
 NodeId nodeOfThing(const ClusterFrame& frame, const Selection& thing) {

@@ -50,13 +50,14 @@ bool drawFailedCell(const ClusterFrame& frame, NodeId node) {
 void drawCrash(const ClusterFrame& frame, NodeId node, Rect room) {
     Drawing& out = frame.out;
     const double line = frame.line();
-    if (frame.offersFaults && frame.run.world == WorldKind::simulated && room.h > 2.3 * line) {
+    const std::optional<Record> crash = frame.history.lastCrashOf(node);
+    const bool isCutOff = crash && static_cast<Reason>(crash->a) == Reason::linkFailed;  // it is the link that needs a repair
+    if (frame.offersFaults && frame.run.world == WorldKind::simulated && room.h > 2.3 * line && !isCutOff) {
         const std::string text = out.say(Text("Repair", "button"));
         Rect place = Rect::around(room.takeBottom(std::min(room.h - line, 2 * line)).centre(),
                                   std::min(room.w, out.widthOf(text) + 0.8 * line), 1.3 * line);
         out.button(place, text, {node, Command::repair});
     }
-    const std::optional<Record> crash = frame.history.lastCrashOf(node);
     if (!crash) return;
     Message detail = troubleOf(frame, node);
     const std::vector<Redo>& redos = frame.failures.redos();
@@ -99,9 +100,19 @@ void drawGauges(const ClusterFrame& frame, NodeId node, Rect& room, double kept)
     }
 }
 
-// As many as fit, in this order.
-void drawFacts(const ClusterFrame& frame, NodeId node, const Rect& room) {
-    Messages facts;
+// What sets the node apart: its speed as a multiple of the slowest node's, and its accelerators.
+Messages traitsOf(const ClusterFrame& frame, NodeId node) {
+    const NodeInfo& info = frame.platform().node(node);
+    Messages traits;
+    if (const double slowest = frame.history.slowestSpeed(); slowest > 0 && frame.platform().computes(node) && !info.person)
+        traits.push_back(Message("%1× speed", {formatNumber(info.speed / slowest, 3)}));
+    for (const AcceleratorInfo& device : info.accelerators)
+        traits.push_back(Message::verbatim((device.count > 1 ? std::to_string(device.count) + " × " : "") + device.kind));
+    return traits;
+}
+
+// As many as fit, beginning with `facts`.
+void drawFacts(const ClusterFrame& frame, NodeId node, const Rect& room, Messages facts) {
     if (const StoreHistory* store = frame.failures.store()) facts.push_back(store->holdingsAfter(frame.replay.position(), node));
     if (const double bytes = frame.history.bytesOn(node); bytes > 0)
         facts.push_back(Message("holds %1", {roundedQuantity(bytes, Dimension::bytes)}));
@@ -124,11 +135,11 @@ void drawCharge(const ClusterFrame& frame, Rect box, double charge) {
     frame.out.box(box.takeBottom(std::min(3.0, box.h / 6)).takeLeft(box.w * charge), {Ink::done});
 }
 
-// Beside the name stand what is wrong, or else the battery and the buttons that break the node.
-void drawTitle(const ClusterFrame& frame, NodeId node, Rect room, const Message& trouble) {
+// Beside the name stand what is wrong, or else the battery and the buttons that break the node. Returns the room that is left.
+Rect drawTitle(const ClusterFrame& frame, NodeId node, Rect room, const Message& trouble) {
     Drawing& out = frame.out;
     room.takeLeft(out.widthOf(frame.nameOf(node), true) + 0.3 * frame.line());
-    if (out.text(room, trouble, {Ink::warning, 1})) return;
+    if (out.text(room, trouble, {Ink::warning, 1})) return {};
     if (const auto charge = frame.sites != nullptr ? frame.sites->chargeOf(node, frame.now()) : std::nullopt;
         charge && room.w > 1.3 * frame.line()) {
         drawBattery(frame, room.takeRight(1.3 * frame.line()).inset(0, 0.22 * room.h), *charge);
@@ -139,6 +150,7 @@ void drawTitle(const ClusterFrame& frame, NodeId node, Rect room, const Message&
                ((frame.platform().nodeCount() <= 9 && room.h > frame.line()) || frame.hovered.node() == node)) {
         out.button(room, out.say(Text("Crash", "button")), {node, Command::fail});
     }
+    return room;
 }
 
 bool drawCard(const ClusterFrame& frame, NodeId node) {
@@ -162,13 +174,21 @@ bool drawCard(const ClusterFrame& frame, NodeId node) {
         room.takeTop(line);
         trouble = {};
     }
-    drawTitle(frame, node, title, trouble);
+    Messages traits = traitsOf(frame, node);
+    if (frame.out.text(drawTitle(frame, node, title, trouble), joinMessages(traits, Text("%1, %2")), {Ink::muted}))
+        traits.clear();
     room.takeTop(margin / 1.5);
     const bool hasCores = frame.platform().computes(node) && frame.graph().taskCount() > 0;
     if (const ProcessLayer* processes = frame.history.processes())
         processes->drawRows(frame, node, room, (hasCores ? 2.6 : 0.95) * line);
+    if (const RequestLayer* requests = frame.history.requests(); requests != nullptr && hasCores) {
+        if (room.h > 2.3 * line) drawCores(frame, node, room.takeTop(1.3 * line));
+        drawGauges(frame, node, room, 1.5 * line);
+        requests->drawBatch(frame, node, room);
+        return isNamed;
+    }
     if (room.h > (!hasCores ? 0.95 : frame.hasImages ? 3.6 : frame.platform().lanes(node) > 1 ? 3.3 : 2.2) * line)
-        drawFacts(frame, node, room.takeBottom(line));
+        drawFacts(frame, node, room.takeBottom(line), std::move(traits));
     if (frame.run.scenario->system && hasCores)
         drawGauges(frame, node, room, 1.4 * line * std::min(3U, frame.platform().lanes(node)));
     if (hasCores) drawCores(frame, node, room);

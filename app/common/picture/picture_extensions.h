@@ -21,6 +21,7 @@ struct Scenario;
 
 namespace picture {
 class ProcessLayer;
+class RequestLayer;
 struct ClusterFrame;
 }  // namespace picture
 
@@ -34,6 +35,7 @@ struct PictureExtensions {
     // Whether the feature draws a name of its own that this pattern of an alias matches.
     bool (*showsName)(const Scenario&, const std::string& pattern) = nullptr;
     std::unique_ptr<picture::ProcessLayer> (*makeProcessLayer)(const Run&) = nullptr;
+    std::unique_ptr<picture::RequestLayer> (*makeRequestLayer)(const Run&) = nullptr;
     NodeCharges (*readCharges)(const Run&) = nullptr;
     // Whether some data may not go to the node.
     bool (*excludesNode)(const Scenario&, NodeId) = nullptr;

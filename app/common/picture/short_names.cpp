@@ -13,7 +13,9 @@ constexpr std::size_t kNotInName = std::string_view::npos;
 constexpr std::string_view kBetweenWords = "_-. #";
 
 // Whatever is not ASCII counts as a letter.
-bool isNameLetter(char byte) { return (byte | 0x20) >= 'a' ? (byte | 0x20) <= 'z' : static_cast<unsigned char>(byte) >= 0x80; }
+bool isNameLetter(char byte) {
+    return static_cast<unsigned char>(byte) >= 0x80 || ((byte | 0x20) >= 'a' && (byte | 0x20) <= 'z');
+}
 
 // Unlike a word, the extension of a file is short, and a hash has only hexadecimal digits.
 bool isTellingWord(std::string_view word) {

@@ -152,6 +152,7 @@ void drawQueue(const ClusterFrame& frame) {
     if (frame.layout.queue().empty()) return;
     out.box(frame.layout.queue(), {Ink::panel}, {Ink::border}, 0.35 * line);
     Rect room = frame.layout.queue().inset(0.45 * line, 0.2 * line), title = room.takeTop(1.1 * line);
+    if (const RequestLayer* requests = frame.history.requests()) return requests->drawQueue(frame, title, room);
     const std::string name = out.say(Text("Scheduler", "queue"));
     const std::size_t length = frame.history.queueLength();
     out.text(title.takeLeft(std::min(title.w, out.widthOf(name, true) + 0.5 * line)), name, {.bold = true});
@@ -179,6 +180,7 @@ void drawPlacements(const ClusterFrame& frame) {
     constexpr std::size_t kMaxGliding = 8;
     const Rect& queue = frame.layout.queue();
     if (queue.empty()) return;
+    if (const RequestLayer* requests = frame.history.requests()) return requests->drawAdmissions(frame);
     const std::vector<Record> placements =
         frame.history.placementsSince(frame.pace.after(frame.now(), -kGlideSeconds), 8 * kMaxGliding);
     if (placements.size() == 8 * kMaxGliding) return;

@@ -12,11 +12,9 @@ namespace {
 
 // The name of the step is shortened, so that the sentence stays whole.
 void drawChangeText(picture::Drawing& out, const picture::Rect& room, const Improvement& change) {
-    const std::string words = out.say(change.what), name = shortStepName(change.step);
-    const std::size_t place = name.empty() ? std::string::npos : words.find(name);
-    const bool hasName = place != std::string::npos;
-    for (const std::string& form : picture::shorterForms(hasName ? picture::lastPartOfName(name) : words))
-        if (out.text(room, hasName ? std::string(words).replace(place, name.size(), form) : form)) return;
+    for (const std::string& form :
+         picture::shorterForms(change.pattern ? picture::lastPartOfName(change.step) : out.say(change.what)))
+        if (out.text(room, change.pattern ? out.say(Message(*change.pattern, {form})) : form)) return;
 }
 
 void drawChange(picture::Drawing& out, const picture::Rect& row, const Improvement& change, double now) {
@@ -32,14 +30,13 @@ void drawChange(picture::Drawing& out, const picture::Rect& row, const Improveme
 class WorkerChart {
 public:
     WorkerChart(picture::Drawing& out, const RunAnalysis& analysis, picture::Rect room)
-        : out_(out), analysis_(analysis), line_(out.lineHeight()) {
+        : out_(out), analysis_(analysis), recorded_(recordedPointOf(analysis)), line_(out.lineHeight()) {
         constexpr double kMostOfOwn = 4;  // longer times would flatten the part that matters
         for (const WorkerPoint& point : analysis.curve)
             if (point.time <= kMostOfOwn * analysis.own.time) points_.push_back(point);
         for (const WorkerPoint& point : points_) longest_ = std::max(longest_, point.time);
-        const double recorded = recordedTime();
-        if (recorded > 0) drawRecordedLine(room.takeTop(1.3 * line_), recorded);
-        if (recorded <= kMostOfOwn * analysis.own.time) longest_ = std::max(longest_, recorded);
+        if (recorded_.time > 0) drawRecordedLine(room.takeTop(1.3 * line_));
+        if (recorded_.time <= kMostOfOwn * analysis.own.time) longest_ = std::max(longest_, recorded_.time);
         labels_ = room.takeBottom(1.3 * line_);
         room.takeTop(1.3 * line_);
         plot_ = room.inset(1.5 * line_, 0);
@@ -67,11 +64,6 @@ public:
     }
 
 private:
-    // 0 if there is none, or if the curve is of response times.
-    [[nodiscard]] double recordedTime() const {
-        return analysis_.limit == Bottleneck::arrivals ? 0 : analysis_.run->scenario->recordedMakespan.value_or(0);
-    }
-
     [[nodiscard]] picture::Point placeOf(double workers, double time) const {
         const double span = std::log(1.0 * points_.back().workers / points_.front().workers);
         const double share = span > 0 ? std::log(workers / points_.front().workers) / span : 0.5;
@@ -107,25 +99,23 @@ private:
                   {picture::Ink::text, 2});
     }
 
-    void drawRecordedLine(picture::Rect room, double recorded) {
-        const std::uint32_t cores = recordedCores(*analysis_.run->scenario);
-        const bool areWorkers = analysis_.unit == RunAnalysis::Unit::workers;
-        const Message size = workersPhrase(cores, areWorkers ? analysis_.unit : RunAnalysis::Unit::cores);
+    void drawRecordedLine(picture::Rect room) {
         drawDiamond(room.takeLeft(1.3 * line_).centre());
-        out_.text(room, Message("recorded: %1%select{| on %3}2", {analyzedTime(recorded), cores > 0, size}));
+        out_.text(room,
+                  Message("recorded: %1%select{| on %3}2", {analyzedTime(recorded_.time), recorded_.cores > 0, recorded_.size}));
     }
 
     // The mark is left out if it lies beyond the axes.
     void markRecorded() {
-        const Scenario& scenario = *analysis_.run->scenario;
-        const double time = recordedTime();
-        const double workers = 1.0 * recordedCores(scenario) * analysis_.own.workers / scenario.platform->totalCores();
+        const double time = recorded_.time;
+        const double workers = 1.0 * recorded_.cores * analysis_.own.workers / analysis_.run->scenario->platform->totalCores();
         if (time > 0 && time <= longest_ && workers >= points_.front().workers && workers <= points_.back().workers)
             drawDiamond(placeOf(workers, time));
     }
 
     picture::Drawing& out_;
     const RunAnalysis& analysis_;
+    RecordedPoint recorded_;
     double line_, longest_ = 0;
     std::vector<WorkerPoint> points_;  // those on show, with the present size
     picture::Rect plot_, labels_;

@@ -51,11 +51,11 @@ void AdviceView::analyze() {
     job_.compute(
         [this, fail, run = run_.lock()](RunControl& control, const BackgroundJob::Post&) -> BackgroundJob::Action {
             // One core is left to the window.
-            const AnalysisRequest request{.threads = static_cast<unsigned>(std::max(1, QThread::idealThreadCount() - 1))};
+            const AnalysisRequest request{.threads = static_cast<unsigned>(std::max(1, QThread::idealThreadCount() - 1)),
+                                          .run = run};
             Result<RunAnalysis> found =
                 analyzeScenario(run->scenario, request, {.warn = [](const Message&) {}}, control.progress);
             if (!found) return [fail, error = found.error()] { fail(error); };
-            found->run = run;  // it is the same, and the second trace is freed
             return [this, made = std::make_shared<const RunAnalysis>(std::move(*found))] { take(made, {}); };
         },
         fail);

@@ -1,13 +1,17 @@
-// The overview of a user's workflow or recorded run, which says what limits it and what would help.
+// The overview of a task graph or a recorded run, which says what limits it and what would help.
+#include <QLocale>
+
 #include "app/features/analysis/advice_view.h"
 #include "app/frame/feature.h"
 #include "app/frame/view_hooks.h"
 #include "app/pages/watch/watch_page.h"
+#include "app/session/engine/work_rate.h"
 #include "app/session/studio/run_headline.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/results/measures/measures.h"
 #include "sim/features/analysis/analysis_report.h"
 
 namespace loom {
@@ -19,13 +23,24 @@ QWidget* makeAdviceView(Studio& studio) {
     return ViewHooks::attach(view, {.isBusy = [view] { return view->busy(); }});
 }
 
+bool isAnalyzable(const Scenario& scenario) {
+    return scenario.graph->taskCount() > 0 && !scenario.system && !isOfJobs(scenario) && !hasKeyMeasures(scenario);
+}
+
 QString refuseAdvice(Studio& studio) {
-    const RunPtr& run = studio.view().run();
-    if (run && !run->scenario->system && !isOfJobs(*run->scenario) && run->scenario->graph->taskCount() > 0) return {};
+    if (studio.view().run() && isAnalyzable(*studio.view().run()->scenario)) return {};
     return viewText(QT_TRANSLATE_NOOP("Views", "The overview needs a task graph that runs under a scheduler."));
 }
 
-// After a change or a failure, the headline is about that.
+Headline headlineOfAnalysis(const RunAnalysis& analysis) {
+    constexpr qsizetype kLongestPurpose = 100;  // a longer description is left to the panel Scenario
+    const QString purpose = toQString(wordsIn(analysis.run->scenario->file, QLocale().name().toStdString()).description);
+    return {messageText(analysisHeadline(analysis)),
+            joinedSentences(
+                {purpose.size() <= kLongestPurpose ? purpose.simplified() : QString(), messageText(limitCaption(analysis))})};
+}
+
+// After a change or a failure, and with several workloads, the headline is about those.
 void extendWatchForAdvice(WatchPage& page, QObject* owner) {
     const auto* view = qobject_cast<AdviceView*>(page.view("advice"));
     page.setSceneTexts("advice", [view, &studio = page.studio()]() -> Headline {
@@ -33,7 +48,8 @@ void extendWatchForAdvice(WatchPage& page, QObject* owner) {
         const DigestPtr digest = studio.digest();
         if (analysis == nullptr || studio.view().ghost() || !digest || digest->failures || studio.document().problem())
             return runHeadline(studio);
-        return {messageText(analysisHeadline(*analysis)), messageText(limitCaption(*analysis))};
+        const ScenarioFile& file = analysis->run->scenario->file;
+        return file.failures.empty() && file.workloads.size() < 2 ? headlineOfAnalysis(*analysis) : runHeadline(studio);
     });
     QObject::connect(view, &AdviceView::analysisChanged, owner, [&page] { page.showSentence(); });
 }
@@ -56,12 +72,13 @@ Feature analysisFeature() {
          .tiles = {{4900, {{.key = "graph", .hasOwnTitle = true}}},
                    {5100, {{.key = "cluster", .size = 2300, .hasOwnTitle = true}, {"timeline", 5100}, {"advice", 2600}}}},
          .side = {{"inspector"}},
-         .opensWith = isImportedWorkflow,
+         .opensWith = [](const Scenario& scenario) { return isAnalyzable(scenario) && !recognisesImages(scenario); },
          .focus = "timeline",
          .foldsSide = true,
          .keepsMainViews = true,
          .choosesNetwork = false,
          .after = "throughput"}};
+    feature.commands = {{"showOverview", QT_TRANSLATE_NOOP("Views", "Overview"), "", "advice"}};
     return feature;
 }
 

@@ -48,7 +48,7 @@ bool isNamedTable(const QWidget* widget) {
 
 void addItemsOfPage(QList<ExportItem>& items, Studio& studio, PageStack& rooms, const ViewInfo& info, const QString& room) {
     for (const ViewInfo& view : partsOfPage(info.key))
-        if (view.kind == ViewKind::figure)
+        if (view.kind == ViewKind::figure && rooms.whyNotListed(view).isEmpty())
             items << ExportItem{ExportGroup::figures,  figureKey(view), room + view.title(), &view, nullptr, nullptr,
                                 view.whyAbsent(studio)};
     if (!rooms.isMade(info)) return;
@@ -57,6 +57,7 @@ void addItemsOfPage(QList<ExportItem>& items, Studio& studio, PageStack& rooms, 
         if (widget->window() != page.window()) continue;
         if (isNamedTable(widget)) {
             const ViewInfo* view = findView(page.keyOf(widget));
+            if (view != nullptr && !rooms.whyNotListed(*view).isEmpty()) continue;
             items << ExportItem{ExportGroup::tables, tableKey(*widget), room + widget->accessibleName(), view != nullptr ? view : &info, widget};
         } else if (widget->objectName().startsWith("comparePane")) {
             items << ExportItem{ExportGroup::screenshots, "picture/" + widget->objectName(),

@@ -32,7 +32,7 @@ struct ExportItem {
     [[nodiscard]] QString whyMissing() const;
 };
 
-// In the order of the groups: the figures of all pages, and the tables that pages have made so far.
+// In the order of the groups: the figures that the menus list, and the tables that pages have made so far.
 QList<ExportItem> exportItems(Studio& studio, PageStack& rooms, const ViewInfo& firstPage);
 // The figure of the page in sight that has the focus, else the first in sight; null where there is none.
 const ViewInfo* figureAtHand(PageStack& rooms);

@@ -10,6 +10,7 @@
 #include "app/features/jobs/wait_reason.h"
 #include "app/features/jobs/wait_section.h"
 #include "app/frame/feature.h"
+#include "app/pages/general/general_rows.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/job_ledger.h"
 #include "app/session/studio/studio.h"
@@ -65,6 +66,7 @@ Feature jobsFeature() {
     feature.extendWatch = extendWatchForJobs;
     feature.explainChange = explainChangedWaits;
     feature.makeQueueRows = makeJobRows;
+    feature.scenes = {clusterScene(isOfJobs)};
     feature.makeInspectorSection = [](Studio& studio) -> InspectorSection* { return new WaitSection(&studio); };
     feature.addParts("watch", {{.key = "queue",
                                 .english = QT_TRANSLATE_NOOP("Views", "Queue of jobs"),

@@ -28,13 +28,13 @@ bool hasEnded(const RunPtr& run) {
 
 // Qt would lay out a thousand cells of each column. Rows spread over the table also find the long names and numbers at its end.
 void fitColumnsToSample(QTableView& table) {
-    constexpr int kMaxMeasured = 64, kPadding = 16;
+    constexpr int kMaxMeasured = 64, kPadding = 16, kMaxLetters = 30;
     const QAbstractItemModel& model = *table.model();
     for (int column = 0; column < model.columnCount(); ++column) {
         int width = table.horizontalHeader()->sectionSizeHint(column);
         for (int row = model.rowCount() - 1; row >= 0; row -= 1 + model.rowCount() / kMaxMeasured)
             width = std::max(width, table.fontMetrics().horizontalAdvance(model.index(row, column).data().toString()) + kPadding);
-        table.setColumnWidth(column, width);
+        table.setColumnWidth(column, std::min(width, kMaxLetters * table.fontMetrics().horizontalAdvance(u'N')));
     }
 }
 
@@ -93,6 +93,7 @@ TablesPanel::TablesPanel(ViewState* state, QWidget* parent)
     table_->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     table_->horizontalHeader()->setSortIndicatorClearable(true);
     table_->setSortingEnabled(true);
+    table_->setTextElideMode(Qt::ElideLeft);  // long names differ in their last words
     table_->setItemDelegate(new NotAddedDelegate(state_, model_));
     auto* top = new QHBoxLayout;
     top->setContentsMargins(4, 4, 4, 0);

@@ -22,6 +22,7 @@
 #include "app/views/form/scrolled.h"
 #include "app/features/panels/marked_slider.h"
 #include "app/features/panels/question_box.h"
+#include "app/features/panels/slider_curve.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
@@ -225,16 +226,21 @@ void WhatIfPanel::makeRows() {
         const int index = static_cast<int>(rows_.size());
         const Row& row = rows_.emplace_back(makeRow(chosen, rows_.size()));
         int column = index % 2 * kColumnsOfARow;
-        auto* track = new QHBoxLayout;
-        track->addWidget(row.slider, 1);
-        track->addWidget(row.best);
-        grid->addWidget(row.name, index / 2, column++);
+        auto* track = new QGridLayout;
+        track->setSpacing(0);
+        track->setColumnStretch(0, 1);
+        track->addWidget(row.slider, 0, 0);
+        track->addWidget(row.best, 0, 1);
+        track->addWidget(row.curve, 1, 0);
+        for (QWidget* each : std::initializer_list<QWidget*>{row.name, row.slider}) each->setMinimumHeight(row.value->sizeHint().height());
+        grid->addWidget(row.name, index / 2, column++, Qt::AlignTop);
         grid->addLayout(track, index / 2, column++);
-        for (QWidget* control : std::initializer_list<QWidget*>{row.value, row.remove}) grid->addWidget(control, index / 2, column++);
+        for (QWidget* control : std::initializer_list<QWidget*>{row.value, row.remove}) grid->addWidget(control, index / 2, column++, Qt::AlignTop);
     }
     auto* question = old->findChild<QuestionBox*>();  // it keeps its curve
     grid->addWidget(question != nullptr ? question : new QuestionBox(studio_, content), grid->rowCount(), 0, 1, -1);
     grid->setRowStretch(grid->rowCount() - 1, 1);
+    grid->setVerticalSpacing(2);
     showValues();
     scroll_->setWidget(content);
     QWidget* last = reset_;
@@ -244,7 +250,9 @@ void WhatIfPanel::makeRows() {
 }
 
 WhatIfPanel::Row WhatIfPanel::makeRow(const ChosenSlider& chosen, std::size_t index) {
-    Row row{chosen, {}, plainLabel(), new MarkedSlider, new QuantityEdit({}), linkButton(tr("Remove")), linkButton({})};
+    Row row{chosen, {}, plainLabel(), new MarkedSlider, new QuantityEdit({}), linkButton(tr("Remove")), linkButton({}),
+            new SliderCurve(studio_, chosen.key)};
+    row.curve->setObjectName(toQString(chosen.key) + "Curve");
     row.best->setObjectName(toQString(chosen.key) + "Best");
     row.slider->setObjectName(toQString(chosen.key) + "Slider");
     row.slider->setMinimumWidth(64);
@@ -314,6 +322,7 @@ void WhatIfPanel::showValues() {
     for (Row& row : rows_) {
         const SliderState& state = row.state = sliderState(row.chosen, document, referenceSeconds());
         showBest(row);
+        row.curve->follow(state);
         row.name->setText(state.name.left(kLongestSliderName));
         row.name->setMinimumWidth(std::min(fontMetrics().horizontalAdvance(row.name->text()) + 4, 200));
         row.remove->setAccessibleName(labelled(row.remove->text(), state.name));

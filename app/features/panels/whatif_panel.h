@@ -23,9 +23,10 @@ namespace loom {
 
 class MarkedSlider;
 class QuantityEdit;
+class SliderCurve;
 class Studio;
 
-// The controls of a row are called KEYSlider, KEYValue, KEYBest and KEYRemove. The sliders of failureSliderKeys() come first;
+// The controls of a row are called KEYSlider, KEYValue, KEYBest, KEYCurve and KEYRemove. The sliders of failureSliderKeys() come first;
 // the document has one of them from its first move on.
 class WhatIfPanel : public QWidget {
     Q_OBJECT
@@ -45,6 +46,7 @@ private:
         QuantityEdit* value = nullptr;
         QPushButton* remove = nullptr;
         QPushButton* best = nullptr;
+        SliderCurve* curve = nullptr;
     };
     void makeSearch();
     void makeParameterMenu(QPushButton* button, const std::string& prefix);

@@ -219,7 +219,9 @@ void FatePanel::showMessage(const MessagePath& path) {
     title_->setText(labelled(way, kind));
     QStringList lines;
     if (!said.isEmpty()) lines << tr("It carried: %1").arg(said);
-    if (path.lost)
+    if (path.lost && path.ended == path.sent)
+        lines << tr("Sent at %1 and lost on its way: %2.").arg(momentText(path.sent), RecordText::reason(path.reason));
+    else if (path.lost)
         lines << tr("Sent at %1 and lost at %2: %3.")
                      .arg(briefSeconds(path.sent.seconds(), path.ended.seconds()),
                           briefSeconds(path.ended.seconds(), path.sent.seconds()), RecordText::reason(path.reason));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -133,10 +134,42 @@ Message vacatedRole(const Run& run, const Run& other) {
     return {};
 }
 
-// The metric of a program with the largest relative change; empty if none has moved.
+// The first record from that time on by which a process takes a leading role.
+std::optional<Record> nextLeadingRole(const Run& run, Time since) {
+    const Population& population = *run.scenario->population;
+    for (const Record& record : RecordScan(*run.trace, {RecordKind::stateEntered}, run.trace->upperBound(since))) {
+        if (record.subject >= population.processes.size()) continue;
+        const std::vector<ProgramLabel>& roles =
+            labelsOf(*population.programOf(record.process()).program, run.messages.get()).states;
+        if (record.a < roles.size() && roles[record.a].tone == Tone::strong) return record;
+    }
+    return std::nullopt;
+}
+
+// Says who leads next after a message has been dropped; empty if the runs differ in more, or if nobody does in one of them.
+Message leaderAfterDrop(const Run& run, const Run& baseline) {
+    FailurePlan earlier = run.scenario->file.failures;
+    if (earlier.messages.empty() || run.scenario->file.programs != baseline.scenario->file.programs) return {};
+    const Time at = earlier.messages.back().at;
+    earlier.messages.pop_back();
+    if (earlier != baseline.scenario->file.failures || run.scenario->file.seed != baseline.scenario->file.seed) return {};
+    const std::optional<Record> now = nextLeadingRole(run, at), before = nextLeadingRole(baseline, at);
+    if (!now || !before) return {};
+    const Population& population = *run.scenario->population;
+    const Program& program = *population.programOf(now->process()).program;
+    const auto nodeOf = [](const Run& of, const Record& record) {
+        return of.scenario->platform->node(of.scenario->population->processes[record.subject].node).name;
+    };
+    const Message role = picture::programWord(population, program, labelsOf(program, run.messages.get()).states[now->a].name, {});
+    const std::string node = nodeOf(run, *now), other = nodeOf(baseline, *before), time = momentText(now->time).toStdString();
+    return node == other ? Message("%1 still becomes “%2”, at %3.", {node, role, time})
+                         : Message("%1 becomes “%2” in place of %4, at %3.", {node, role, time, other});
+}
+
+// The metric of a program with the largest relative change; empty if none has moved by about a hundredth.
 Message mostChangedFigure(const Run& run, const Run& baseline) {
     Message most;
-    double largest = 0;
+    double largest = 0.005;
     for (std::size_t program = 0; program < std::min(run.figures.size(), baseline.figures.size()); ++program)
         for (const Figure& figure : run.figures[program]) {
             const MeasureUnit unit =
@@ -185,7 +218,7 @@ Message explainChangedProtocol(const Run& run, const Run& baseline) {
     const Message effects =
         joinMessages({cause.empty() ? changedTraffic(now, before) : Message(), mostChangedFigure(run, baseline)},
                      Text("%1, and %2", "reasons"));
-    return joinSentences({cause.empty() ? cause : Message("The runs differ because %1.", {cause}),
+    return joinSentences({leaderAfterDrop(run, baseline), cause.empty() ? cause : Message("The runs differ because %1.", {cause}),
                           effects.empty() ? effects : Message("Compared with the baseline, %1.", {effects})});
 }
 

@@ -162,10 +162,12 @@ Feature servingFeature() {
                                 .slot = ViewSlot::fold,
                                 .make = [](Studio& studio) -> QWidget* { return new RunLoadChart(&studio.view()); },
                                 .manual = kServingManual}});
-    feature.scenes = {{.key = "requests",
+    const std::vector<ViewPlace> side{{"system-figures", 4500, WhenFolded::yieldsToInspector}, {"inspector"}};
+    feature.scenes = {{.key = "batch", .main = {{"batch", 2800}, {"requests", 6000}}, .side = side, .choosesNetwork = false},
+                      {.key = "requests",
                        .english = QT_TRANSLATE_NOOP("Views", "Requests"),
-                       .main = {{"batch", 2800}, {"requests", 6000}},
-                       .side = {{"system-figures", 4500, WhenFolded::yieldsToInspector}, {"inspector"}, {"cluster"}},
+                       .main = {{"cluster"}, {"requests"}},
+                       .side = side,
                        .opensWith = servesModel,
                        .choosesNetwork = false}};
     feature.addPage(MainTab::plan,

@@ -17,5 +17,7 @@ RowMakers<Feature> linkedFeatures();
 bool isJudgedByTasks(Studio& studio, const Scenario& scenario);
 // The side column of the scene Schedule.
 std::vector<ViewPlace> usualSideColumn();
+// The scene Cluster, for the runs that open with it.
+SceneInfo clusterScene(bool (*opensWith)(const Scenario&) = nullptr);
 
 }  // namespace loom

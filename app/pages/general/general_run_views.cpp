@@ -105,6 +105,17 @@ std::vector<ViewPlace> usualSideColumn() {
     return {{"inspector", 5000}, {"cluster", 2500}, {"queue", 2300, WhenFolded::joinsInspector}};
 }
 
+SceneInfo clusterScene(bool (*opensWith)(const Scenario&)) {
+    const std::vector<ViewPlace> side = usualSideColumn();
+    return {.key = "cluster",
+            .english = QT_TRANSLATE_NOOP("Views", "Cluster"),
+            .main = {{"cluster", 7000}, {"timeline"}},
+            .side = {side.front(), side.back()},
+            .opensWith = opensWith,
+            .focus = opensWith != nullptr ? "timeline" : nullptr,
+            .foldsSide = true};
+}
+
 Feature generalRunViews() {
     Feature feature;
     addViewsOfScenes(feature);
@@ -115,11 +126,7 @@ Feature generalRunViews() {
          .main = {{"graph", 2400}, {"timeline", 6000}},
          .side = side,
          .opensWith = [](const Scenario&) { return true; }},
-        {.key = "cluster",
-         .english = QT_TRANSLATE_NOOP("Views", "Cluster"),
-         .main = {{"cluster", 11000}, {"timeline"}},
-         .side = {side.front(), side.back()},
-         .foldsSide = true},
+        clusterScene(),
         {.key = "network",
          .english = QT_TRANSLATE_NOOP("Views", "Network"),
          .main = {{"network", 8000}, {"timeline"}},

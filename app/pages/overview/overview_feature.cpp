@@ -34,14 +34,14 @@ QWidget* makeThroughputView(Studio& studio) {
     return chart;
 }
 
-QString refuseOverview(Studio& studio) {
+QString refuseThroughput(Studio& studio) {
     const RunPtr& run = studio.view().run();
     if (run && !run->scenario->system && run->scenario->graph->taskCount() > 0) return {};
-    return viewText(QT_TRANSLATE_NOOP("Views", "The overview needs a task graph that runs under a scheduler."));
+    return viewText(QT_TRANSLATE_NOOP("Views", "This view needs a task graph that runs under a scheduler."));
 }
 
 // Larger runs, queues of jobs and recorded runs need the whole height for their timeline.
-bool suitsOverview(const Scenario& scenario) {
+bool suitsThroughputScene(const Scenario& scenario) {
     const std::size_t tasks = scenario.graph->taskCount();
     return !scenario.system && !scenario.recorded && !isOfJobs(scenario) && tasks > 0 && tasks <= 200 &&
            computingNodeCount(*scenario.platform) <= 8 && scenario.platform->totalCores() <= 32;
@@ -78,23 +78,23 @@ Feature overviewFeature() {
                                 .english = QT_TRANSLATE_NOOP("Views", "Throughput"),
                                 .kind = ViewKind::figure,
                                 .make = makeThroughputView,
-                                .refusal = refuseOverview,
+                                .refusal = refuseThroughput,
                                 .alias = "overview"},
                                {.key = "real-run",
                                 .english = QT_TRANSLATE_NOOP("Views", "Run on real threads"),
                                 .make = makeWithStudio<RealRunPanel>,
-                                .refusal = refuseOverview}});
-    feature.scenes = {{.key = "throughput",
-                       .english = QT_TRANSLATE_NOOP("Views", "Overview"),
-                       .tiles = {{5600, {{.key = "cluster", .size = 6000, .hasOwnTitle = true}, {"graph", 4000}}},
-                                 {4400, {{"timeline", 7000}, {.key = "throughput", .size = 3000, .hasOwnTitle = true}}}},
-                       .side = {{"real-run", 10000, WhenFolded::yieldsToInspector}, {"inspector"}},
-                       .opensWith = suitsOverview,
-                       .focus = "timeline",
-                       .foldsSide = true,
-                       .keepsMainViews = true,
-                       .choosesNetwork = false}};
-    feature.commands = {{"showOverview", QT_TRANSLATE_NOOP("Views", "Overview"), "", "throughput"}};
+                                .refusal = refuseThroughput}});
+    feature.scenes = {
+        {.key = "throughput",
+         .tiles = {{5600,
+                    {{.key = "cluster", .size = 6000, .whenFolded = WhenFolded::stays, .hasOwnTitle = true}, {"graph", 4000}}},
+                   {4400, {{"timeline", 7000}, {.key = "throughput", .size = 3000, .hasOwnTitle = true}}}},
+         .side = {{"real-run", 10000, WhenFolded::yieldsToInspector}, {"inspector"}},
+         .opensWith = suitsThroughputScene,
+         .focus = "timeline",
+         .foldsSide = true,
+         .keepsMainViews = true,
+         .choosesNetwork = false}};
     return feature;
 }
 

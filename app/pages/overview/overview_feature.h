@@ -1,4 +1,4 @@
-// The scene Overview: cluster, task graph, timeline and throughput together, with a real run one click away.
+// The scene Throughput: cluster, task graph, timeline and throughput together, with a real run one click away.
 #pragma once
 
 #include "app/frame/feature.h"

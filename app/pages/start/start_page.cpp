@@ -72,7 +72,7 @@ void StartPage::reveal(const QString& key) {
     (showsGallery ? front_ : gallery_)->hide();
     (showsGallery ? gallery_ : front_)->show();
     switch_->setText(showsGallery ? tr("Back") : tr("Lessons and examples"));
-    showEvent(nullptr);
+    startCards();
     Page::reveal(key);
 }
 
@@ -191,7 +191,9 @@ void StartPage::requestMiniature(Card* card, const Function<std::shared_ptr<Mini
     waiting_.push_back({card, [make](const Progress* progress) { return CardRun{make(*progress)}; }});
 }
 
-void StartPage::showEvent(QShowEvent*) {
+void StartPage::showEvent(QShowEvent*) { startCards(); }
+
+void StartPage::startCards() {
     constexpr int kFirstPictureMs = 30;
     if (!gallery_->isVisible()) return;
     emit shown();

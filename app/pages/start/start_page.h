@@ -63,6 +63,7 @@ private:
     // In `showAll`, %1 is the number of cards.
     CardSection* makeSection(const std::vector<ExampleCard>& examples, const QString& title, const QString& subtitle,
                              const QString& showAll);
+    void startCards();
     void runNextCard();
     void takeRun(const CardRun& result);
 

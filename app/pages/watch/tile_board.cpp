@@ -1,5 +1,7 @@
 #include "app/pages/watch/tile_board.h"
 
+#include <algorithm>
+
 #include <QBoxLayout>
 #include <QLabel>
 
@@ -11,7 +13,6 @@ TileBoard::TileBoard(const SceneInfo& scene) : QSplitter(Qt::Vertical) {
     setObjectName(QStringLiteral("tiles/") + scene.key);  // PageStack keeps the sizes of a splitter under its name
     setChildrenCollapsible(false);
     setContentsMargins(6, 6, 6, 6);
-    QList<int> heights;
     for (const TileRow& row : scene.tiles) {
         auto* splitter = new QSplitter;
         splitter->setObjectName(objectName() + QString::number(count()));
@@ -24,15 +25,15 @@ TileBoard::TileBoard(const SceneInfo& scene) : QSplitter(Qt::Vertical) {
             QFrame* card = cardAround(title);
             card->layout()->setSpacing(0);
             card->setMinimumSize(160, 90);
-            tiles_.push_back({&place, card, title, widths.isEmpty()});
+            tiles_.push_back({&place, card, title, splitter, widths.isEmpty()});
             splitter->addWidget(card);
             widths << place.size;
         }
         splitter->setSizes(widths);
         addWidget(splitter);
-        heights << row.size;
+        shares_ << row.size;
     }
-    setSizes(heights);
+    setSizes(shares_);
 }
 
 void TileBoard::gather(const Function<QWidget*(const char* key)>& viewOf) {
@@ -47,15 +48,35 @@ void TileBoard::setNeighbours(bool hasPanel, bool hasSide) {
     fitTiles();
 }
 
+void TileBoard::setTopHeight(int height) {
+    topHeight_ = height;
+    fitTiles();
+}
+
 void TileBoard::resizeEvent(QResizeEvent* event) {
     QSplitter::resizeEvent(event);
     fitTiles();
 }
 
+void TileBoard::moveTile(const Tile& tile, QSplitter& row) {
+    if (tile.card->parentWidget() == &row) return;
+    row.insertWidget(0, tile.card);
+    QList<int> widths;
+    for (const Tile& each : tiles_)
+        if (each.card->parentWidget() == &row) widths << each.place->size;
+    row.setSizes(widths);
+}
+
 void TileBoard::fitTiles() {
     const bool isLow = height() < 450, isNarrow = width() < 820;
+    if (count() == 2 && tiles_[1].isFirst && !property("sizedByHand").toBool()) {
+        constexpr int kSimpleGraph = 140, kWithLegend = 165;  // pixels
+        const int top = std::max(kWithLegend, height() / 4);
+        setSizes(topHeight_ > 0 && topHeight_ <= kSimpleGraph ? QList{top, std::max(top, height() - top)} : shares_);
+    }
     for (int row = 0; row + 1 < count(); ++row) widget(row)->setVisible(!(isLow && hasPanel_));
     for (const Tile& tile : tiles_) {
+        if (tile.place->whenFolded == WhenFolded::stays) moveTile(tile, isLow && hasPanel_ ? *tiles_.back().row : *tile.row);
         tile.title->setVisible(!isLow && !tile.place->hasOwnTitle);
         tile.card->setVisible(tile.isFirst || !(isNarrow && hasSide_));
     }

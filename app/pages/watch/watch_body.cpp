@@ -122,6 +122,7 @@ QString WatchBody::placeOf(const QWidget* widget) const {
 
 void WatchBody::setTopHeight(int height) {
     constexpr int kShareOfAllTheRest = 6000;
+    for (const auto& [scene, board] : boards_) board->setTopHeight(height);
     QSplitter* splitter = main_.splitter;
     if (splitter->property("sizedByHand").toBool()) return;
     const int rest = std::max(height, this->height() - splitter->handleWidth() - height);

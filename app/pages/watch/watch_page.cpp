@@ -269,11 +269,7 @@ void WatchPage::offerScenes() {
         if (keys.contains(scene->key) || !(isOffered(scene->key) || showsScene(scene->key))) continue;
         keys << scene->key;
         const char* english = sceneOfView(scene->key, run())->english;
-        // Of two scenes with one title, such as "Overview", the one with which the run opens keeps it.
-        const bool isTaken =
-            qstrcmp(scene->key, openingScene_->key) != 0 &&
-            (qstrcmp(english, openingScene_->english) == 0 || (english != nullptr && titles.contains(viewText(english))));
-        titles << (english != nullptr && !isTaken ? viewText(english) : findView(scene->key)->title());
+        titles << (english != nullptr ? viewText(english) : findView(scene->key)->title());
     }
     for (int index = 0; index < scenes_->count(); ++index) listed << scenes_->itemText(index);
     if (listed != titles) {

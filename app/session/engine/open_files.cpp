@@ -49,13 +49,14 @@ Status openRun(const std::string& path, OpenedFiles& opened) {
 }
 
 // Also a scenario that has no nodes or no tasks yet.
-Result<ScenarioFile> loadForEditing(const std::string& path, ImportCache& imports) {
-    Result<ScenarioFile> whole = loadScenarioFile(path, &imports);
+Result<ScenarioFile> loadForEditing(const std::string& path, ImportCache& imports, NamedKeys& named) {
+    Result<ScenarioFile> whole = loadScenarioFile(path, &imports, &named);
     if (whole) return whole;
     const Result<std::string> content = readContent(path, {.bytes = 64u << 20});
     if (!content) return whole;
     Result<ScenarioFile> unfinished = parseUnfinishedScenario(*content, path);
     if (!unfinished) return whole;
+    named = keysNamedIn(*content);
     unfinished->baseFolder = QFileInfo(QString::fromStdString(path)).absolutePath().toStdString();
     return unfinished;
 }
@@ -64,7 +65,8 @@ Result<ScenarioFile> loadForEditing(const std::string& path, ImportCache& import
 Status openScenario(const std::string& path, const QString& platform, OpenedFiles& opened) {
     const QDateTime modified = QFileInfo(opened.path).lastModified();
     ImportCache imports;
-    Result<ScenarioFile> read = loadForEditing(path, imports);
+    NamedKeys named;
+    Result<ScenarioFile> read = loadForEditing(path, imports, named);
     if (!read) return read.error().in(path);
     opened.workload = isWorkloadAlone(*read, path);
     if (!opened.workload) opened.mark = contentMark(opened.path);
@@ -77,8 +79,7 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
     }
     if (const System* system = opened.workload ? systemOfLog(path) : nullptr) useSystem(*read, {system->entry.name, {}});
     const bool isLog = opened.workload && replayAsJobLog(*read, {.platform = !platform.isEmpty()}, imports);
-    // A workflow is shown as `analyze` shows it: few tools plan ahead as the default scheduler does.
-    if (opened.workload && !read->system && read->scheduler == ScenarioFile{}.scheduler) read->scheduler = Spec{"fifo", {}};
+    if (!named.scheduler) scheduleAsTasksCome(*read);
     Result<ScenarioPtr> scenario = resolveScenario(*read, nullptr, imports);
     if (!opened.workload)
         for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))

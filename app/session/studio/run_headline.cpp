@@ -167,7 +167,7 @@ public:
         added << faults(earlier);
         const QStringList removed = faultPhrases(earlier, scenario_.file.failures, baseline.run_.trace->end());
         const QString causes =
-            joinedSentences({changes.isEmpty() ? QString() : tr("With %1.").arg(listed(changes)), sentences(added)});
+            joinedSentences({changes.isEmpty() ? QString() : tr("This run uses %1.").arg(listed(changes)), sentences(added)});
         const QString gone = removed.isEmpty() ? QString() : tr("Only in the baseline: %1").arg(sentences(removed));
         if (const QString said = summary(); !said.isEmpty() && baseline.run_.complete() && !baseline.summary().isEmpty())
             return {said, joinedSentences({causes, gone, reason, tr("Before: %1").arg(baseline.summary())})};
@@ -176,7 +176,9 @@ public:
                     joinedSentences({causes, gone, reason, tr("Before: %1").arg(baseline.costs())})};
         // A single difference opens the sentence. With several, none of them is known to be the cause.
         if (added.size() + changes.size() == 1 && removed.isEmpty())
-            return {joinedSentences({causes, ends}), joinedSentences({reason, workloads(), costs()})};
+            return {changes.isEmpty() || ofJobs ? joinedSentences({causes, ends})
+                                                : tr("With %1, %2").arg(changes.front(), ends.left(1).toLower() + ends.mid(1)),
+                    joinedSentences({reason, workloads(), costs()})};
         const QString detail = joinedSentences({causes, gone});
         return {ends, joinedSentences({detail.isEmpty() ? tr("Compared with %1.").arg(baselineName) : detail, reason, costs()})};
     }

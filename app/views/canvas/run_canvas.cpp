@@ -6,6 +6,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/fault_menu.h"
 #include "app/views/canvas/node_text.h"
+#include "app/views/canvas/shown_states.h"
 #include "app/views/canvas/state_glyph.h"
 
 namespace loom {
@@ -28,7 +29,7 @@ QString RunCanvas::describeTask(TaskId task) const {
     const Scenario& scenario = *state_->run()->scenario;
     const TaskGraph& graph = *scenario.graph;
     const TaskStatus& now = state_->replay()->tasks()[task.index()];
-    QString status = stateName(now.state);
+    QString status = stateName(ShownStates(scenario, *state_->replay()).of(task));
     if (now.state != TaskState::notAdded) status = tr("%1 since %2").arg(status, momentText(now.since));
     if (now.node.valid()) status += tr(" on %1").arg(state_->nameOf(scenario.platform->node(now.node).name));
     QStringList lines{state_->nameOf(graph.name(task)), status};

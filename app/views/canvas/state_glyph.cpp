@@ -124,9 +124,9 @@ QString stateName(TaskState state) {
         case TaskState::waiting:
             return translated(QT_TRANSLATE_NOOP("TaskState", "waiting"));
         case TaskState::ready:
-            return translated(QT_TRANSLATE_NOOP("TaskState", "ready"));
+            return translated(QT_TRANSLATE_NOOP("TaskState", "waiting for a core"));
         case TaskState::transfer:
-            return translated(QT_TRANSLATE_NOOP("TaskState", "waiting for a core or data"));
+            return translated(QT_TRANSLATE_NOOP("TaskState", "waiting for data"));
         case TaskState::running:
             return translated(QT_TRANSLATE_NOOP("TaskState", "running"));
         case TaskState::done:

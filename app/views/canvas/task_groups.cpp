@@ -35,7 +35,9 @@ ColorBy colorBy() { return chosen; }
 ColorBy suitedColors(const Scenario& scenario) {
     if (scenario.members.size() > 1) return ColorBy::workload;
     if (isOfJobs(scenario)) return ColorBy::wait;
-    return isImportedWorkflow(scenario) && scenario.graph->kindCount() > 1 ? ColorBy::kind : ColorBy::state;
+    constexpr std::size_t kMostFollowedSingly = 60;  // tasks; colours by state also show what failures cost
+    const bool isLarge = !scenario.system && scenario.graph->taskCount() > kMostFollowedSingly && scenario.file.failures.empty();
+    return (isLarge || isImportedWorkflow(scenario)) && scenario.graph->kindCount() > 1 ? ColorBy::kind : ColorBy::state;
 }
 
 void setColorBy(ColorBy by) {

@@ -28,7 +28,7 @@ QString DagText::headingOf(const KindBox& box) const {
 }
 
 QString DagText::progressOf(const KindBox& box) const {
-    const std::array<std::size_t, kTaskStates> counts = countStates(*view_.scene(), box, replay_);
+    const std::array<std::size_t, kTaskStates> counts = countStates(*view_.scene(), box, {view_.scenario(), replay_});
     QStringList parts;
     for (const TaskState state : {TaskState::done, TaskState::running, TaskState::failed, TaskState::retry, TaskState::transfer,
                                   TaskState::ready, TaskState::waiting, TaskState::notAdded})
@@ -92,7 +92,7 @@ TwinCell DagText::twinCell(int row, int column) const {
         case GraphColumn::name:
             return {nameOf(graph.name(task))};
         case GraphColumn::state:
-            return {stateName(status.state)};
+            return {stateName(ShownStates(view_.scenario(), replay_).of(task))};
         case GraphColumn::node:
             return {status.node.valid() ? nameOf(view_.scenario().platform->node(status.node).name) : QString()};
         case GraphColumn::since:
@@ -138,9 +138,10 @@ void DagText::paintLegend(QPainter& painter, const GraphFrame& now, QRectF line)
     if (now.colors != nullptr)
         for (const TaskGroups::Entry& entry : now.colors->legend())
             add(nameOf(entry.name.toStdString()), TaskState::done, entry.group);
+    const std::array<std::size_t, kTaskStates> counts = now.states.counts();
     for (std::size_t i = 0; i < kTaskStates; ++i) {
         const auto shown = static_cast<TaskState>(i);
-        const std::size_t count = now.replay.countOf(shown);
+        const std::size_t count = counts[i];
         if (count > 0 && (now.colors == nullptr || shown == TaskState::notAdded))
             add(stateName(shown) + u' ' + countText(count), shown, kNoGroup);
     }

@@ -3,6 +3,7 @@
 
 #include <QFont>
 
+#include "app/views/canvas/shown_states.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/edge_flow.h"
 
@@ -20,11 +21,16 @@ struct GraphFrame {
     const FailureHistory* failures = nullptr;
     TaskId selected{}, hovered{};
     std::vector<EdgeFlow> flows{};  // empty in an exported figure
+    ShownStates states{scenario, replay};
 
-    [[nodiscard]] const TaskStatus& status(TaskId task) const { return replay.tasks()[task.index()]; }
-    [[nodiscard]] bool isAdded(TaskId task) const { return status(task).state != TaskState::notAdded; }
+    [[nodiscard]] TaskStatus status(TaskId task) const {
+        TaskStatus shown = replay.tasks()[task.index()];
+        shown.state = states.of(task);
+        return shown;
+    }
+    [[nodiscard]] bool isAdded(TaskId task) const { return replay.tasks()[task.index()].state != TaskState::notAdded; }
     [[nodiscard]] std::uint8_t colorOf(TaskId task) const {
-        return colors == nullptr ? kNoGroup : colors->of(task, status(task).node);
+        return colors == nullptr ? kNoGroup : colors->of(task, replay.tasks()[task.index()].node);
     }
 };
 

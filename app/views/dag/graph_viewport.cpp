@@ -83,9 +83,9 @@ QRectF GraphViewport::areaIn(QSize size) const {
 // The boxes are wider than most names, so that they still hold them at a smaller scale.
 bool GraphViewport::namesFit(const QRectF& area) const {
     constexpr double kLeastScale = 0.78;
-    return scene_->isSmall() && scene_->graph->edgeCount() <= 4 * scene_->graph->taskCount() &&
-           scene_->fittedTo(area.size())->wholeIn(area).scale * kNamePixelSize >=
-               kLeastScale * detailFontOf(widget_.font()).pixelSize();
+    if (!scene_->isSmall() || scene_->graph->edgeCount() > 4 * scene_->graph->taskCount()) return false;
+    const DagScenePtr fitted = scene_->aspect == area.width() / area.height() ? scene_ : scene_->fittedTo(area.size());
+    return fitted->wholeIn(area).scale * kNamePixelSize >= kLeastScale * detailFontOf(widget_.font()).pixelSize();
 }
 
 // Under a system, the kinds of task are its stages, supersteps or actors.

@@ -54,7 +54,7 @@ void drawKindTexts(picture::Drawing& out, const DagScene& scene, const KindBox& 
 }
 
 void drawKindBox(picture::Drawing& out, const DagScene& scene, const KindBox& box, const GraphFrame& frame) {
-    const std::array<std::size_t, kTaskStates> counts = countStates(scene, box, frame.replay);
+    const std::array<std::size_t, kTaskStates> counts = countStates(scene, box, frame.states);
     const auto count = [&](TaskState state) { return counts[static_cast<std::size_t>(state)]; };
     const picture::Ink ink = inkOfKindBox(scene, box, frame);
     const double line = out.lineHeight(), radius = 0.3 * line;
@@ -77,11 +77,10 @@ void drawKindBox(picture::Drawing& out, const DagScene& scene, const KindBox& bo
 
 }  // namespace
 
-std::array<std::size_t, kTaskStates> countStates(const DagScene& scene, const KindBox& box, const Replay& replay) {
+std::array<std::size_t, kTaskStates> countStates(const DagScene& scene, const KindBox& box, const ShownStates& states) {
     std::array<std::size_t, kTaskStates> counts{};
-    const std::vector<TaskStatus>& statuses = replay.tasks();
     for (const KindId kind : box.kinds)
-        for (const TaskId task : scene.kinds->tasksOf(kind)) ++counts[static_cast<std::size_t>(statuses[task.index()].state)];
+        for (const TaskId task : scene.kinds->tasksOf(kind)) ++counts[static_cast<std::size_t>(states.of(task))];
     return counts;
 }
 

@@ -14,7 +14,7 @@ KindLayout placeKinds(const DagScene& scene, const LimitingPath* path, const pic
                       const picture::Typeface& typeface);
 
 // The number of the box's tasks in each TaskState.
-std::array<std::size_t, kTaskStates> countStates(const DagScene& scene, const KindBox& box, const Replay& replay);
+std::array<std::size_t, kTaskStates> countStates(const DagScene& scene, const KindBox& box, const ShownStates& states);
 // The name of its kind in full, or the number of its kinds.
 QString titleOfKindBox(const DagScene& scene, const KindBox& box);
 

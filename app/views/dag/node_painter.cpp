@@ -34,7 +34,7 @@ const QImage& NodePainter::sprite(TaskState state, std::uint8_t group, double pi
 }
 
 std::size_t NodePainter::paint(QImage& frame, const DagScene& scene, const Camera& camera, double pixelRatio,
-                               const ThemeColors& colors, const std::vector<TaskStatus>& states, const TaskGroups* groups,
+                               const ThemeColors& colors, const ShownStates& shown, const TaskGroups* groups,
                                std::vector<LabelledNode>& labels) {
     PixelSurface surface(frame);
     const double width = kNodeWidth * camera.scale, height = kNodeHeight * camera.scale;
@@ -52,6 +52,7 @@ std::size_t NodePainter::paint(QImage& frame, const DagScene& scene, const Camer
             dots[i][group] = dotColor(colors, static_cast<TaskState>(i), group + 1 == kLooks ? kNoGroup : group);
     }
     const bool labelled = width >= kLabelWidth * pixelRatio;
+    const std::vector<TaskStatus>& states = shown.replayed();
     const bool known = states.size() == scene.layout.x.size();
     const int dotWidth = std::max(1, static_cast<int>(width)), dotHeight = std::max(1, static_cast<int>(height));
     const int frameWidth = surface.width(), frameHeight = surface.height();
@@ -61,7 +62,7 @@ std::size_t NodePainter::paint(QImage& frame, const DagScene& scene, const Camer
         if (known) __builtin_prefetch(&states[task.index()]);
     };
     const auto paintOne = [&](TaskId task, float x, float y) {
-        const TaskState state = known ? states[task.index()].state : TaskState::waiting;
+        const TaskState state = known ? shown.of(task) : TaskState::waiting;
         const std::uint8_t group =
             groups == nullptr ? kNoGroup : groups->of(task, known ? states[task.index()].node : NodeId::none());
         const int left = static_cast<int>(std::floor(camera.screenX(x) - width / 2 + 0.5));

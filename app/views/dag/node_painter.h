@@ -8,6 +8,7 @@
 
 #include "app/style/theme.h"
 #include "app/views/canvas/camera.h"
+#include "app/views/canvas/shown_states.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/dag_scene.h"
 
@@ -27,10 +28,10 @@ public:
     static constexpr double kGlyphWidth = 16;  // logical pixels from which a node carries its glyph
     static constexpr double kLabelWidth = 44;  // and from which its name
 
-    // Fills the nodes `camera` sees into `frame`. `states` may be empty (all waiting); without `groups` they have the colours
+    // Fills the nodes `camera` sees into `frame`. Without `groups` they have the colours
     // of their states. Returns how many were drawn; `labels` receives those wide enough for text.
     std::size_t paint(QImage& frame, const DagScene& scene, const Camera& camera, double pixelRatio, const ThemeColors& colors,
-                      const std::vector<TaskStatus>& states, const TaskGroups* groups, std::vector<LabelledNode>& labels);
+                      const ShownStates& shown, const TaskGroups* groups, std::vector<LabelledNode>& labels);
 
 private:
     static constexpr std::size_t kLooks = kGroupColors + 2;  // the groups, the others together, and none

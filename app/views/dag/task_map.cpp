@@ -273,7 +273,7 @@ void TaskMap::paint(QPainter& painter, const GraphFrame& frame) {
         image_.setDevicePixelRatio(1);
         composeLayer(layer_, deviceCamera(), colors.panel.rgb(), image_);
         std::vector<LabelledNode> named;
-        nodes_.paint(image_, *scene_, deviceCamera(), pixelRatio_, colors, frame.replay.tasks(), frame.colors, named);
+        nodes_.paint(image_, *scene_, deviceCamera(), pixelRatio_, colors, frame.states, frame.colors, named);
         image_.setDevicePixelRatio(pixelRatio_);
         paintFrame(painter, whole, image_, colors.panel);
         paintNames(painter, frame, named);

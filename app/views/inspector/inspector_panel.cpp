@@ -19,6 +19,7 @@
 #include "app/text/cores_text.h"
 #include "app/text/job_traits.h"
 #include "app/views/canvas/fault_menu.h"
+#include "app/views/canvas/shown_states.h"
 #include "app/views/canvas/trouble_text.h"
 #include "app/views/form/scrolled.h"
 #include "app/views/inspector/facts.h"
@@ -252,11 +253,12 @@ void InspectorPanel::showTask() {
     const TaskReasons unknown;
     const TaskStory story(view, studio_->display().reasons() ? *studio_->display().reasons() : unknown);
     const bool wideJob = showsJob() && graph.terms(task).parts > 1;  // no one node is its place
-    const QString title = wideJob ? labelled(view.nameOf(graph.name(task)), RecordText::state(status.state, graph)) : story.title();
+    const QString state = RecordText::state(ShownStates(*view.run()->scenario, *view.replay()).of(task), graph);
+    const QString title = wideJob ? labelled(view.nameOf(graph.name(task)), state) : story.title();
     title_->setText(QStringLiteral("<b>%1</b>").arg(title.toHtmlEscaped()));
     task_->tell(story);
     Facts facts;
-    facts.add(tr("State"), RecordText::state(status.state, graph));
+    facts.add(tr("State"), state);
     const Scenario& scenario = *view.run()->scenario;
     if (!scenario.members.empty()) facts.add(tr("Scheduler"), RecordText::scheduler(workloadOf(scenario, task), scenario));
     facts.add(tr("Kind"), taskKindText(view.aliases().nameOf(graph.kindName(graph.kind(task)))));
@@ -353,11 +355,9 @@ void InspectorPanel::showRun() {
     const QString blocks = TroubleText::blocks(view);
     if (!blocks.isEmpty()) facts.add(tr("Blocks"), blocks);
     if (replay.tasks().empty()) return facts_->setText(blocks.isEmpty() ? tr("This run has no tasks.") : facts.html());
-    for (std::size_t i = 0; i < kTaskStates; ++i) {
-        const auto state = static_cast<TaskState>(i);
-        if (replay.countOf(state) > 0)
-            facts.add(RecordText::state(state, *view.run()->scenario->graph), countText(replay.countOf(state)));
-    }
+    const std::array<std::size_t, kTaskStates> counts = ShownStates(*view.run()->scenario, replay).counts();
+    for (std::size_t i = 0; i < kTaskStates; ++i)
+        if (counts[i] > 0) facts.add(RecordText::state(static_cast<TaskState>(i), *view.run()->scenario->graph), countText(counts[i]));
     for (const auto& [workload, host] : replay.schedulers())
         if (!host.valid()) facts.add(tr("Scheduler down"), RecordText::scheduler(workload, *view.run()->scenario));
     const JobTraits& traits = jobTraitsOf(*view.run()->scenario);

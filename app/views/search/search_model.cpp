@@ -1,6 +1,7 @@
 #include "app/views/search/search_model.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include "app/models/record_text.h"
 #include "app/text/text.h"
@@ -103,6 +104,7 @@ bool SearchModel::continueSearch(std::size_t names) {
 void SearchModel::searchCommands(const QString& typed) {
     const QList<QStringList> synonyms = manual_ != nullptr ? manual_->expand(typed) : QList<QStringList>();
     for (std::size_t i = 0; i < commands_.size(); ++i) {
+        if (words_.empty() && !commands_[i].isListed) continue;
         int rank = !words_.empty() && foldedWords(commands_[i].alsoKnown) == words_ ? 0 : matchRank(names_[i], words_);
         const QString name = toQString(names_[i]).toLower(), title = commands_[i].text.section(" › ", -1).toLower();
         for (const QStringList& phrases : synonyms)
@@ -130,8 +132,10 @@ void SearchModel::take(FoundKind kind, std::size_t index, int rank) {
 }
 
 void SearchModel::arrange() {
-    stableSort(rows_,
-               [](const Found& a, const Found& b) { return std::pair(a.rank, a.kind) < std::pair(b.rank, b.kind); });
+    const auto order = [this](const Found& row) {
+        return std::tuple(row.rank, row.kind, row.kind == FoundKind::command && !commands_[row.index].whyNot.isEmpty());
+    };
+    stableSort(rows_, [&](const Found& a, const Found& b) { return order(a) < order(b); });
     if (rows_.size() > kMostRows) rows_.resize(kMostRows);
 }
 
@@ -143,6 +147,8 @@ QString SearchModel::text(const Found& found) const {
         case FoundKind::moment:
             return tr("Go to %1").arg(quantityText(moment_.seconds(), Dimension::time));
         case FoundKind::command:
+            if (const SearchCommand& each = commands_[found.index]; !each.whyNot.isEmpty())
+                return each.text.section(" › ", -1) + QStringLiteral(" — ") + each.whyNot;
             return commands_[found.index].text;
         case FoundKind::node:
             return RecordText::node(NodeId(found.index), *run_->scenario->platform);

@@ -28,6 +28,8 @@ struct SearchCommand {
     QString hint;       // its keys, or what it belongs to
     QString alsoKnown;  // other words that find it; not shown
     Function<void()> run;
+    bool isListed = true;  // before anything is typed
+    QString whyNot = {};   // it does not apply now, for this reason
 };
 
 enum class FoundKind { moment, command, node, task, manual };  // with a base type, lupdate 6.8 misses the class below

@@ -17,7 +17,7 @@ PathRow::PathRow(const ScheduleIndex& index, std::shared_ptr<const LimitingPath>
 }
 
 QString PathRow::waitText(std::size_t wait) {
-    return std::array{tr("cannot start yet"), tr("waits for a core"), tr("waits for data")}.at(wait);
+    return std::array{tr("cannot start yet"), tr("waiting for a core"), tr("waiting for data")}.at(wait);
 }
 
 // A task may wait for a core before and after its data arrives. At most one step is added for each pixel.

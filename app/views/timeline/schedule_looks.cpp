@@ -36,7 +36,7 @@ std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows
     looks[kWrongLook] = {fill(TaskState::ready), colors.warning, BarShape::box, running, future};
     looks[kPathWaitLooks] = {colors.ghost, {}, BarShape::hatched};
     looks[kPathWaitLooks + 1] = {fill(TaskState::ready), {}, BarShape::hatched};
-    looks[kPathWaitLooks + 2] = {fill(TaskState::transfer), {}, BarShape::slim};
+    looks[kPathWaitLooks + 2] = of(SlotUse::held);
     for (std::size_t phase = 0; phase < kAttemptPhases; ++phase)
         looks[kPhaseLooks + phase] = phaseLook(static_cast<AttemptPhase>(phase));
     if (stages != nullptr) std::ranges::copy(stages->looks(), looks.begin() + kStageLooks);

@@ -114,6 +114,7 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
     addPhaseLegend(entries);
     for (const SlotUse use : {SlotUse::held, SlotUse::lost, SlotUse::repeated, SlotUse::stopped, SlotUse::work}) {
         if (use == SlotUse::repeated && colorBy() != ColorBy::state) continue;
+        if (ranges::count(entries, ScheduleText::useText(use), &TimeLegendEntry::text) > 0) continue;  // the critical path has it
         if (runs_.main()->has(use) || (use == SlotUse::lost && runs_.main()->lost().anyResultLost()))
             entries.push_back({ScheduleText::useText(use), looks[lookOf(use, kNoGroup)], use == SlotUse::held ? 6.0 : 12.0});
     }

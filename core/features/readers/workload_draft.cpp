@@ -172,7 +172,7 @@ void WorkloadDraft::compareDeclared() {
         if (!said) return;
         const Message numbers("%1 %2", {exactNumber(*said), what});
         if (std::abs(*said - found) <= 1e-9 * std::abs(found)) return tellRead(Message("declares %1, which agrees", {numbers}));
-        tellAssumed(Message("declares %1 but holds %2, which counts", {numbers, exactNumber(found)}));
+        tellAssumed(Message("the file declares %1, but its content has %2, and that number is used", {numbers, exactNumber(found)}));
     };
     compare(Message("tasks"), declared.tasks, static_cast<double>(taskCount()));
     compare(Message("dependencies"), declared.edges, static_cast<double>(result_.graph->edgeCount()));

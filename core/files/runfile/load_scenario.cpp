@@ -21,6 +21,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/import_cache.h"
+#include "core/scenario/workload/workload_sources.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -77,6 +78,11 @@ bool replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports) {
     if (!named.platform) file.platform = loggedPlatform(*workload, log->report, *cluster);
     if (!named.scheduler && !log->report.replay) file.scheduler = Spec{"easy-count", {}};
     return true;
+}
+
+void scheduleAsTasksCome(ScenarioFile& file) {
+    if (!file.system && file.workloads.empty() && !hasNoTasks(file) && file.scheduler == ScenarioFile{}.scheduler)
+        file.scheduler = Spec{"fifo", {}};
 }
 
 void followWorkloadFile(ScenarioFile& file, std::string_view text, ImportCache* imports) {

@@ -28,5 +28,7 @@ void followWorkloadFile(ScenarioFile& file, std::string_view text, ImportCache* 
 std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys named, ImportCache* imports);
 // Replays a log of jobs as most batch systems would, on a cluster of its own size. False if the workload is no such log.
 bool replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports);
+// Replaces the default scheduler of a file that names none by fifo, because few tools plan ahead as the default does.
+void scheduleAsTasksCome(ScenarioFile& file);
 
 }  // namespace loom

@@ -16,16 +16,22 @@ namespace {
 
 constexpr std::size_t kShownSteps = 3;
 
+// The cores on which the run was recorded, or 0.
+std::uint32_t recordedCores(const Scenario& scenario) {
+    double cores = 0;
+    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
+    if (scenario.recorded != nullptr)
+        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
+    return static_cast<std::uint32_t>(std::min(cores, 1e9));
+}
+
 Message recordedClause(const RunAnalysis& analysis) {
+    const RecordedPoint recorded = recordedPointOf(analysis);
+    if (!(recorded.time > 0)) return {};
     const Scenario& scenario = *analysis.run->scenario;
-    const double time = scenario.recordedMakespan.value_or(0);
-    const std::uint32_t cores = recordedCores(scenario);
-    if (!(time > 0) || analysis.limit == Bottleneck::arrivals) return {};
-    if (cores == 0 || (cores == scenario.platform->totalCores() && scenario.report.replay))
-        return Message(" (recorded: %1)", {analyzedTime(time)});
-    const bool areWorkers = analysis.unit == RunAnalysis::Unit::workers;
-    return Message(" (recorded: %1 on %2)",
-                   {analyzedTime(time), workersPhrase(cores, areWorkers ? analysis.unit : RunAnalysis::Unit::cores)});
+    if (recorded.cores == 0 || (recorded.cores == scenario.platform->totalCores() && scenario.report.replay))
+        return Message(" (recorded: %1)", {analyzedTime(recorded.time)});
+    return Message(" (recorded: %1 on %2)", {analyzedTime(recorded.time), recorded.size});
 }
 
 ReportValue workerPointData(const WorkerPoint& point) {
@@ -185,14 +191,6 @@ std::string analyzedTime(double time) {
     return time >= 0.9995 ? roughDuration(time, 3) : time >= 1e-3 ? formatNumber(1e3 * time, 3) + " ms" : seconds(time);
 }
 
-std::uint32_t recordedCores(const Scenario& scenario) {
-    double cores = 0;
-    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
-    if (scenario.recorded != nullptr)
-        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
-    return static_cast<std::uint32_t>(std::min(cores, 1e9));
-}
-
 Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (!analysis.enough)
         return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
@@ -218,6 +216,13 @@ Message limitCaption(const RunAnalysis& analysis) {
     for (const PathTimeRow& row : kPathTimeRows)
         if (path.*row.time > 0 || parts.empty()) parts.emplace_back(row.phrase, Message::Arguments{analyzedTime(path.*row.time)});
     return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
+}
+
+RecordedPoint recordedPointOf(const RunAnalysis& analysis) {
+    const double time = analysis.limit == Bottleneck::arrivals ? 0 : analysis.run->scenario->recordedMakespan.value_or(0);
+    const std::uint32_t cores = recordedCores(*analysis.run->scenario);
+    const bool areWorkers = analysis.unit == RunAnalysis::Unit::workers;
+    return {time, cores, workersPhrase(cores, areWorkers ? analysis.unit : RunAnalysis::Unit::cores)};
 }
 
 Message analysisHeadline(const RunAnalysis& analysis) {

@@ -8,8 +8,13 @@ namespace loom {
 
 // Seconds with three digits, which is more than a prediction deserves.
 std::string analyzedTime(double time);
-// The cores on which the run was recorded, or 0.
-std::uint32_t recordedCores(const Scenario& scenario);
+
+struct RecordedPoint {
+    double time = 0;          // s; 0 without a record, and if the analysis is of response times
+    std::uint32_t cores = 0;  // 0 if they are not known
+    Message size = {};        // "8 workers"
+};
+RecordedPoint recordedPointOf(const RunAnalysis& analysis);
 
 // The time and what limits it, in one sentence.
 Message analysisHeadline(const RunAnalysis& analysis);

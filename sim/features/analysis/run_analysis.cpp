@@ -163,16 +163,15 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
                                       {&analysis.loadSteps, analysis.isOfLoad() ? kTriedSteps : 1}})
         for (const StepTotal& step : std::span(*steps).first(std::min(steps->size(), most)))
             if (ranges::count(names, step.name) == 0) names.push_back(step.name);
+    const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {
+        changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step, pattern});
+    };
     for (const std::string& name : names)
-        changes.push_back({Message("Make %1 twice as fast", {shortStepName(name)}),
-                           {{"speedups.+", "{\"tasks\":" + jsonText(name) + ",\"factor\":2}"}},
-                           name});
+        addOfStep(Text("Make %1 twice as fast"), name, {"speedups.+", "{\"tasks\":" + jsonText(name) + ",\"factor\":2}"});
     if (scenario.report.replay && scenario.report.replay->hasTests && !analysis.loadSteps.empty()) {
-        const std::string_view file = scenario.graph->kindName(
-            scenario.graph->kind(std::ranges::max(analysis.loadSteps, {}, &StepTotal::longestSeconds).longest));
-        changes.push_back({Message("Split %1 into its tests", {shortStepName(file)}),
-                           {{"workload.assume.split.+", jsonText(std::string(file))}},
-                           std::string(file)});
+        const std::string file(scenario.graph->kindName(
+            scenario.graph->kind(std::ranges::max(analysis.loadSteps, {}, &StepTotal::longestSeconds).longest)));
+        addOfStep(Text("Split %1 into its tests"), file, {"workload.assume.split.+", jsonText(file)});
     }
     if (analysis.limit == Bottleneck::arrivals) return changes;
     // HEFT also keeps tasks near their data, but only a workflow system could follow its plan.
@@ -241,7 +240,9 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
 
     RunControl control;
     control.progress.isPartOf(progress);
-    const Result<MeasuredRun> run = simulateMeasured(scenario, control, RecordDetail::full, Baseline::skipped);
+    const Result<MeasuredRun> run = request.run && request.run->detail == RecordDetail::full
+                                        ? MeasuredRun{request.run, RunMeasures(*request.run)}
+                                        : simulateMeasured(scenario, control, RecordDetail::full, Baseline::skipped);
     if (!run) return run.error();
     const std::optional<AnalysisVariants::Outcome> outcome = variants.outcomeOf(run->measures);
     if (!outcome) return failure("the run does not finish%select{: %2|}1", {run->run->failure.empty(), run->run->failure});
@@ -259,8 +260,7 @@ Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, c
     overrides.imports = input.imports ? input.imports : std::make_shared<ImportCache>();
     if (input.file && !input.file->system && isWorkloadAlone(*input.file, input.path))
         replayAsJobLog(*input.file, input.named, *overrides.imports);
-    if (input.leavesSchedulerOpen(overrides) && input.file->scheduler == ScenarioFile{}.scheduler)
-        input.file->scheduler = Spec{"fifo", {}};
+    if (input.leavesSchedulerOpen(overrides)) scheduleAsTasksCome(*input.file);
     const std::string path = input.path;
     std::vector<Spec> none;
     const Result<ScenarioPtr> scenario = resolveInput(std::move(input), overrides, none, caller);

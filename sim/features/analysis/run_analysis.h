@@ -17,6 +17,7 @@ struct AnalysisRequest {
     Overrides overrides = {};
     std::string price = {};  // of a worker for an hour, unless the scenario has prices; may be empty
     unsigned threads = 0;    // 0: one for each core
+    RunPtr run = {};         // of the scenario, if it has been simulated already
 };
 
 // Times are in seconds. They are makespans, or mean response times where tasks arrive over time.
@@ -29,8 +30,9 @@ struct WorkerPoint {
 
 struct Improvement {
     Message what;
-    std::vector<Setting> settings;  // make it in the analyzed scenario
-    std::string step = {};          // which it concerns; may be empty
+    std::vector<Setting> settings;     // make it in the analyzed scenario
+    std::string step = {};             // which it concerns; may be empty
+    std::optional<Text> pattern = {};  // of `what`, if that has the step's name as its argument
     double time = 0;
 };
 

@@ -108,6 +108,10 @@ private slots:
             if (const Record record = (*state().run()->trace)[i]; record.kind == RecordKind::messageLost)
                 lost.push_back(record.subject);
         QVERIFY(lost == std::vector{message.value});
+        goTo(state().end().seconds() / 2);
+        view_->repaint();
+        QVERIFY(ranges::any_of(view_->drawing().shapes(),
+                               [&](const picture::Shape& shape) { return shape.target.thing == message; }));
     }
 
     void timeGoesOnBetweenTheRecordsOfARealRun() {

@@ -99,6 +99,31 @@ private slots:
         QCOMPARE(stage.textOf(0), "n0|1 done|c|50 %");
     }
 
+    void unequalNodesShowTheirSpeedAndTheirAccelerators() {
+        Stage stage(
+            "'workload': 'chain[tasks=2]', 'platform': {'nodes': [{'id': 'a', 'speed': 1e9}, {'id': 'b', 'speed': 4e9, "
+            "'accelerators': [{'kind': 'gpu', 'count': 2, 'speed': 1e12}]}], 'links': {'star': {'bandwidth': 1e9}}}");
+        stage.goTo(0);
+        QVERIFY2(stage.textOf(0).startsWith("a|1× speed"), qPrintable(stage.textOf(0)));
+        QVERIFY2(stage.textOf(1).startsWith("b|4× speed, 2 × gpu"), qPrintable(stage.textOf(1)));
+    }
+
+    // Six requests come at once, and a batch holds four.
+    void requestsWaitInTheQueueAndAreSeenOnAllNodesOfTheirReplica() {
+        Stage stage(
+            "'workload': 'llm[count=6,rate=1e6,prompt=100,output=400]', 'system': "
+            "'serving[maxNumSeqs=4,tensorParallelSize=2,replicas=1]'");
+        stage.goTo(0.3);
+        const auto squaresIn = [&](const Rect& box, Ink ink) {
+            return ranges::count_if(stage.shapes, [&](const Shape& shape) {
+                return shape.kind == Shape::Kind::box && shape.fill.ink == ink && box.contains(shape.rect);
+            });
+        };
+        QVERIFY2(stage.textIn(stage.area).contains("2 requests wait"), qPrintable(stage.textIn(stage.area)));
+        QCOMPARE(squaresIn(stage.picture.layout().queue(), Ink::ready), 2);
+        for (const std::uint32_t node : {0, 1}) QCOMPARE(squaresIn(stage.picture.layout().box(node), Ink::done), 4);
+    }
+
     void anAttemptThatWillBeLostDoesNotSeemToFinish() {
         Stage stage(kThreeTasks + ", 'failures': {'crashes': [{'node': 'n1', 'at': 6}]}");
         stage.goTo(5);

@@ -220,7 +220,7 @@ QVERIFY(!hasRing());
         QCOMPARE(view_->kinds().boxes.size(), std::size_t{2});
         QCOMPARE(view_->twinCell(0, 0).text, QStringLiteral("32 × map"));
         QCOMPARE(view_->tipAt(toQt(picture::pathUntil(view_->kinds().edges.at(0).path, 0.5).back())), "256 edge(s) from map to reduce");
-        QCOMPARE(view_->twinCell(0, 1).text, "8 running, 24 ready");
+        QCOMPARE(view_->twinCell(0, 1).text, "8 running, 24 waiting for a core");
         QCOMPARE(view_->twinCell(1, 1).text, "8 waiting");
         for (std::size_t task = 0; task < 40; ++task) {
             QTest::mouseClick(view_.get(), Qt::LeftButton, {}, at(TaskId(task)));

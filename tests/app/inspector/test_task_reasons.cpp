@@ -141,7 +141,7 @@ private slots:
         panel_->findChild<QPushButton*>("whyTryRule")->menu()->actions().front()->menu()->actions().front()->trigger();
         QVERIFY(settle());
         QCOMPARE(studio_->view().ghost(), before);
-        QVERIFY(headline().startsWith("With heft instead of fifo."));
+        QVERIFY(headline().startsWith("With heft instead of fifo, the job "));
         LOOM_TRY_CONTAINS(text("whyThere"), "At 20 s the plan was repaired");
     }
 

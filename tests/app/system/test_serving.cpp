@@ -119,6 +119,9 @@ private slots:
         QCOMPARE(drawn(RequestPhase::preempted).size(), std::size_t{1});
         QVERIFY(requests()->tipAt(drawn(RequestPhase::preempted).front().box.center()).contains("Preemptions: 1"));
         QCOMPARE(drawn(RequestPhase::prefill).size(), std::size_t{3});
+        window_->showView("batch");
+        QTest::qWait(0);
+        window_->finishRendering();
         QCOMPARE(child<TimeCanvas>("batchCurves")->scene().charts.size(), std::size_t{3});
     }
 

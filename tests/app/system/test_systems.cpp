@@ -67,6 +67,8 @@ class TestSystems : public test::OpeningTest {
         const Result<ScenarioFile> read = parseScenario(text, "test");
         if (!read) return QTest::qVerify(false, "read", read.error().text().c_str(), __FILE__, __LINE__);
         studio().adopt(std::make_shared<const ScenarioFile>(*read), {});
+        if (!settle()) return false;
+        if (system == "spark") window_->showView("system");  // it opens with its cluster
         return settle();
     }
     void type(QWidget* field, const QString& text) {

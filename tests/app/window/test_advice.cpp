@@ -51,7 +51,7 @@ private slots:
     }
 
     void theTimelineBeginsWithThePathAndItsWaits() {
-        QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waits for a core: 10 s", "runs: 10 s", "runs: 1 s"}));
+        QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waiting for a core: 10 s", "runs: 10 s", "runs: 1 s"}));
         child<QAction>("criticalPath")->trigger();
         QCOMPARE(barsOfPath(), QStringList());
     }
@@ -65,7 +65,21 @@ private slots:
                                    {"id": "b", "work": "1 Gflop", "on": "n1"}],
                          "edges": [{"from": "a", "to": "b", "bytes": "5 GB"}]}})")});
         QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
-        QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waits for data: 5 s", "waits for a core: 13 s", "runs: 1 s"}));
+        QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waiting for data: 5 s", "waiting for a core: 13 s", "runs: 1 s"}));
+        studio().playback().setPlaying(false);
+        for (const auto& [seconds, state] : {std::pair(4, "waiting for data"), {10, "waiting for a core"}}) {
+            studio().view().setCursor(Time::fromSeconds(seconds));
+            QCOMPARE(qobject_cast<Canvas*>(window_->page().view("graph"))->twinCell(2, 1).text, state);
+        }
+    }
+
+    void aScenarioWithoutASchedulerOpensAsAnalyzeShowsIt() {
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("wide.json", R"({"clusterloom": 1, "workload": "fork-join[width=400]"})")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        QCOMPARE(window_->page().viewsInSight().join(' '), "timeline graph cluster advice");
+        QCOMPARE(document().effective()->scheduler.name, "fifo");
+        QVERIFY(!document().modified() && window_->page().sentence().text.endsWith("the load limits it, mostly branch."));
     }
 
     void oneRunOfAPipelineIsAWorkflow() {
@@ -109,7 +123,8 @@ private slots:
             QTest::mouseClick(&advice(), Qt::LeftButton, {}, advice().twinRect(row).center().toPoint());
             QVERIFY(waitForRun());
             QCOMPARE(makespan(), promised);
-            QVERIFY2(window_->page().sentence().text.contains("23 s"), qPrintable(window_->page().sentence().text));
+            const QString said = window_->page().sentence().text;
+            QVERIFY2(said.startsWith("With ") && said.contains("23 s"), qPrintable(said));
             child<QAction>("undo")->trigger();
             QVERIFY(waitForRun());
             QCOMPARE(makespan(), 23);

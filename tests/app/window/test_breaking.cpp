@@ -62,6 +62,9 @@ class TestBreaking : public QObject {
         const Result<ScenarioFile> file = parseScenario(R"({"clusterloom": 1, )" + kRacks + more + "}", "test");
         if (!file) return QTest::qVerify(false, "file", file.error().text().c_str(), __FILE__, __LINE__);
         studio().adopt(std::make_shared<const ScenarioFile>(*file), {});
+        if (!window_->settle()) return false;
+        window_->showView("timeline");
+        QTest::qWait(0);
         return window_->settle();
     }
     void goTo(double seconds) {
@@ -99,6 +102,7 @@ class TestBreaking : public QObject {
     // No text is cut, covered or too pale.
     void look(const QString& name = {}) {
         QTest::qWait(0);
+        QTRY_VERIFY(window_->page().idle());
         window_->finishRendering();
         window_->grab();  // canvases learn what they leave out while they paint, and the status line follows
         QTest::qWait(0);

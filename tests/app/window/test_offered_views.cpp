@@ -1,7 +1,9 @@
 // A run is offered only the views that have something to say about it; and the rows of the features fit together.
 #include <QComboBox>
+#include <QLineEdit>
 #include <QMenu>
 #include <QTextBrowser>
+#include <QTreeView>
 
 #include "app/features/formats/export_items.h"
 #include "app/features/lessons/course/format/lesson.h"
@@ -62,15 +64,14 @@ private slots:
     void eachKindOfRunHasItsOwnViews_data() {
         for (const char* column : {"keys", "listed", "shown", "ownFolds"}) QTest::addColumn<QString>(column);
         const QString pair = "'platform': 'star[nodes=4]', 'workload': 'chain[tasks=2]'";
-        QTest::newRow("task graph")
-            << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
-            << "Schedule, Cluster, Network, Side by side, Overview, What would help, Serial and parallel work"
-            << "timeline graph cluster throughput"
-            << "charts tables";
+        QTest::newRow("task graph") << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
+                                    << "Schedule, Cluster, Network, Side by side, Throughput, Overview, Serial and parallel work"
+                                    << "timeline graph cluster advice"
+                                    << "charts tables";
         QTest::newRow("job log") << "'platform': 'star[nodes=2]', 'scheduler': 'easy-count', 'workload': {'tasks': ["
                                     "{'id': 'a', 'work': 1e9, 'user': 'ann'}, {'id': 'b', 'work': 1e9, 'user': 'bo'}]}"
-                                 << "Schedule, Cluster, Side by side, Overview"
-                                 << "timeline inspector queue"
+                                 << "Schedule, Cluster, Side by side, Throughput"
+                                 << "timeline cluster inspector queue"
                                  << "charts tables";
         QTest::newRow("Raft") << kRaftRun << "Cluster, Programs" + kRaftPictures << "programs"
                               << "";
@@ -79,6 +80,10 @@ private slots:
             << "Schedule, Cluster, Network, Side by side, System"
             << "timeline system system-figures"
             << "graph charts system-tables tables";
+        QTest::newRow("Spark") << "'platform': 'star[nodes=4]', 'system': 'spark', 'workload': 'sort[bytes=1GB,maps=4,reduces=2]'"
+                               << "Schedule, Cluster, Network, Side by side, System"
+                               << "timeline cluster"
+                               << "graph charts system-tables tables";
         QTest::newRow("gossip") << "'platform': 'star[nodes=8]', 'programs': [{'name': 'news', 'run': 'gossip'}]"
                                 << "Cluster, Programs, Message diagram, Message diagram with heartbeats"
                                 << "programs"
@@ -97,8 +102,8 @@ private slots:
             << "timeline breakdown"
             << "system-tables tables";
         QTest::newRow("serving") << "'workload': 'llm[count=4,output=4]'"
-                                 << "Schedule, Cluster, System, Requests"
-                                 << "requests batch system-figures"
+                                 << "Schedule, Cluster, System, Batch and KV cache, Requests"
+                                 << "cluster requests system-figures"
                                  << "load system-tables";
         QTest::newRow("storage") << "'platform': 'star[nodes=4]', 'until': '1 min', 'storage': {'use': 'hdfs', 'files': "
                                     "[{'name': 'f', 'size': '1 MB'}]}"
@@ -108,8 +113,8 @@ private slots:
         QTest::newRow("alerts") << pair +
                                        ", 'failures': {'crashes': [{'node': 'n3', 'at': 0.1}]}, 'monitoring': {'rules': "
                                        "[{'name': 'Down', 'when': 'up == 0'}]}"
-                                << "Schedule, Cluster, Network, Side by side, Overview, What would help"
-                                << "timeline graph cluster throughput"
+                                << "Schedule, Cluster, Network, Side by side, Throughput, Overview"
+                                << "timeline graph cluster advice"
                                 << "charts costs alerts tables";
     }
     void eachKindOfRunHasItsOwnViews() {
@@ -136,23 +141,35 @@ private slots:
         QCOMPARE(inSight(), "programs");
         QCOMPARE(child<QLabel>("messageText")->text(), "This scenario has no tasks.");
         const QList<ExportItem> items = exportItems(studio(), window_->pages(), window_->pages().current());
-        QCOMPARE(std::ranges::find(items, "picture/charts", &ExportItem::key)->whyMissing(), "This scenario has no tasks.");
+        QCOMPARE(std::ranges::count(items, "picture/charts", &ExportItem::key), 0);
+        QCOMPARE(std::ranges::count(items, "picture/programs", &ExportItem::key), 1);
     }
 
-    void theViewMenuSetsTheOthersApart() {
-        const auto menuOf = [&](const char* name) -> QMenu* {
+    void menusListOnlyWhatApplies() {
+        const auto isListed = [&](const char* name) {
             for (QMenu* menu : window_->findChildren<QMenu*>())
-                if (menu->title() == "In Watch") emit menu->aboutToShow();
-            for (QObject* holder : child<QAction>(name)->associatedObjects())
-                if (auto* menu = qobject_cast<QMenu*>(holder)) return menu;
-            return nullptr;
+                if (menu->title().startsWith("In ") || menu->title() == "&Go") emit menu->aboutToShow();
+            return std::ranges::any_of(child<QAction>(name)->associatedObjects(),
+                                       [](QObject* holder) { return holder->inherits("QMenu"); });
         };
         QVERIFY(open(kRaftRun));
-        QCOMPARE(menuOf("view/programs")->title(), "In Watch");
-        QCOMPARE(menuOf("view/graph")->title(), "Nothing to show in this run");
+        QVERIFY(isListed("view/programs") && isListed("messageForward") && !isListed("view/graph"));
         QVERIFY(open("'workload': 'chain[tasks=2]'"));
-        QCOMPARE(menuOf("view/programs")->title(), "Nothing to show in this run");
-        QCOMPARE(menuOf("view/graph")->title(), "In Watch");
+        QVERIFY(!isListed("view/programs") && !isListed("messageForward") && isListed("view/graph"));
+        QVERIFY(isListed("view/sizing") && !isListed("view/sizing-chart"));
+    }
+
+    void theSearchFindsTheRestAndSaysWhy() {
+        QVERIFY(open("'workload': 'chain[tasks=2]'") && activate());
+        window_->runCommand("search");
+        const QAbstractItemModel& found = *child<QTreeView>("searchList")->model();
+        const auto rowsWith = [&](const char* text) {
+            return found.match(found.index(0, 0), Qt::DisplayRole, text, -1, Qt::MatchContains);
+        };
+        QVERIFY(rowsWith("Queue of jobs").isEmpty() && !rowsWith("Task graph").isEmpty());
+        QTest::keyClicks(child<QLineEdit>("searchLine"), "queue of jobs");
+        QCOMPARE(rowsWith("Queue of jobs — This scenario has no queue of jobs.").size(), 1);
+        QTest::keyClick(child<QLineEdit>("searchLine"), Qt::Key_Escape);
     }
 
     void privacyRulesHaveAPanelWithTheirCost() {

@@ -1,6 +1,7 @@
 // The scene Overview at 1280x720: what a new user does first.
 #include <QLabel>
 
+#include "app/features/panels/slider_curve.h"
 #include "app/features/planning/planned_run.h"
 #include "app/pages/overview/real_run_panel.h"
 #include "app/pages/overview/throughput_chart.h"
@@ -60,6 +61,53 @@ private slots:
         QVERIFY(!child<QPushButton>("fold/graph")->isVisible());
     }
 
+    void whatIfKeepsTheClusterAndGivesEachSliderItsCurve() {
+        window_->showView("what-if");
+        QTRY_COMPARE(inSight(), "timeline cluster throughput what-if");
+        QVERIFY(waitForRun());
+        const std::vector<SliderCurve::Point> points = child<SliderCurve>("costCurve")->points();
+        QCOMPARE(points.size(), std::size_t{9});
+        QCOMPARE(points[4].seconds, studio().digest()->metrics.makespan);  // the factor 1
+        QVERIFY(points.front().seconds < points[4].seconds && points.back().seconds > 4 * points[4].seconds);
+        QVERIFY(child<SliderCurve>("nodesCurve")->isVisible() && !child<SliderCurve>("nodesCurve")->points().empty());
+        click("fold/what-if");
+        QTRY_COMPARE(inSight(), "timeline graph cluster throughput");
+    }
+
+    void aPausedRunStaysPausedWhenANodeIsAdded() {
+        studio().view().setCursor(Time::fromSeconds(6));
+        QVERIFY(triggerAndWait("addNode"));
+        QVERIFY(!studio().playback().playing() && studio().view().cursor() == Time::fromSeconds(6));
+    }
+
+    void aCutLinkLeadsToARunThatEnds() {
+        studio().injectFault({.at = Time::fromSeconds(6), .links = {LinkId(0), LinkId(1)}});
+        QVERIFY(waitForRun() && studio().view().run()->complete());
+        QTRY_VERIFY2(detail().contains("n0 is cut off, and counts as lost only at"), qPrintable(detail()));
+    }
+
+    void afterACrashTheGraphMarksTheTasksThatRunAgain() {
+        studio().injectFault({NodeId(2), Time::fromSeconds(6)});
+        QVERIFY(waitForRun());
+        studio().playback().setPlaying(false);
+        studio().view().setCursor(Time::fromSeconds(7));
+        const auto* graph = child<DagView>("dagView");
+        QStringList marked;
+        for (int row = 0; row < graph->twinRowCount(); ++row)
+            if (graph->twinCell(row, 1).text == "to be retried") marked << graph->twinCell(row, 0).text;
+        marked.sort();
+        QCOMPARE(marked, QStringList({"infer_1", "infer_5", "load_11"}));
+    }
+
+    void aMessageMovesNothing() {
+        const QRect before = window_->page().geometry().translated(window_->pages().pos());
+        emit studio().notice("Something has happened.");
+        QCoreApplication::processEvents();
+        const auto* bar = child<QWidget>("messageBar");
+        QVERIFY(bar->isVisible() && window_->rect().contains(bar->geometry()));
+        QCOMPARE(window_->page().geometry().translated(window_->pages().pos()), before);
+    }
+
     void oneClickRecognisesTheDigits() {
         QVERIFY(!measured()->isVisible() && triggerAndWait("runOnThreads"));
         const auto* digits = child<ImageWall>("recognisedImages");
@@ -100,12 +148,12 @@ private slots:
         QTRY_VERIFY(window_->onStandalonePage());
     }
 
-    void aLargeRunGetsItsReasonLaterAndNoOverview() {
+    void aLargeRunGetsItsReasonLater() {
         QVERIFY(adoptWorkload("chain[tasks=2000]"));
-        QCOMPARE(inSight(), "timeline");
+        QCOMPARE(inSight(), "timeline graph cluster advice");
         studio().edit(withSliderAt(document(), "cost", 2), "cost", -1);
         QTRY_COMPARE(detail(), "The main reason is that every task takes 2 times as long.");
-        QVERIFY(window_->page().sentence().text.startsWith("With 2 times the task cost."));
+        QVERIFY(window_->page().sentence().text.startsWith("With 2 times the task cost, the job ends at "));
     }
 
     void theLastNodeIsKeptAndManyKeepTheScene() {
@@ -144,7 +192,7 @@ private slots:
             QVERIFY(tasks.boundingRect().width() > 0.6 * graph->width() && tasks.boundingRect().height() > 0.4 * graph->height());
         }
         click("fold/log");
-        QTRY_COMPARE(inSight(), "timeline throughput log");
+        QTRY_COMPARE(inSight(), "timeline cluster throughput log");
         QTRY_VERIFY(window_->page().view("timeline")->height() > 280);
         window_->showView("graph");
         QCOMPARE(inSight(), "timeline graph cluster throughput");
@@ -183,10 +231,15 @@ private slots:
     }
 
     void anyTaskGraphRunsOrSaysWhyNot() {
-        QVERIFY(adoptWorkload("chain[tasks=2,work=1e7]") && triggerAndWait("runOnThreads"));
+        const auto runOnThreads = [&](const char* workload) {
+            if (!adoptWorkload(workload)) return false;
+            window_->showView("throughput");
+            return triggerAndWait("runOnThreads");
+        };
+        QVERIFY(runOnThreads("chain[tasks=2,work=1e7]"));
         QVERIFY(measured()->isVisible() && measured()->summary().startsWith("Tasks per second"));
         QVERIFY(!child<ImageWall>("recognisedImages")->isVisible());
-        QVERIFY(adoptWorkload("chain[tasks=2,work=1e12]") && triggerAndWait("runOnThreads"));
+        QVERIFY(runOnThreads("chain[tasks=2,work=1e12]"));
         QVERIFY(child<QLabel>("realRunStatus")->text().startsWith("This job would take about"));
         click("openAnswers");
         QVERIFY(window_->page().view("answer-bars") != nullptr);

@@ -131,6 +131,7 @@ private slots:
 
     void aFigureBesideAComparisonHasTheCaptionOfItsRun() {
         QVERIFY(show());
+        window_->showView("timeline");
         const QString ofRun = window_->page().sentence().text;
         window_->showView("compare");
         QTRY_VERIFY(window_->page().captionOf("compare") != ofRun);

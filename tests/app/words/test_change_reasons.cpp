@@ -44,7 +44,7 @@ private slots:
         QTest::newRow("system.checkpointInterval") << "06-smart" << 30.0 << "events are read again";
         QTest::newRow("edgeDevices.0.tail") << "08-edge" << 0.1 << "after transfers";
         QTest::newRow("system.maxNumSeqs") << "52-" << 8.0 << "a request waits for";
-        QTest::newRow("platform.bandwidth") << "35-" << 1e7 << "moving data on the critical path";
+        QTest::newRow("platform.bandwidth") << "35-" << 1e7 << "on the critical path, waiting for data";
         QTest::newRow("system.lead") << "39-" << 1.0 << "an item gets";
     }
     void aChangedNumberGetsItsReason() {
@@ -68,7 +68,8 @@ private slots:
     void aRepairIsNamedAndEndsTheComplaint() {
         QVERIFY(openExample("02-image"));
         document().editFile("cut", [](ScenarioFile& file) { file.failures.cuts = {{"storage", Time::fromSeconds(0.1)}}; });
-        QTRY_VERIFY(child<QWidget>("messageBar")->isVisible());
+        QTRY_VERIFY2(said().contains("storage, which is cut off for good"), qPrintable(said()));
+        QVERIFY(!child<QWidget>("messageBar")->isVisible());
         document().editFile("repair", [](ScenarioFile& file) { file.failures.cuts[0].repair = Time::fromSeconds(0.9); });
         QTRY_VERIFY2(said().startsWith("The repair of storage came at 1 s."), qPrintable(said()));
         QVERIFY(!said().contains("Only in") && !child<QWidget>("messageBar")->isVisible());
@@ -101,6 +102,8 @@ private slots:
                     .contains("7 processes instead of 5, the number of “heartbeat” messages is 228"));
         QVERIFY(why(runOf("nodes=5,latency=10ms", "")).contains("because a message takes 20 ms instead of 10 ms"));
         QVERIFY(why(runOf(five, "'seed': 5,")).startsWith("Compared with the baseline"));
+        const QString dropped = why(runOf(five, "'failures': {'messages': [{'to': 'log.n0', 'loss': 1, 'most': 1}]},"));
+        QVERIFY2(dropped.startsWith("n2 still becomes “leader”, at "), qPrintable(dropped));
         QCOMPARE(why(calm), "");
     }
 };

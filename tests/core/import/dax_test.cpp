@@ -148,7 +148,7 @@ TEST(Dax, MissingIsNotZero) {
 TEST(Dax, ALyingHeaderIsSaid) {
     const auto workload = imported(kDaxImporter, dax("<job id='a' runtime='1'/>", "jobCount='25'"));
     ASSERT_TRUE(workload.ok());
-    EXPECT_TRUE(says(workload->warnings, "declares 25 tasks but holds 1, which counts"));
+    EXPECT_TRUE(says(workload->warnings, "the file declares 25 tasks, but its content has 1, and that number is used"));
 }
 
 TEST(Dax, AWorkflowInsideIsOneTask) {

@@ -43,7 +43,7 @@ TEST(Stg, CountsWithAndWithoutDummies) {
         EXPECT_EQ(edgesOf(*workload->graph), "0->1 1->2 2->3");
         EXPECT_TRUE(workload->warnings.empty()) << workload->warnings[0];
     }
-    EXPECT_TRUE(says(imported(kStgImporter, "9\n" + rows)->warnings, "declares 9 tasks but holds 4, which counts"));
+    EXPECT_TRUE(says(imported(kStgImporter, "9\n" + rows)->warnings, "the file declares 9 tasks, but its content has 4, and that number is used"));
 }
 
 TEST(Stg, WithoutDummiesAndFromOne) {
@@ -80,7 +80,7 @@ TEST(Stg, ItsOwnRemarksAreCompared) {
     const auto misspelt = imported(kStgImporter, rows + "#   Edges             : 1 (+dammy edges : 2)\n");
     EXPECT_TRUE(says(misspelt->report.read, "declares 3 dependencies, which agrees"));
     const auto wrong = imported(kStgImporter, rows + "# CP Length : 8\n");
-    EXPECT_TRUE(says(wrong->warnings, "declares 8 s of critical path but holds 7, which counts"));
+    EXPECT_TRUE(says(wrong->warnings, "the file declares 8 s of critical path, but its content has 7, and that number is used"));
 }
 
 TEST(Stg, RefusalsNameLineAndTask) {

@@ -147,7 +147,7 @@ void LessonCommands::addSearchCommands(std::vector<SearchCommand>& commands) {
     for (const CourseEntry& entry : suggestedLessons(shownCourse(), player_.progress())) {
         const LessonCard lesson(entry, player_.progress());
         commands.push_back({CommandSearch::tr("Lesson %1").arg(lesson.title), lesson.conceptName, lesson.path,
-                            [this, path = lesson.path] { opener_.openPaths({path}); }});
+                            [this, path = lesson.path] { opener_.openPaths({path}); }, false});
     }
 }
 

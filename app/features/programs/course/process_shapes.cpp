@@ -74,6 +74,16 @@ std::vector<MessagePath> ProcessShapes::messagesSince(Time time, std::size_t pos
     return all;
 }
 
+std::vector<MessagePath> ProcessShapes::droppedSingly(Time before) const {
+    constexpr Time kInstant = Time::fromNanoseconds(1);  // the length of the rule that lossOfMessage() makes
+    const std::vector<MessageFault>& rules = run_.scenario->file.failures.messages;
+    if (rules.empty() || rules.back().duration != kInstant || rules.back().at >= before) return {};
+    const Time at = rules.back().at;
+    std::vector<MessagePath> dropped = messagesSince(at - kInstant, run_.trace->upperBound(at));
+    ranges::erase_if(dropped, [&](const MessagePath& path) { return path.reason != Reason::dropped || path.sent != at; });
+    return dropped;
+}
+
 // The role, and then the variables in the order in which the program has named them.
 std::vector<std::string> ProcessShapes::wordsOf(const ClusterFrame& frame, ProcessId process) const {
     constexpr std::size_t kMaxWords = 8, kMaxValueBytes = 40;
@@ -213,8 +223,11 @@ Packet ProcessShapes::packetOfMessage(const ClusterFrame& frame, const MessagePa
 std::size_t ProcessShapes::addPackets(const ClusterFrame& frame, const std::vector<Path>& partitions,
                                       std::vector<Packet>& packets) const {
     constexpr double kSecondsOfCross = 0.5;  // of playback
+    const Time since = frame.pace.after(frame.now(), -kSecondsOfCross);
+    std::vector<MessagePath> messages = messagesSince(since, frame.replay.position());
+    for (const MessagePath& message : droppedSingly(since)) messages.push_back(message);
     std::size_t leftOut = 0;
-    for (const MessagePath& message : messagesSince(frame.pace.after(frame.now(), -kSecondsOfCross), frame.replay.position())) {
+    for (const MessagePath& message : messages) {
         if (packets.size() >= kMaxPackets)
             ++leftOut;
         else if (Packet packet = packetOfMessage(frame, message, partitions); !packet.path.empty())

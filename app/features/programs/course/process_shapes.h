@@ -38,6 +38,8 @@ private:
     void drawProcessRow(const ClusterFrame& frame, ProcessId process, const Rect& row) const;
     // Those in flight after `position` records, and those that were lost from `time` on; heartbeats and replies come last.
     [[nodiscard]] std::vector<MessagePath> messagesSince(Time time, std::size_t position) const;
+    // The message that the user has dropped last, if that was before this time. Its cross stays.
+    [[nodiscard]] std::vector<MessagePath> droppedSingly(Time before) const;
     [[nodiscard]] Packet packetOfMessage(const ClusterFrame& frame, const MessagePath& message,
                                          const std::vector<Path>& partitions) const;
 

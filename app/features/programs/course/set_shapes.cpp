@@ -80,6 +80,7 @@ void drawNodeSets(const ClusterFrame& frame, const DrawnHistory& drawn) {
         Message name = programWord(population, *each.picture->instance.program, each.picture->variable.name, out.aliases());
         if (each.owner.valid() && pictures.size() == 1)
             name = Message("%1: %2", {out.nameOf(shortNameOf(each.owner, *frame.run.scenario)), name});
+        name = Message("%1 (%2 of %3)", {name, each.set.members.size(), each.picture->instance.count});
         // A member that is in no other set shows best which outline is meant.
         for (const bool isShared : {false, true}) {
             const auto takesName = [&](ProcessId member) {

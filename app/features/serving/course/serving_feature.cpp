@@ -1,5 +1,6 @@
 #include "app/common/course/course_feature.h"
 #include "app/common/course/view_needs.h"
+#include "app/features/serving/course/request_shapes.h"
 #include "core/scenario/managed_nodes.h"
 
 namespace loom {
@@ -14,6 +15,7 @@ constexpr ViewNeed kNeedsRequests{[](const Scenario& s) { return !replicasOf(s).
 CourseFeature servingCourseFeature() {
     CourseFeature feature;
     feature.viewNeeds = {{"requests", &kNeedsRequests}, {"batch", &kNeedsRequests}, {"load", &kNeedsRequests}};
+    feature.makeRequestLayer = picture::makeRequestShapes;
     return feature;
 }
 

@@ -4,6 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
+#include "core/io/text/lines.h"
 #include "core/systems/system_text.h"
 
 namespace loom {
@@ -236,9 +237,10 @@ std::vector<ReportTable> servingTables(const ServingPlan& plan, const ServingHis
 
 Message servingSummary(const ServingPlan& plan, std::span<const Figure> figures) {
     const auto value = [&](const char* name) { return figureValue(figures, name).value_or(0); };
-    const auto seconds = [&](const char* name) { return formatQuantity(value(name), Dimension::time); };
+    const auto rounded = [&](const char* name) { return finiteNumber(formatNumber(value(name), 3)).value_or(value(name)); };
+    const auto seconds = [&](const char* name) { return formatQuantity(rounded(name), Dimension::time); };
     if (value("requests") == 0) return Text("No request was completed.");
-    const std::string rate = formatNumber(value("throughput"), 4);
+    const std::string rate = formatNumber(rounded("throughput"));
     const Message speed =
         plan.hasTokens() && value("p99Tpot") > 0
             ? Message(
