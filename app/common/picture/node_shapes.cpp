@@ -28,10 +28,11 @@ bool drawName(const ClusterFrame& frame, NodeId node, const Rect& room, const Te
     constexpr std::size_t kLongestPlainHost = 12;  // the number of a short name alone would say little
     const std::string name = frame.nameOf(node);
     if (node == frame.platform().storage() && name == "storage") return frame.out.text(room, Text("Storage", "node"), style);
-    const std::string host = name.substr(0, name.find('.'));
+    const bool endsInAddress = name.find_last_not_of("0123456789.") + 1 < name.find('.');
+    const std::string host = endsInAddress ? name : name.substr(0, name.find('.'));
     if (frame.out.text(room, name, style) || frame.out.text(room, host, style)) return true;
-    for (std::size_t dash = host.find('-'); dash != std::string::npos && host.size() > kLongestPlainHost;
-         dash = host.find('-', dash + 1))
+    for (std::size_t dash = host.find_first_of("- "); dash != std::string::npos && host.size() > kLongestPlainHost;
+         dash = host.find_first_of("- ", dash + 1))
         if (frame.out.text(room, "…" + host.substr(dash + 1), style)) return true;
     return false;
 }

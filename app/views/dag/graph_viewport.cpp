@@ -98,7 +98,8 @@ int GraphViewport::suitedHeight(int width) const {
     constexpr int kStep = 30, kFewKinds = 3, kHeightOfKinds = 200;
     for (int height = kLowestStrip; height <= kHighestStrip; height += kStep)
         if (namesFit(areaIn({width, height}))) return std::min(height + kStep, kHighestStrip);
-    return scene_->kinds->order().size() <= kFewKinds ? kLowestStrip : kHeightOfKinds;
+    const bool showsEdgesOfTasks = !scenario().system && !scene_->kinds->isTelling() && scene_->graph->edgeCount() > 0;
+    return scene_->kinds->order().size() <= kFewKinds && !showsEdgesOfTasks ? kLowestStrip : kHeightOfKinds;
 }
 
 QRectF GraphViewport::boxOf(TaskId task) const {
