@@ -54,7 +54,7 @@ public:
         line->setContentsMargins(8, 4, 4, 4);
         line->addWidget(text_, 1);
         line->addWidget(continue_);
-        qobject_cast<QBoxLayout*>(navigator_.messages().parentWidget()->layout())->insertWidget(0, bar);
+        qobject_cast<QBoxLayout*>(navigator_.pages().parentWidget()->layout())->insertWidget(0, bar);
         connect(continue_, &QPushButton::clicked, this, [&parts] {
             parts.preferences.storeSizes();
             parts.recovery.handOverTo(completeProgram());

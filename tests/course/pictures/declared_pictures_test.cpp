@@ -202,7 +202,7 @@ TEST(DeclaredPictures, SetsOverlapInTheClusterUntilACrash) {
     const PlaybackPace pace(*run->trace);
     EXPECT_THAT(drawnTexts(picture::ClusterPicture(run).draw({replay, failures, pace}, {{0, 0, 900, 500}},
                                                              picture::svgTypeface(Language::english))),
-                HasSubstr("|overlap|n0: q|"));
+                HasSubstr("|overlap|n0: q (2 of 3)|"));
 }
 
 TEST(DeclaredPictures, RaftHasLogsAndVotesAndADetectorSuspects) {
