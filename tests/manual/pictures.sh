@@ -35,7 +35,7 @@ for language in zh en; do
   still compare examples/01-canonical-graph/scenario.json --view compare --at 90
   still tournament ranks.json
   [ $language = zh ] || still gallery examples/gallery/04-fraud-detection/scenario.json --at 25min
-  still requests chat.loom --at 1min
+  still requests chat.loom --at 4.55
   still protocol-bug stale-read.json
 
   window --lesson 1 &
