@@ -65,6 +65,7 @@ MainWindow::~MainWindow() {
     qDeleteAll(parts_->navigator.extensions());
     parts_.reset();
     delete takeCentralWidget();
+    delete findChild<MessageBar*>();
     delete status_;
 }
 

@@ -251,6 +251,8 @@ class Properties(unittest.TestCase):
     def check_window(self, case, run):
         if (window := PROGRAM.with_name("clusterloom-gui")).exists():
             variables = {name: value for name, value in os.environ.items() if not name.startswith("XDG_")}
+            if run["scheduler"] == "heft":  # the window takes fifo where no scheduler is named
+                case = case.having({"scheduler": "heft", **case.scenario})
 
             def texts_of(view):
                 subprocess.run([window, case.write(), "--lang=en", f"--view={view}", f"--screenshot={FOLDER}/case.svg"],
