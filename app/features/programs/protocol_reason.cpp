@@ -139,8 +139,9 @@ std::optional<Record> nextLeadingRole(const Run& run, Time since) {
     const Population& population = *run.scenario->population;
     for (const Record& record : RecordScan(*run.trace, {RecordKind::stateEntered}, run.trace->upperBound(since))) {
         if (record.subject >= population.processes.size()) continue;
-        const std::vector<ProgramLabel>& roles =
-            labelsOf(*population.programOf(record.process()).program, run.messages.get()).states;
+        const Program* program = population.programOf(record.process()).program;
+        if (program == nullptr) continue;
+        const std::vector<ProgramLabel>& roles = labelsOf(*program, run.messages.get()).states;
         if (record.a < roles.size() && roles[record.a].tone == Tone::strong) return record;
     }
     return std::nullopt;
