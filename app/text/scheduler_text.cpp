@@ -4,6 +4,7 @@
 #include <QStringList>
 
 #include "app/text/text.h"
+#include "core/io/fields/number_walk.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/schedule/families.h"
@@ -26,6 +27,14 @@ QString withSchedulerTitles(std::string_view text) {
                 if (name == each.name) part.replace(0, name.size(), messageText(each.title));
     }
     return parts.join(" + ");
+}
+
+QString schedulerPhrase(std::string_view text) {
+    const Result<Spec> spec = parseSpec(text);
+    if (!spec || spec->arguments.empty()) return withSchedulerTitles(text);
+    Messages settings;
+    for (const auto& [key, value] : spec->arguments) settings.push_back(Message("%1: %2", {parameterTitle(key), value}));
+    return messageText(Message("%1 (%2)", {withSchedulerTitles(spec->name).toStdString(), joinMessages(settings, Text("%1, %2"))}));
 }
 
 std::string withSchedulerName(const QString& text) {

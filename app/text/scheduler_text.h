@@ -16,7 +16,9 @@ struct ScenarioFile;
 
 // Writes the titles of schedulers for their registered names in a text such as "easy-count[preempt=true] + fifo".
 QString withSchedulerTitles(std::string_view text);
-// The reverse, for one scheduler. Any other text stays as it is.
+// The same with the parameters in words, for text that is not read back: "EASY backfilling (order: shortest)".
+QString schedulerPhrase(std::string_view text);
+// The reverse of withSchedulerTitles(), for one scheduler. Any other text stays as it is.
 std::string withSchedulerName(const QString& text);
 
 // The scheduler of the registry a text names, or a script, which is opened only by who runs it and says what is wrong with it.

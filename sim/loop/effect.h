@@ -70,7 +70,7 @@ struct Timer {
 // A provider acts on a node. One that is off stays down until the same logic switches it on, whatever fails or is repaired. The answer
 // is a NodeChanged, if anything changes.
 struct SwitchNode {
-    enum class To : std::uint8_t { off, on, cordoned, open };
+    enum class To : std::uint8_t { off, on, cordoned, open, lost };  // lost: down for good, as after a crash
     NodeId node;
     To to = To::off;
     Reason reason = Reason::none;

@@ -246,6 +246,12 @@ bool ScenarioInput::leavesSchedulerOpen(const Overrides& overrides) const {
     return !overrides.sets("scheduler") && !overrides.sets("system") && !file->system && file->workloads.empty();
 }
 
+void ScenarioInput::followJobLog(const Overrides& overrides) {
+    if (!imports) imports = overrides.imports ? overrides.imports : std::make_shared<ImportCache>();
+    if (file && !file->system && isWorkloadAlone(*file, path))
+        replayAsJobLog(*file, {named.platform || !overrides.platform.empty(), named.scheduler}, *imports);
+}
+
 bool Overrides::sets(std::string_view key) const {
     return ranges::any_of(settings, [key](const std::string& word) {
         const Result<Setting> setting = parseSetting(word);

@@ -57,6 +57,8 @@ struct ScenarioInput {
 
     // Whether nobody has named a scheduler, so that a study may choose one that suits the work.
     [[nodiscard]] bool leavesSchedulerOpen(const Overrides& overrides) const;
+    // Gives a log of jobs that stands alone its own cluster and a batch policy, unless others are named. It sets `imports`.
+    void followJobLog(const Overrides& overrides);
 };
 
 // Applies the overrides and resolves the scenario, which is to run under each of `schedulers`, if there are any. A script is

@@ -40,4 +40,6 @@ MessageFault lossOfMessage(const Population& population, ProcessId from, Process
     return fault;
 }
 
+bool losesOneMessage(const MessageFault& fault) { return fault.most == 1 && fault.duration == Time::fromNanoseconds(1); }
+
 }  // namespace loom

@@ -38,6 +38,8 @@ bool isOfNode(const NodeCrash& crash, NodeId node, const Platform& platform,
 
 // The rule that loses the first message that one process sends to another at a time.
 MessageFault lossOfMessage(const Population& population, ProcessId from, ProcessId to, Time sent);
+// Whether the rule is one that lossOfMessage() makes.
+bool losesOneMessage(const MessageFault& fault);
 
 inline bool isTaskFault(FaultRequest::Kind kind) {
     return kind == FaultRequest::Kind::taskError || kind == FaultRequest::Kind::corruptResult;

@@ -13,8 +13,8 @@ namespace {
 // The name of the step is shortened, so that the sentence stays whole.
 void drawChangeText(picture::Drawing& out, const picture::Rect& room, const Improvement& change) {
     for (const std::string& form :
-         picture::shorterForms(change.pattern ? picture::lastPartOfName(change.step) : out.say(change.what)))
-        if (out.text(room, change.pattern ? out.say(Message(*change.pattern, {form})) : form)) return;
+         picture::shorterForms(change.step.empty() ? out.say(change.what) : picture::lastPartOfName(change.step)))
+        if (out.text(room, change.step.empty() ? form : out.say(Message(change.what.pattern(), {form})))) return;
 }
 
 void drawChange(picture::Drawing& out, const picture::Rect& row, const Improvement& change, double now) {

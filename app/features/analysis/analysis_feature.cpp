@@ -24,7 +24,7 @@ QWidget* makeAdviceView(Studio& studio) {
 }
 
 bool isAnalyzable(const Scenario& scenario) {
-    return scenario.graph->taskCount() > 0 && !scenario.system && !isOfJobs(scenario) && !hasKeyMeasures(scenario);
+    return isWorkflow(scenario) && !hasKeyMeasures(scenario);
 }
 
 QString refuseAdvice(Studio& studio) {

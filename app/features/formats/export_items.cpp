@@ -86,7 +86,8 @@ QList<ExportItem> exportItems(Studio& studio, PageStack& rooms, const ViewInfo& 
         if (view.kind == ViewKind::page && &view != &firstPage)
             addItemsOfPage(items, studio, rooms, view, tabTitle(view.tab) + " › ");
     for (const Exporter& exporter : exporters())
-        items << ExportItem{groupOf(exporter.subject), toQString(exporter.name), registryText(exporter.title), nullptr, nullptr, &exporter, missingOf(studio, exporter.subject)};
+        if (exporter.suits == nullptr || (studio.scenario() && exporter.suits(*studio.scenario())))
+            items << ExportItem{groupOf(exporter.subject), toQString(exporter.name), registryText(exporter.title), nullptr, nullptr, &exporter, missingOf(studio, exporter.subject)};
     stableSort(items, [](const ExportItem& a, const ExportItem& b) { return a.group < b.group; });
     return items;
 }

@@ -58,7 +58,7 @@ QString PlanLabels::axisName(const std::string& path, const ScenarioFile& file) 
 }
 
 QString PlanLabels::tick(const PlanAxis& axis, const std::string& value) {
-    if (axis.path == kPlanScheduler) return withSchedulerTitles(value).section('/', -1);
+    if (axis.path == kPlanScheduler) return schedulerPhrase(value).section('/', -1);
     const Result<double> number = parseQuantity(value, axis.range.dimension);
     return number ? fieldText(*number, axis.range) : toQString(value).section('/', -1);
 }
@@ -113,7 +113,7 @@ QString PlanLabels::past(const PlanBasis& basis) {
     if (!basis.past) return {};
     // A slider or an edit may have made it another cluster than the log's.
     const QString how = tr("The log, replayed by %1 on %2")
-                            .arg(withSchedulerTitles(schedulersText(*basis.file)), messageText(nodesPhrase(basis.cluster.nodes)));
+                            .arg(schedulerPhrase(schedulersText(*basis.file)), messageText(nodesPhrase(basis.cluster.nodes)));
     return labelled(how, messageText(basis.past->headline));
 }
 
@@ -198,7 +198,7 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
                           inputs.mttr > 0 ? time(inputs.mttr) : messageText(Text("never", "failing or repaired")));
     if (inputs.axis.path != kPlanScheduler)
         lines << labelled(tr("Scheduler"),
-                          withSchedulerTitles(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
+                          schedulerPhrase(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
     const Headline runs = headlineOf({describeRuns(answer, settingNames(answer))});
     const std::uint64_t firstSeed = file.seed + answer.answer().firstRun;
     lines << caveats(answer) << labelled(runs.text, runs.detail)

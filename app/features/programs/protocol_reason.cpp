@@ -95,6 +95,10 @@ bool hasCrashOf(const Run& run, const std::string& process, Time at) {
     return false;
 }
 
+const std::string& nodeOfProcess(const Run& run, const Record& record) {
+    return run.scenario->platform->node(run.scenario->population->processes[record.subject].node).name;
+}
+
 // Says who next takes the role that a process lost by the record `crash`.
 Message successionOf(const Run& run, std::size_t crash, std::uint32_t role) {
     const Population& population = *run.scenario->population;
@@ -103,14 +107,11 @@ Message successionOf(const Run& run, std::size_t crash, std::uint32_t role) {
     const std::vector<ProgramLabel>& roles = labelsOf(*program.program, run.messages.get()).states;
     if (role >= roles.size()) return {};
     const Message word = picture::programWord(population, *program.program, roles[role].name, {});
-    const auto nodeOf = [&](const Record& record) {
-        return run.scenario->platform->node(population.processes[record.subject].node).name;
-    };
     for (const Record& next : RecordScan(*run.trace, {RecordKind::stateEntered}, crash))
         if (next.a == role && program.has(next.process()))
             return Message("%1 went down in the role “%2”, which %3 took %4 later",
-                           {nodeOf(down), word, nodeOf(next), momentText(next.time - down.time).toStdString()});
-    return Message("%1 went down in the role “%2”, which no node took afterwards", {nodeOf(down), word});
+                           {nodeOfProcess(run, down), word, nodeOfProcess(run, next), momentText(next.time - down.time).toStdString()});
+    return Message("%1 went down in the role “%2”, which no node took afterwards", {nodeOfProcess(run, down), word});
 }
 
 // Describes the first crash that `other` does not have and that hits the last holder of a role; empty if there is none.
@@ -158,11 +159,9 @@ Message leaderAfterDrop(const Run& run, const Run& baseline) {
     if (!now || !before) return {};
     const Population& population = *run.scenario->population;
     const Program& program = *population.programOf(now->process()).program;
-    const auto nodeOf = [](const Run& of, const Record& record) {
-        return of.scenario->platform->node(of.scenario->population->processes[record.subject].node).name;
-    };
     const Message role = picture::programWord(population, program, labelsOf(program, run.messages.get()).states[now->a].name, {});
-    const std::string node = nodeOf(run, *now), other = nodeOf(baseline, *before), time = momentText(now->time).toStdString();
+    const std::string &node = nodeOfProcess(run, *now), &other = nodeOfProcess(baseline, *before);
+    const std::string time = momentText(now->time).toStdString();
     return node == other ? Message("%1 still becomes “%2”, at %3.", {node, role, time})
                          : Message("%1 becomes “%2” in place of %4, at %3.", {node, role, time, other});
 }

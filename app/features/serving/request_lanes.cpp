@@ -16,8 +16,6 @@ constexpr std::size_t kRequestsWithOwnLanes = 24;  // more requests than this re
 
 }  // namespace
 
-const ServingPlan* servingPlanIn(const Scenario& scenario) { return dynamic_cast<const ServingPlan*>(scenario.system.get()); }
-
 RequestLanes::RequestLanes(RunPtr of)
     : run(std::move(of)),
       plan(*servingPlanIn(*run->scenario)),

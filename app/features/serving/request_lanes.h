@@ -6,14 +6,12 @@
 #include <vector>
 
 #include "core/features/serving/system/serving_history.h"
+#include "core/features/serving/system/serving_plan.h"
 #include "core/results/trace/run.h"
 
 namespace loom {
 
 inline constexpr std::size_t kRequestPhases = static_cast<std::size_t>(RequestPhase::preempted) + 1;
-
-// Null unless the scenario runs under the system `serving`.
-const ServingPlan* servingPlanIn(const Scenario& scenario);
 
 // Made on any thread from the records published so far, and immutable afterwards.
 struct RequestLanes {

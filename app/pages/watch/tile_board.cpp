@@ -34,6 +34,7 @@ TileBoard::TileBoard(const SceneInfo& scene) : QSplitter(Qt::Vertical) {
         shares_ << row.size;
     }
     setSizes(shares_);
+    hasGraphOnTop_ = count() == 2 && scene.tiles.front().places.size() == 1 && tiles_.front().place->key == QByteArray("graph");
 }
 
 void TileBoard::gather(const Function<QWidget*(const char* key)>& viewOf) {
@@ -69,7 +70,7 @@ void TileBoard::moveTile(const Tile& tile, QSplitter& row) {
 
 void TileBoard::fitTiles() {
     const bool isLow = height() < 450, isNarrow = width() < 820;
-    if (count() == 2 && tiles_[1].isFirst && !property("sizedByHand").toBool()) {
+    if (hasGraphOnTop_ && !property("sizedByHand").toBool()) {
         constexpr int kSimpleGraph = 140, kWithLegend = 165;  // pixels
         const int top = std::max(kWithLegend, height() / 4);
         setSizes(topHeight_ > 0 && topHeight_ <= kSimpleGraph ? QList{top, std::max(top, height() - top)} : shares_);

@@ -56,10 +56,7 @@ void sumUpJobWaits(JobLedger& ledger) {
 
 bool isBatchPolicy(const std::string& scheduler) { return familyOf(scheduler) == "batch queues"; }
 
-bool isImportedWorkflow(const Scenario& scenario) {
-    return std::holds_alternative<FileReference>(scenario.file.workload) && !scenario.system && !isOfJobs(scenario) &&
-           scenario.graph->taskCount() > 0;
-}
+bool isWorkflow(const Scenario& scenario) { return scenario.graph->taskCount() > 0 && !scenario.system && !isOfJobs(scenario); }
 
 bool isOfJobs(const Scenario& scenario) {
     const TaskGraph& graph = *scenario.graph;

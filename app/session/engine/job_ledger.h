@@ -16,8 +16,8 @@ bool isBatchPolicy(const std::string& scheduler);
 
 // Whether the tasks are batch jobs: a batch policy schedules them, or they have users, queues or estimates.
 bool isOfJobs(const Scenario& scenario);
-// Whether it is a task graph or a recorded run from a user's file, under a scheduler.
-bool isImportedWorkflow(const Scenario& scenario);
+// Whether it is a task graph or a recorded run, under a scheduler.
+bool isWorkflow(const Scenario& scenario);
 
 struct JobEntry {
     Time submit = Time::zero();

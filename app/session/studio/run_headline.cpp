@@ -149,19 +149,19 @@ public:
                                                   : tr("The scenario's cluster needs %1; the real run took %2.").arg(now, before),
                     tr("Compared with %1.").arg(baselineName)};
         }
-        const QString subject = !hasTasks()                    ? tr("The run")
-                                : digest_.system               ? tr("Under %1 the job").arg(systemName())
-                                : digest_.workloads.size() > 1 ? tr("The last workload")
-                                                               : tr("The job");
+        const int subject = !hasTasks() ? 0 : digest_.system ? 1 : digest_.workloads.size() > 1 ? 2 : 3;
         const bool ofJobs = digest_.jobs && baseline.digest_.jobs;
         // Unlike tr(), a Message drops the space after a Chinese subject.
-        const auto say = [&](const Text& pattern) {
-            return messageText(Message(pattern, {subject.toStdString(), now.toStdString(), before.toStdString()}));
+        const auto endsAfter = [&](const Text& opening) {
+            const Message who(opening, {subject, digest_.system ? systemName().toStdString() : "", changes.value(0).toStdString()});
+            return messageText(Message(!baseline.run_.complete() ? Text("%1 ends at %2; the baseline did not finish.")
+                                       : now == before           ? Text("%1 still ends at %2.")
+                                                                 : Text("%1 ends at %2 instead of %3."),
+                                       {who, now.toStdString(), before.toStdString()}));
         };
-        const QString ends = !baseline.run_.complete() ? say(Text("%1 ends at %2; the baseline did not finish."))
-                             : ofJobs                  ? jobsAgainst(*baseline.digest_.jobs)
-                             : now == before           ? say(Text("%1 still ends at %2."))
-                                                       : say(Text("%1 ends at %2 instead of %3."));
+        const QString ends = ofJobs && baseline.run_.complete()
+                                 ? jobsAgainst(*baseline.digest_.jobs)
+                                 : endsAfter(Text("%select{The run|Under %2 the job|The last workload|The job}1"));
         FailurePlan earlier = baseline.run_.world == WorldKind::real ? FailurePlan() : baseline.scenario_.file.failures;
         QStringList added = takeRepairPhrases(scenario_.file.failures, earlier);
         added << faults(earlier);
@@ -177,7 +177,7 @@ public:
         // A single difference opens the sentence. With several, none of them is known to be the cause.
         if (added.size() + changes.size() == 1 && removed.isEmpty())
             return {changes.isEmpty() || ofJobs ? joinedSentences({causes, ends})
-                                                : tr("With %1, %2").arg(changes.front(), ends.left(1).toLower() + ends.mid(1)),
+                                                : endsAfter(Text("With %3, %select{the run|under %2 the job|the last workload|the job}1")),
                     joinedSentences({reason, workloads(), costs()})};
         const QString detail = joinedSentences({causes, gone});
         return {ends, joinedSentences({detail.isEmpty() ? tr("Compared with %1.").arg(baselineName) : detail, reason, costs()})};

@@ -18,7 +18,7 @@ QFont detailFontOf(const QFont& font);
 QFont headingFontOf(const QFont& font);
 
 // A task that runs for a second time keeps the look of a retry.
-inline TaskState shownState(const TaskStatus& task) {
+inline TaskState lookOfAttempt(const TaskStatus& task) {
     return task.state == TaskState::running && task.attempts > 1 ? TaskState::retry : task.state;
 }
 

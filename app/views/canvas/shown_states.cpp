@@ -7,16 +7,16 @@
 namespace loom {
 
 ShownStates::ShownStates(const Scenario& scenario, const Replay& replay)
-    : scenario_(&scenario), replay_(&replay), hasFailures_(!scenario.file.failures.empty()) {
-    if (replay.countOf(TaskState::transfer) == 0) return;
-    for (const ActiveTransfer& transfer : replay.transfers()) arriving_.emplace_back(transfer.data, transfer.to);
-    std::sort(arriving_.begin(), arriving_.end());
-}
+    : scenario_(&scenario), replay_(&replay), hasFailures_(!scenario.file.failures.empty()) {}
 
 // A system moves data in ways of its own, which name no task.
 bool ShownStates::waitsForCore(TaskId task) const {
     const TaskStatus& status = replayed()[task.index()];
     if (status.lane != Record::kNone || scenario_->system) return false;
+    if (arriving_.empty()) {
+        for (const ActiveTransfer& transfer : replay_->transfers()) arriving_.emplace_back(transfer.data, transfer.to);
+        std::sort(arriving_.begin(), arriving_.end());
+    }
     return arriving_.empty() || ranges::none_of(scenario_->graph->inputs(task), [&](DataId data) {
                return std::binary_search(arriving_.begin(), arriving_.end(), std::pair(data, status.node));
            });

@@ -34,7 +34,7 @@ private:
     const Scenario* scenario_;
     const Replay* replay_;
     bool hasFailures_;
-    std::vector<std::pair<DataId, NodeId>> arriving_;  // sorted
+    mutable std::vector<std::pair<DataId, NodeId>> arriving_;  // sorted; filled for the first task that needs it
 };
 
 }  // namespace loom

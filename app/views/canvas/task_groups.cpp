@@ -37,7 +37,8 @@ ColorBy suitedColors(const Scenario& scenario) {
     if (isOfJobs(scenario)) return ColorBy::wait;
     constexpr std::size_t kMostFollowedSingly = 60;  // tasks; colours by state also show what failures cost
     const bool isLarge = !scenario.system && scenario.graph->taskCount() > kMostFollowedSingly && scenario.file.failures.empty();
-    return (isLarge || isImportedWorkflow(scenario)) && scenario.graph->kindCount() > 1 ? ColorBy::kind : ColorBy::state;
+    const bool isImported = isWorkflow(scenario) && std::holds_alternative<FileReference>(scenario.file.workload);
+    return (isLarge || isImported) && scenario.graph->kindCount() > 1 ? ColorBy::kind : ColorBy::state;
 }
 
 void setColorBy(ColorBy by) {

@@ -30,7 +30,7 @@ void dropImpliedEdges(KindLayout& layout) {
     stableSort(layout.edges, {}, [&](const KindEdge& edge) { return SIZE_MAX - columnOf(edge.to); });
     std::vector<std::uint64_t> next(layout.boxes.size()), beyond(layout.boxes.size());
     for (const KindEdge& edge : layout.edges) {
-        if (columnOf(edge.to) < columnOf(edge.from)) continue;
+        if (layout.leadsBack(edge)) continue;
         next[edge.from] |= onlyBit(edge.to);
         beyond[edge.from] |= next[edge.to] | beyond[edge.to];
     }

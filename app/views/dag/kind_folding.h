@@ -36,6 +36,7 @@ struct KindLayout {
     std::vector<KindEdge> edges;         // without those that others imply
     std::vector<std::size_t> boxOfKind;  // by kind
 
+    [[nodiscard]] bool leadsBack(const KindEdge& edge) const { return boxes[edge.to].column < boxes[edge.from].column; }
     // -1 if there is none.
     [[nodiscard]] int boxAt(picture::Point point) const;
 };

@@ -93,7 +93,7 @@ void drawKinds(picture::Drawing& out, const DagScene& scene, const KindLayout& l
     for (const bool isCritical : {false, true})
         for (const KindEdge& edge : layout.edges) {
             picture::Stroke stroke = isCritical ? kCriticalStroke : kPlainStroke;
-            stroke.dashed = layout.boxes[edge.to].column < layout.boxes[edge.from].column;
+            stroke.dashed = layout.leadsBack(edge);
             if (edge.isCritical == isCritical) out.arrow(edge.path, stroke);
         }
     for (const EdgeFlow& flow : frame.flows) {
@@ -128,6 +128,9 @@ void drawKindLegend(picture::Drawing& out, picture::Rect room, const KindLayout&
     }
     if (const picture::Rect sample = entry(Text("runs now")); !sample.empty())
         drawRunningSign(out, sample.centre(), picture::Ink::running);
+    if (ranges::any_of(layout.edges, [&](const KindEdge& edge) { return layout.leadsBack(edge); }))
+        if (const picture::Rect sample = entry(Text("back to an earlier kind")); !sample.empty())
+            out.line({{sample.x, sample.centre().y}, {sample.right(), sample.centre().y}}, {picture::Ink::edge, 1, true});
     if (isClickable) out.text(room, Text("Click a box to see its tasks."), {picture::Ink::muted, 1});
 }
 

@@ -74,7 +74,7 @@ private:
 
     // Edges to one box share their lanes.
     void route(const KindEdge& edge) {
-        const bool leadsBack = items_[edge.to].column < items_[edge.from].column;
+        const bool leadsBack = layout_.leadsBack(edge);
         std::vector<std::size_t>& way = routes_.emplace_back(1, edge.from);
         while (way.back() != edge.to) {
             const std::size_t last = way.back(), column = leadsBack ? items_[last].column - 1 : items_[last].column + 1;
@@ -146,7 +146,7 @@ private:
     // An edge that leads back meets its boxes below their middle, clear of the one that leads on.
     void trace(KindEdge& edge, const std::vector<std::size_t>& way) const {
         constexpr int kSteps = 10;
-        const double direction = items_[edge.to].column < items_[edge.from].column ? -1 : 1;
+        const double direction = layout_.leadsBack(edge) ? -1 : 1;
         const auto side = [&](const Item& item, double towards) {
             return picture::Point{xOf(item.column) + towards * width_ / 2, item.y + (direction < 0 ? 0.3 * item.height : 0)};
         };

@@ -60,7 +60,7 @@ void TaskBoard::paint(QPainter& painter, const GraphFrame& frame) const {
     painter.setFont(detailFontOf(frame.font));
     for (std::size_t place = 0; const QString& label : labels_) {
         const TaskId task = tasks_[place];
-        paintTaskChip(painter, chipAt(place++), shownState(frame.status(task)), frame.colorOf(task), label);
+        paintTaskChip(painter, chipAt(place++), lookOfAttempt(frame.status(task)), frame.colorOf(task), label);
     }
 }
 

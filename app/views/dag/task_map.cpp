@@ -5,6 +5,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <set>
 #include <utility>
 
 #include <QPainter>
@@ -17,6 +18,7 @@
 #include "app/views/canvas/state_glyph.h"
 #include "app/views/dag/recovery_marks.h"
 #include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/scenario/task_workload.h"
 
@@ -87,7 +89,7 @@ struct SceneShapes {
         const bool named = kNodeHeight * camera.scale >= font.pixelSize();
         for (const TaskId task : tasks) {
             const QString text = named ? fittingName(metrics, scene.labelOf(task), boxOf(task).width() - 4) : QString();
-            paintTaskChip(painter, boxOf(task), shownState(frame.status(task)), frame.colorOf(task), text);
+            paintTaskChip(painter, boxOf(task), lookOfAttempt(frame.status(task)), frame.colorOf(task), text);
         }
     }
 
@@ -345,10 +347,18 @@ bool TaskMap::paintFigure(QPainter& painter, const GraphFrame& frame, const QRec
         shapes.camera.fit(figurePart(), area.size().toSize(), 0, std::numeric_limits<double>::max());
         shapes.camera.pan(area.topLeft());
     }
-    const std::vector<TaskId> tasks = shapes.visibleTasks();
-    if (tasks.size() > kMaxFigureTasks) return false;
-    const std::vector<EdgeId> lines = shapes.edgesOf(tasks);
-    if (lines.size() > kMaxFigureEdges) return false;
+    std::vector<TaskId> tasks = shapes.visibleTasks();
+    std::vector<EdgeId> lines = shapes.edgesOf(tasks);
+    const bool hasManyEdges = lines.size() > kMaxFigureEdges;
+    if ((tasks.size() > kMaxFigureTasks || hasManyEdges) && scene->kinds->isTelling()) return false;
+    if (hasManyEdges) lines.clear();
+    if (tasks.size() > kMaxFigureTasks) {  // of the dots that cover each other, one is kept
+        std::set<std::pair<int, int>> taken;
+        ranges::erase_if(tasks, [&](TaskId task) {
+            const QPoint cell = (shapes.boxOf(task).center() / 2).toPoint();
+            return !taken.emplace(cell.x(), cell.y()).second;
+        });
+    }
     painter.save();
     painter.setClipRect(area + (QMarginsF() + 4), Qt::IntersectClip);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -358,6 +368,9 @@ bool TaskMap::paintFigure(QPainter& painter, const GraphFrame& frame, const QRec
     else
         shapes.dots(tasks);
     shapes.overlays();
+    painter.setFont(detailFontOf(frame.font));
+    painter.setPen(Theme::instance().colors().text);
+    if (hasManyEdges) painter.drawText(area, Qt::AlignRight | Qt::AlignBottom, messageText(Text("The edges are too many to draw.")));
     painter.restore();
     return true;
 }

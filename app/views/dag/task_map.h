@@ -49,7 +49,8 @@ public:
 
     // Small graphs are painted as shapes, large ones as pixels.
     void paint(QPainter& painter, const GraphFrame& frame);
-    // Paints the visible part of the graph as shapes. Returns false, having painted nothing, if there are too many of them.
+    // Paints the visible part of the graph as shapes. Returns false, having painted nothing, if they are too many and the
+    // kinds of task can stand in for them.
     bool paintFigure(QPainter& painter, const GraphFrame& frame, const QRectF& area) const;
 
 private:

@@ -6,10 +6,10 @@
 
 #include "app/state/difference_phrases.h"
 #include "app/state/run_figure.h"
+#include "app/text/job_traits.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/units.h"
-#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
@@ -148,7 +148,7 @@ std::optional<TimeEnds> RunPair::ends() const {
     found.thinText = (differsByFaults_ ? tr("before: %1") : tr("baseline: %1")).arg(endText(*before, found.thin, found.main));
     found.mainText = (differsByFaults_ ? tr("now: %1") : tr("this run: %1")).arg(endText(*now, found.main, found.thin));
     if (before == Outcome::finished && now == Outcome::finished && found.thin != found.main &&
-        replicasOf(*model()->run()->scenario).empty())  // a service ends with its last request, whatever happened before
+        jobTraitsOf(*model()->run()->scenario).isJudgedByTasks)  // a service ends with its last request, whatever happened before
         found.difference =
             (found.main > found.thin ? QStringLiteral("+ ") : QStringLiteral("− ")) + shownDifference(found.main, found.thin);
     return found;

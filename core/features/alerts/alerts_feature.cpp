@@ -25,9 +25,11 @@ Status seriesOfRun(const ExportSource& source, const std::string& path, Progress
     return saveSeries(*source.run, format, path, progress);
 }
 
+bool hasMonitor(const Scenario& scenario) { return scenario.part<AlertPlan>() != nullptr; }
+
 void addFiredAlerts(const ReportView& view, Listing<Message>& harms) {
     const Scenario& scenario = *view.run.scenario;
-    if (scenario.part<AlertPlan>() == nullptr) return;
+    if (!hasMonitor(scenario)) return;
     std::vector<std::string> fired;
     for (const AlertSpan& alert : alertSpans(view.run))
         if (!alert.firing.isNever()) fired.push_back(alertName(scenario, alert) + " @ " + secondsText(alert.firing));
@@ -81,7 +83,7 @@ CoreFeature alertsCoreFeature() {
                              "what happens between two scrapes",
                              nullptr,
                              nullptr,
-                             seriesOfRun<SeriesFormat::prometheus>},
+                             seriesOfRun<SeriesFormat::prometheus>, false, hasMonitor},
                             {"openmetrics",
                              "the monitor's series as OpenMetrics, for backfilling",
                              {"om"},
@@ -89,7 +91,7 @@ CoreFeature alertsCoreFeature() {
                              "what happens between two scrapes",
                              nullptr,
                              nullptr,
-                             seriesOfRun<SeriesFormat::openMetrics>}});
+                             seriesOfRun<SeriesFormat::openMetrics>, false, hasMonitor}});
     };
     feature.addHarms = addFiredAlerts;
     feature.addScenarioKeys = addAlertsScenarioKeys;

@@ -41,7 +41,7 @@ const AnswerModel* requestAnswerModel(const Scenario& scenario) {
 
 // The errors were measured for today's roofline only.
 bool hasStepRange(const RunSectionInput& in) {
-    const auto* plan = dynamic_cast<const ServingPlan*>(in.scenario().system.get());
+    const ServingPlan* plan = servingPlanIn(in.scenario());
     return plan != nullptr && plan->setup.step.roofline && in.scenario().file.modelRevision > ModelRevision::wholeCores;
 }
 

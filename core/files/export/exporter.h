@@ -67,6 +67,8 @@ struct Exporter {
     // Where there is no `write`.
     Status (*save)(const ExportSource& source, const std::string& path, Progress& progress) = nullptr;
     bool folder = false;  // it is written as a folder of files
+    // Whether the scenario has what the format is about. Null: every one has.
+    bool (*suits)(const Scenario& scenario) = nullptr;
 };
 std::span<const Exporter> exporters();
 

@@ -42,7 +42,7 @@ std::vector<StepTotal> stepsOfLongestChain(const TaskGraph& graph);
 
 // A long name without the folders or workflows before it.
 std::string shortStepName(std::string_view name);
-// "mostly A", "mostly A and B", or "led by A and B" if these have less than half of the time.
+// "mostly A", "mostly A and B", or "led by A and B" if these have less than half of the time. Tasks without a kind are counted.
 Message mainSteps(std::span<const StepTotal> steps);
 
 }  // namespace loom

@@ -220,7 +220,7 @@ struct FailurePlan {
     std::string log;    // a table of failures that happened, relative to the scenario file
     std::uint32_t need = 0;  // nodes that must be up for the measure serviceAvailability; 0: more than half
     // How long a transfer stands still on a cut link before it fails and is asked for again. Where the
-    // link never heals the run then fails.
+    // link never heals, a node that is cut off counts as lost; without such a node the run fails.
     double stallTimeout = 60;  // s
     [[nodiscard]] bool empty() const {
         return crashes.empty() && random.empty() && slowdowns.empty() && cuts.empty() && randomCuts.empty() &&

@@ -164,7 +164,7 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
         for (const StepTotal& step : std::span(*steps).first(std::min(steps->size(), most)))
             if (ranges::count(names, step.name) == 0) names.push_back(step.name);
     const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {
-        changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step, pattern});
+        changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step});
     };
     for (const std::string& name : names)
         addOfStep(Text("Make %1 twice as fast"), name, {"speedups.+", "{\"tasks\":" + jsonText(name) + ",\"factor\":2}"});
@@ -257,9 +257,8 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
 
 Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, const Caller& caller, const Progress& progress) {
     Overrides& overrides = request.overrides;
-    overrides.imports = input.imports ? input.imports : std::make_shared<ImportCache>();
-    if (input.file && !input.file->system && isWorkloadAlone(*input.file, input.path))
-        replayAsJobLog(*input.file, input.named, *overrides.imports);
+    input.followJobLog(overrides);
+    overrides.imports = input.imports;
     if (input.leavesSchedulerOpen(overrides)) scheduleAsTasksCome(*input.file);
     const std::string path = input.path;
     std::vector<Spec> none;

@@ -30,9 +30,8 @@ struct WorkerPoint {
 
 struct Improvement {
     Message what;
-    std::vector<Setting> settings;     // make it in the analyzed scenario
-    std::string step = {};             // which it concerns; may be empty
-    std::optional<Text> pattern = {};  // of `what`, if that has the step's name as its argument
+    std::vector<Setting> settings;  // make it in the analyzed scenario
+    std::string step = {};          // which it concerns, and whose name is then the argument of `what`; may be empty
     double time = 0;
 };
 

@@ -112,7 +112,7 @@ void DataMover::transferLost(const Lost& lost, Context& context) {
         if (lost.cutOff == setup_.platform.storage())
             return tasks_.fail(Message("node %1 needs data from %2, which is cut off for good; give the link a repair time",
                                        {node, setup_.platform.node(lost.cutOff).name}));
-        context.request(SwitchNode{lost.cutOff, SwitchNode::To::off, Reason::linkFailed});
+        context.request(SwitchNode{lost.cutOff, SwitchNode::To::lost, Reason::linkFailed});
     }
     if (lost.reason == Reason::corrupted && checks_.refuse(transfer.data, transfer.to) == TaskTable::kMaxLosses &&
         !tasks_.finished())

@@ -101,7 +101,7 @@ void SimWorld::ripen(const SimEntry& entry) {
 
 void SimWorld::switchNode(LogicId from, const SwitchNode& order) {
     NodeState& state = nodes_[order.node.index()];
-    if (order.reason == Reason::linkFailed) {
+    if (order.to == SwitchNode::To::lost) {
         const bool worked = works(order.node);
         state.isCutOff = true;
         noticeLife(order.node, worked, order.reason);

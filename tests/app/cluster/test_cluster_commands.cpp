@@ -100,7 +100,12 @@ private slots:
         const double sent = state().cursor().seconds();
         goTo(sent + 0.02);
         press("request vote");
-        const MessageKey message = state().selection().message();
+        // The first request of its instant is dropped, so that others follow it in the trace.
+        MessageKey message = state().selection().message();
+        for (const picture::Shape& shape : view_->drawing().shapes())
+            message.value = std::min(message.value, shape.target.thing.message().value);
+        state().select(message);
+        view_->repaint();
         press("Drop the message");
         goTo(sent + 0.1);
         std::vector<std::uint32_t> lost;
@@ -111,7 +116,7 @@ private slots:
         goTo(state().end().seconds() / 2);
         view_->repaint();
         QVERIFY(ranges::any_of(view_->drawing().shapes(),
-                               [&](const picture::Shape& shape) { return shape.target.thing == message; }));
+                               [&](const picture::Shape& shape) { return shape.target.thing == message && shape.stroke.ink == picture::Ink::failed; }));
     }
 
     void timeGoesOnBetweenTheRecordsOfARealRun() {

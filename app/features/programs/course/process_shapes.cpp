@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "app/common/picture/cluster_frame.h"
+#include "app/common/picture/fault_request.h"
 #include "app/features/programs/course/program_words.h"
 #include "app/features/programs/course/set_shapes.h"
 #include "core/base/ranges.h"
@@ -75,11 +76,10 @@ std::vector<MessagePath> ProcessShapes::messagesSince(Time time, std::size_t pos
 }
 
 std::vector<MessagePath> ProcessShapes::droppedSingly(Time before) const {
-    constexpr Time kInstant = Time::fromNanoseconds(1);  // the length of the rule that lossOfMessage() makes
     const std::vector<MessageFault>& rules = run_.scenario->file.failures.messages;
-    if (rules.empty() || rules.back().duration != kInstant || rules.back().at >= before) return {};
+    if (rules.empty() || !losesOneMessage(rules.back()) || rules.back().at >= before) return {};
     const Time at = rules.back().at;
-    std::vector<MessagePath> dropped = messagesSince(at - kInstant, run_.trace->upperBound(at));
+    std::vector<MessagePath> dropped = messagesSince(at - Time::fromNanoseconds(1), run_.trace->upperBound(at));
     ranges::erase_if(dropped, [&](const MessagePath& path) { return path.reason != Reason::dropped || path.sent != at; });
     return dropped;
 }

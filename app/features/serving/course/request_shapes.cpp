@@ -114,7 +114,7 @@ private:
 }  // namespace
 
 std::unique_ptr<RequestLayer> makeRequestShapes(const Run& run) {
-    const auto* plan = dynamic_cast<const ServingPlan*>(run.scenario->system.get());
+    const ServingPlan* plan = servingPlanIn(*run.scenario);
     return plan != nullptr ? std::make_unique<RequestShapes>(run, *plan) : nullptr;
 }
 

@@ -32,7 +32,7 @@ Result<Exported> clientHistory(const ExportSource& source) {
 Exporter historyExporter() {
     return {"history",          "the clients' history as JSON lines", {"jsonl"},
             ExportSubject::run, "all but the clients' operations",    clientHistory,
-            historyLosses};
+            historyLosses, nullptr, false, [](const Scenario& scenario) { return !scenario.file.programs.empty(); }};
 }
 
 }  // namespace loom

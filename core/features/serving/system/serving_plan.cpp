@@ -14,6 +14,7 @@
 #include "core/model/graph/graph_builder.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/resolve/resolve_system.h"
+#include "core/scenario/scenario.h"
 #include "core/systems/stated_times.h"
 #include "core/systems/system_figures.h"
 
@@ -212,6 +213,8 @@ Message ServingPlan::overload(std::span<const Figure> all) const {
     return Message("requests pile up, because %1 arrive a second and %2 are answered",
                    {formatNumber(job->meanRate(), 3), formatNumber(value("throughput"), 3)});
 }
+
+const ServingPlan* servingPlanIn(const Scenario& scenario) { return dynamic_cast<const ServingPlan*>(scenario.system.get()); }
 
 System servingSystem() {
     return {.entry = servingEntry(),

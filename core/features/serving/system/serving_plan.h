@@ -40,5 +40,7 @@ public:
 };
 
 System servingSystem();
+// Null if the scenario serves no model.
+const ServingPlan* servingPlanIn(const Scenario& scenario);
 
 }  // namespace loom

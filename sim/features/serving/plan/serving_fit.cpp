@@ -310,7 +310,7 @@ void judgeServingFit(ServingFit& fit, const Spec& given) {
 Result<ServingFit> fitServing(const ScenarioFile& benchmark, double share, const Progress& progress) {
     const Result<ScenarioPtr> scenario = resolveScenario(benchmark);
     if (!scenario) return scenario.error();
-    const auto* plan = dynamic_cast<const ServingPlan*>((*scenario)->system.get());
+    const ServingPlan* plan = servingPlanIn(**scenario);
     if (plan == nullptr || plan->job->recorded.empty())
         return failure(
             "a fit needs requests with their measured latencies, such as a result of 'vllm bench serve', at their own rate");

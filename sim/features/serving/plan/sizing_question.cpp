@@ -40,8 +40,6 @@ Result<ScenarioPtr> resolvedWithRoom(ScenarioFile file) {
     return scenario || !scenario.error().file.empty() ? scenario : failure(scenario.error().message());
 }
 
-const ServingPlan& servingPlanIn(const Scenario& scenario) { return static_cast<const ServingPlan&>(*scenario.system); }
-
 class SizingQuestionReader {
 public:
     SizingQuestionReader(const PlanKeys& keys, const ScenarioFile& file, const Progress& progress, double fitShare)
@@ -57,7 +55,7 @@ public:
 
 private:
     [[nodiscard]] std::string text(const char* key) const { return keys_.contains(key) ? keys_.at(key) : std::string(); }
-    [[nodiscard]] const ServingPlan& serving() const { return servingPlanIn(*scenario_); }
+    [[nodiscard]] const ServingPlan& serving() const { return *servingPlanIn(*scenario_); }
     [[nodiscard]] Spec& platform() { return std::get<Spec>(file_.platform); }
     [[nodiscard]] Spec& workload() { return std::get<Spec>(file_.workload); }
 
@@ -139,7 +137,7 @@ private:
             workload().set("concurrency", "0");
         Result<ScenarioPtr> scenario = resolvedWithRoom(file_);
         if (!scenario) return scenario.error();
-        question_.job = servingPlanIn(**scenario).job;
+        question_.job = servingPlanIn(**scenario)->job;
         // A benchmark or the path of a checkpoint names the model that is to be served; a gateway's alias does not.
         if (const RecordedEngine& engine = question_.job->engine;
             !engine.model.empty() && !namesKnownModel(engine.model) && !statesAnyOf(workload(), {"model"}) && !isMeasured() &&
@@ -271,7 +269,7 @@ private:
 
     // The planned replicas keep the recorded options that hold on any GPU and split.
     Status adoptRecordedEngine(const Scenario& measured) {
-        const ServingPlan& plan = servingPlanIn(measured);
+        const ServingPlan& plan = *servingPlanIn(measured);
         const Spec& recorded = plan.job->engine.settings;
         for (const Message& warning : measured.job->warnings)
             if (ranges::count(question_.warnings, warning) == 0)
@@ -303,9 +301,9 @@ private:
         requests.set("requests", text("benchmark"));
         const Result<ScenarioPtr> read = resolvedWithRoom(benchmark);
         if (!read) return failureAt("benchmark", read.error().message());
-        if (Status same = checkRecordedModel(*servingPlanIn(**read).job); !same) return same;
+        if (Status same = checkRecordedModel(*servingPlanIn(**read)->job); !same) return same;
         Spec& cluster = std::get<Spec>(benchmark.platform);
-        if (const std::string& gpu = servingPlanIn(**read).job->engine.gpu; !gpu.empty() && !question_.hasDataSheet)
+        if (const std::string& gpu = servingPlanIn(**read)->job->engine.gpu; !gpu.empty() && !question_.hasDataSheet)
             cluster.set("gpu", gpu);
         // Unless the scenario replays the benchmark, its replicas are not those that were measured.
         const std::string *own = workload().find("requests"), *replicas = given_.system->find("replicas");

@@ -24,11 +24,7 @@ Result<SweepPlan> planRound(ScenarioInput input, const GridRequest& request, boo
     const std::vector<std::string>& words = request.schedulers.empty() ? usual : request.schedulers;
     Result<std::vector<Spec>> schedulers = schedulerList(words, caller);
     if (!schedulers) return schedulers.error();
-    if (!input.imports) input.imports = request.overrides.imports ? request.overrides.imports : std::make_shared<ImportCache>();
-    // A log of jobs is compared on its own cluster.
-    const bool hasPlatform = !request.overrides.platform.empty() || request.overrides.sets("platform");
-    if (input.file && !input.file->system && !hasPlatform && isWorkloadAlone(*input.file, input.path))
-        replayAsJobLog(*input.file, {input.named.platform, true}, *input.imports);
+    if (!request.overrides.sets("platform")) input.followJobLog(request.overrides);
     Messages unused;
     const Result<ScenarioPtr> scenario =
         resolveInput(input, request.overrides, *schedulers, holdingUnusedSettings(caller, unused));
