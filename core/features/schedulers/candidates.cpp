@@ -1,6 +1,7 @@
 #include "core/features/schedulers/candidates.h"
 
 #include "core/base/ranges.h"
+#include "core/schedule/planning/gang_index.h"
 #include "core/schedule/search_report.h"
 
 namespace loom {
@@ -40,6 +41,16 @@ std::vector<std::string> allNames() {
     return names;
 }
 
+// A list scheduler takes about one step for each task and each edge on each node, and many more where tasks form gangs.
+bool isAffordable(const NamedScheduler& candidate, const Estimator& estimate) {
+    constexpr std::uint64_t kMostSteps = 5'000'000, kMostPairedSteps = 50'000'000, kGangFactor = 100;
+    if (candidate.name == "min-min" || candidate.name == "fastest-node") return true;
+    const TaskGraph& graph = estimate.graph();
+    const std::uint64_t nodes = estimate.workers().size();
+    const std::uint64_t steps = (graph.taskCount() + graph.edgeCount()) * nodes * (hasGangs(graph) ? kGangFactor : 1);
+    return steps <= kMostSteps && (!candidate.comparesPairs || steps * (graph.taskCount() + nodes) <= kMostPairedSteps);
+}
+
 }  // namespace
 
 Result<std::vector<NamedScheduler>> schedulersOf(const std::string& text) {
@@ -57,6 +68,21 @@ Result<std::vector<NamedScheduler>> schedulersOf(const std::string& text) {
         out.push_back({name, std::move(*scheduler), comparesPairs(spec->name)});
     }
     return out;
+}
+
+StartingPlan bestListSchedule(const View& view) {
+    SchedulerPtr heft = makeHeft(Averaging::pairs, Fill::insertion);
+    StartingPlan best{rehearse(*heft, view), {"heft", std::move(heft)}};
+    Result<std::vector<NamedScheduler>> candidates = schedulersOf("all");
+    for (NamedScheduler& candidate : *candidates) {
+        if (view.cancelled()) break;
+        if (candidate.name == "heft" || !isAffordable(candidate, view.estimate)) continue;
+        Rehearsal plan = rehearse(*candidate.scheduler, view);
+        // A plan must not win by leaving tasks out.
+        if (plan.makespan < best.makespan && plan.placements.size() >= best.placements.size())
+            best = {std::move(plan), std::move(candidate)};
+    }
+    return best;
 }
 
 }  // namespace loom

@@ -1,6 +1,7 @@
 // Lists of schedulers as a parameter: heft+cpop+peft[links=true].
 #pragma once
 
+#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/schedulers.h"
 
 namespace loom {
@@ -14,5 +15,12 @@ struct NamedScheduler {
 // The static schedulers of a text, or the first error. "all" stands for every static scheduler of the registry that does not
 // search itself, with its defaults. Refuses online schedulers, those that search, and repetitions.
 Result<std::vector<NamedScheduler>> schedulersOf(const std::string& text);
+
+// The plan from which a search starts, and the scheduler that made it.
+struct StartingPlan : Rehearsal {
+    NamedScheduler maker;
+};
+// The shortest plan of "all", or HEFT's on a tie. Large problems leave out the schedulers that would take longer than the search.
+StartingPlan bestListSchedule(const View& view);
 
 }  // namespace loom

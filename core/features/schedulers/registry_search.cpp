@@ -5,7 +5,7 @@ namespace loom {
 namespace {
 
 ParamDef plans() {
-    return integerParam("budget", "", 1, 1e9, "plans to decode, HEFT's among them (2000, fewer for more than 10000 tasks)");
+    return integerParam("budget", "", 1, 1e9, "plans to decode, the starting plan among them (2000, fewer for more than 10000 tasks)");
 }
 ParamDef timeLimit() {
     return timeOf("time", "", 1e-3, 1e6,
@@ -30,20 +30,21 @@ void addSearchRows(std::vector<SchedulerRow>& rows) {
            timeLimit()}},
          [](const Params& p) { return makeBranchAndBound(budgetOf(p)); }},
         {{"annealing",
-          "annealing from HEFT's plan: random steps, with longer plans accepted less and less often",
+          "annealing from the best list schedule: random steps, with longer plans accepted less and less often",
           "Kirkpatrick, Gelatt, Vecchi, Science 220, 1983",
-          {plans(), timeLimit(), numberParam("hot", "0.05", 1e-6, 10, "temperature at the start, as a fraction of HEFT's makespan"),
-           numberParam("cold", "0.0005", 1e-9, 10, "temperature at the end, as a fraction of HEFT's makespan")}},
+          {plans(), timeLimit(),
+           numberParam("hot", "0.05", 1e-6, 10, "temperature at the start, as a fraction of the starting makespan"),
+           numberParam("cold", "0.0005", 1e-9, 10, "temperature at the end, as a fraction of the starting makespan")}},
          [](const Params& p) { return makeAnnealing(budgetOf(p), p.number("hot"), p.number("cold")); }},
         {{"tabu",
-          "tabu search: from HEFT's plan to the best of some neighbours, never straight back",
+          "tabu search: from the best list schedule to the best of some neighbours, never straight back",
           "Glover, ORSA J. Computing 1(3), 1989",
           {plans(), timeLimit(),
            integerParam("neighbours", "10", 1, 1e6, "plans drawn in a round, of which the shortest is taken"),
            integerParam("tenure", "10", 0, 1e6, "rounds during which a move may not be taken back")}},
          [](const Params& p) { return makeTabu(budgetOf(p), count(p, "neighbours"), count(p, "tenure")); }},
         {{"genetic",
-          "genetic algorithm: generations of plans that cross and mutate, HEFT's in the first",
+          "genetic algorithm: generations of plans that cross and mutate, from the best list schedule",
           "Wang, Siegel, Roychowdhury, Maciejewski, JPDC 47(1), 1997",
           {plans(), timeLimit(), integerParam("population", "40", 2, 1e6, "plans in a generation"),
            numberParam("mutation", "0.9", 0, 1, "mutation probability")}},

@@ -23,25 +23,25 @@ const std::vector<std::string>& searches() {
     return names;
 }
 
-RC_GTEST_PROP(PlanDecoder, GivesHeftsPlanForHeftsCode, ()) {
+RC_GTEST_PROP(PlanDecoder, GivesTheStartingPlanOrAShorterOne, ()) {
     const auto seed = *rc::gen::arbitrary<std::uint64_t>();
     const auto problem = randomProblem(seed, {.zeros = true, .wide = true, .particular = true});
     const View view{problem->estimate, Time::zero(), {}, {}, nullptr, 1};
-    const PlanDecoder decoder(view);
-    RC_ASSERT(decoder.makespan(decoder.heft()).seconds() == planWith("heft", problem->estimate).makespan);
+    const PlanDecoder decoder(view, bestListSchedule(view));
+    RC_ASSERT(decoder.makespan(decoder.start()).seconds() <= planWith("portfolio", problem->estimate).makespan);
 }
 
 RC_GTEST_PROP(PlanDecoder, KeepsParentsBeforeChildrenAtEveryStep, ()) {
     const auto seed = *rc::gen::arbitrary<std::uint64_t>();
     const auto problem = randomProblem(seed, {.zeros = true, .wide = true, .particular = true, .shuffled = true});
     const View view{problem->estimate, Time::zero(), {}, {}, nullptr, 1};
-    const PlanDecoder decoder(view);
+    const PlanDecoder decoder(view, bestListSchedule(view));
     RandomStream random(seed, Purpose::test, 1);
-    for (PlanCode code : {decoder.heft(), decoder.drawn(random)}) {
+    for (PlanCode code : {decoder.start(), decoder.drawn(random)}) {
         for (int i = 0; i < 50; ++i) {
             const PlanCode before = code;
             const PlanDecoder::Step step = decoder.step(code, random);
-            RC_ASSERT(code.order.size() == decoder.heft().order.size());
+            RC_ASSERT(code.order.size() == decoder.start().order.size());
             std::vector<std::size_t> at(problem->graph.taskCount(), 0);
             for (std::size_t k = 0; k < code.order.size(); ++k) at[code.order[k].index()] = k;
             for (const TaskId task : code.order) {
@@ -55,14 +55,14 @@ RC_GTEST_PROP(PlanDecoder, KeepsParentsBeforeChildrenAtEveryStep, ()) {
     }
 }
 
-RC_GTEST_PROP(Searches, AreNeverWorseThanHeftAndReportWhatTheyFound, ()) {
+RC_GTEST_PROP(Searches, AreNeverWorseThanTheirStartAndReportWhatTheyFound, ()) {
     const auto seed = *rc::gen::arbitrary<std::uint64_t>();
     const auto problem = randomProblem(seed, {.zeros = true, .wide = true});
-    const double heft = planWith("heft", problem->estimate).makespan;
+    const double start = planWith("portfolio", problem->estimate, seed).makespan;
     for (const std::string& name : searches()) {
         const Searched found = search(name + "[budget=150]", problem->estimate, seed);
         RC_ASSERT(found.report.incumbents.front().evaluations == 1u);
-        RC_ASSERT(found.report.incumbents.front().makespan.seconds() == heft);
+        RC_ASSERT(found.report.incumbents.front().makespan.seconds() <= start);
         RC_ASSERT(found.report.makespan().seconds() == found.makespan);
         RC_ASSERT(found.report.bound <= found.report.makespan());
         RC_ASSERT(found.report.evaluations <= 150u);
@@ -76,6 +76,19 @@ RC_GTEST_PROP(Searches, AreNeverWorseThanHeftAndReportWhatTheyFound, ()) {
             RC_ASSERT(again.placements[i].task == found.placements[i].task);
             RC_ASSERT(again.placements[i].node == found.placements[i].node);
             RC_ASSERT(again.placements[i].start == found.placements[i].start);
+        }
+    }
+}
+
+TEST(Searches, NeedNoBudgetToMatchTheBestListSchedule) {
+    for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+        const auto problem = randomProblem(
+            seed, {.zeros = true, .wide = true, .released = true, .gathered = seed % 3 == 0, .parted = seed % 2 == 0});
+        const Time start = bestListSchedule(View{problem->estimate, Time::zero(), {}, {}, nullptr, seed}).makespan;
+        for (const std::string name : {"annealing", "tabu", "genetic", "grasp", "branch-and-bound"}) {
+            const Searched found = search(name + "[budget=1]", problem->estimate, seed);
+            EXPECT_LE(found.makespan, start.seconds()) << name << ", seed " << seed;
+            EXPECT_EQ(faultOf(found.placements, problem->estimate), "") << name << ", seed " << seed;
         }
     }
 }
@@ -122,7 +135,7 @@ TEST(Searches, ReachOptimaOfSmallInstances) {
 TEST(Searches, SayInEveryDecisionWhatTheyGained) {
     const auto problem = related({2, 2, 2}, {1, 1}, {});
     EXPECT_EQ(planWith("annealing[budget=9]", problem->estimate).decisions[0].rule,
-              "annealing: part of the best of 9 plans, 0.00 % shorter than HEFT's");
+              "annealing: part of the best of 9 plans, 0.00 % shorter than the starting plan by heft");
 }
 
 TEST(Portfolio, TakesTheShortestPlanAndSaysWhose) {

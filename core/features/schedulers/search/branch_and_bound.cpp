@@ -4,7 +4,7 @@
 // path of shortest times behind it; the remaining work spread over the slots from when they are free, each at the best rate
 // it has for any task; at the root, without transfers on equal nodes, Fernandez and Bussell, IEEE Trans. Computers C-22(8),
 // 1973. All in multiples of the greatest common divisor of all times. Equal nodes that are empty (without transfers: in the
-// same state) and equal tasks are tried once. The search starts from the shortest of several heuristics' plans - and, without
+// same state) and equal tasks are tried once. The search starts from the best list schedule - and, without
 // transfers, of list schedules by perturbed levels, for half the budget at most - and stops when the budget is spent; then the smallest
 // bound of a state not looked into says how far the plan is from the optimum at most. O(budget (n + e + m log m)); more than 2000
 // tasks, and nodes whose memory or devices run out before their slots, get the heuristics only.
@@ -16,6 +16,7 @@
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
 #include "core/base/stable_sort.h"
+#include "core/features/schedulers/candidates.h"
 #include "core/features/schedulers/makers.h"
 #include "core/features/schedulers/search/exact_state.h"
 #include "core/schedule/planning/gang_index.h"
@@ -160,7 +161,9 @@ public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) override {
         report_ = {};
         priorities_.clear();
-        std::vector<std::pair<TaskId, NodeId>> order = startFromHeuristics(view);
+        const StartingPlan start = bestListSchedule(view);
+        if (!start.placements.empty()) report_.offer(start.makespan);
+        std::vector<std::pair<TaskId, NodeId>> order = inOrderOfStart(start.placements);
         if (view.cancelled()) return;
         if (isSearchable(view.estimate) && !order.empty()) {
             const ExactProblem problem(view.estimate);
@@ -176,8 +179,9 @@ public:
             }
         }
         const Message rule = sentence();
-        // An order and first nodes do not give a plan with gangs back.
-        if (heuristic_ && hasGangs(view.estimate.graph())) return planAs(*heuristic_, view, placements, Message("%1: ", {rule}), log);
+        // An order and first nodes do not give a plan back that has gangs or tasks of several parts.
+        if (hasGangs(view.estimate.graph()) || start.placements.size() > order.size())
+            return planAs(*start.maker.scheduler, view, placements, Message("%1: ", {rule}), log);
         PartialSchedule schedule(view, Fill::append, {rule, Text("EST")}, log);
         for (const auto& [task, node] : order) {
             std::span<Candidate> options;
@@ -193,32 +197,12 @@ public:
     }
 
 private:
-    // The shortest of some heuristics' plans, in order of start.
-    std::vector<std::pair<TaskId, NodeId>> startFromHeuristics(const View& view) {
-        std::vector<Placement> best;
-        heuristic_.reset();
-        for (SchedulerPtr& heuristic : heuristics(isSearchable(view.estimate))) {
-            Rehearsal rehearsal = rehearse(*heuristic, view);
-            if (rehearsal.placements.empty() || rehearsal.makespan >= report_.makespan()) continue;
-            report_.offer(rehearsal.makespan);
-            best = std::move(rehearsal.placements);
-            heuristic_ = std::move(heuristic);
-        }
-        stableSort(best, [](const Placement& a, const Placement& b) { return a.start < b.start; });
+    static std::vector<std::pair<TaskId, NodeId>> inOrderOfStart(std::vector<Placement> plan) {
+        stableSort(plan, [](const Placement& a, const Placement& b) { return a.start < b.start; });
         std::vector<std::pair<TaskId, NodeId>> order;
-        for (const Placement& placement : best)  // one for each part of a task
+        for (const Placement& placement : plan)  // one for each part of a task
             if (order.empty() || order.back().first != placement.task) order.emplace_back(placement.task, placement.node);
         return order;
-    }
-    static std::vector<SchedulerPtr> heuristics(bool small) {
-        std::vector<SchedulerPtr> list;
-        list.push_back(makeHeft(Averaging::pairs, Fill::insertion));
-        list.push_back(makePairScheduler(PairRule::minMin, ReadySet::refresh));
-        if (!small) return list;
-        list.push_back(makeHlfet());
-        list.push_back(makeEtf());
-        list.push_back(makeMcp());
-        return list;
     }
     [[nodiscard]] Message sentence() const {
         const Message spent = Message("%1 states", {report_.evaluations});
@@ -231,7 +215,6 @@ private:
     }
 
     SearchBudget budget_;
-    SchedulerPtr heuristic_;  // the one whose plan was shortest
     SearchReport report_;
 };
 

@@ -1,5 +1,5 @@
 // A genetic algorithm over (order of tasks, node of each), after Hou, Ansari, Ren, IEEE TPDS 5(2), 1994, and Wang, Siegel,
-// Roychowdhury, Maciejewski, JPDC 47(1), 1997. The first generation is HEFT's plan, neighbours of it some steps away, and as
+// Roychowdhury, Maciejewski, JPDC 47(1), 1997. The first generation is the starting plan, neighbours of it some steps away, and as
 // many drawn ones. Parents win a tournament of two. A child has the head of one parent's order, cut at one point, with its
 // nodes, and the other tasks in the order and with the nodes of the other parent, so parents stay before children; a step
 // to a neighbour mutates it. The best plan of a generation lives on.

@@ -13,7 +13,7 @@ namespace loom {
 namespace {
 
 // Kirkpatrick, Gelatt, Vecchi, Science 220, 1983. A neighbour is taken if it is no longer, else with probability
-// exp(-increase / temperature); the temperature falls geometrically from `hot` to `cold`, in parts of HEFT's makespan.
+// exp(-increase / temperature); the temperature falls geometrically from `hot` to `cold`, in parts of the starting makespan.
 class Annealing final : public SearchScheduler {
 public:
     Annealing(const SearchBudget& budget, double hot, double cold) : SearchScheduler("annealing", budget), hot_(hot), cold_(cold) {}

@@ -3,21 +3,30 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/schedule/planning/gang_index.h"
-#include "core/features/schedulers/rehearsal.h"
 #include "core/schedule/schedulers.h"
 
 namespace loom {
 
-PlanDecoder::PlanDecoder(const View& view) : view_(view), graph_(view.estimate.graph()), able_(graph_.taskCount()) {
+PlanDecoder::PlanDecoder(const View& view, const StartingPlan& start)
+    : view_(view), graph_(view.estimate.graph()), able_(graph_.taskCount()) {
     for (std::size_t t = 0; t < able_.size(); ++t)
         for (const NodeId node : view.estimate.workers())
             if (view.estimate.canRun(TaskId(t), node)) able_[t].push_back(node);
-    heft_.node.resize(graph_.taskCount());
-    for (const Placement& placement : rehearse(*makeHeft(Averaging::pairs, Fill::insertion), view).placements)
-        if (NodeId& node = heft_.node[placement.task.index()]; !node.valid()) node = placement.node;
-    for (const TaskId task : priorityOrder(graph_, meanUpwardRanks(view.estimate, Averaging::pairs)))
-        if (heft_.node[task.index()].valid()) heft_.order.push_back(task);
+    start_.node.resize(graph_.taskCount());
+    // A task of no duration goes before the others that start with it, or it would have to wait for them.
+    std::vector<Placement> plan = start.placements;
+    stableSort(plan, {}, [](const Placement& placement) { return std::pair(placement.start, placement.finish); });
+    std::vector<double> keys(graph_.taskCount());
+    for (std::size_t i = 0; i < plan.size(); ++i) {
+        if (NodeId& node = start_.node[plan[i].task.index()]; !node.valid()) node = plan[i].node;
+        keys[plan[i].task.index()] = -static_cast<double>(i);
+    }
+    // HEFT's own order gives its plan back exactly, even where tasks take several nodes.
+    if (start.maker.name == "heft") keys = meanUpwardRanks(view.estimate, Averaging::pairs);
+    for (const TaskId task : priorityOrder(graph_, keys))
+        if (start_.node[task.index()].valid()) start_.order.push_back(task);
 }
 
 Time PlanDecoder::makespan(const PlanCode& code) const {
@@ -88,7 +97,7 @@ PlanCode PlanDecoder::drawn(RandomStream& random) const {
         if (!able_[t].empty()) code.node[t] = able_[t][random.below(able_[t].size())];
     }
     for (const TaskId task : priorityOrder(graph_, keys))
-        if (heft_.node[task.index()].valid()) code.order.push_back(task);
+        if (start_.node[task.index()].valid()) code.order.push_back(task);
     return code;
 }
 

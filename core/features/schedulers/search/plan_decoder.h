@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "core/base/rng.h"
+#include "core/features/schedulers/candidates.h"
 #include "core/schedule/planning/partial_schedule.h"
 
 namespace loom {
@@ -18,11 +19,11 @@ struct PlanCode {
 // give HEFT's plan. O((n + e) log n) a plan. Refers to the view, which must outlive it. Not thread-safe.
 class PlanDecoder {
 public:
-    explicit PlanDecoder(const View& view);
+    PlanDecoder(const View& view, const StartingPlan& start);
 
-    // HEFT's order and nodes (mean over pairs, insertion).
-    [[nodiscard]] const PlanCode& heft() const { return heft_; }
-    // The makespan; never() if a task HEFT can place finds no place. A task that cannot run on its node, or gets no data there,
+    // The order and nodes of the starting plan.
+    [[nodiscard]] const PlanCode& start() const { return start_; }
+    // The makespan; never() if a task of the starting plan finds no place. A task that cannot run on its node, or gets no data there,
     // goes to its node of smallest EFT.
     [[nodiscard]] Time makespan(const PlanCode& code) const;
     // The plan itself; `log` may be null.
@@ -49,7 +50,7 @@ private:
     const View& view_;
     const TaskGraph& graph_;
     std::vector<std::vector<NodeId>> able_;  // by task: nodes that can run it
-    PlanCode heft_;
+    PlanCode start_;
 };
 
 }  // namespace loom

@@ -23,15 +23,15 @@ std::uint64_t plansFor(const TaskGraph& graph) {
 
 }  // namespace
 
-Hunt::Hunt(const View& view, const SearchBudget& budget, const SearchWatch& watch, SearchReport& report)
+Hunt::Hunt(const View& view, const StartingPlan& start, const SearchBudget& budget, const SearchWatch& watch, SearchReport& report)
     : view_(view),
-      decoder_(view),
+      decoder_(view, start),
       random_(view.seed, Purpose::scheduler, 0),
       budget_(budget, plansFor(view.estimate.graph()), watch),
       report_(report) {
     report_ = {};
     report_.bound = PlanBounds(view.estimate).least;
-    evaluate(decoder_.heft());
+    evaluate(decoder_.start());
 }
 
 Time Hunt::evaluate(const PlanCode& code) {
@@ -45,16 +45,20 @@ Time Hunt::evaluate(const PlanCode& code) {
 }
 
 void SearchScheduler::plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) {
-    Hunt hunt(view, budget_, watch_, report_);
+    const StartingPlan start = bestListSchedule(view);
+    Hunt hunt(view, start, budget_, watch_, report_);
     if (view.cancelled()) return;
-    const Time heft = hunt.shortest();
     if (!hunt.best().order.empty() && !hunt.isOver()) search(hunt);
+    // An order and one node for each task cannot express every plan, so the starting plan may still be the shortest.
+    const bool keepsStart = start.makespan < hunt.shortest();
+    report_.offer(start.makespan);
     char gained[32];
     std::snprintf(gained, sizeof gained, "%.2f",
-                  heft == Time::zero() ? 0 : (1 - hunt.shortest().seconds() / heft.seconds()) * 100);
-    const Message rule =
-        Message("%1: part of the best of %2 plans, %3 % shorter than HEFT's", {name_, report_.evaluations, gained});
+                  start.makespan == Time::zero() ? 0 : (1 - hunt.shortest().seconds() / start.makespan.seconds()) * 100);
+    const Message rule = Message("%1: part of the best of %2 plans, %3 % shorter than the starting plan by %4",
+                                 {name_, report_.evaluations, gained, start.maker.name});
     priorities_ = meanUpwardRanks(view.estimate, Averaging::pairs);
+    if (keepsStart) return planAs(*start.maker.scheduler, view, placements, Message("%1: ", {rule}), log);
     hunt.decoder().emit(hunt.best(), {rule, kEftScore}, priorities_, log, placements);
 }
 

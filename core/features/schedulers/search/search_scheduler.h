@@ -1,4 +1,4 @@
-// What the searching schedulers share: a start at HEFT's plan, a budget of decoded plans, the best of them kept and reported.
+// What the searching schedulers share: a start at the best list schedule, a budget of decoded plans, and a report of the best.
 #pragma once
 
 #include <string>
@@ -14,7 +14,7 @@ namespace loom {
 // One search: counts what is decoded and keeps the best. Draws come from the scenario's seed.
 class Hunt {
 public:
-    Hunt(const View& view, const SearchBudget& budget, const SearchWatch& watch, SearchReport& report);
+    Hunt(const View& view, const StartingPlan& start, const SearchBudget& budget, const SearchWatch& watch, SearchReport& report);
 
     [[nodiscard]] const PlanDecoder& decoder() const { return decoder_; }
     [[nodiscard]] RandomStream& random() { return random_; }
@@ -36,7 +36,7 @@ private:
     PlanCode best_;
 };
 
-// Never worse than HEFT: its plan is the first that is decoded. The same seed gives the same plan. O(budget (n + e) log n).
+// Never worse than bestListSchedule(), which is decoded first. The same seed gives the same plan. O(budget (n + e) log n).
 class SearchScheduler : public StaticScheduler, public ReportsSearch, public Watchable {
 public:
     void plan(const View& view, std::vector<Placement>& placements, DecisionLog* log) final;
@@ -44,7 +44,7 @@ public:
 
 protected:
     SearchScheduler(std::string name, const SearchBudget& budget) : name_(std::move(name)), budget_(budget) {}
-    // Called once, HEFT's plan is the best so far.
+    // Called once, when the starting plan is the best so far.
     virtual void search(Hunt& hunt) const = 0;
 
 private:
