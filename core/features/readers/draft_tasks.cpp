@@ -28,10 +28,12 @@ std::uint32_t DraftTasks::addTask(const DraftTask& task) {
         context_.fail(nameOf(id), Message("task '%1': %2 is %3", {nameOf(id), what, exactNumber(value)}));
     };
     kindOf_.push_back(task.kind.empty() ? TextTable::kNone : kinds_.number(task.kind));
-    const double runtime = task.runtime.value_or(0), work = task.work.value_or(runtime * 1e9);
+    const bool isNegative = acceptsNegative_ && task.runtime.value_or(0) < 0;
+    if (isNegative) negative_.add(nameOf(id));
+    const double runtime = isNegative ? 0 : task.runtime.value_or(0), work = task.work.value_or(runtime * 1e9);
     if (!std::isfinite(runtime) || runtime < 0) refuse(Message("runtime"), runtime);
     if (!std::isfinite(work) || work < 0) refuse(Message("work"), work);
-    work_.push_back(task.work || task.runtime ? work : RecordedRun::kUnknown);
+    work_.push_back(task.work || (task.runtime && !isNegative) ? work : RecordedRun::kUnknown);
     constexpr double kMaxCores = 1e6;
     const double cores = task.cores.value_or(1);
     if (!(cores >= 0 && cores <= kMaxCores)) refuse(Message("core count"), cores);
@@ -85,6 +87,8 @@ void DraftTasks::prioritise(const std::vector<std::uint32_t>& order) {
 
 // An unknown runtime is estimated from the known tasks of its kind, or from all known tasks if the kind has none.
 void DraftTasks::fillRuntimes(ImportedWorkload& result) {
+    context_.tellAssumed(negative_,
+                         Text("%1 %plural{runtime is negative and counts|runtimes are negative and count}1 as unknown"));
     CaseTally unknown;
     for (std::uint32_t t = 0; t < work_.size(); ++t)
         if (std::isnan(work_[t])) unknown.add(nameOf(t));

@@ -45,7 +45,8 @@ public:
     }
     [[nodiscard]] std::size_t taskCount() const { return work_.size(); }
     [[nodiscard]] std::string nameOf(std::uint32_t task) const;
-    // See WorkloadDraft for these two.
+    // See WorkloadDraft for these three.
+    void acceptNegativeRuntimes() { acceptsNegative_ = true; }
     void setClock(WallTime zero) { clock_ = zero; }
     void keepZero() { keepsZero_ = true; }
 
@@ -84,8 +85,8 @@ private:
     std::map<std::uint32_t, ExactRequest> fractions_;
     std::optional<WallTime> clock_;
     std::optional<double> beginning_;  // s on the file's clock
-    bool keepsZero_ = false;
-    CaseTally garbled_, fractional_;
+    bool keepsZero_ = false, acceptsNegative_ = false;
+    CaseTally garbled_, fractional_, negative_;
 };
 
 }  // namespace loom

@@ -57,6 +57,7 @@ bool WorkloadDraft::countEdge() {
 
 void WorkloadDraft::addEdge(std::uint32_t from, std::uint32_t to) {
     if (!countEdge()) return;
+    files_.stateDependency(from, to);
     if (from != to) return builder_.addEdge(TaskId(from), TaskId(to));
     if (selfLoops_.empty() || selfLoops_.back() != from) selfLoops_.push_back(from);
 }

@@ -29,6 +29,8 @@ public:
     void setFormat(std::string format) { result_.format = std::move(format); }
 
     std::uint32_t addTask(const DraftTask& task) { return tasks_.addTask(task); }
+    // Negative runtimes, which published workflows have, then count as unknown instead of being refused.
+    void acceptNegativeRuntimes() { tasks_.acceptNegativeRuntimes(); }
     // Instead of the release the task was added with.
     void releaseAt(std::uint32_t task, double seconds) { tasks_.releaseAt(task, seconds); }
     [[nodiscard]] std::size_t taskCount() const { return tasks_.taskCount(); }

@@ -180,7 +180,7 @@ TEST(Dax, RefusalsNamePlaceAndJob) {
     EXPECT_EQ(refused("<job name='a'/>"), "2:9: a job has no id");
     EXPECT_EQ(refused("<job id='a'/><child ref='a'><parent ref='g'/></child>"), "2:37: job 'a' names parent 'g', which does not exist");
     EXPECT_EQ(refused("<job id='a'/><child ref='g'/>"), "2:22: child 'g' is not a job of this file");
-    EXPECT_EQ(refused("<job id='a' runtime='-1'/>"), "2:9: job 'a': runtime is -1");
+    EXPECT_EQ(refused("<job id='a' cores='-1'/>"), "2:9: job 'a': cores is -1");
     EXPECT_EQ(refused("<job id='a' runtime='NaN'/>"), "2:9: job 'a': runtime is 'NaN', not a number");
     EXPECT_EQ(refused("<job id='a' cores='1e9'/>"), "a: task 'a': core count is 1e+09");
     EXPECT_EQ(refused("<job id='a'><uses file='f' link='input' size='2.5'/></job>"),
@@ -193,6 +193,38 @@ TEST(Dax, RefusalsNamePlaceAndJob) {
     std::string deep;
     for (int i = 0; i < 100000; ++i) deep += "<x>";
     EXPECT_NE(refused(deep), "accepted");
+}
+
+TEST(Dax, StatedDependenciesTellFilesOfOneNameApart) {
+    const auto job = [](const std::string& id, const std::string& link) {
+        return "<job id='" + id + "' runtime='1'><uses file='f' link='" + link + "' size='10'/></job>";
+    };
+    const std::string jobs = job("a", "output") + job("b", "input") + job("c", "output") + job("d", "input") +
+                             "<job id='e' runtime='1'/><child ref='b'><parent ref='a'/></child>";
+    const auto direct = imported(kDaxImporter, dax(jobs + "<child ref='d'><parent ref='c'/></child>"));
+    ASSERT_EQ(edgesOf(*direct->graph), "a->b c->d");
+    EXPECT_EQ(direct->graph->edgeBytes(EdgeId(1)), 10);
+    EXPECT_EQ(direct->fileBytes, 20u);
+    EXPECT_FALSE(says(direct->warnings, "dependencies on the writers"));
+
+    const auto indirect =
+        imported(kDaxImporter, dax(jobs + "<child ref='d'><parent ref='e'/></child><child ref='e'><parent ref='c'/></child>"));
+    EXPECT_EQ(edgesOf(*indirect->graph), "a->b c->d c->e e->d");
+
+    const auto unstated = imported(kDaxImporter, dax(jobs));
+    EXPECT_EQ(edgesOf(*unstated->graph), "a->b a->d c->d");
+    EXPECT_TRUE(says(unstated->warnings, "dependencies on the writers of 1 shared file are added"));
+}
+
+TEST(Dax, ANegativeRuntimeIsUnknown) {
+    const std::string text = dax("<job id='a' runtime='-0.4'/><job id='b' runtime='3'/>");
+    const auto workload = imported(kDaxImporter, text);
+    ASSERT_TRUE(workload.ok()) << workload.error().text();
+    EXPECT_EQ(workload->graph->work(TaskId(0)), 0);
+    EXPECT_TRUE(says(workload->warnings, "1 runtime is negative and counts as unknown (first: a)"));
+    Assumptions assume;
+    assume.runtime = runtimeRule("mean");
+    EXPECT_EQ(imported(kDaxImporter, text, assume)->graph->work(TaskId(0)), 3e9);
 }
 
 }  // namespace

@@ -156,5 +156,25 @@ TEST(Dot, DepthAndJoinsAreLimited) {
     EXPECT_NE(refusal(kDotImporter, wide + "} }").find("more than 4000000 edges"), std::string::npos);
 }
 
+TEST(Dot, WeightsAreSeconds) {
+    const auto workload = imported(
+        kDotImporter, "digraph { node [Weight=6]; edge [Weight=4]; root [Weight=3, Processor=1]; root->b [Weight=2]; root->c }");
+    ASSERT_TRUE(workload.ok()) << workload.error().text();
+    EXPECT_EQ(workload->graph->work(TaskId(0)), 3e9);
+    EXPECT_EQ(workload->graph->work(TaskId(1)), 6e9);
+    EXPECT_EQ(workload->graph->edgeBytes(EdgeId(0)), 2.5e9);
+    EXPECT_EQ(workload->graph->edgeBytes(EdgeId(1)), 5e9);
+    EXPECT_TRUE(says(workload->warnings, "weights have no unit and are read as seconds"));
+    EXPECT_TRUE(says(workload->warnings, "these keys are not modelled and are ignored: Processor"));
+}
+
+TEST(Dot, WeightsThatAreNotCostsAreReported) {
+    const auto workload = imported(kDotImporter, "digraph { a [size=5, weight=1]; b [weight=bold]; a->b [weight=100] }");
+    ASSERT_TRUE(workload.ok()) << workload.error().text();
+    EXPECT_EQ(workload->graph->work(TaskId(0)), 5);
+    EXPECT_EQ(workload->fileBytes, 0u);
+    EXPECT_TRUE(says(workload->warnings, "3 weights are ignored (first: a)"));
+}
+
 }  // namespace
 }  // namespace loom

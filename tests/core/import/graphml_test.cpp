@@ -38,5 +38,18 @@ TEST(GraphMl, RefusalsNameThePlace) {
               "2:91: a: expected a number of at least 0, not 'much'");
 }
 
+TEST(GraphMl, WeightsAreSecondsUnlessACostIsStated) {
+    const auto workload = imported(
+        kGraphmlImporter,
+        graphml("<key id='weight'><default>2</default></key><key id='bytes' for='edge'/><graph><edge source='a' target='b'/>"
+                "<node id='a'><data key='weight'>4</data></node><node id='b'/><node id='c'/>"
+                "<edge source='a' target='c'><data key='bytes'>7</data></edge></graph>"));
+    ASSERT_TRUE(workload.ok()) << workload.error().text();
+    EXPECT_EQ(workload->graph->work(TaskId(0)), 4e9);
+    EXPECT_EQ(workload->graph->edgeBytes(EdgeId(0)), 2.5e9);
+    EXPECT_EQ(workload->graph->edgeBytes(EdgeId(1)), 7);
+    EXPECT_TRUE(says(workload->warnings, "1 weight is ignored (first: a -> c)"));
+}
+
 }  // namespace
 }  // namespace loom

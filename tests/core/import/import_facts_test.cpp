@@ -77,7 +77,7 @@ void compareFormat(const std::string& file, const ImportedWorkload& workload, co
         compare(file, "jobs", factOf(workload, "jobs"), facts["jobs"]);
         compare(file, "core seconds", factOf(workload, "coreSeconds"), facts["sum_core_seconds"]);
         compare(file, "widest", factOf(workload, "widest"), facts["max_procs_of_a_job"]);
-        compare(file, "makespan", workload.recordedMakespan().value_or(0), facts["end_of_last_job_s"]);
+        EXPECT_EQ(workload.recordedMakespan().has_value(), facts["minus_one_counts"]["wait"] != facts["jobs"]) << file;
     } else if (facts.contains("instances")) {
         compare(file, "jobs", factOf(workload, "jobs"), facts["jobs"]);
         compare(file, "instances", factOf(workload, "instances"), facts["instances"]);

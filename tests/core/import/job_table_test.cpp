@@ -38,6 +38,12 @@ TEST(JobTable, EverySpellingGivesTheSameJobs) {
         EXPECT_EQ(jobsOf(jobTable(text)), "job1@0+90x4 job2@30.5+1500x1") << text;
 }
 
+TEST(JobTable, AStartIsNotRecordedAsASubmission) {
+    const auto log = jobTable("job,start,end,cores\n1,0,10,1\n2,20,30,1\n");
+    ASSERT_EQ(jobsOf(log), "job1@0+10x1 job2@20+10x1");
+    EXPECT_TRUE(log->recorded->submit.empty());
+}
+
 TEST(JobTable, PlainTimesKeepTheirZeroUnlessTheyAreAnExtract) {
     const auto kept = jobTable("submit,start,runtime\n5,6,10\n20,20,10\n");
     ASSERT_EQ(jobsOf(kept), "job1@5+10x1 job2@20+10x1");

@@ -176,7 +176,7 @@ TEST(WfFormat, AFileWrittenInPlaceIsNoCycle) {
                    "{'id':'log','sizeInBytes':3}", ""));
     ASSERT_TRUE(workload.ok()) << workload.error().text();
     EXPECT_EQ(workload->graph->edgeCount(), 6u);  // each waits for all before it
-    EXPECT_EQ(workload->warnings.back(), "1 file is written by more than one task; the first one's output is moved (first: log)");
+    EXPECT_EQ(workload->warnings.back(), "dependencies on the writers of 1 shared file are added, because a reader states none (first: log)");
 }
 
 TEST(WfFormat, SelfLoopsAndCyclesAreReportedTogether) {

@@ -195,12 +195,17 @@ TEST_F(Past, BatsimsLogAgreesInEveryStartAndTheFitFindsItsPolicy) {
     EXPECT_EQ(fit.judged.after.startsAgree, 401u);
 }
 
+TEST_F(Past, ALogWithoutSubmissionsHasNoWaitsToCompare) {
+    const PastReplay replay =
+        replayOfPast(scenarioOfLog("job,start,end,cores\n1,0,100,2\n2,20,300,2\n", "star[nodes=2]", "fcfs"));
+    EXPECT_FALSE(compareWithPast(*replay.run));
+    EXPECT_THAT(pastHeadline(replay).english(), testing::Not(HasSubstr("waits")));
+    EXPECT_THAT(pastFindings(replay), Contains(HasSubstr("no job of the log waited, or it does not say so")));
+}
+
 TEST_F(Past, RealLogsWithoutWaitsOrWithoutStartsSaySo) {
     LOOM_NEEDS_SHARED("data");
-    const PastReplay nasa = replayOfPast(
-        scenarioOfSharedLog("data/swf/NASA-iPSC-1993-3-first228.swf", {{"platform", "star[nodes=128]"}, {"scheduler", "fcfs"}}));
-    EXPECT_EQ(nasa.all.jobs, 228u);
-    EXPECT_THAT(pastFindings(nasa), Contains(HasSubstr("no job of the log waited")));
+    EXPECT_FALSE(hasPast(*scenarioOfSharedLog("data/swf/NASA-iPSC-1993-3-first228.swf", {})));
     const PastReplay blast = replayOfPast(scenarioOfSharedLog("data/wfformat/blast-chameleon-small-001.json", {}));
     EXPECT_EQ(blast.recordedSpan, 1279.3);
     EXPECT_THAT(pastHeadline(blast), HasSubstr("earlier than the recorded one"));

@@ -124,7 +124,8 @@ private:
                                    ? graph_.work(task) / speedOf(task)
                                    : std::accumulate(byNode.begin(), byNode.end(), 0.0) / static_cast<double>(byNode.size());
         SwfOutcome outcome{.run = Time::fromSeconds(seconds * graph_.scaling(task))};
-        if (const RecordedRun* log = source_.recorded.get(); log != nullptr && log->timed(t) && t < log->submit.size())
+        if (const RecordedRun* log = source_.recorded.get();
+            log != nullptr && log->timed(t) && t < log->submit.size() && !std::isnan(log->submit[t]))
             outcome.wait = Time::fromSeconds(log->start[t] - log->submit[t]);
         return outcome;
     }

@@ -38,12 +38,12 @@ private:
     Status readProfiles(const XmlElement& element, const Message& whose, PegasusProfiles& profiles) const;
 
     // The number a text states; unknown when it is absent or empty.
-    static Status number(const XmlElement& element, const Message& what, std::string_view text, const Message& whose,
+    static Status number(const XmlElement& element, std::string_view key, std::string_view text, const Message& whose,
                          std::optional<double>& value) {
         if (text.empty()) return Done{};
         value = finiteNumber(text);
-        if (!value) return failureAt(element.place(), "%1: %2 is %3, not a number", {whose, what, shown(text)});
-        if (*value < 0) return failureAt(element.place(), "%1: %2 is %3", {whose, what, text.substr(0, 60)});
+        if (!value) return failureAt(element.place(), "%1: %2 is %3, not a number", {whose, key, shown(text)});
+        if (*value < 0 && key != "runtime") return failureAt(element.place(), "%1: %2 is %3", {whose, key, text.substr(0, 60)});
         return Done{};
     }
     static std::string programOf(const XmlElement& element) { return element.text("namespace") + '\0' + element.text("name") + '\0' + element.text("version"); }
@@ -67,7 +67,7 @@ Status DaxReader::readProfiles(const XmlElement& element, const Message& whose, 
         for (const PegasusProfileKey& known : kPegasusProfiles)
             if (known.space == space && known.key == key && !(profiles.*known.value))
                 if (const Status read =
-                        number(child, Message::verbatim(key), trim(child.content()), whose, profiles.*known.value);
+                        number(child, key, trim(child.content()), whose, profiles.*known.value);
                     !read)
                     return read;
     }
@@ -93,8 +93,8 @@ Status DaxReader::addJob(const XmlElement& job) {
     if (job.name() != "job") whole_.add(id);
     const Message whose = Message("job %1", {shown(id)});
     PegasusProfiles profiles;
-    if (const Status runtime = number(job, Message("runtime"), job.text("runtime"), whose, profiles.runtime); !runtime) return runtime;
-    if (const Status cores = number(job, Message("cores"), job.text("cores"), whose, profiles.cores); !cores) return cores;
+    if (const Status runtime = number(job, "runtime", job.text("runtime"), whose, profiles.runtime); !runtime) return runtime;
+    if (const Status cores = number(job, "cores", job.text("cores"), whose, profiles.cores); !cores) return cores;
     PegasusProfiles own;
     if (const Status read = readProfiles(job, whose, own); !read) return read;
     if (const std::uint32_t program = programs_.find(programOf(job)); program != TextTable::kNone) {
@@ -194,6 +194,7 @@ Status importDax(std::string_view content, WorkloadDraft& draft) {
     XmlLimits limits;
     limits.depth = draft.limits().depth;
     limits.parts = 2 * draft.limits().tasks + 1'000'000;  // a job may wait for all others
+    draft.acceptNegativeRuntimes();
     DaxReader reader(*source, draft);
     Status read = Done{};
     const auto takeRoot = [&](const XmlElement& root) {

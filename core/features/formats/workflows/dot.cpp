@@ -1,4 +1,4 @@
-// DOT as SimGrid reads it: a node's size is its work in flop, an edge's size the bytes it carries.
+// DOT as SimGrid reads it: a node's size is its work in flop, an edge's size the bytes it carries. Weights stand in for sizes.
 #include <algorithm>
 #include <cctype>
 #include <cmath>
@@ -6,6 +6,7 @@
 #include "core/base/stable_sort.h"
 #include "core/features/formats/workflows/dot_lexer.h"
 #include "core/features/formats/workflows/dot_parser.h"
+#include "core/features/formats/workflows/graph_weights.h"
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/readers/workload_draft.h"
 #include "core/io/text/place.h"
@@ -77,7 +78,7 @@ bool labelsName(const DotGraph& graph) {
     return any;
 }
 
-void addNodes(const DotGraph& graph, WorkloadDraft& draft) {
+void addNodes(const DotGraph& graph, GraphWeights& weights, WorkloadDraft& draft) {
     CaseTally ends;
     const bool named = labelsName(graph);
     UniqueNames names;
@@ -94,17 +95,25 @@ void addNodes(const DotGraph& graph, WorkloadDraft& draft) {
         DraftTask task;
         task.name = shownName;
         task.kind = kind;
-        // Entry and exit cost nothing by definition; any other node without a size is one of unknown work.
-        const bool end = name == "root" || name == "end";
-        if (!std::isnan(graph.nodes[n].size))
-            task.work = graph.nodes[n].size;
-        else if (end)
+        if (!std::isnan(graph.nodes[n].size)) task.work = graph.nodes[n].size;
+        weights.applyTo(task, graph.nodes[n].weight);
+        // Entry and exit cost nothing by definition; any other node without a cost is one of unknown work.
+        if ((name == "root" || name == "end") && !task.work && !task.runtime) {
             task.work = 0;
-        if (end && std::isnan(graph.nodes[n].size)) ends.add(name);
+            ends.add(name);
+        }
         draft.addTask(task);
     }
     if (named) draft.tellRead(Message("the nodes' ids are mere numbers: their labels are the names"));
     if (ends.count() > 0) draft.tellRead(ends.line(Text("%1 entry %plural{or exit node costs|and exit nodes cost}1 nothing")));
+}
+
+void sizeEdgesByWeight(DotGraph& graph, GraphWeights& weights) {
+    for (DotEdge& edge : graph.edges)
+        if (const std::optional<double> bytes = weights.bytesOfEdge(edge.from, edge.to, edge.weight, !std::isnan(edge.size))) {
+            edge.size = *bytes;
+            edge.stated = edge.statesWeight;
+        }
 }
 
 void addEdges(const DotGraph& graph, WorkloadDraft& draft) {
@@ -134,8 +143,12 @@ Status importDot(std::string_view content, WorkloadDraft& draft) {
     }
     Result<DotGraph> graph = parseDot(content, draft.limits());
     if (!graph) return graph.error();
-    addNodes(*graph, draft);
+    GraphWeights weights(draft);
+    addNodes(*graph, weights, draft);
     if (draft.failed()) return Done{};
+    sizeEdgesByWeight(*graph, weights);
+    weights.tell();
+    for (const std::string& key : graph->scheduleKeys) draft.ignoreKey(key);
     mergeRepeated(*graph, draft);
     addEdges(*graph, draft);
     if (graph->more) draft.tellDropped(Message("what follows the first graph is ignored"));

@@ -1,9 +1,11 @@
 #include "core/features/formats/workflows/dot_parser.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "core/features/formats/workflows/dot_lexer.h"
+#include "core/features/formats/workflows/graph_weights.h"
 #include "core/io/text/lines.h"
 
 namespace loom {
@@ -184,6 +186,11 @@ Status Parser::readChain(Chain chain) {
             graph_.edges[edge].size = attributes.size;
             graph_.edges[edge].stated = true;
         }
+    if (!std::isnan(attributes.weight))
+        for (const std::size_t edge : chain.edges) {
+            graph_.edges[edge].weight = attributes.weight;
+            graph_.edges[edge].statesWeight = true;
+        }
     return Done{};
 }
 
@@ -194,7 +201,7 @@ Status Parser::join(Chain& chain, const std::vector<std::uint32_t>& heads) {
     for (const std::uint32_t from : chain.tails)
         for (const std::uint32_t to : heads) {
             chain.edges.push_back(graph_.edges.size());
-            graph_.edges.push_back({from, to, scopes_.back().edgeDefaults.size, false});
+            graph_.edges.push_back({from, to, scopes_.back().edgeDefaults.size, scopes_.back().edgeDefaults.weight});
         }
     return Done{};
 }
@@ -226,7 +233,9 @@ Status Parser::readSetting(DotAttributes* attributes) {
     const bool markup = token_.markup;
     const Result<std::string> value = readId();
     if (!value) return value.error();
+    if (isScheduleKey(*name)) graph_.scheduleKeys.insert(*name);
     if (attributes == nullptr) return Done{};
+    if (isWeightKey(*name)) attributes->weight = value->empty() ? DotAttributes::kAbsent : parseWeight(*value);
     if (*name == "category") attributes->category = graph_.categories.number(dotName(*value));
     if (*name == "label" || *name == "xlabel")
         (*name == "label" ? attributes->label : attributes->outerLabel) = graph_.labels.number((markup ? '<' : '"') + *value);

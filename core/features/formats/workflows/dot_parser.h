@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <limits>
+#include <set>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -15,7 +17,7 @@ namespace loom {
 // Of the attributes only those that mean something to a task graph.
 struct DotAttributes {
     static constexpr double kAbsent = std::numeric_limits<double>::quiet_NaN();
-    double size = kAbsent;
+    double size = kAbsent, weight = kAbsent;
     bool stated = false;  // something was said of the size, if only that there is none
     std::uint32_t category = TextTable::kNone;  // in DotGraph::categories
     std::uint32_t label = TextTable::kNone;     // in DotGraph::labels
@@ -24,8 +26,9 @@ struct DotAttributes {
 
 struct DotEdge {
     std::uint32_t from, to;
-    double size = DotAttributes::kAbsent;
+    double size = DotAttributes::kAbsent, weight = DotAttributes::kAbsent;
     bool stated = false;  // the size stands at the edge, not in a default
+    bool statesWeight = false;  // the same for the weight
 };
 
 struct DotGraph {
@@ -34,6 +37,7 @@ struct DotGraph {
     std::vector<DotEdge> edges;        // as written
     TextTable categories;
     TextTable labels;                  // behind '<' if they are markup, else behind '"'
+    std::set<std::string> scheduleKeys;  // see isScheduleKey()
     bool strict = false;               // repeated edges are one
     bool more = false;                 // another graph follows, which is not read
 };

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/formats/workflows/graph_weights.h"
 #include "core/features/formats/workflows/workflow_formats.h"
 #include "core/features/readers/workload_draft.h"
 #include "core/features/readers/xml_tree.h"
@@ -13,7 +14,7 @@
 namespace loom {
 namespace {
 
-enum class Value { name, kind, work, runtime, cores, memory, accelerator, bytes };
+enum class Value { name, kind, work, runtime, cores, memory, accelerator, bytes, weight };
 constexpr std::pair<std::string_view, Value> kNodeValues[] = {
     {"name", Value::name},        {"label", Value::name},  {"kind", Value::kind},     {"category", Value::kind},
     {"type", Value::kind},        {"work", Value::work},   {"flops", Value::work},    {"runtime", Value::runtime},
@@ -45,7 +46,7 @@ private:
     };
     struct Edge {
         std::uint32_t from, to;  // indices into `ids_`
-        double bytes;
+        double bytes, weight;    // NaN if absent
         std::size_t offset;
     };
 
@@ -59,6 +60,7 @@ private:
 
     const XmlSource& source_;
     WorkloadDraft& draft_;
+    GraphWeights weights_{draft_};
     std::vector<Key> keys_;
     bool open_ = false;
     TextTable ids_;                      // edges may stand before their nodes
@@ -78,6 +80,10 @@ Status GraphMlReader::addKey(const XmlElement& key) {
     };
     enter(kNodeValues, false);
     enter(kEdgeValues, true);
+    if (isWeightKey(name))
+        keys_.push_back(
+            {key.text("id"), domain == "all" || domain == "node", domain == "all" || domain == "edge", Value::weight, standard});
+    if (isScheduleKey(name)) draft_.ignoreKey(name);
     return Done{};
 }
 
@@ -98,7 +104,8 @@ Status GraphMlReader::eachValue(const XmlElement& element, bool edge, Take take)
             ranges::find_if(children, [&](const XmlElement& c) { return c.name() == "data" && c.text("key") == key.id; });
         const std::string& text = stated == children.end() ? key.standard : stated->content();
         if (text.empty()) continue;
-        if (key.value == Value::name || key.value == Value::kind || key.value == Value::accelerator) {
+        if (key.value == Value::name || key.value == Value::kind || key.value == Value::accelerator ||
+            key.value == Value::weight) {
             take(key.value, text, 0.0);
             continue;
         }
@@ -116,6 +123,7 @@ Status GraphMlReader::addNode(const XmlElement& node) {
     if (id.empty()) return failureAt(node.place(), "a node has no id");
     std::string name = id, kind, accelerator;
     DraftTask task;
+    double weight = RecordedRun::kUnknown;
     Status read = eachValue(node, false, [&](Value value, const std::string& text, double number) {
         if (value == Value::name) name = text;
         if (value == Value::kind) kind = text;
@@ -124,11 +132,13 @@ Status GraphMlReader::addNode(const XmlElement& node) {
         if (value == Value::runtime) task.runtime = number;
         if (value == Value::cores) task.cores = number;
         if (value == Value::memory) task.memory = number;
+        if (value == Value::weight) weight = parseWeight(text);
     });
     if (!read) return read;
     task.name = name;
     task.kind = kind;
     task.accelerator = accelerator;
+    weights_.applyTo(task, weight);
     const std::uint32_t number = ids_.number(id);
     taskOf_.resize(std::max<std::size_t>(taskOf_.size(), number + 1), TextTable::kNone);
     if (taskOf_[number] != TextTable::kNone) return failureAt(node.place(), "duplicate node id %1", {shown(id)});
@@ -137,13 +147,16 @@ Status GraphMlReader::addNode(const XmlElement& node) {
 }
 
 Status GraphMlReader::addEdge(const XmlElement& edge) {
-    double bytes = 0;
+    double bytes = RecordedRun::kUnknown, weight = RecordedRun::kUnknown;
     if (edge.text("directed") == "false") return failureAt(edge.place(), "the edge is undirected: tasks need a direction");
-    Status read = eachValue(edge, true, [&](Value, const std::string&, double number) { bytes = number; });
+    Status read = eachValue(edge, true, [&](Value value, const std::string& text, double number) {
+        if (value == Value::bytes) bytes = number;
+        if (value == Value::weight) weight = parseWeight(text);
+    });
     if (!read) return read;
     if (edges_.size() >= draft_.limits().edges)
         return failureAt(edge.place(), "more than %1 dependencies", {draft_.limits().edges});
-    edges_.push_back({ids_.number(edge.text("source")), ids_.number(edge.text("target")), bytes, edge.offset()});
+    edges_.push_back({ids_.number(edge.text("source")), ids_.number(edge.text("target")), bytes, weight, edge.offset()});
     return Done{};
 }
 
@@ -154,11 +167,14 @@ Status GraphMlReader::finish() {
             if (taskOf_[end] == TextTable::kNone)
                 return failureAt(source_.place(edge.offset), "the edge names node %1, which does not exist",
                                  {shown(ids_.text(end))});
-        if (edge.bytes > 0)
-            draft_.addEdge(taskOf_[edge.from], taskOf_[edge.to], edge.bytes);
+        const std::uint32_t from = taskOf_[edge.from], to = taskOf_[edge.to];
+        const double bytes = weights_.bytesOfEdge(from, to, edge.weight, !std::isnan(edge.bytes)).value_or(edge.bytes);
+        if (bytes > 0)
+            draft_.addEdge(from, to, bytes);
         else
-            draft_.addEdge(taskOf_[edge.from], taskOf_[edge.to]);
+            draft_.addEdge(from, to);
     }
+    weights_.tell();
     return Done{};
 }
 

@@ -151,6 +151,7 @@ bool looksLikePegasus(std::string_view content) { return hasKeyAtTop(content, "p
 Status importPegasus(std::string_view content, WorkloadDraft& draft) {
     const Result<DocumentTree> tree = DocumentTree::read(content, draft.limits());
     if (!tree) return tree.error();
+    draft.acceptNegativeRuntimes();
     return PegasusReader(tree->firstDocument(), draft).read();
 }
 

@@ -68,7 +68,7 @@ Status DagReader::declare(const Lines& lines, const Words& words) {
         if (tasks_.find(words[1]) != TextTable::kNone)
             return lines.wrong(words[1], Message("duplicate task id %1", {shown(words[1])}));
         const std::optional<double> runtime = finiteNumber(words[3]);
-        if (!runtime || *runtime < 0)
+        if (!runtime)
             return lines.wrong(words[3], Message("task %1: runtime is %2", {shown(words[1]), shown(words[3])}));
         tasks_.number(words[1]);
         draft_.addTask({words[1], transformationOf(words[2]), runtime, {}, {}});
@@ -109,7 +109,10 @@ bool looksLikeSimulatorDag(std::string_view content) {
     return false;
 }
 
-Status importSimulatorDag(std::string_view content, WorkloadDraft& draft) { return DagReader(content, draft).read(); }
+Status importSimulatorDag(std::string_view content, WorkloadDraft& draft) {
+    draft.acceptNegativeRuntimes();
+    return DagReader(content, draft).read();
+}
 
 }  // namespace
 

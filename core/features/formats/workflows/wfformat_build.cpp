@@ -184,6 +184,7 @@ std::vector<std::string> Judge::kindsOfTasks() const {
 }
 
 void Judge::addTasks() {
+    if (draft_.assume().runtime) draft_.acceptNegativeRuntimes();
     const std::vector<std::string> kinds = kindsOfTasks();
     for (std::size_t t = 0; t < document_.tasks.size() && !draft_.failed(); ++t) {
         const WfTask& task = document_.tasks[t];

@@ -77,10 +77,11 @@ std::uint32_t JobLog::add(const LoggedJob& job) {
     if (std::isnan(record.finish)) record.finish = record.start + runtime;
     if (std::isnan(record.submit) && !std::isnan(record.start)) unsubmitted_.add(name);
     if (job.start < job.submit) early_.add(name);
-    record.submit = std::fmin(record.submit, record.start);
+    const double release = std::fmin(record.submit, record.start);
+    if (!std::isnan(record.submit)) record.submit = release;  // without a submission, the wait stays unknown
 
     const auto number = static_cast<std::uint32_t>(draft_.taskCount());
-    const double cores = addTask(job, name, record.submit, runtime);
+    const double cores = addTask(job, name, release, runtime);
     if (!job.machine.empty()) {
         draft_.machine(job.machine);
         record.machine = draft_.machineNumber(job.machine);
@@ -100,7 +101,7 @@ std::uint32_t JobLog::add(const LoggedJob& job) {
         hostsOfTask_.push_back(job.hosts);
     }
     placed_ += job.hosts.empty() ? 0 : 1;
-    use_.add({record.submit, record.start, runtime, cores, width_ == Width::oneNode ? 1 : positiveOrNone(job.nodes),
+    use_.add({release, record.start, runtime, cores, width_ == Width::oneNode ? 1 : positiveOrNone(job.nodes),
               positiveOrNone(job.gpus)});
     return number;
 }

@@ -226,7 +226,7 @@ std::uint32_t SwfReader::addTask(const Job& job, double runtime) {
     record.submit = job.known(submit);
     record.start = record.submit + job.known(wait);
     anyWait_ = anyWait_ || !std::isnan(record.start);
-    record.finish = runtime + job.stopped;  // until it is known from when it counts
+    record.finish = record.start + (runtime + job.stopped);
     records_.push_back(record);
     if (!header_.namesMachine()) use_.add({.submit = record.submit, .start = record.start, .runtime = runtime, .cores = std::isnan(width) ? 1 : width});
     firstSubmit_ = std::fmin(firstSubmit_, record.submit);
@@ -283,14 +283,12 @@ void SwfReader::connect() {
 }
 
 void SwfReader::addRecords() {
-    if (!anyWait_) draft_.tellRead(Message("no job states how long it waited: the submission times are the recorded starts"));
+    if (!anyWait_) draft_.tellRead(Message("no job states how long it waited, so the log has no recorded starts or ends"));
     const bool machine = header_.namesMachine();
     header_.describe(draft_, firstSubmit_);
     if (!machine) draft_.setCluster(use_.least());
     for (std::uint32_t t = 0; t < records_.size(); ++t) {
         TaskRecord& record = records_[t];
-        if (!anyWait_) record.start = record.submit;
-        record.finish += record.start;
         if (machine) record.machine = 0;
         draft_.record(t, record);
     }

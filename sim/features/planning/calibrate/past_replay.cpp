@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/results/trace/metrics/recorded_waits.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/calibrate/past_jobs.h"
 
@@ -19,6 +20,11 @@ std::optional<PastDifference> firstPastDifference(std::span<const PastJob> jobs,
     return PastDifference{first->task, std::string(graph.name(first->task)), first->recorded.start, first->simulated.start};
 }
 
+// The waits in a tool's run follow from its dependencies, but a log of jobs has to state them.
+bool isLogWithoutWaits(const Scenario& scenario) {
+    return scenario.report.cluster && !scenario.report.replay && !recordedWaitsOf(scenario);
+}
+
 }  // namespace
 
 bool hasPast(const Scenario& scenario) {
@@ -29,7 +35,7 @@ bool hasPast(const Scenario& scenario) {
 
 std::optional<PastComparison> compareWithPast(const Run& run) {
     const TaskGraph& graph = *run.scenario->graph;
-    if (run.detail == RecordDetail::none || !hasJobTimes(*run.scenario)) return std::nullopt;
+    if (run.detail == RecordDetail::none || !hasJobTimes(*run.scenario) || isLogWithoutWaits(*run.scenario)) return std::nullopt;
     std::vector<PastJob> jobs = recordedJobs(*run.scenario);
     if (!jobs.empty()) takeSimulatedTimes(run, jobs);
     ranges::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
@@ -63,6 +69,7 @@ PastReplay replayOfRun(const RunPtr& simulated) {
     const ScenarioPtr& scenario = run.scenario;
     PastReplay replay;
     replay.run = simulated;
+    replay.lacksWaits = isLogWithoutWaits(*scenario);
     replay.ofSystem = scenario->system != nullptr;
     if (scenario->recordedMakespan.value_or(0) > 0) replay.recordedSpan = scenario->recordedMakespan;
     if (run.outcome == Outcome::finished) replay.simulatedSpan = run.trace->end().seconds() - beginningOfLog(*scenario);

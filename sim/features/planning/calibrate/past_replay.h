@@ -68,7 +68,8 @@ struct PastReplay {
     std::vector<PastGroup> groups;  // by aspect; of queues, users and kinds the ten with the greatest share
     std::optional<PastDifference> firstDifference;
     std::uint64_t clusterCores = 0;
-    bool ofSystem = false;  // whose tasks are its own, and cannot be matched with the log's
+    bool ofSystem = false;    // whose tasks are its own, and cannot be matched with the log's
+    bool lacksWaits = false;  // the log has no submission times, so its waits of 0 mean nothing
     RecordedUse use;
 };
 

@@ -117,7 +117,7 @@ Message pastHeadline(const PastReplay& replay) {
     Message headline = pastEndClause(replay);
     const PastFigures& all = replay.all;
     if (all.jobs == 0) return headline;
-    headline += Message("; %1", {pastMeanClause(Message("waits"), all.recordedWait, all.simulatedWait)});
+    if (!replay.lacksWaits) headline += Message("; %1", {pastMeanClause(Message("waits"), all.recordedWait, all.simulatedWait)});
     if (std::abs(all.simulatedRun - all.recordedRun) > 0.01 * all.recordedRun)
         headline += Message("; %1", {pastMeanClause(Message("run times"), all.recordedRun, all.simulatedRun)});
     return headline;

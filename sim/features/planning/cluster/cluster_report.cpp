@@ -99,7 +99,7 @@ ReportSection pastReplaySection(const PastReplay& replay, bool showsGroups) {
     ReportSection section;
     section.line(pastHeadline(replay));
     section.details(pastFindings(replay));
-    if (showsGroups && (replay.firstDifference || replay.all.runError >= replay.tolerance))
+    if (showsGroups && !replay.lacksWaits && (replay.firstDifference || replay.all.runError >= replay.tolerance))
         section.table(pastGroupsTable(replay));
     section.data["past"] = pastReplayData(replay);
     return section;
