@@ -85,7 +85,6 @@ struct SceneInfo {
     bool opensZoomed = false;                      // the scene picks its own time range, and screenshots keep it
     bool choosesScheduler = true, choosesNetwork = true;
     void (*pose)(Studio&) = nullptr;  // may choose the moment of a --screenshot without --at
-    bool showsSeveralRuns = false;    // the scene needs the whole height, and does not outlast the document
     const char* after = "";           // the key of the preceding scene, as in Listing::add()
 };
 

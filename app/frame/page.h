@@ -28,8 +28,6 @@ public:
     explicit Page(Studio* studio, QWidget* parent = nullptr);
 
     [[nodiscard]] Headline sentence() const;
-    // The default caption of a view's figure.
-    [[nodiscard]] virtual QString captionOf(const QString& /*key*/) const { return sentence().text; }
     // Tells the status line which details the views omit.
     [[nodiscard]] const QString& notice() const { return notice_; }
     // Whether the window is smaller than 1400 x 800.

@@ -63,6 +63,10 @@ TopRow::TopRow(QWidget* parent) : QWidget(parent), menus_(new QMenuBar(this)), t
     row->addWidget(menus_, 1, Qt::AlignVCenter);
     row->addWidget(tabs_);
     row->addWidget(search, 1, Qt::AlignRight);
+    connect(tabs_, &QTabBar::tabBarClicked, this, [this](int index) {  // leads back from a page that has no switch
+        if (index == tabs_->currentIndex() && kMainTabs[static_cast<std::size_t>(index)] == MainTab::watch)
+            emit tabChosen(MainTab::watch);
+    });
     connect(tabs_, &QTabBar::currentChanged, this, [this](int index) {
         const bool byKeys = tabs_->hasFocus();
         emit tabChosen(kMainTabs[static_cast<std::size_t>(index)]);

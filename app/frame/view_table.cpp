@@ -95,7 +95,7 @@ const ViewInfo* firstPageOf(MainTab tab) {
 
 QString tabTitle(MainTab tab) {
     constexpr std::array kTitles{QT_TRANSLATE_NOOP("Rooms", "Start"), QT_TRANSLATE_NOOP("Rooms", "Build"),
-                                 QT_TRANSLATE_NOOP("Rooms", "Watch"), QT_TRANSLATE_NOOP("Rooms", "Answers"),
+                                 QT_TRANSLATE_NOOP("Rooms", "Watch"), QT_TRANSLATE_NOOP("Rooms", "Compare"),
                                  QT_TRANSLATE_NOOP("Rooms", "Plan")};
     return QCoreApplication::translate("Rooms", kTitles[static_cast<std::size_t>(tab)]);
 }

@@ -34,6 +34,7 @@ py::tuple compareScenarios(const py::list& scenarios, const py::dict& given, con
     Call call(std::move(progress));
     const std::vector<Scenario> all = studiedScenarios(scenarios, schedulers, call);
     auto options = studyOptions<CompareOptions>(given, call);
+    options.rankBy = textOfOption(given["rank_by"]);
     options.systems = textsOfList(given["systems"]);
     options.platforms = textsOfList(given["platforms"]);
     options.networks = textsOfList(given["networks"]);
@@ -62,6 +63,7 @@ Tournament holdTournament(const py::list& scenarios, const py::dict& given, cons
     options.platforms = textsOfList(given["platforms"]);
     options.seed = given["seed"].cast<std::uint64_t>();
     options.name = textOfOption(given["name"]);
+    options.rankBy = textOfOption(given["rank_by"]);
     options.version = LOOM_VERSION;
     return call.work([&] { return tournament(all, options); });
 }

@@ -8,6 +8,7 @@
 #include "core/base/stable_sort.h"
 #include "core/model/process/program.h"
 #include "core/results/trace/limiting_path.h"
+#include "core/results/trace/metrics/job_times.h"
 
 namespace loom {
 
@@ -77,7 +78,12 @@ const PlaybackPace& ViewState::pace() const {
 std::shared_ptr<const LimitingPath> ViewState::path() const {
     constexpr std::size_t kMostRecords = std::size_t{1} << 21;  // more would stall the window noticeably
     if (!showsPath_ || !hasEnded_ || run_->scenario->graph->edgeCount() == 0 || run_->trace->size() > kMostRecords) return nullptr;
-    if (!path_) path_ = std::make_shared<const LimitingPath>(limitingPathOf(*run_));
+    if (!path_) {
+        LimitingPath found = limitingPathOf(*run_);
+        // The path of a stream of requests is only that of the last one.
+        if (2 * found.total.beforeRelease > run_->trace->end().seconds() && arrivesOverTime(*run_->scenario->graph) && !run_->scenario->report.isOfOneRun()) found = {};
+        path_ = std::make_shared<const LimitingPath>(std::move(found));
+    }
     return path_->chain.empty() ? nullptr : path_;
 }
 

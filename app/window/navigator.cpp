@@ -38,7 +38,7 @@ void Navigator::showTab(MainTab tab) const {
 }
 
 void Navigator::enterWatch() const {
-    if (tab() != MainTab::watch || onStandalonePage()) showView("watch");
+    if (&pages().current() != findView("watch")) showView("watch");
 }
 
 }  // namespace loom

@@ -24,13 +24,13 @@ WatchCommands::WatchCommands(const Navigator& navigator, ActionSet& actions)
 // Neither the window itself nor a closed menu ever has the focus, so WidgetShortcut switches the keys off.
 void WatchCommands::followTab() {
     for (QAction* action : watchActions_)
-        action->setShortcutContext(navigator_.tab() == MainTab::watch ? Qt::WindowShortcut : Qt::WidgetShortcut);
+        action->setShortcutContext(navigator_.pages().current().playsRun ? Qt::WindowShortcut : Qt::WidgetShortcut);
 }
 
 QAction* WatchCommands::addWatchAction(QMenu* menu, const QString& name, const QString& text, const QList<QKeySequence>& keys,
                                        const Function<void()>& action, const QString& icon) {
     const auto inWatch = [this, action] {
-        navigator_.enterWatch();
+        if (!navigator_.pages().current().playsRun) navigator_.enterWatch();
         if (studio_.view().run()) action();
     };
     watchActions_ << actions_.tieToDocument(actions_.add(menu, name, text, keys, inWatch, icon));

@@ -30,7 +30,10 @@ private:
     void fillStepMenu(QMenu* menu);
     void addNodeCommand(QMenu* menu, const QString& name, int change, const QString& text, const QString& textForRacks);
     void crashSelected();
-    [[nodiscard]] WatchPage& watch() const { return navigator_.watch(); }
+    [[nodiscard]] WatchPage& watch() const {
+        navigator_.enterWatch();
+        return navigator_.watch();
+    }
 
     const Navigator& navigator_;
     Studio& studio_;

@@ -15,6 +15,7 @@
 #include "core/scenario/key_group.h"
 #include "core/scenario/operations/billing_file.h"
 #include "core/scenario/operations/billing_renaming.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scenario_parts.h"
 #include "core/scenario/scheduler_choice.h"
@@ -180,6 +181,20 @@ void declareCapacityQuestion(FieldDef field, std::map<std::string, std::string>&
         field.object("plan", plan, describeCapacityQuestion);
     else
         field.map(plan, [](FieldDef& each, std::string& value) { each.text(value); });
+}
+
+void describeComparisonChoices(Fields& f, ComparisonChoices& choices) {
+    f.key("rankBy", "the metric by which schedulers are ranked; default: one that suits the work").text(choices.rankBy);
+    f.key("schedulers", "the schedulers that are compared; a system is written 'system NAME'").texts(choices.schedulers);
+    f.key("against", "the axis of the window's curves").choice(choices.against, {"nodes", "bandwidth", "load"});
+}
+
+void describeComparison(Fields& f, ComparisonChoices& choices) {
+    f.key("comparison", "the choices of the page Compare, and the defaults of 'clusterloom compare'")
+        .since(kWithSpeedups)
+        .mayHaveNoEffect("only comparisons read it")
+        .writtenIf(choices != ComparisonChoices())
+        .object("comparison", choices, describeComparisonChoices);
 }
 
 void describeScenarioTexts(Fields& f, ScenarioFile& file) {
@@ -349,6 +364,7 @@ void describeScenarioFile(Fields& f, ScenarioFile& file) {
                                 .since(kWithJobs)
                                 .mayHaveNoEffect("only plans read it"),
                             file.plan);
+    describeSettings<ComparisonChoices, describeComparison>(f, file);
 }
 
 const FormatOutline& scenarioOutline() {

@@ -652,10 +652,6 @@
         <translation>正在仿真…</translation>
     </message>
     <message>
-        <source>✓ shortest</source>
-        <translation>✓ 最短</translation>
-    </message>
-    <message>
         <source>%1 (example)</source>
         <translation>%1（示例）</translation>
     </message>
@@ -702,6 +698,10 @@
     <message>
         <source>Carbon</source>
         <translation>碳排放</translation>
+    </message>
+    <message>
+        <source>✓ best</source>
+        <translation>✓ 最佳</translation>
     </message>
 </context>
 <context>
@@ -842,8 +842,8 @@
         <translation>这个作业的题目由系统 %1 交给标注员。请通过参数修改它。</translation>
     </message>
     <message>
-        <source>Schedulers cannot run crowd jobs, so tick another workflow. Watch &gt; Side by side compares labelling strategies.</source>
-        <translation>调度器无法处理众包任务，请勾选其他工作流。“观看 &gt; 并排对比”可以比较各种标注策略。</translation>
+        <source>Schedulers cannot run crowd jobs, so tick another workflow. The page Ranking compares labelling strategies.</source>
+        <translation>调度器无法处理众包任务，请勾选其他工作流。“排名”页可以比较各种标注策略。</translation>
     </message>
 </context>
 <context>
@@ -1442,10 +1442,6 @@
     <message>
         <source>There is no run yet.</source>
         <translation>还没有运行结果。</translation>
-    </message>
-    <message>
-        <source>Pane %1 of the comparison</source>
-        <translation>对比中的窗格 %1</translation>
     </message>
     <message>
         <source>This view has been closed.</source>
@@ -3468,6 +3464,14 @@
         <source>waiting for data</source>
         <translation>接收输入</translation>
     </message>
+    <message>
+        <source>waits %1</source>
+        <translation>等待 %1</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <translation>等待</translation>
+    </message>
 </context>
 <context>
     <name>PeopleTimeline</name>
@@ -4125,8 +4129,8 @@
         <translation>这个作业训练一个模型，由系统 %1 分布到集群上。请通过参数修改它。</translation>
     </message>
     <message>
-        <source>No scheduler can run ranks, so tick another workflow. Watch &gt; Side by side compares their systems.</source>
-        <translation>调度器无法运行多进程作业，请勾选其他工作流。“观看 &gt; 并排对比”可以比较它们的系统。</translation>
+        <source>No scheduler can run ranks, so tick another workflow. The page Ranking compares their systems.</source>
+        <translation>调度器无法运行多进程作业，请勾选其他工作流。“排名”页可以比较它们的系统。</translation>
     </message>
 </context>
 <context>
@@ -5112,12 +5116,12 @@
         <translation>观看</translation>
     </message>
     <message>
-        <source>Answers</source>
-        <translation>答案</translation>
-    </message>
-    <message>
         <source>Plan</source>
         <translation>规划</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
     </message>
 </context>
 <context>
@@ -5195,22 +5199,6 @@
     <message>
         <source>Compared with %1.</source>
         <translation>对比对象：%1。</translation>
-    </message>
-    <message>
-        <source>The run</source>
-        <translation>运行</translation>
-    </message>
-    <message>
-        <source>Under %1 the job</source>
-        <translation>在 %1 下，作业</translation>
-    </message>
-    <message>
-        <source>The last workload</source>
-        <translation>最后一个工作负载</translation>
-    </message>
-    <message>
-        <source>The job</source>
-        <translation>作业</translation>
     </message>
     <message numerus="yes">
         <source>%Ln block(s)</source>
@@ -5313,48 +5301,6 @@
         <translation>先前的一次运行</translation>
     </message>
     <message>
-        <source>Open a scenario to compare runs of it.</source>
-        <translation>打开一个场景，即可对比它的多次运行。</translation>
-    </message>
-    <message>
-        <source>Cannot run this job: %1.</source>
-        <translation>无法运行此作业：%1。</translation>
-    </message>
-    <message>
-        <source>None of these runs ends.</source>
-        <translation>这些运行都未能完成。</translation>
-    </message>
-    <message>
-        <source>Only %1 ends, at %2.</source>
-        <translation>只有 %1 能完成，用时 %2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n run(s) did not end.</source>
-        <translation>
-            <numerusform>%n 次运行未能完成。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 runs end at the same time, %2.</source>
-        <translation>%1 次运行都在 %2 结束。</translation>
-    </message>
-    <message>
-        <source>%1 ends first, at %2.</source>
-        <translation>%1 最快，用时 %2。</translation>
-    </message>
-    <message>
-        <source>%1 runs tie for first, at %2.</source>
-        <translation>%1 次运行并列最快，用时 %2。</translation>
-    </message>
-    <message>
-        <source>%1 takes %2 (%3).</source>
-        <translation>%1 用时 %2（%3）。</translation>
-    </message>
-    <message>
-        <source>The slowest, %1, takes %2 (%3).</source>
-        <translation>最慢的 %1 用时 %2（%3）。</translation>
-    </message>
-    <message>
         <source>Before: %1</source>
         <translation>之前：%1</translation>
     </message>
@@ -5395,10 +5341,6 @@
         <translation>这是上一次能运行时的结果，不对应当前的场景。</translation>
     </message>
     <message>
-        <source>Simulating: %1 of %2 runs are done…</source>
-        <translation>正在仿真：%2 次运行中已完成 %1 次…</translation>
-    </message>
-    <message>
         <source>Killed at their time limit: %1 instead of %2.</source>
         <translation>%1 个作业因超时被终止，原为 %2 个。</translation>
     </message>
@@ -5427,24 +5369,32 @@
         <translation>请在“搭建 › 工作流”中绘制任务。</translation>
     </message>
     <message>
-        <source>The mean wait is %1 in every run.</source>
-        <translation>每次运行的平均等待时间都是 %1。</translation>
-    </message>
-    <message>
-        <source>The mean wait is %1 under %2, and %3 under %4.</source>
-        <translation>%2 的平均等待时间为 %1，%4 为 %3。</translation>
-    </message>
-    <message>
-        <source>The log records %1.</source>
-        <translation>日志记录的是 %1。</translation>
-    </message>
-    <message>
         <source>This run uses %1.</source>
         <translation>本次运行：%1。</translation>
     </message>
     <message>
-        <source>With %1, %2</source>
-        <translation>%1：%2</translation>
+        <source>The log records a mean wait of %1.</source>
+        <translation>日志记录的平均等待时间为 %1。</translation>
+    </message>
+    <message>
+        <source>Systems share the links, so the networks differ: %1.</source>
+        <translation>系统下链路是共享的，因此网络模型不同：%1。</translation>
+    </message>
+    <message>
+        <source>Only %1 has the scenario&apos;s parameters, with any faults among them.</source>
+        <translation>只有 %1 使用场景中的参数，包括其中的故障。</translation>
+    </message>
+    <message>
+        <source>Each scheduler places all workloads.</source>
+        <translation>每个调度器都负责全部工作负载。</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在仿真…</translation>
+    </message>
+    <message>
+        <source>None of these runs has a result.</source>
+        <translation>这些运行都没有结果。</translation>
     </message>
 </context>
 <context>
@@ -5486,10 +5436,6 @@
         <translation>没有故障的运行</translation>
     </message>
     <message>
-        <source>Another scheduler</source>
-        <translation>换一个调度器</translation>
-    </message>
-    <message>
         <source>A saved run…</source>
         <translation>运行记录…</translation>
     </message>
@@ -5500,10 +5446,6 @@
     <message>
         <source>Saved runs (*.loom)</source>
         <translation>运行记录 (*.loom)</translation>
-    </message>
-    <message>
-        <source>Several runs side by side</source>
-        <translation>并排对比多次运行</translation>
     </message>
     <message>
         <source>No baseline</source>
@@ -7738,10 +7680,6 @@
         <translation>共 %2 次运行，已完成 %1 次。</translation>
     </message>
     <message>
-        <source>No case shows another scheduler to be faster than %1.</source>
-        <translation>没有哪个算例表明别的调度器比 %1 更快。</translation>
-    </message>
-    <message>
         <source>Schedulers without a rank after failed runs: %1.</source>
         <translation>有 %1 个调度器运行失败，不计名次。</translation>
     </message>
@@ -7806,20 +7744,12 @@
         <translation>可能的名次</translation>
     </message>
     <message>
-        <source>Longer than the first, geometric mean</source>
-        <translation>比第一名多用的时间（几何平均）</translation>
-    </message>
-    <message>
         <source>Scheduler</source>
         <translation>调度器</translation>
     </message>
     <message>
         <source>Who wins where</source>
         <translation>谁在哪里胜出</translation>
-    </message>
-    <message>
-        <source>makespan, geometric mean; framed: the fastest; *: not shown to be slower</source>
-        <translation>完工时间的几何平均；带框：最快；*：差距不显著</translation>
     </message>
     <message>
         <source>Case</source>
@@ -7830,16 +7760,8 @@
         <translation>完工时间</translation>
     </message>
     <message>
-        <source>percent longer than the fastest (framed), geometric mean; *: not shown to be slower</source>
-        <translation>比最快者（带框）多用时的百分比，几何平均；*：差距不显著</translation>
-    </message>
-    <message>
         <source>%1; %2</source>
         <translation>%1；%2</translation>
-    </message>
-    <message>
-        <source>fastest</source>
-        <translation>最快</translation>
     </message>
     <message>
         <source>failed</source>
@@ -7884,6 +7806,34 @@
     <message>
         <source>Significantly ahead of</source>
         <translation>显著领先于</translation>
+    </message>
+    <message>
+        <source>No case shows another scheduler to be better than %1.</source>
+        <translation>没有算例表明别的调度器优于 %1。</translation>
+    </message>
+    <message>
+        <source>Behind the first, geometric mean</source>
+        <translation>落后于第一名，几何平均</translation>
+    </message>
+    <message>
+        <source>Behind the first</source>
+        <translation>落后于第一名</translation>
+    </message>
+    <message>
+        <source>Times best</source>
+        <translation>最佳次数</translation>
+    </message>
+    <message>
+        <source>%1, geometric mean; framed: the best; *: not shown to be worse</source>
+        <translation>%1，几何平均；加框：最佳；*：未证明更差</translation>
+    </message>
+    <message>
+        <source>percent behind the best (framed), geometric mean; *: not shown to be worse</source>
+        <translation>落后于最佳者（加框）的百分比，几何平均；*：未证明更差</translation>
+    </message>
+    <message>
+        <source>best</source>
+        <translation>最佳</translation>
     </message>
 </context>
 <context>
@@ -8216,10 +8166,6 @@
         <translation>网络</translation>
     </message>
     <message>
-        <source>Comparison</source>
-        <translation>对比</translation>
-    </message>
-    <message>
         <source>Programs</source>
         <translation>程序</translation>
     </message>
@@ -8318,10 +8264,6 @@
     <message>
         <source>Other formulas</source>
         <translation>其他公式</translation>
-    </message>
-    <message>
-        <source>Best scheduler</source>
-        <translation>最佳调度器</translation>
     </message>
     <message>
         <source>Ranks of schedulers</source>
@@ -8484,10 +8426,6 @@
         <translation>时间线</translation>
     </message>
     <message>
-        <source>Side by side</source>
-        <translation>并排对比</translation>
-    </message>
-    <message>
         <source>This scenario has no queue of jobs. A batch policy such as easy-count keeps one.</source>
         <translation>这个场景没有作业队列。easy-count 等批处理策略才有。</translation>
     </message>
@@ -8514,10 +8452,6 @@
     <message>
         <source>Graph</source>
         <translation>图</translation>
-    </message>
-    <message>
-        <source>Which scheduler is best here?</source>
-        <translation>这里哪个调度器最好？</translation>
     </message>
     <message>
         <source>Does theory match my computer?</source>
@@ -8730,6 +8664,38 @@
     <message>
         <source>This view needs a task graph that runs under a scheduler.</source>
         <translation>此视图需要由调度器运行的任务图。</translation>
+    </message>
+    <message>
+        <source>Ranking</source>
+        <translation>排名</translation>
+    </message>
+    <message>
+        <source>Schedules</source>
+        <translation>调度方案</translation>
+    </message>
+    <message>
+        <source>Ranking of schedulers</source>
+        <translation>调度器排名</translation>
+    </message>
+    <message>
+        <source>Why one scheduler loses</source>
+        <translation>调度器落后的原因</translation>
+    </message>
+    <message>
+        <source>Distribution over the jobs</source>
+        <translation>各作业的分布</translation>
+    </message>
+    <message>
+        <source>Curves of the schedulers</source>
+        <translation>各调度器的曲线</translation>
+    </message>
+    <message>
+        <source>Table of the runs</source>
+        <translation>各次运行的表格</translation>
+    </message>
+    <message>
+        <source>Tournament</source>
+        <translation>比赛</translation>
     </message>
 </context>
 <context>
@@ -10231,74 +10197,7 @@ Click for the other formulas.</source>
     </message>
 </context>
 <context>
-    <name>loom::CompareView</name>
-    <message>
-        <source>Timelines only</source>
-        <translation>只看时间线</translation>
-    </message>
-    <message>
-        <source>Table</source>
-        <translation>表格</translation>
-    </message>
-    <message>
-        <source>Ratios</source>
-        <translation>比值</translation>
-    </message>
-    <message>
-        <source>&amp;Add a pane</source>
-        <translation>添加窗格(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Runs side by side</source>
-        <translation>并排对比多次运行</translation>
-    </message>
-    <message>
-        <source>&amp;Linked</source>
-        <translation>联动(&amp;L)</translation>
-    </message>
-    <message>
-        <source>One cursor, zoom and selection for all panes (L)</source>
-        <translation>所有窗格共用光标、缩放与选择（L）</translation>
-    </message>
-    <message>
-        <source>All systems</source>
-        <translation>所有系统</translation>
-    </message>
-    <message>
-        <source>The same job under every system</source>
-        <translation>同一作业在每个系统下运行</translation>
-    </message>
-    <message>
-        <source>The scheduler of a pane places all workloads. Choose a run to see each under its own.</source>
-        <translation>窗格的调度器负责全部工作负载。选择一次运行，可以看到它们各用自己调度器的结果。</translation>
-    </message>
-    <message>
-        <source>Systems share the links, so the networks differ: %1.</source>
-        <translation>系统下链路是共享的，因此网络模型不同：%1。</translation>
-    </message>
-    <message>
-        <source>No divergent decision after this.</source>
-        <translation>后面没有分歧了。</translation>
-    </message>
-    <message>
-        <source>No divergent decision before this.</source>
-        <translation>前面没有分歧了。</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>差异</translation>
-    </message>
-    <message>
-        <source>Compare two to sixteen runs on one time axis. Open a scenario first (Ctrl+O).</source>
-        <translation>这里可以按同一时间刻度对比二至十六次运行。请先打开一个场景（Ctrl+O）。</translation>
-    </message>
-    <message>
-        <source>Add another scheduler, up to sixteen</source>
-        <translation>再添加一个调度器，最多十六个</translation>
-    </message>
-</context>
-<context>
-    <name>loom::ComparedRunsPanel</name>
+    <name>loom::ComparePage</name>
     <message>
         <source>The runs compared</source>
         <translation>参与对比的运行</translation>
@@ -10308,8 +10207,59 @@ Click for the other formulas.</source>
         <translation>双击或按 Enter 打开这次运行</translation>
     </message>
     <message>
-        <source>Open this run</source>
-        <translation>打开这次运行</translation>
+        <source>Distribution over the jobs</source>
+        <translation>各作业的分布</translation>
+    </message>
+    <message>
+        <source>Add…</source>
+        <translation>添加…</translation>
+    </message>
+    <message>
+        <source>Another scheduler</source>
+        <translation>换一个调度器</translation>
+    </message>
+    <message>
+        <source>A scheduler with parameters…</source>
+        <translation>带参数的调度器…</translation>
+    </message>
+    <message>
+        <source>A scheduler such as heft[insertion=false], or the path of a script:</source>
+        <translation>调度器（如 heft[insertion=false]）或脚本的路径：</translation>
+    </message>
+    <message>
+        <source>All systems</source>
+        <translation>所有系统</translation>
+    </message>
+    <message>
+        <source>The baseline: %1</source>
+        <translation>基线：%1</translation>
+    </message>
+    <message>
+        <source>A saved run…</source>
+        <translation>运行记录…</translation>
+    </message>
+    <message>
+        <source>Compare with a saved run</source>
+        <translation>与运行记录对比</translation>
+    </message>
+    <message>
+        <source>Saved runs (*.loom)</source>
+        <translation>运行记录 (*.loom)</translation>
+    </message>
+    <message>
+        <source>Only a built-in scheduler or a saved script can be watched by itself.</source>
+        <translation>只有内置调度器和已保存的脚本可以单独观看。</translation>
+    </message>
+    <message>
+        <source>Drag a task to try another node or place.</source>
+        <translation>拖动任务，试试别的节点或位置。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::CompareView</name>
+    <message>
+        <source>Runs side by side</source>
+        <translation>并排对比多次运行</translation>
     </message>
 </context>
 <context>
@@ -10319,20 +10269,20 @@ Click for the other formulas.</source>
         <translation>已取消。</translation>
     </message>
     <message>
-        <source>pane %1: %2</source>
-        <translation>窗格 %1：%2</translation>
+        <source>At most %1 runs can stand side by side.</source>
+        <translation>最多可以并排显示 %1 次运行。</translation>
     </message>
     <message>
-        <source>pane %1 added</source>
-        <translation>添加窗格 %1</translation>
+        <source>compare %1</source>
+        <translation>比较 %1</translation>
     </message>
     <message>
-        <source>all systems side by side</source>
-        <translation>并排对比所有系统</translation>
+        <source>hide %1</source>
+        <translation>隐藏 %1</translation>
     </message>
     <message>
-        <source>pane %1 removed</source>
-        <translation>移除窗格 %1</translation>
+        <source>%1, changed by hand</source>
+        <translation>%1（手动调整）</translation>
     </message>
 </context>
 <context>
@@ -10783,6 +10733,53 @@ Click for the other formulas.</source>
     </message>
 </context>
 <context>
+    <name>loom::CurvePanel</name>
+    <message>
+        <source>Value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>Scheduler</source>
+        <translation>调度器</translation>
+    </message>
+    <message>
+        <source>Curves of the schedulers</source>
+        <translation>各调度器的曲线</translation>
+    </message>
+    <message>
+        <source>The axis of the curves</source>
+        <translation>曲线的横轴</translation>
+    </message>
+    <message>
+        <source>By cluster size</source>
+        <translation>随集群规模</translation>
+    </message>
+    <message>
+        <source>By bandwidth</source>
+        <translation>随带宽</translation>
+    </message>
+    <message>
+        <source>By load (task times)</source>
+        <translation>随负载（任务耗时）</translation>
+    </message>
+    <message>
+        <source>For work of this size, use &apos;clusterloom sweep&apos;.</source>
+        <translation>这么大的规模请使用“clusterloom sweep”。</translation>
+    </message>
+    <message>
+        <source>This cannot be varied on this cluster.</source>
+        <translation>在这个集群上无法改变这一项。</translation>
+    </message>
+    <message>
+        <source>Only jobs and requests that arrive over time have a distribution.</source>
+        <translation>只有陆续到达的作业和请求才有分布。</translation>
+    </message>
+    <message>
+        <source>Percentile</source>
+        <translation>百分位</translation>
+    </message>
+</context>
+<context>
     <name>loom::DagView</name>
     <message>
         <source>Group automatically</source>
@@ -10992,29 +10989,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Details</source>
         <translation>详情</translation>
-    </message>
-</context>
-<context>
-    <name>loom::DifferenceStrip</name>
-    <message>
-        <source>Difference of the first two runs over time</source>
-        <translation>前两次运行随时间的差异</translation>
-    </message>
-    <message>
-        <source>Busy cores of A minus those of B; a mark for every task that they put on different nodes</source>
-        <translation>A 与 B 的忙碌核心数之差；两者放在不同节点的任务各有一个标记</translation>
-    </message>
-    <message>
-        <source>A more</source>
-        <translation>A 更多</translation>
-    </message>
-    <message>
-        <source>B more</source>
-        <translation>B 更多</translation>
-    </message>
-    <message>
-        <source>The differences between the first two runs appear here.</source>
-        <translation>前两次运行的差异显示在这里。</translation>
     </message>
 </context>
 <context>
@@ -12065,6 +12039,37 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Colour by partition</source>
         <translation>按分区着色</translation>
+    </message>
+</context>
+<context>
+    <name>loom::GapPanel</name>
+    <message>
+        <source>Why one scheduler loses</source>
+        <translation>调度器落后的原因</translation>
+    </message>
+    <message>
+        <source>The worse run</source>
+        <translation>较差的运行</translation>
+    </message>
+    <message>
+        <source>The better run</source>
+        <translation>较好的运行</translation>
+    </message>
+    <message>
+        <source>loses to</source>
+        <translation>落后于</translation>
+    </message>
+    <message>
+        <source>Choose two runs that finish.</source>
+        <translation>请选择两次能完成的运行。</translation>
+    </message>
+    <message>
+        <source>No wait of a task tells these two apart.</source>
+        <translation>无法用任务的等待来区分这两者。</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>组成部分</translation>
     </message>
 </context>
 <context>
@@ -13231,6 +13236,17 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
 </context>
 <context>
+    <name>loom::LiveScript</name>
+    <message>
+        <source>%1 as typed</source>
+        <translation>%1（编辑中）</translation>
+    </message>
+    <message>
+        <source>Further lines are left out.</source>
+        <translation>其余各行已省略。</translation>
+    </message>
+</context>
+<context>
     <name>loom::LoadChart</name>
     <message>
         <source>Latency against load</source>
@@ -13695,16 +13711,8 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
 <context>
     <name>loom::PaneGrid</name>
     <message>
-        <source>%1 busy</source>
-        <translation>利用率 %1</translation>
-    </message>
-    <message>
         <source>mean wait %1</source>
         <translation>平均等待 %1</translation>
-    </message>
-    <message>
-        <source>%1 moved</source>
-        <translation>传输 %1</translation>
     </message>
     <message>
         <source>Timeline of %1</source>
@@ -13713,6 +13721,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>%1 right</source>
         <translation>正确率 %1</translation>
+    </message>
+    <message>
+        <source>the critical path waits %1</source>
+        <translation>关键路径等待 %1</translation>
     </message>
 </context>
 <context>
@@ -13839,71 +13851,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Forks the run: this digit is shown again and your later answers are removed. The earlier run is kept.</source>
         <translation>从这里分出新的运行：这个数字再次出现，之后的回答作废。原来的运行会保留。</translation>
-    </message>
-</context>
-<context>
-    <name>loom::PartingPanel</name>
-    <message>
-        <source>Previous divergent decision (Shift+N)</source>
-        <translation>上一处分歧（Shift+N）</translation>
-    </message>
-    <message>
-        <source>Next divergent decision (N)</source>
-        <translation>下一处分歧（N）</translation>
-    </message>
-    <message>
-        <source>The nodes %1 compared</source>
-        <translation>%1 比较过的节点</translation>
-    </message>
-    <message>
-        <source>Which tasks the first two put on different nodes, and why, appears here once both have run.</source>
-        <translation>前两次运行都完成后，这里显示哪些任务放在了不同节点，以及为什么。</translation>
-    </message>
-    <message>
-        <source>A and B have no task of the same name.</source>
-        <translation>A 与 B 没有同名的任务。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n task(s) of %1 are on different nodes.</source>
-        <translation>
-            <numerusform>共 %1 个任务，%n 个放在不同节点。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>N goes to the next, Shift+N to the one before.</source>
-        <translation>按 N 到下一个，按 Shift+N 到上一个。</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; at %2, divergence %3 of %4. %5</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt;，%2，第 %3 处分歧，共 %4 处。%5</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; %2: placed again on %3</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt; %2：再次分配到 %3</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt; %2: first placed on %3</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt; %2：最初分配到 %3</translation>
-    </message>
-    <message>
-        <source>Asking the scheduler …</source>
-        <translation>正在询问调度器…</translation>
-    </message>
-    <message>
-        <source>Its scheduler is a part of another program, and cannot be asked here.</source>
-        <translation>它的调度器属于另一个程序，无法在这里询问。</translation>
-    </message>
-    <message>
-        <source>The scheduler was not asked about this task in this run.</source>
-        <translation>本次运行中，调度器没有为这个任务做过决定。</translation>
-    </message>
-    <message>
-        <source>%1 has no complete run to compare: %2</source>
-        <translation>%1 没有可比较的完整运行：%2</translation>
-    </message>
-    <message>
-        <source>A and B put every task on the same node. Any difference in makespan comes from the order of the tasks.</source>
-        <translation>A 和 B 把每个任务都放在相同的节点上。完工时间的差异来自任务的顺序。</translation>
     </message>
 </context>
 <context>
@@ -14183,10 +14130,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Links</source>
         <translation>链路</translation>
-    </message>
-    <message>
-        <source>Schedulers</source>
-        <translation>调度器</translation>
     </message>
     <message>
         <source>Other…</source>
@@ -15029,92 +14972,42 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
 </context>
 <context>
-    <name>loom::RatioPanel</name>
+    <name>loom::RankingPanel</name>
     <message>
-        <source>&amp;Measure</source>
-        <translation>测量(&amp;M)</translation>
+        <source>Ranking of schedulers</source>
+        <translation>调度器排名</translation>
     </message>
     <message>
-        <source>Stop</source>
-        <translation>停止</translation>
+        <source>Rank by</source>
+        <translation>排名依据</translation>
     </message>
     <message>
-        <source>Number of seeds</source>
-        <translation>种子数</translation>
+        <source>Choose a metric, or type the name of any other</source>
+        <translation>选择一个指标，或输入其他指标的名称</translation>
     </message>
     <message>
-        <source>Run every scheduler under every seed, in the background</source>
-        <translation>在后台用每个种子运行每个调度器</translation>
+        <source>rank by %1</source>
+        <translation>排名依据：%1</translation>
     </message>
     <message>
-        <source>Stop, and keep the seeds that are done</source>
-        <translation>停止，保留已完成的种子</translation>
+        <source>%1 is better still, with %2.</source>
+        <translation>%1 更好，为 %2。</translation>
     </message>
     <message>
-        <source>Ratios over the seeds</source>
-        <translation>各种子上的比值</translation>
+        <source>no result</source>
+        <translation>无结果</translation>
     </message>
     <message>
-        <source>&amp;Seeds</source>
-        <translation>种子(&amp;S)</translation>
+        <source>Show fewer</source>
+        <translation>收起</translation>
     </message>
     <message>
-        <source>One run says little: other seeds draw other costs, speeds and ties. Measure how far each scheduler is from the best, with 95 % intervals.</source>
-        <translation>单次运行说明不了问题：换一个随机种子，任务耗时、节点速度和并列时的取舍都会变。测一测每个调度器离最好的结果有多远，附 95% 置信区间。</translation>
-    </message>
-    <message>
-        <source>No seed was finished by every scheduler.</source>
-        <translation>没有哪个种子能让所有调度器都跑完。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n seed(s), each under every scheduler.</source>
-        <translation>
-            <numerusform>%n 个种子，每个种子都让所有调度器运行一遍。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Measured before the scenario was changed.</source>
-        <translation>这是场景改动之前测得的。</translation>
-    </message>
-    <message>
-        <source>Measured before the panes were changed.</source>
-        <translation>这是窗格改动之前测得的。</translation>
-    </message>
-    <message>
-        <source>All seeds give the same makespans.</source>
-        <translation>所有种子得到的完工时间都相同。</translation>
+        <source>Show all %1</source>
+        <translation>显示全部 %1 个</translation>
     </message>
     <message>
         <source>Scheduler</source>
         <translation>调度器</translation>
-    </message>
-    <message>
-        <source>Makespan</source>
-        <translation>完工时间</translation>
-    </message>
-    <message>
-        <source>To the best</source>
-        <translation>与最好之比</translation>
-    </message>
-    <message>
-        <source>Worst</source>
-        <translation>最差</translation>
-    </message>
-    <message>
-        <source>Rank</source>
-        <translation>名次</translation>
-    </message>
-    <message>
-        <source>Best in</source>
-        <translation>最好次数</translation>
-    </message>
-    <message>
-        <source>To the first</source>
-        <translation>与第一个相比</translation>
-    </message>
-    <message>
-        <source>Each makespan is compared with the best one and the first row under the same seed. ± gives the 95 % interval.</source>
-        <translation>每个完工时间都与同一种子下的最优值和第一行比较。± 表示 95% 置信区间。</translation>
     </message>
 </context>
 <context>
@@ -15497,6 +15390,45 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
 </context>
 <context>
+    <name>loom::RobustnessBox</name>
+    <message>
+        <source>with estimates 20 % off</source>
+        <translation>估计有 20% 的误差时</translation>
+    </message>
+    <message>
+        <source>on other clusters</source>
+        <translation>在其他集群上</translation>
+    </message>
+    <message>
+        <source>on other workflows</source>
+        <translation>在其他工作流上</translation>
+    </message>
+    <message>
+        <source>when a node crashes</source>
+        <translation>有节点崩溃时</translation>
+    </message>
+    <message>
+        <source>Does the ranking hold?</source>
+        <translation>排名是否成立？</translation>
+    </message>
+    <message>
+        <source>a crash</source>
+        <translation>节点崩溃</translation>
+    </message>
+    <message>
+        <source>wrong estimates</source>
+        <translation>估计有误</translation>
+    </message>
+    <message>
+        <source>Simulating…</source>
+        <translation>正在仿真…</translation>
+    </message>
+    <message>
+        <source>Only built-in schedulers and saved scripts took part.</source>
+        <translation>只有内置调度器和已保存的脚本参加。</translation>
+    </message>
+</context>
+<context>
     <name>loom::RuleSection</name>
     <message>
         <source>Why?</source>
@@ -15566,25 +15498,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Selected</source>
         <translation>已选中</translation>
-    </message>
-</context>
-<context>
-    <name>loom::RunChooser</name>
-    <message>
-        <source>Scheduler or run of pane %1</source>
-        <translation>窗格 %1 的调度器或运行</translation>
-    </message>
-    <message>
-        <source>Choose a scheduler, type one with parameters, or choose a run of this session</source>
-        <translation>选择调度器、输入带参数的调度器，或选择本次会话中的一次运行</translation>
-    </message>
-    <message>
-        <source>Remove pane %1</source>
-        <translation>移除窗格 %1</translation>
-    </message>
-    <message>
-        <source>runs of this session</source>
-        <translation>本次会话的运行</translation>
     </message>
 </context>
 <context>
@@ -15993,17 +15906,44 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Open a scheduler script</source>
         <translation>打开调度器脚本</translation>
     </message>
+    <message>
+        <source>Rank all that suit…</source>
+        <translation>给适用者排名…</translation>
+    </message>
+</context>
+<context>
+    <name>loom::SchedulerEditor</name>
+    <message>
+        <source>The scheduler&apos;s script</source>
+        <translation>调度器脚本</translation>
+    </message>
+    <message>
+        <source>Write react(ready) to place tasks during the run, or plan() to place all of them before it. New starts from an example.</source>
+        <translation>编写 react(ready) 可在运行中放置任务，编写 plan() 可在运行前放置全部任务。点击“新建”可从示例开始。</translation>
+    </message>
+    <message>
+        <source>Click a version to bring its text back.</source>
+        <translation>点击某个版本可恢复其代码。</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Printed up to the cursor</source>
+        <translation>截至光标处的输出</translation>
+    </message>
+    <message>
+        <source>The script is running…</source>
+        <translation>脚本正在运行…</translation>
+    </message>
+    <message>
+        <source>It runs as you type. Ctrl+Space lists the calls.</source>
+        <translation>边输入边运行。按 Ctrl+Space 列出可用函数。</translation>
+    </message>
 </context>
 <context>
     <name>loom::SchedulerPage</name>
-    <message>
-        <source>Built in</source>
-        <translation>内置</translation>
-    </message>
-    <message>
-        <source>Your own, in Lua</source>
-        <translation>用 Lua 自己写</translation>
-    </message>
     <message>
         <source>Scheduler</source>
         <translation>调度器</translation>
@@ -16056,6 +15996,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>It replaces the scheduler and the fault-tolerance settings. Choose a scheduler to go back.</source>
         <translation>它取代调度器和各项容错措施。选择一个调度器即可返回。</translation>
     </message>
+    <message>
+        <source>Write your own in Lua…</source>
+        <translation>用 Lua 自己编写…</translation>
+    </message>
 </context>
 <context>
     <name>loom::ScriptFile</name>
@@ -16091,18 +16035,8 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>转到该行(&amp;G)</translation>
     </message>
     <message>
-        <source>The scheduler&apos;s script</source>
-        <translation>调度器的脚本</translation>
-    </message>
-    <message>
         <source>Lua. Ctrl+S saves and runs it, Ctrl+Tab leaves the editor.</source>
         <translation>Lua。Ctrl+S 保存并运行，Ctrl+Tab 离开编辑器。</translation>
-    </message>
-    <message>
-        <source>A scheduler is a page of Lua: react(ready) places tasks while the run goes on, plan() places all of them before.
-New starts from an example, Open takes a script of yours. Ctrl+S saves it and runs it.</source>
-        <translation>调度器就是一页 Lua：react(ready) 在运行中分配任务，plan() 事先分配全部任务。
-“新建”从示例开始，“打开”读取自己的脚本。Ctrl+S 保存并运行。</translation>
     </message>
     <message>
         <source>New</source>
@@ -17456,10 +17390,6 @@ or config.json</source>
         <translation>这里哪个调度器最好？</translation>
     </message>
     <message>
-        <source>A tournament is among schedulers: they run the job as plain tasks, without the system %1. Watch &gt; Side by side compares the systems.</source>
-        <translation>比赛在调度器之间进行：它们把作业当作普通任务运行，不使用系统 %1。各系统可在“观看 &gt; 并排对比”中比较。</translation>
-    </message>
-    <message>
         <source>Reading the inputs…</source>
         <translation>正在读取输入…</translation>
     </message>
@@ -17471,13 +17401,13 @@ or config.json</source>
         <source>Continue</source>
         <translation>继续</translation>
     </message>
+    <message>
+        <source>A tournament is among schedulers: they run the job as plain tasks, without the system %1. The page Ranking compares the systems.</source>
+        <translation>比赛在调度器之间进行：它们把作业当作普通任务运行，不使用系统 %1。各系统可在“排名”页比较。</translation>
+    </message>
 </context>
 <context>
     <name>loom::TournamentStudy</name>
-    <message>
-        <source>there is no such file</source>
-        <translation>没有这个文件</translation>
-    </message>
     <message>
         <source>The tournament is not saved: %1</source>
         <translation>比赛未保存：%1</translation>
@@ -17835,24 +17765,8 @@ or config.json</source>
         <translation>到指定时刻(&amp;T)</translation>
     </message>
     <message>
-        <source>Schedulers &amp;side by side</source>
-        <translation>并排对比调度器(&amp;S)</translation>
-    </message>
-    <message>
         <source>&amp;Link the panes</source>
         <translation>联动窗格(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Next divergent decision</source>
-        <translation>下一处分歧(&amp;N)</translation>
-    </message>
-    <message>
-        <source>&amp;Previous divergent decision</source>
-        <translation>上一处分歧(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Ratios over many seeds</source>
-        <translation>多个种子的比值(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Worst instance for a scheduler…</source>
@@ -17942,6 +17856,14 @@ or config.json</source>
         <source>Remove a node from each rack</source>
         <translation>每个机架减少一个节点</translation>
     </message>
+    <message>
+        <source>&amp;Next reason for the difference</source>
+        <translation>差距的下一个原因(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous reason for the difference</source>
+        <translation>差距的上一个原因(&amp;P)</translation>
+    </message>
 </context>
 <context>
     <name>loom::WatchPage</name>
@@ -17962,10 +17884,6 @@ or config.json</source>
         <translation>制造故障…</translation>
     </message>
     <message>
-        <source>Compare with…</source>
-        <translation>对比…</translation>
-    </message>
-    <message>
         <source>Why?</source>
         <translation>为什么？</translation>
     </message>
@@ -17984,6 +17902,10 @@ or config.json</source>
     <message>
         <source>Lesson 1 explains rounds</source>
         <translation>第 1 课讲解轮数</translation>
+    </message>
+    <message>
+        <source>Baseline…</source>
+        <translation>基线…</translation>
     </message>
 </context>
 <context>

@@ -230,12 +230,14 @@
   <translation>%1 个文件一开始就在</translation></message>
 <message><source>%1 %plural{file is|files are}1 written and not read</source>
   <translation>%1 个文件写出后没有任务读取</translation></message>
-<message><source>%1 %plural{file is|files are}1 written by more than one task; the first one's output is moved</source>
-  <translation>%1 个文件由多个任务写出；传输的是第一个任务的输出</translation></message>
+<message><source>%1 %plural{file is|files are}1 written by more than one task; a reader gets the output of the first writer that it depends on</source>
+  <translation>有 %1 个文件由多个任务写入；读取方得到它所依赖的第一个写入方的输出</translation></message>
 <message><source>%1 %plural{file of the folder is no report and is|files of the folder are no reports and are}1 ignored</source>
   <translation>文件夹中有 %1 个文件不是报告，已忽略</translation></message>
 <message><source>%1 %plural{file|files}1</source>
   <translation>%1 个文件</translation></message>
+<message><source>%1 %plural{has|have}2 the best mean rank in %3.</source>
+  <translation>按 %3，%1 的平均名次最好。</translation></message>
 <message><source>%1 %plural{hook other than exit is|hooks other than exit are}1 left out</source>
   <translation>%1 个非 exit 钩子未包含</translation></message>
 <message><source>%1 %plural{host has|hosts have}1 the role of a master or of storage and %plural{takes|take}1 no tasks (first: %2)</source>
@@ -432,6 +434,8 @@
   <translation>%1 行没有节点名；属于多个分区的节点会被重复计算</translation></message>
 <message><source>%1 %plural{row stands|rows stand}1 for unlike nodes, which all count as the smallest; sinfo -N tells them apart</source>
   <translation>%1 行代表配置不同的节点，均按最小的计；sinfo -N 可以区分它们</translation></message>
+<message><source>%1 %plural{runtime is negative and counts|runtimes are negative and count}1 as unknown</source>
+  <translation>有 %1 个运行时间为负，按未知处理</translation></message>
 <message><source>%1 %plural{server|servers}1 of %2 GPUs and %3 spare; %4/s inside, %5 x %6 between them</source>
   <translation>%1 台服务器（每台 %2 个 GPU），%3 台备用；内部 %4/s，服务器之间 %5 × %6</translation></message>
 <message><source>%1 %plural{shuffle is too wide for single dependencies; a task without work stands between its stages, and its|shuffles are too wide for single dependencies; tasks without work stand between their stages, and their}1 bytes are not moved</source>
@@ -572,6 +576,8 @@
   <translation>%1 处文件使用没有方向，已忽略</translation></message>
 <message><source>%1 %plural{use of a file is optional and counts|uses of files are optional and count}1 as any other</source>
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
+<message><source>%1 %plural{weight is|weights are}1 ignored</source>
+  <translation>忽略了 %1 个权重</translation></message>
 <message><source>%1 %plural{year|years}1</source>
   <translation>%1 年</translation></message>
 <message><source>%1 %select{%plural{worker|workers}1|%plural{node|nodes}1|%plural{core|cores}1}2</source>
@@ -598,6 +604,8 @@
   <translation>%1（%2）</translation></message>
 <message><source>%1 (%2)</source><comment>site</comment>
   <translation>%1（%2）</translation></message>
+<message><source>%1 (%select{+|−}2%3)</source>
+  <translation>%1（%select{+|−}2%3）</translation></message>
 <message><source>%1 (a change is written PATH = VALUE)</source>
   <translation>%1（改动写作 PATH = VALUE）</translation></message>
 <message><source>%1 (a file without a dot in its name is written ./NAME)</source>
@@ -658,6 +666,8 @@
   <translation>%1 和 %2</translation></message>
 <message><source>%1 and %2</source><comment>actions</comment>
   <translation>%1 并 %2</translation></message>
+<message><source>%1 and %2 are equal in %3: %4.</source>
+  <translation>%1 和 %2 的 %3 相同：%4。</translation></message>
 <message><source>%1 and '%2' has %3; only a shuffle changes their number</source>
   <translation>%1，而 '%2' 有 %3 个；只有混洗才能改变分区数</translation></message>
 <message><source>%1 and the times before it are not all dates or all seconds from the beginning</source>
@@ -756,10 +766,14 @@
   <translation>%1 排空该节点</translation></message>
 <message><source>%1 dyndep %plural{file is|files are}1 missing, so some commands may start too early</source>
   <translation>缺少 %1 个 dyndep 文件，因此有些命令可能过早开始</translation></message>
+<message><source>%1 ends after %3%select{|, and no scheduler can be faster}4. %2 needs %5 more.</source>
+  <translation>%1 用时 %3%select{|，没有调度器能更快}4。%2 要多用 %5。</translation></message>
 <message><source>%1 ends at %2 instead of %3.</source>
   <translation>%1 在 %2 结束，原来是 %3。</translation></message>
 <message><source>%1 ends at %2; the baseline did not finish.</source>
   <translation>%1 在 %2 结束；基线未能完成。</translation></message>
+<message><source>%1 ends jobs at their time limits and %2 does not, so they do different work; a batch policy with overrun=allow lets them finish</source>
+  <translation>%1 会终止超过时限的作业而 %2 不会，两者的计算量不同；批处理策略加上 overrun=allow 可让作业运行完</translation></message>
 <message><source>%1 ends with an error</source>
   <translation>%1 以错误结束</translation></message>
 <message><source>%1 entries should follow, but %2 do</source>
@@ -936,6 +950,8 @@
   <translation>%1 不是时间；请写成“时：分：秒”，如 1:30:00，或带单位的数字</translation></message>
 <message><source>%1 is not among the vertices</source>
   <translation>顶点中没有 %1</translation></message>
+<message><source>%1 is not finite</source>
+  <translation>%1 不是有限值</translation></message>
 <message><source>%1 is not of the form PATH = VALUE</source>
   <translation>%1 不是 PATH = VALUE 的形式</translation></message>
 <message><source>%1 is not read as a graph; export a list of its edges, one on each line</source>
@@ -956,6 +972,8 @@
   <translation>%1 尚未触发就已结束</translation></message>
 <message><source>%1 is produced by a task that does not exist</source>
   <translation>%1 由一个不存在的任务产生</translation></message>
+<message><source>%1 is ready at %2, and starts on %3 %select{at once|%5 later}4.</source>
+  <translation>%1 在 %2 就绪，%select{立即|%5 后}4在 %3 上开始。</translation></message>
 <message><source>%1 is repaired</source>
   <translation>%1 已修复</translation></message>
 <message><source>%1 is replayed as a call that blocks</source>
@@ -984,10 +1002,14 @@
   <translation>%1 个类别</translation></message>
 <message><source>%1 layers, width %2, %3 heads, feed-forward %4</source>
   <translation>%1 层，宽度 %2，%3 个注意力头，前馈宽度 %4</translation></message>
+<message><source>%1 leads in %3: %4, against %5 under %2.</source>
+  <translation>%1 的 %3 领先：%4，而 %2 为 %5。</translation></message>
 <message><source>%1 lies outside the folder of %2</source>
   <translation>%1 不在 %2 所在的文件夹中</translation></message>
 <message><source>%1 lines are taken for totals, not tasks (first: %2)</source>
   <translation>%1 行按合计行处理，不算任务（第一个：%2）</translation></message>
+<message><source>%1 loses %2 %select{on the critical path|on the average core|in %4}3: %5.</source>
+  <translation>%1 %select{在关键路径上|在平均每个核心上|的 %4 }3落后 %2：%5。</translation></message>
 <message><source>%1 lost</source>
   <translation>%1 丢失</translation></message>
 <message><source>%1 lost to failures</source>
@@ -1370,6 +1392,8 @@
   <translation>%1，且属于 %2</translation></message>
 <message><source>%1, and the plan counts in %2</source>
   <translation>%1，而规划以 %2 计</translation></message>
+<message><source>%1, cores %select{≤|&gt;}2 %3</source>
+  <translation>%1，核心数 %select{≤|&gt;}2 %3</translation></message>
 <message><source>%1, every %2</source>
   <translation>%1，每隔 %2</translation></message>
 <message><source>%1, more than its bundle of the placement group '%2' has</source>
@@ -1484,8 +1508,8 @@
   <translation>%1：没有设置 %3 时，参数 '%2' 不起作用</translation></message>
 <message><source>%1: parent %2 must be a task before it</source>
   <translation>%1：前驱 %2 必须是排在它前面的任务</translation></message>
-<message><source>%1: part of the best of %2 plans, %3 % shorter than HEFT's</source>
-  <translation>%1：属于 %2 个方案中最好的一个，比 HEFT 的短 %3%</translation></message>
+<message><source>%1: part of the best of %2 plans, %3 % shorter than the starting plan by %4</source>
+  <translation>%1：属于 %2 个方案中最好的一个，比 %4 给出的初始方案短 %3%</translation></message>
 <message><source>%1: peak %2</source>
   <translation>%1：峰值 %2</translation></message>
 <message><source>%1: restricted</source>
@@ -1570,6 +1594,8 @@
   <translation>%1× 速度</translation></message>
 <message><source>%2 jobs of lower priority are stopped for it, among them %1.</source>
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
+<message><source>%2 waits%select{ for a core| for data|}1</source>
+  <translation>%2 等待%select{核心|数据|}1</translation></message>
 <message><source>%hint{  &lt;- the answer}</source>
   <translation>%hint{（答案）}</translation></message>
 <message><source>%hint{; see --assume cores}</source>
@@ -1710,6 +1736,10 @@
   <translation>%select{试过的方案|不超过 %2 的规模}1%select{都无法|都未见能}3 %5%4；最好的情况是 %6 %7。</translation></message>
 <message><source>%select{The load is|Bursts of requests come}4 so near saturation that the %select{latency|time to first token}1 cannot be trusted: if steps take %2 longer, its p99 is %3.</source>
   <translation>%select{负载|突发请求}4已使副本接近饱和，%select{延迟|首词元延迟}1的预测不可靠：如果每步耗时增加 %2，它的 p99 就是 %3。</translation></message>
+<message><source>%select{The run|Under %2 the job|The last workload|The job}1</source>
+  <translation>%select{运行|在 %2 下，作业|最后一个工作负载|作业}1</translation></message>
+<message><source>%select{Wait|Response time|Slowdown|Slowdown}1 by percentile</source>
+  <translation>各百分位的%select{等待时间|响应时间|减速比|减速比}1</translation></message>
 <message><source>%select{are|is}2 done %select{at|after}3 %1</source>
   <translation>%select{到 %1 才完成|用时 %1}3</translation></message>
 <message><source>%select{are|is}2 late %1</source>
@@ -1742,6 +1772,8 @@
   <translation>%select{无法完成|无法运行}2：%1</translation></message>
 <message><source>%select{nodes that fail one by one|the loss of a rack|the loss of two racks|power cuts|bursts of failures}1</source>
   <translation>%select{节点相继故障|整个机架损毁|两个机架损毁|停电|连带故障}1</translation></message>
+<message><source>%select{other |}2tasks wait%select{ for a core| for data|}1</source>
+  <translation>%select{其他|}2任务等待%select{核心|数据|}1</translation></message>
 <message><source>%select{partition|GPU type|account|QOS}1 '%2'</source>
   <translation>%select{分区|GPU 型号|账户|QOS}1“%2”</translation></message>
 <message><source>%select{pending|firing }1  %2 %3</source>
@@ -2718,6 +2750,8 @@
   <translation>；规划时将这类作业计入需求，运行时则不计%hint{；参见 --assume cancelled}</translation></message>
 <message><source>; a power cut every %1 takes %2 %plural{node|nodes}2</source>
   <translation>；每 %1 停电一次，损毁 %2 个节点</translation></message>
+<message><source>; a weight counts if it is a number of at least 0 and no other cost is stated, and on an edge only if tasks have weights too</source>
+  <translation>；权重须为不小于 0 的数且没有给出其他开销才有效，边的权重还要求任务也有权重</translation></message>
 <message><source>; at most %1</source>
   <translation>；最高为 %1</translation></message>
 <message><source>; but %1 has ended.</source>
@@ -2886,6 +2920,8 @@
   <translation>告警</translation></message>
 <message><source>Alerts that fired: %1 (%2).</source>
   <translation>触发的告警：%1（%2）。</translation></message>
+<message><source>All %1 are equal in %2: %3.</source>
+  <translation>全部 %1 个的 %2 相同：%3。</translation></message>
 <message><source>All %1 map outputs on %node count as missing, since %task could not fetch from there.</source>
   <translation>%node 上的全部 %1 份 map 输出记为缺失，因为 %task 无法从那里拉取。</translation></message>
 <message><source>All disks</source>
@@ -3390,8 +3426,8 @@
   <translation>每台计算机的答案都不一样：请用 Clusterloom 实测。</translation></message>
 <message><source>Every job starts at the same time as before.</source>
   <translation>每个作业的开始时间都与之前相同。</translation></message>
-<message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their makespans, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight.</source>
-  <translation>调度器两两比较：对完工时间的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。</translation></message>
+<message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their results, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0, all are first raised by a hundredth of their range.</source>
+  <translation>调度器两两比较：对结果的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。若有结果为 0，则先给所有结果加上极差的百分之一。</translation></message>
 <message><source>Expect %1 to lie between %2 and %3.</source>
   <translation>预计 %1 在 %2 到 %3 之间。</translation></message>
 <message><source>Failure detector</source>
@@ -3590,6 +3626,8 @@
   <translation>题目</translation></message>
 <message><source>Items that nobody else answered, and that then have no label: %1.</source>
   <translation>没有其他人回答、因而没有标注的题目：%1 道。</translation></message>
+<message><source>Its data moves for %1.</source>
+  <translation>它的数据传输了 %1。</translation></message>
 <message><source>Its faults:</source>
   <translation>其中的故障：</translation></message>
 <message><source>Its inputs were in transit for %1.</source>
@@ -3738,6 +3776,8 @@
   <translation>平均数据丢失时间，以及任一时刻不可读的数据比例</translation></message>
 <message><source>Mean wait</source>
   <translation>平均等待时间</translation></message>
+<message><source>Meanwhile %select{%2|the cluster}1 runs %3%select{| and %5 more}4.</source>
+  <translation>其间%select{ %2 |集群}1在运行 %3%select{| 和另外 %5 个}4。</translation></message>
 <message><source>Member</source>
   <translation>成员</translation></message>
 <message><source>Memory is taken to be unlimited; a task needs up to %1.</source>
@@ -3868,8 +3908,8 @@
   <translation>还没有哪个种子全部跑完。</translation></message>
 <message><source>No server is free: the job waits for a place for %task (ranks without one: %1).</source>
   <translation>没有空闲的服务器：作业在等 %task 的位置（%1 个进程没有位置）。</translation></message>
-<message><source>No single winner: %1 are equally fast.</source>
-  <translation>没有唯一的胜者：%1 一样快。</translation></message>
+<message><source>No single winner: %1 are %select{equal in %3|equally fast}2.</source>
+  <translation>没有唯一的胜者：%1 %select{的 %3 相同|一样快}2。</translation></message>
 <message><source>No winner: every scheduler failed in some run.</source>
   <translation>没有胜者：每个调度器都有失败的运行。</translation></message>
 <message><source>No winner: that takes at least %1 seeds.</source>
@@ -4602,6 +4642,8 @@
   <translation>每个请求的设备能耗为 %1。</translation></message>
 <message><source>The digit network is the one that comes with the program, trained by resources/kernels/train_digits.py.</source>
   <translation>数字识别网络随程序提供，由 resources/kernels/train_digits.py 训练。</translation></message>
+<message><source>The edges are too many to draw.</source>
+  <translation>边太多，没有画出。</translation></message>
 <message><source>The executor on %node exits. The node lives on, and starts another in %1.</source>
   <translation>%node 上的执行器退出。节点仍在，将在 %1 后启动新的执行器。</translation></message>
 <message><source>The executor on %node is lost: it was silent until it started anew, or for %1.</source>
@@ -4764,8 +4806,8 @@
   <translation>在线的节点不够它用（需要 %1 个核心）。</translation></message>
 <message><source>The number of workers is assumed%hint{; set it with --workers}.</source>
   <translation>工作节点数是假设的%hint{；可用 --workers 设置}。</translation></message>
-<message><source>The order is reversed with %1: there %2 takes %3 longer than %4.</source>
-  <translation>在“%1”中名次反转：%2 的用时比 %4 多 %3。</translation></message>
+<message><source>The order is reversed with %1: there %2 %select{is %3 behind|takes %3 longer than}5 %4.</source>
+  <translation>在“%1”中名次反转：%2 %select{比 %4 差|的用时比 %4 多}5 %3。</translation></message>
 <message><source>The other figures are for today's limits and policy.</source>
   <translation>其余数字均按现有的限额和策略计算。</translation></message>
 <message><source>The output of %task on %node is lost, but every reduce has it already.</source>
@@ -4892,6 +4934,8 @@
   <translation>在 %2 s 时违反了规则“%1”：%3。</translation></message>
 <message><source>The rule '%1' broke at line %2, column %3: %4.</source>
   <translation>规则“%1”在第 %2 行第 %3 列被违反：%4。</translation></message>
+<message><source>The rule: %1.</source>
+  <translation>规则：%1。</translation></message>
 <message><source>The rules %select{cost|saved}1 %2: the %select{makespan|bill}3 is %4 with them and %5 without.</source>
   <translation>这些规则%select{多花了|节省了}1 %2：%select{完工时间|费用}3在有规则时为 %4，没有规则时为 %5。</translation></message>
 <message><source>The run as a table</source><comment>player</comment>
@@ -5176,6 +5220,8 @@
   <translation>周二</translation></message>
 <message><source>Type a number, such as 2.5</source><comment>player</comment>
   <translation>请输入数字，例如 2.5</translation></message>
+<message><source>Under the first seed, %1</source>
+  <translation>在第一个种子下，%1</translation></message>
 <message><source>Undo my changes</source><comment>player</comment>
   <translation>撤销我的改动</translation></message>
 <message><source>Up to %1 GPUs of a replica share a server, whatever the platform states.</source>
@@ -5242,6 +5288,8 @@
   <translation>什么会改变答案：</translation></message>
 <message><source>What would change the time on these GPUs, with the parallelism chosen again:</source>
   <translation>哪些假设会改变这些 GPU 上的用时（重新选择并行方式）：</translation></message>
+<message><source>Where %1 loses to %2</source>
+  <translation>%1 在哪里落后于 %2</translation></message>
 <message><source>Where a chance by formula is outside the simulated interval, trust the simulation: the formula takes groups of nodes as independent, as Cidon et al. do, although they overlap.</source>
   <translation>公式算出的概率在仿真区间之外时，以仿真为准：公式和 Cidon 等人一样把各组节点看作相互独立，而它们其实有重叠。</translation></message>
 <message><source>Where the scheduler ran</source>
@@ -5276,6 +5324,8 @@
   <translation>当 %1 时，节点</translation></message>
 <message><source>With %1: %2</source><comment>plan</comment>
   <translation>采用 %1 时：%2</translation></message>
+<message><source>With %3, %select{the run|under %2 the job|the last workload|the job}1</source>
+  <translation>使用 %3 时，%select{运行|在 %2 下作业|最后一个工作负载|作业}1</translation></message>
 <message><source>With Clusterloom</source>
   <translation>需要用 Clusterloom</translation></message>
 <message><source>With at most %1 requests a second and %2 at a time</source>
@@ -5896,6 +5946,8 @@
   <translation>预留节点无论发生什么都要付费</translation></message>
 <message><source>a result has no 'unique_id'; dbt wrote such files before version 0.19</source>
   <translation>有一条结果缺少“unique_id”；0.19 版之前的 dbt 会写出这样的文件</translation></message>
+<message><source>a result is 0, so the percentages are of results that are raised by a hundredth of their range</source>
+  <translation>有结果为 0，因此百分比按加上极差百分之一后的结果计算</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
   <translation>只有带“start_times”的结果才能读出逐渐上升的请求速率</translation></message>
 <message><source>a root task goes to the same worker as its neighbour</source>
@@ -6302,6 +6354,8 @@
   <translation>其后全部</translation></message>
 <message><source>all below but %1</source>
   <translation>其后除 %1 之外的全部</translation></message>
+<message><source>all else</source>
+  <translation>其余</translation></message>
 <message><source>all gradients are assumed to be equally stale</source>
   <translation>假定所有梯度的陈旧程度相同</translation></message>
 <message><source>all jobs</source>
@@ -6666,6 +6720,8 @@
   <translation>恢复时间</translation></message>
 <message><source>back to</source>
   <translation>回到</translation></message>
+<message><source>back to an earlier kind</source>
+  <translation>回到前面的类别</translation></message>
 <message><source>backoff multiplier</source>
   <translation>退避倍数</translation></message>
 <message><source>backpressure</source>
@@ -7098,6 +7154,8 @@
   <translation>在设备上计算</translation></message>
 <message><source>computing on the devices uses %1 instead of %2</source>
   <translation>设备计算耗能 %1，而不是 %2</translation></message>
+<message><source>computing on the path</source>
+  <translation>路径上的计算</translation></message>
 <message><source>concurrent users</source>
   <translation>并发用户数</translation></message>
 <message><source>conditions are joined by 'and' and 'or'</source>
@@ -7140,12 +7198,18 @@
   <translation>核心时间</translation></message>
 <message><source>core time after timeouts</source>
   <translation>超时之后消耗的核心时间</translation></message>
-<message><source>cores</source>
-  <translation>核心数</translation></message>
 <message><source>cores</source><comment>slider</comment>
   <translation>核数</translation></message>
 <message><source>cores asked for / core</source>
   <translation>请求的核心数 / 核心</translation></message>
+<message><source>cores idle although tasks are ready</source>
+  <translation>有任务就绪而核心空闲</translation></message>
+<message><source>cores idle as no task is ready</source>
+  <translation>没有任务就绪，核心空闲</translation></message>
+<message><source>cores idle until %1 ends</source>
+  <translation>核心空闲到 %1 结束</translation></message>
+<message><source>cores idle while data moves</source>
+  <translation>传输数据时核心空闲</translation></message>
 <message><source>cores of a fog node</source>
   <translation>雾节点的核心数</translation></message>
 <message><source>cores where none are stated</source>
@@ -7316,6 +7380,8 @@
   <translation>交货</translation></message>
 <message><source>dependencies</source>
   <translation>个依赖</translation></message>
+<message><source>dependencies on the writers of %1 shared %plural{file|files}1 are added, because a reader states none</source>
+  <translation>读取方没有声明依赖，因此为 %1 个共用文件添加了对写入方的依赖</translation></message>
 <message><source>dependency %1 names a task that does not exist</source>
   <translation>依赖 %1 涉及一个不存在的任务</translation></message>
 <message><source>dependency %1: %2</source>
@@ -7816,6 +7882,8 @@
   <translation>故障检测器</translation></message>
 <message><source>failure rate</source><comment>assumed</comment>
   <translation>故障率</translation></message>
+<message><source>failures and recovery</source>
+  <translation>故障与恢复</translation></message>
 <message><source>failures are not exponential, so this is the mean of a long run</source>
   <translation>故障间隔不服从指数分布，所以这是长期运行的平均值</translation></message>
 <message><source>failures come so much faster than checkpoints that no work gets done</source>
@@ -8238,6 +8306,8 @@
   <translation>合计</translation></message>
 <message><source>in all %1 %2 tried</source>
   <translation>在试过的全部 %2（%1 次）都</translation></message>
+<message><source>in all (%1)</source>
+  <translation>合计（%1）</translation></message>
 <message><source>in doubt</source><comment>protocol</comment>
   <translation>存疑</translation></message>
 <message><source>in each pass, ready tasks bid for their best node, which keeps the one that would lose most elsewhere</source>
@@ -8620,6 +8690,8 @@
   <translation>作业结束</translation></message>
 <message><source>jobs</source>
   <translation>作业数</translation></message>
+<message><source>jobs %select{up to|over}1 %2</source>
+  <translation>%select{不超过|超过}1 %2 的作业</translation></message>
 <message><source>jobs arrive %1 times as densely as in the file</source>
   <translation>作业到达的密度是文件中的 %1 倍</translation></message>
 <message><source>jobs killed at their time limit</source>
@@ -8636,6 +8708,8 @@
   <translation>目前能按时结束的作业会因超出申请时长而被终止，共 %1 个</translation></message>
 <message><source>jobs that ran %1</source>
   <translation>运行了 %1 的作业</translation></message>
+<message><source>jobs that run on %1</source>
+  <translation>在 %1 上运行的作业</translation></message>
 <message><source>jobs that the simulation kills at their estimates: %1</source>
   <translation>在仿真中因达到申请时长而被终止的作业：%1 个</translation></message>
 <message><source>jobs waited although the log never uses more than %1 of the cluster's %2 cores</source>
@@ -8912,6 +8986,8 @@
   <translation>丢失：网络分区</translation></message>
 <message><source>lost: the receiver was down</source><comment>player</comment>
   <translation>丢失：接收方宕机</translation></message>
+<message><source>lower bound %1</source>
+  <translation>下界 %1</translation></message>
 <message><source>lower bound %1: at most %2 above the optimum</source>
   <translation>下界为 %1：至多比最优解长 %2</translation></message>
 <message><source>lower microBatch, or raise tensor or context</source>
@@ -9688,8 +9764,8 @@
   <translation>没有作业在运行：下一个作业在等待提交或启动</translation></message>
 <message><source>no job states '%1'</source>
   <translation>没有作业给出“%1”</translation></message>
-<message><source>no job states how long it waited: the submission times are the recorded starts</source>
-  <translation>没有作业写明等待了多久：以提交时间为记录的开始时间</translation></message>
+<message><source>no job states how long it waited, so the log has no recorded starts or ends</source>
+  <translation>没有作业给出等待时间，因此日志没有记录开始和结束时刻</translation></message>
 <message><source>no key names the activation function; the feed-forward block is taken to have no gate</source>
   <translation>没有任何键给出激活函数；前馈块按没有门控计</translation></message>
 <message><source>no key states the width of the feed-forward block; four times the model's is assumed</source>
@@ -9932,6 +10008,8 @@
   <translation>节点 '%1' 只有设备的价格，却没有设备，因此不产生费用；请写明 'perHour'</translation></message>
 <message><source>node '%1' is given twice</source>
   <translation>节点 '%1' 给出了两次</translation></message>
+<message><source>node and order are set by hand</source>
+  <translation>节点和顺序由手动指定</translation></message>
 <message><source>node down</source>
   <translation>节点宕机</translation></message>
 <message><source>node down time</source>
@@ -11548,6 +11626,8 @@
   <translation>竞价节点会在提前通知后被回收</translation></message>
 <message><source>spot nodes: %1 %plural{reclaim|reclaims}1, which cut off %2 %plural{attempt|attempts}2</source>
   <translation>竞价节点：回收 %1 次，中断了 %2 次尝试</translation></message>
+<message><source>spread over %1 tasks</source>
+  <translation>分散在 %1 个任务上</translation></message>
 <message><source>squares: the %1 of keys that moved</source>
   <translation>方块：已迁移的键，占 %1</translation></message>
 <message><source>stage</source>
@@ -13604,6 +13684,8 @@
   <translation>除服务器外没有任何站点；请增加节点或修改 `sites`</translation></message>
 <message><source>there is no slice in the trace</source>
   <translation>跟踪文件中没有切片</translation></message>
+<message><source>there is no such file</source>
+  <translation>没有这个文件</translation></message>
 <message><source>there is no task in the file</source>
   <translation>文件中没有任务</translation></message>
 <message><source>there is no task in the list</source>
@@ -13772,6 +13854,8 @@
   <translation>写入时刻</translation></message>
 <message><source>time open</source>
   <translation>断开时间</translation></message>
+<message><source>time outside the tasks</source>
+  <translation>任务之外的时间</translation></message>
 <message><source>time outside the tasks takes %1</source>
   <translation>任务之外的时间为 %1</translation></message>
 <message><source>time paused so far</source>
@@ -14046,6 +14130,8 @@
   <translation>任务数后面有多余的文本</translation></message>
 <message><source>unexplained</source><comment>cause of waiting</comment>
   <translation>原因不明</translation></message>
+<message><source>unfinished jobs</source>
+  <translation>未完成的作业</translation></message>
 <message><source>unit cost</source>
   <translation>单位成本</translation></message>
 <message><source>unknown %1 %2: %3</source>
@@ -14174,14 +14260,14 @@
   <translation>投票</translation></message>
 <message><source>vs best</source>
   <translation>比最好的多</translation></message>
-<message><source>vs best, worst: how much longer than the best of the case (arithmetic mean, largest); vs bound: mean multiple of its lower bound;</source>
-  <translation>比最好的多、最差：比该算例的最好结果多用的时间（算术平均、最大值）；下界的倍数：平均是算例下界的多少倍；</translation></message>
+<message><source>vs best, worst: how far behind the best of the case in %1 (arithmetic mean, largest);%select{| vs bound: mean multiple of its lower bound;}2</source>
+  <translation>相对最佳、最差：%1 落后于该算例最佳者多少（算术平均、最大值）；%select{|相对下界：下界的平均倍数；}2</translation></message>
 <message><source>vs bound</source>
   <translation>下界的倍数</translation></message>
 <message><source>vs first ± 95 %</source>
   <translation>比第一名多 ± 95%</translation></message>
-<message><source>vs first: the mean difference to the first row, paired by case</source>
-  <translation>比第一名多：按算例配对，与第一行的平均差</translation></message>
+<message><source>vs first: the difference to the first row, as a geometric mean over the cases</source>
+  <translation>相对第一名：与第一行的差距，取各算例的几何平均</translation></message>
 <message><source>wait (Little's law)</source>
   <translation>等待时间（利特尔定律）</translation></message>
 <message><source>waited for</source>
@@ -14252,6 +14338,8 @@
   <translation>权重数</translation></message>
 <message><source>weights</source><comment>systems</comment>
   <translation>权重</translation></message>
+<message><source>weights have no unit and are read as seconds: a task's at 1 Gflop/s, and an edge's at 10 Gbps</source>
+  <translation>权重没有单位，按秒读取：任务按 1 Gflop/s 计，边按 10 Gbps 计</translation></message>
 <message><source>weights: expected numbers with ':' between them, such as 7:1:1:1</source>
   <translation>weights：应为用 ':' 分隔的数字，如 7:1:1:1</translation></message>
 <message><source>what '%1' describes is left out of the model</source>
@@ -15168,8 +15256,8 @@
   <translation>图像模型及其在 P100 上的用时，或真正学习的小模型</translation></message>
 <message><source>an object store: whole files by request, with latency, limits, and caches on the nodes</source>
   <translation>对象存储：按请求读写整个文件，有延迟、限流和节点缓存</translation></message>
-<message><source>annealing from HEFT's plan: random steps, with longer plans accepted less and less often</source>
-  <translation>模拟退火：从 HEFT 的方案出发随机改动，越往后越少接受更长的方案</translation></message>
+<message><source>annealing from the best list schedule: random steps, with longer plans accepted less and less often</source>
+  <translation>模拟退火：从最好的列表调度方案出发随机改动，越往后越少接受更长的方案</translation></message>
 <message><source>answered</source>
   <translation>已答复</translation></message>
 <message><source>answered after, ns</source>
@@ -16410,8 +16498,8 @@
   <translation>门数</translation></message>
 <message><source>gather</source><comment>parameter</comment>
   <translation>收集</translation></message>
-<message><source>genetic algorithm: generations of plans that cross and mutate, HEFT's in the first</source>
-  <translation>遗传算法：方案逐代交叉、变异，第一代含 HEFT 的方案</translation></message>
+<message><source>genetic algorithm: generations of plans that cross and mutate, from the best list schedule</source>
+  <translation>遗传算法：从最好的列表调度方案出发，方案逐代交叉、变异</translation></message>
 <message><source>get cost</source><comment>parameter</comment>
   <translation>读取开销</translation></message>
 <message><source>gets</source><comment>parameter</comment>
@@ -17844,8 +17932,8 @@
   <translation>随机生成多少个方案，保留最短的</translation></message>
 <message><source>plans in a generation</source>
   <translation>每一代的方案数</translation></message>
-<message><source>plans to decode, HEFT's among them (2000, fewer for more than 10000 tasks)</source>
-  <translation>要解码的方案数，含 HEFT 的方案（2000；超过 10000 个任务时更少）</translation></message>
+<message><source>plans to decode, the starting plan among them (2000, fewer for more than 10000 tasks)</source>
+  <translation>要解码的方案数，含初始方案（2000；超过 10000 个任务时更少）</translation></message>
 <message><source>plans with every candidate and takes the shortest plan</source>
   <translation>让每个候选调度器各做一个方案，取最短的</translation></message>
 <message><source>pods</source><comment>parameter</comment>
@@ -18956,8 +19044,8 @@
   <translation>sync：所有梯度合为一次更新；async：每个梯度到达即应用；stale：同 async，但领先不超过 `slack`</translation></message>
 <message><source>synthetic</source><comment>parameter</comment>
   <translation>按公式计数</translation></message>
-<message><source>tabu search: from HEFT's plan to the best of some neighbours, never straight back</source>
-  <translation>禁忌搜索：从 HEFT 的方案出发，每步取若干邻近方案中最好的，不立即退回</translation></message>
+<message><source>tabu search: from the best list schedule to the best of some neighbours, never straight back</source>
+  <translation>禁忌搜索：从最好的列表调度方案出发，每步取若干邻近方案中最好的，不立即退回</translation></message>
 <message><source>target</source>
   <translation>目标</translation></message>
 <message><source>target</source><comment>parameter</comment>
@@ -19020,10 +19108,10 @@
   <translation>下发延迟</translation></message>
 <message><source>tell commit</source><comment>parameter</comment>
   <translation>提交后立即通知</translation></message>
-<message><source>temperature at the end, as a fraction of HEFT's makespan</source>
-  <translation>结束温度，以 HEFT 完工时间为单位</translation></message>
-<message><source>temperature at the start, as a fraction of HEFT's makespan</source>
-  <translation>起始温度，以 HEFT 完工时间为单位</translation></message>
+<message><source>temperature at the end, as a fraction of the starting makespan</source>
+  <translation>结束温度，以初始方案的完工时间为单位</translation></message>
+<message><source>temperature at the start, as a fraction of the starting makespan</source>
+  <translation>起始温度，以初始方案的完工时间为单位</translation></message>
 <message><source>tenant job</source><comment>parameter</comment>
   <translation>租户作业时长</translation></message>
 <message><source>tenant load</source><comment>parameter</comment>

@@ -8,6 +8,7 @@
 #include "sim/api/study_tables.h"
 #include "sim/api/watched_threads.h"
 #include "sim/features/studies/farm/run_farm.h"
+#include "sim/features/studies/study/comparison_verdict.h"
 #include "sim/features/studies/study/sweep_study.h"
 #include "sim/features/studies/study/system_comparison.h"
 #include "sim/features/studies/sweep/contest_report.h"
@@ -51,8 +52,10 @@ Result<Study> studyOfSchedulers(const loom::ComparisonRequest& request, unsigned
     const auto results = sweptResults(plan->sweeps, jobs, call, watched);
     if (!results) return results.error();
     const std::vector<loom::ComparedRound> rounds = loom::roundsOf(*plan, *results);
+    loom::warnOfUnequalWork(rounds, call.caller());
     const loom::Contest contest = loom::contestOf(rounds);
-    Study study = studyOfSweeps(loom::dataOf({loom::comparisonSection(rounds, false), loom::contestSection(contest)}),
+    Study study = studyOfSweeps(loom::dataOf({loom::verdictSection(rounds, contest, watched.progress),
+                                              loom::comparisonSection(rounds, false), loom::contestSection(contest)}),
                                 loom::sweptCases(rounds), call);
     study.tables["standings"] = standingsOf(contest);
     return study;
@@ -66,7 +69,9 @@ Result<Study> studyOfSystems(const loom::ComparisonRequest& request, unsigned jo
     loom::warnOfRefused(*plan, call.caller());
     std::vector<loom::SweptCase> cases;
     for (std::size_t i = 0; i < results->size(); ++i) cases.push_back({{}, &plan->sweeps[i], &(*results)[i]});
-    Study study = studyOfSweeps(loom::systemComparisonData(*plan, *results, false), cases, call);
+    loom::ReportValue data = loom::dataOf({loom::verdictSection(*plan, *results, watched.progress)});
+    data.merge(loom::systemComparisonData(*plan, *results, false));
+    Study study = studyOfSweeps(data, cases, call);
     study.tables["standings"] = {};
     return study;
 }
@@ -84,8 +89,9 @@ Result<Study> compare(const std::vector<Scenario>& scenarios, const CompareOptio
     if (scenarios.empty()) return Error{{}, "scenarios", "there is none to compare on"};
     return watchThreads(options.watcher, [&](WatchedWork& watched) {
         const StudyCall call(scenarios);
-        const loom::ComparisonRequest request{gridRequestOf(options), wordsOfOption(options.platforms),
-                                              wordsOfOption(options.systems)};
+        const loom::ComparisonRequest request = loom::withSavedChoices(
+            {gridRequestOf(options), wordsOfOption(options.platforms), wordsOfOption(options.systems), options.rankBy},
+            call.inputs());
         return loom::comparesSystems(call.inputs().front(), request) ? studyOfSystems(request, options.jobs, call, watched)
                                                                      : studyOfSchedulers(request, options.jobs, call, watched);
     });

@@ -94,9 +94,15 @@ Result<Tournament> tournament(const std::vector<Scenario>& scenarios, const Tour
         std::vector<loom::ScenarioInput> inputs = call.inputs();
         for (loom::ScenarioInput& input : inputs)
             if (input.file) input.file = loom::asTournamentWorkflow(std::move(*input.file));
-        loom::TournamentRequest request{
-            options.name,  wordsOfOption(options.schedulers), wordsOfOption(options.platforms), {}, {}, {}, options.seed,
-            options.repeat};
+        loom::TournamentRequest request{options.name,
+                                        wordsOfOption(options.schedulers),
+                                        wordsOfOption(options.platforms),
+                                        {},
+                                        {},
+                                        {},
+                                        options.seed,
+                                        options.repeat,
+                                        options.rankBy};
         request.overrides.settings = options.settings;
         loom::Result<loom::Tournament> asked = loom::askTournament(std::move(inputs), request, call.caller());
         if (!asked) return errorOf(asked.error());

@@ -35,8 +35,8 @@ void compare(MainWindow& window) {
     Comparison& comparison = window.studio().part<Comparison>();
     ViewState& view = window.studio().view();
     step(window, "  to the comparison, its second run", [&] { window.showView("compare"); });
-    step(window, "  a third pane", [&] { comparison.add(); });
-    step(window, "  a fourth pane", [&] { comparison.add(); });
+    step(window, "  a third pane", [&] { comparison.add({{"min-min", {}}}); });
+    step(window, "  a fourth pane", [&] { comparison.add({{"round-robin", {}}}); });
     step(window, "  the figure", [&] {
         QBuffer buffer;
         QSvgGenerator svg;
@@ -50,16 +50,17 @@ void compare(MainWindow& window) {
     window.studio().playback().setPlaying(false);
     step(window, "  to the end", [&] { window.studio().playback().toEnd(); });
     step(window, "  to the start", [&] { window.studio().playback().toStart(); });
-    step(window, "  the first divergent decision", [&] { window.runCommand("nextParting"); });
+    step(window, "  the first reason", [&] { window.runCommand("nextParting"); });
     step(window, "  the next", [&] { window.runCommand("nextParting"); });
     step(window, "  zoom", [&] { view.setRange(Time::zero(), Time::fromNanoseconds(view.end().nanoseconds() / 7)); });
     step(window, "  everything again", [&] { view.fitRange(); });
-    step(window, "  ratios over 5 seeds", [&] { comparison.measure(5); });
     step(window, "  a pane taken out", [&] { comparison.remove(2); });
     step(window, "  and brought back", [&] { window.studio().document().undoStack().undo(); });
     step(window, "  another seed, four runs anew", [&] { window.studio().nextSeed(); });
-    while (comparison.sides().size() + 1 < Comparison::kMost) comparison.add();
-    step(window, "  sixteen small multiples", [&] { comparison.add(); });
+    step(window, "  sixteen small multiples", [&] {
+        for (const char* name : {"random", "dask", "work-stealing", "cpop", "peft", "spark", "max-min", "mct", "ray", "etf", "hlfet", "sufferage"})
+            comparison.add({{name, {}}});
+    });
     step(window, "  all of them to the end", [&] { window.studio().playback().toEnd(); });
     step(window, "  another language", [&] { window.setLanguage(QStringLiteral("zh_CN")); });
     step(window, "  another theme", [&] { window.parts().preferences.setDark(true); });

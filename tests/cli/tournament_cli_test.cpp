@@ -10,6 +10,25 @@
 namespace loom::test {
 namespace {
 
+// fcfs misses one of two deadlines and sjf none, with equal makespans.
+TEST(TournamentCommand, RanksByAMetricOfTheWorkOrByTheOneAskedFor) {
+    const ScratchFolder folder;
+    folder.write("q.json", R"({"clusterloom": 1, "platform": "star[nodes=1]", "workload": {"tasks": [{"id": "a", "work": 10e9},
+        {"id": "b", "work": 100e9, "release": 1, "deadline": 200}, {"id": "c", "work": 10e9, "release": 2, "deadline": 50}]}})");
+    for (const std::string command : {"compare", "tournament"}) {
+        const auto ask = [&](const char* more) {
+            return clusterloom(command + " q.json --schedulers fcfs,sjf --repeat 5 " + more, folder.path());
+        };
+        EXPECT_THAT(ask("").output, testing::StartsWith("sjf leads in missed deadlines: 0 %, against 50 % under fcfs."));
+        EXPECT_THAT(ask("--rank-by wait").output, testing::StartsWith("sjf leads in mean wait: 9 s, against 39 s under fcfs."));
+        EXPECT_THAT(ask("--rank-by meanWiat").errors, testing::HasSubstr("meanWait"));
+        EXPECT_THAT(ask("--rank-by cost").errors, testing::HasSubstr("prices"));
+    }
+    const std::string frozen = "tournament '" + sourcePath("tests/fuzz/corpus/tournament/ranked.json") + "'";
+    EXPECT_THAT(clusterloom(frozen).output, testing::StartsWith("sjf leads in missed deadlines"));
+    EXPECT_THAT(clusterloom(frozen + " --verify").output, testing::StartsWith("10 of 10 runs came out as recorded"));
+}
+
 TEST(TournamentCommand, WritesOneFileThatMovesVerifiesAndKeepsItsInputs) {
     const ScratchFolder folder, elsewhere;
     const std::string script = readFile(sourcePath("examples/10-write-your-own/fifo.lua"));

@@ -56,6 +56,13 @@ class AsTheCommandLine(unittest.TestCase):
         self.assertEqual(list(study.standings["meanRank"]), sorted(row["meanRank"] for row in study.json["contest"]["standings"]))
         self.assertEqual((list(study.runs["seed"][:3]), study.rows.units["meanWait"]), ([5, 6, 5], "s"))
 
+    def test_a_metric_decides(self):
+        jobs, policies = "jobs[tasks=100,capacity=4,load=0.95]", ["fcfs", "sjf"]
+        self.assertEqual(compare(jobs, policies).json["contest"]["rankBy"], "meanBoundedSlowdown")
+        for metric, winner in ("median(wait)", "sjf"), ("max(wait)", "fcfs"):
+            self.assertEqual(compare(jobs, policies, rank_by=metric).standings["scheduler"][0], winner)
+            self.assertEqual(tournament(jobs, policies, rank_by=metric, repeat=10).winner, winner)
+
     def test_systems(self) -> None:
         job = EXAMPLES / "33-one-job-five-systems/scenario.json"
         self.assertEqual(compare(job, "heft", systems=["spark", "dask"]).json,

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "app/common/picture/short_names.h"
+#include "core/results/measures/rough_duration.h"
 #include "sim/features/analysis/analysis_report.h"
 
 namespace loom {
@@ -21,7 +22,7 @@ void drawChange(picture::Drawing& out, const picture::Rect& row, const Improveme
     const double line = out.lineHeight();
     out.box(row, {picture::Ink::panel}, {picture::Ink::border}, 0.3 * line);
     picture::Rect room = row.inset(0.45 * line, 0);
-    const std::string gain = "−" + analyzedTime(now - change.time);
+    const std::string gain = "−" + briefDuration(now - change.time);
     out.text(room.takeRight(out.widthOf(gain, true) + 0.4 * line), gain, {picture::Ink::done, 1, true});
     drawChangeText(out, room, change);
 }
@@ -79,7 +80,7 @@ private:
 
     // The curve falls, so the room above a point is to its right.
     void drawTime(picture::Point place, double time, const picture::TextStyle& style) {
-        const std::string text = analyzedTime(time);
+        const std::string text = briefDuration(time);
         drawCentred(place.x + 0.45 * out_.widthOf(text), place.y - 0.85 * line_, text, style);
     }
 
@@ -102,7 +103,7 @@ private:
     void drawRecordedLine(picture::Rect room) {
         drawDiamond(room.takeLeft(1.3 * line_).centre());
         out_.text(room,
-                  Message("recorded: %1%select{| on %3}2", {analyzedTime(recorded_.time), recorded_.cores > 0, recorded_.size}));
+                  Message("recorded: %1%select{| on %3}2", {briefDuration(recorded_.time), recorded_.cores > 0, recorded_.size}));
     }
 
     // The mark is left out if it lies beyond the axes.

@@ -23,9 +23,7 @@ QWidget* makeAdviceView(Studio& studio) {
     return ViewHooks::attach(view, {.isBusy = [view] { return view->busy(); }});
 }
 
-bool isAnalyzable(const Scenario& scenario) {
-    return isWorkflow(scenario) && !hasKeyMeasures(scenario);
-}
+bool isAnalyzable(const Scenario& scenario) { return isWorkflow(scenario) && !hasKeyMeasures(scenario); }
 
 QString refuseAdvice(Studio& studio) {
     if (studio.view().run() && isAnalyzable(*studio.view().run()->scenario)) return {};

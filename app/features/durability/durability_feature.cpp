@@ -6,7 +6,7 @@ namespace loom {
 
 Feature durabilityFeature() {
     Feature feature;
-    feature.addPage(MainTab::answers,
+    feature.addPage(MainTab::plan,
                     {.key = "durability",
                      .english = QT_TRANSLATE_NOOP("Views", "Data loss"),
                      .make = makeWithStudio<DurabilityPage>,

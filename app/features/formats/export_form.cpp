@@ -321,7 +321,7 @@ ScenarioPtr ExportForm::scenarioWithUsers() const {
 Result<ExportForm::ChosenFigure> ExportForm::recordChosenFigure(const QString& output) {
     Page& page = *pages_->page(*item()->view);
     studio_->playback().setPlaying(false);
-    figure_->setSentence(page.captionOf(item()->view->key));
+    figure_->setSentence(page.sentence().text);
     const Result<FigureStyle> chosen = figure_->chosenStyle();
     if (!chosen) return chosen.error();
     FigureOrder order{.output = output, .key = item()->view->key, .style = *chosen};

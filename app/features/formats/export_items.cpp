@@ -59,9 +59,6 @@ void addItemsOfPage(QList<ExportItem>& items, Studio& studio, PageStack& rooms, 
             const ViewInfo* view = findView(page.keyOf(widget));
             if (view != nullptr && !rooms.whyNotListed(*view).isEmpty()) continue;
             items << ExportItem{ExportGroup::tables, tableKey(*widget), room + widget->accessibleName(), view != nullptr ? view : &info, widget};
-        } else if (widget->objectName().startsWith("comparePane")) {
-            items << ExportItem{ExportGroup::screenshots, "picture/" + widget->objectName(),
-                                ExportItems::tr("Pane %1 of the comparison").arg(widget->objectName().right(1)), findView("compare"), widget};
         }
     }
 }

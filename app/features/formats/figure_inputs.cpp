@@ -95,7 +95,7 @@ std::vector<FigureInput> describeScene(Studio& studio, FigureOrder& order) {
     order.input = inputOf(studio, beside);
     if (!studio.view().run()) return beside.files;
     describeMoment(studio.view(), order);
-    if (!askFeatures(&ExportHooks::describePanes, studio, order, beside) && pageOf(*findView(order.key)).tab == MainTab::watch)
+    if (!askFeatures(&ExportHooks::describePanes, studio, order, beside) && &pageOf(*findView(order.key)) == findView("watch"))
         order.baseline = baselineOf(studio, beside);
     return beside.files;
 }

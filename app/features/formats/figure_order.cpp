@@ -66,7 +66,7 @@ Status readScene(const QCommandLineParser& parser, FigureOrder& order) {
         order.panes << (run.hasMatch() ? FigurePane{run.captured(2), run.captured(1)} : FigurePane{pane});
     }
     if (order.panes.size() == 1 || order.panes.size() > qsizetype{FigureOrder::kMostPanes} ||
-        (!order.panes.isEmpty() && order.key != "compare"))
+        (!order.panes.isEmpty() && !order.key.startsWith("compare")))
         return failure("--compare is given 2 to %1 times, with --figure compare", {FigureOrder::kMostPanes});
     for (const QString& option : parser.values("set")) order.options[option.section('=', 0, 0)] = option.section('=', 1);
     return Done{};

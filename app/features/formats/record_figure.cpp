@@ -84,7 +84,7 @@ Result<FigurePage> recordFigure(Page& page, const FigureOrder& order) {
     const Recording drawing = recordPainting(*size, [&](QPainter& painter) { figure->paintVector(painter, QRect({}, *size)); });
     if (drawing.size() < 2) return nothing;  // the figure painted only its background
 
-    const QString caption = style.caption.value_or(page.captionOf(order.key));
+    const QString caption = style.caption.value_or(page.sentence().text);
     FigurePage paper{.size = *size,
                      .inches = style.width.inches(),
                      .pixels = qRound(style.width.unit == "px" ? style.width.value : style.width.inches() * style.dpi),
@@ -94,7 +94,7 @@ Result<FigurePage> recordFigure(Page& page, const FigureOrder& order) {
     const Recording words = recordPainting(*size, [&](QPainter& painter) {
         QFont font = QApplication::font();
         int& bottom = paper.size.rheight();
-        if (!figure->showsSentence() || caption != page.captionOf(order.key))
+        if (!figure->showsSentence() || caption != page.sentence().text)
             bottom += paintParagraph(painter, caption, font, colors.text, bottom, size->width());
         font.setPointSizeF(font.pointSizeF() * 0.9);
         font.setStyleStrategy(QFont::PreferNoShaping);  // a ligature in "--figure" could not be pasted into a shell

@@ -49,8 +49,7 @@ void extendWatchForJobs(WatchPage& page, QObject* owner) {
         page.setInspectorWanted(*ofJobs);
     };
     QObject::connect(&page.studio().view(), &ViewState::runChanged, owner, followRun);
-    QObject::connect(&page, &WatchPage::arranged, owner,
-                     [&page, moreNodes, ofJobs] { moreNodes->setVisible(*ofJobs && !page.showsScene("compare")); });
+    QObject::connect(&page, &WatchPage::arranged, owner, [moreNodes, ofJobs] { moreNodes->setVisible(*ofJobs); });
     followRun();
 }
 

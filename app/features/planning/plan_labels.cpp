@@ -15,7 +15,7 @@
 #include "core/results/measures/metric_title.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/operations/billing_tariff.h"
-#include "core/scenario/operations/capacity_question.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -197,8 +197,7 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
         lines << labelled(tr("Mean time to repair"),
                           inputs.mttr > 0 ? time(inputs.mttr) : messageText(Text("never", "failing or repaired")));
     if (inputs.axis.path != kPlanScheduler)
-        lines << labelled(tr("Scheduler"),
-                          schedulerPhrase(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
+        lines << labelled(tr("Scheduler"), schedulerPhrase(inputs.scheduler.empty() ? schedulersText(file) : inputs.scheduler));
     const Headline runs = headlineOf({describeRuns(answer, settingNames(answer))});
     const std::uint64_t firstSeed = file.seed + answer.answer().firstRun;
     lines << caveats(answer) << labelled(runs.text, runs.detail)
@@ -212,10 +211,11 @@ QStringList PlanLabels::assumptions(const PlanAnswer& answer) {
 QString PlanLabels::command(const PlanAnswer& answer, const DocumentState& document) {
     const ScenarioFile& file = *answer.basis->file;
     const std::string path = (document.path.isEmpty() ? document.source : document.path).toStdString();
-    const bool saved = !path.empty() && (document.saved.whatIf.neutral()
-                                             ? document.saved.file &&
-                                                   (*document.saved.file == file || differOnlyInPlan(*document.saved.file, file))
-                                             : document.saved == document.model);
+    const bool saved =
+        !path.empty() &&
+        (document.saved.whatIf.neutral()
+             ? document.saved.file && (*document.saved.file == file || differOnlyInQuestions(*document.saved.file, file))
+             : document.saved == document.model);
     std::vector<std::string> words{"clusterloom", "plan", saved ? path : "SCENARIO.json"};
     if (saved && isWorkloadAlone(file, path)) {
         words.insert(words.end(), {"--network", file.network.text(), file.system ? "--system" : "--scheduler",

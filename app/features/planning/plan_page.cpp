@@ -34,7 +34,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::array kShownAxes{kClusterNodes, kClusterBandwidth, kPlanScheduler};
+constexpr std::array kShownAxes{kClusterNodes, kClusterBandwidth};
 
 QWidget* stackedWidgets(const QList<QWidget*>& parts, int margin) {
     auto* box = new QWidget;
@@ -99,7 +99,7 @@ PlanPage::PlanPage(Studio* studio)
 }
 
 void PlanPage::makeTools() {
-    axes_ = new Segments({tr("Nodes"), tr("Links"), tr("Schedulers"), tr("Other…")});
+    axes_ = new Segments({tr("Nodes"), tr("Links"), tr("Other…")});
     axes_->setObjectName("planShow");
     addToolField(tr("Show"), axes_);
     connect(axes_, &Segments::chosen, this, [this](int index) {

@@ -14,7 +14,7 @@
 #include "app/text/text.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "core/scenario/operations/capacity_question.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/calibrate/past_sentences.h"
 #include "sim/features/planning/kept_answer.h"
@@ -142,7 +142,7 @@ void Planner::select(std::optional<std::size_t> column) {
 
 void Planner::followDocument() {
     const FilePtr before = std::exchange(file_, studio().original());
-    if (before != file_ && !(basis_ && before && file_ && differOnlyInPlan(*before, *file_))) {
+    if (before != file_ && !(basis_ && before && file_ && differOnlyInQuestions(*before, *file_))) {
         for (PlanAxis* axis : {&inputs_.axis, &inputs_.second})
             if (before && file_) axis->path = movedPath(axis->path, *before, *file_);
         basis_ = nullptr;
@@ -242,7 +242,7 @@ void Planner::fitToPast() {
 }
 
 QString Planner::fitVerdict() const {
-    return fitted_ && file_ && (*fitted_ == *file_ || differOnlyInPlan(*fitted_, *file_)) ? fitVerdict_ : QString();
+    return fitted_ && file_ && (*fitted_ == *file_ || differOnlyInQuestions(*fitted_, *file_)) ? fitVerdict_ : QString();
 }
 
 }  // namespace loom

@@ -109,8 +109,9 @@ Message successionOf(const Run& run, std::size_t crash, std::uint32_t role) {
     const Message word = picture::programWord(population, *program.program, roles[role].name, {});
     for (const Record& next : RecordScan(*run.trace, {RecordKind::stateEntered}, crash))
         if (next.a == role && program.has(next.process()))
-            return Message("%1 went down in the role “%2”, which %3 took %4 later",
-                           {nodeOfProcess(run, down), word, nodeOfProcess(run, next), momentText(next.time - down.time).toStdString()});
+            return Message(
+                "%1 went down in the role “%2”, which %3 took %4 later",
+                {nodeOfProcess(run, down), word, nodeOfProcess(run, next), momentText(next.time - down.time).toStdString()});
     return Message("%1 went down in the role “%2”, which no node took afterwards", {nodeOfProcess(run, down), word});
 }
 

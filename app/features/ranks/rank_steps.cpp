@@ -26,11 +26,6 @@ RankSteps::RankSteps(WatchPage& page, QObject* parent)
     connect(&studio->view(), &ViewState::rangeChanged, this, &RankSteps::showButton);
     connect(&page, &WatchPage::arranged, this, &RankSteps::showButton);
     connect(&page, &WatchPage::aboutToFit, this, [this] { wantsStep_ = false; });
-    connect(&page, &WatchPage::sceneChanged, this, [this, studio] {
-        // A comparison needs the whole run, because one step does not show which run ends first.
-        const RunPtr& run = studio->view().run();
-        if (page_.showsScene("compare") && run && timeline_->suits(*run->scenario)) studio->view().fitRange();
-    });
 }
 
 // A run opens zoomed to one step if steps would be too small to see otherwise.
@@ -60,7 +55,7 @@ bool RankSteps::showsStep() const {
 }
 
 void RankSteps::showButton() {
-    button_->setVisible(!page_.showsScene("compare") && timeline_->stepRange());
+    button_->setVisible(timeline_->stepRange().has_value());
     button_->setText(showsStep() ? tr("Whole run") : tr("One step"));
 }
 

@@ -60,9 +60,9 @@ QString takeTournamentInput(FigureOrder& order, FigureFiles& beside) {
 Feature studiesFeature() {
     Feature feature;
     addComparisonRows(feature);
-    feature.addPage(MainTab::answers,
+    feature.addPage(MainTab::compare,
                     {.key = "tournament",
-                     .english = QT_TRANSLATE_NOOP("Views", "Best scheduler"),
+                     .english = QT_TRANSLATE_NOOP("Views", "Tournament"),
                      .make = makeWithStudio<TournamentPage>,
                      .manual = "explanations/tournaments.md"},
                     {figureRow("tournament-ranks", QT_TRANSLATE_NOOP("Views", "Ranks of schedulers")),
@@ -72,9 +72,7 @@ Feature studiesFeature() {
                      panelRow("tournament-citation", QT_TRANSLATE_NOOP("Views", "Citation and method"))});
     feature.doors = {{"compare", QT_TRANSLATE_NOOP("Views", "Compare schedulers"),
                       QT_TRANSLATE_NOOP("Views", "See which one wins and why, or write your own."), drawComparingDoor}};
-    feature.questions = {
-        {.key = "compare", .english = QT_TRANSLATE_NOOP("Views", "See a comparison"), .door = "compare"},
-        {.key = "tournament", .english = QT_TRANSLATE_NOOP("Views", "Which scheduler is best here?"), .door = "compare"}};
+    feature.questions = {{.key = "compare", .english = QT_TRANSLATE_NOOP("Views", "See a comparison"), .door = "compare"}};
     feature.readOwnFile = openTournament;
     ExportHooks& exports = feature.of<ExportHooks>();
     exports.takeInput = takeTournamentInput;

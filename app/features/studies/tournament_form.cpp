@@ -161,9 +161,9 @@ void TournamentForm::askForText(Part part, const QString& text, const QString& r
         label->setMinimumWidth(2 * kCheckTextWidth);
     }
     connect(dialog, &QInputDialog::textValueSelected, this, [this, part](const QString& typed) {
-        const Result<QStringList> words = part == schedulers  ? study_->typedSchedulers(typed)
-                                          : part == workflows ? TournamentStudy::typedWorkflows(typed)
-                                                              : TournamentStudy::typedClusters(typed);
+        const Result<QStringList> words = part == schedulers  ? typedSchedulers(typed, study_->openScenario())
+                                          : part == workflows ? typedWorkflows(typed)
+                                                              : typedClusters(typed);
         if (words) return add(part, *words);
         askForText(part, typed, registryText(words.error().text()));
     });

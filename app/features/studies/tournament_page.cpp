@@ -206,7 +206,7 @@ Headline TournamentPage::headline() const {
         return {tr("Which scheduler is best here?"), jobTraitsOf(open->workload).whyNoTournament()};
     if (const FilePtr open = studio().original(); open && open->system && !study_->busy())
         return {tr("Which scheduler is best here?"), tr("A tournament is among schedulers: they run the job as plain tasks, "
-                                                        "without the system %1. Watch > Side by side compares the systems.")
+                                                        "without the system %1. The page Ranking compares the systems.")
                                                          .arg(toQString(open->system->name))};
     return {tr("Which scheduler is best here?"),
             study_->busy() ? tr("Reading the inputs…")

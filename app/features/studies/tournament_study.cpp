@@ -16,10 +16,11 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/features/studies/tournament_file.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "core/schedule/scheduler.h"
+#include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/sweep/axis.h"
 #include "sim/features/studies/sweep/tournament_run.h"
 
@@ -53,79 +54,6 @@ std::optional<Error> changedInput(const Tournament& tournament) {
     return inputs ? std::nullopt : std::optional(inputs.error());
 }
 
-Result<Spec> chosenScheduler(const std::string& word, const FilePtr& open) {
-    Result<Spec> spec = namesScript({word, {}}) ? Result<Spec>(Spec{word, {}}) : parseSpec(word);
-    if (!spec) return spec.error().in(word);
-    if (namesScript(*spec)) spec->name = absolutePath(spec->name, open ? open->baseFolder : std::string());
-    return spec;
-}
-
-// `describe` puts each entry into a scenario, which is then checked as it would be at the start of the tournament.
-Result<QStringList> checkedWords(const QString& list, const Function<Status(const std::string&, ScenarioFile&)>& describe) {
-    QStringList words;
-    for (const std::string& word : splitList(list.toStdString())) {
-        if (word.empty()) continue;
-        ScenarioFile probe;
-        if (const Status described = describe(word, probe); !described) return described.error();
-        if (const Status known = settleRegistryTexts(probe); !known) return failure(known.error().cause);
-        std::string missing;
-        forEachPath(probe, [&](const std::string& path) {
-            if (!QFileInfo::exists(toQString(path))) missing = path;
-        });
-        if (!missing.empty())
-            return Error{missing, {}, Message::verbatim(TournamentStudy::tr("there is no such file").toStdString())};
-        words << toQString(word);
-    }
-    return words;
-}
-
-Result<ScenarioFile> chosenWorkflow(const TournamentEntry& entry, const FilePtr& open) {
-    if (entry.held) return *entry.held;
-    if (entry.word.isEmpty()) return open ? Result<ScenarioFile>(asTournamentWorkflow(*open)) : failure("no scenario is open");
-    return loadTournamentWorkflow(entry.word.toStdString());
-}
-
-Result<TournamentQuestion> questionOf(const TournamentChoice& choice, const FilePtr& open) {
-    TournamentQuestion question{.seed = choice.seed, .seeds = choice.seeds};
-    for (const TournamentEntry& entry : choice.schedulers) {
-        if (!entry.chosen) continue;
-        Result<Spec> spec = chosenScheduler(entry.word.toStdString(), open);
-        if (!spec) return spec.error();
-        question.schedulers.push_back(std::move(*spec));
-    }
-    for (const TournamentEntry& entry : choice.clusters) {
-        if (!entry.chosen) continue;
-        Result<TournamentCluster> cluster =
-            entry.held ? TournamentCluster{entry.held->platform} : parseTournamentCluster(entry.word.toStdString(), {});
-        if (!cluster) return cluster.error();
-        question.clusters.push_back(std::move(*cluster));
-    }
-    for (const TournamentEntry& entry : choice.workflows) {
-        if (!entry.chosen) continue;
-        Result<ScenarioFile> workflow = chosenWorkflow(entry, open);
-        if (!workflow) return workflow.error();
-        if (!entry.held) followClusters(*workflow, question.clusters);
-        if (question.workflows.empty()) question.name = workflow->name;
-        question.workflows.push_back(std::move(*workflow));
-    }
-    return question;
-}
-
-TournamentChoice choiceOf(const std::shared_ptr<const Tournament>& tournament) {
-    const TournamentQuestion& question = tournament->question;
-    TournamentChoice choice{.seed = question.seed, .seeds = question.seeds};
-    for (const Spec& scheduler : question.schedulers) choice.schedulers.push_back({toQString(scheduler.text())});
-    for (const ScenarioFile& workflow : question.workflows)
-        choice.workflows.push_back({toQString(workflow.name), true, FilePtr(tournament, &workflow)});
-    choice.workflows.push_back({{}, false});
-    for (const TournamentCluster& cluster : question.clusters) {
-        const auto holder = cluster.platform ? std::make_shared<ScenarioFile>() : nullptr;
-        if (holder) holder->platform = *cluster.platform;
-        choice.clusters.push_back({toQString(clusterName(cluster)), true, holder});
-    }
-    return choice;
-}
-
 bool isWorkflowOf(const ScenarioFile& workflow, const ScenarioFile& open, const std::vector<TournamentCluster>& clusters) {
     ScenarioFile same = asTournamentWorkflow(open);
     followClusters(same, clusters);
@@ -133,23 +61,16 @@ bool isWorkflowOf(const ScenarioFile& workflow, const ScenarioFile& open, const 
     return settleRegistryTexts(same) && same == workflow;
 }
 
-TournamentChoice usualChoice() {
-    TournamentChoice choice;
-    for (const std::string& scheduler : splitList(kUsualSchedulers)) choice.schedulers.push_back({toQString(scheduler)});
-    choice.workflows = {{}, {"montage", false}, {"cholesky", false}};
-    choice.clusters = {{kOwnCluster}, {"own[nodesFactor=2]"}, {"own[bandwidthFactor=0.1]"}, {"own[nodesFactor=0.5]", false}};
-    return choice;
-}
-
 }  // namespace
 
-TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usualChoice()) {
+TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usualChoice()), rivals_(splitList(kUsualSchedulers)) {
     connect(studio, &Studio::opened, this, [this] {
         if (busy() || !report_ || report_->unsaved) return;
         report_ = former_ = nullptr;  // the report is of another scenario, and is already saved
         outdated_.reset();
         if (choice_.workflows.front().held) {
             choice_ = usualChoice();
+            rivals_ = splitList(kUsualSchedulers);
             hadTasks_ = true;
         }
         followDocument();
@@ -157,10 +78,13 @@ TournamentStudy::TournamentStudy(Studio* studio) : studio_(studio), choice_(usua
     });
     connect(&job_, &BackgroundJob::busyChanged, this, &TournamentStudy::changed);
     connect(&studio->document(), &Document::modelChanged, this, &TournamentStudy::followDocument);
+    connect(studio, &Studio::digestChanged, this, &TournamentStudy::followRivals);
     followDocument();
 }
 
 QFileInfoList TournamentStudy::earlier() { return QDir(tournamentFolder()).entryInfoList({"*.json"}, QDir::Files, QDir::Time); }
+
+FilePtr TournamentStudy::openScenario() const { return studio_->original(); }
 
 QString TournamentStudy::ownFolder() const {
     const QString folder = report_ ? QFileInfo(report_->path).absolutePath() : QString();
@@ -172,41 +96,9 @@ QString TournamentStudy::formerFile() const {
     // Results of a different question must not overwrite runs that they do not repeat.
     const TournamentQuestion &saved = former_->tournament.question, &now = report_->tournament.question;
     const bool repeats = saved.schedulers == now.schedulers && saved.workflows == now.workflows &&
-                         saved.clusters == now.clusters && saved.seed == now.seed && saved.seeds <= now.seeds;
+                         saved.clusters == now.clusters && saved.rankBy == now.rankBy && saved.seed == now.seed &&
+                         saved.seeds <= now.seeds;
     return repeats ? former_->path : QString();
-}
-
-Result<QStringList> TournamentStudy::typedSchedulers(const QString& list) const {
-    if (list.trimmed() == QLatin1String("all")) {
-        QStringList all;
-        for (const RegistryEntry& entry : schedulerRegistry()) all << toQString(entry.name);
-        return all;
-    }
-    return checkedWords(list, [open = studio_->original()](const std::string& word, ScenarioFile& probe) -> Status {
-        const Result<Spec> spec = chosenScheduler(word, open);
-        if (!spec) return spec.error();
-        probe.scheduler = *spec;
-        return Done{};
-    });
-}
-
-Result<QStringList> TournamentStudy::typedWorkflows(const QString& list) {
-    return checkedWords(list, [](const std::string& word, ScenarioFile& probe) -> Status {
-        if (QFileInfo::exists(toQString(word))) return Done{};
-        const Result<WorkloadSource> source = parseWorkloadSource(word);
-        if (!source) return source.error().in(word);
-        probe.workload = *source;
-        return Done{};
-    });
-}
-
-Result<QStringList> TournamentStudy::typedClusters(const QString& list) {
-    return checkedWords(list, [](const std::string& word, ScenarioFile& probe) -> Status {
-        const Result<TournamentCluster> cluster = parseTournamentCluster(word, {});
-        if (!cluster) return cluster.error();
-        if (cluster->platform) probe.platform = *cluster->platform;
-        return Done{};
-    });
 }
 
 void TournamentStudy::checkInputsAgain() {
@@ -221,9 +113,30 @@ void TournamentStudy::checkInputsAgain() {
 }
 
 // Adds the document's scheduler. If the document has no tasks, the other workflows are selected.
+// The contestants are those of the page Compare, or else those that suit the work.
+void TournamentStudy::followRivals() {
+    const ScenarioPtr scenario = studio_->scenario();
+    if (!scenario || choice_.workflows.front().held || studio_->original() != studio_->document().effective()) return;
+    std::vector<std::string> rivals = studio_->original()->of<ComparisonChoices>().schedulers;
+    ranges::erase_if(rivals, [](const std::string& text) { return isSystemChoice({text, {}}); });
+    if (rivals.size() < 2) {
+        rivals.clear();
+        for (const Spec& rival : usualRivals(*scenario, kUsualSchedulers)) rivals.push_back(rival.text());
+    }
+    if (std::exchange(rivals_, rivals) == rivals) return;
+    choice_.schedulers.clear();
+    for (const std::string& rival : rivals) choice_.schedulers.push_back({toQString(rival)});
+    ownScheduler_.clear();
+    followDocument();
+}
+
 void TournamentStudy::followDocument() {
     const FilePtr open = studio_->original();
     if (choice_.workflows.front().held) return;
+    followRivals();
+    // The page Compare has derived these from the document as it was.
+    ranges::erase_if(choice_.workflows, [](const TournamentEntry& entry) { return entry.held != nullptr; });
+    choice_.rankBy.clear();
     const bool hasTasks = open && !hasNoTasks(*open);
     if (std::exchange(hadTasks_, hasTasks) != hasTasks)
         for (TournamentEntry& entry : choice_.workflows) entry.chosen = entry.word.isEmpty() == hasTasks;

@@ -9,6 +9,7 @@
 #include <QMap>
 #include <QObject>
 
+#include "app/features/studies/tournament_choice.h"
 #include "app/session/engine/background_job.h"
 #include "core/base/function.h"
 #include "sim/features/studies/sweep/tournament_description.h"
@@ -16,18 +17,6 @@
 namespace loom {
 
 class Studio;
-
-struct TournamentEntry {
-    QString word{};  // as on the command line; an empty workflow means the open scenario
-    bool chosen = true;
-    std::shared_ptr<const ScenarioFile> held{};  // from a tournament's file: the workflow, or one that has the cluster
-};
-
-struct TournamentChoice {
-    std::vector<TournamentEntry> schedulers{}, workflows{}, clusters{};
-    std::uint64_t seed = 1;
-    std::uint32_t seeds = 10;
-};
 
 struct TournamentReport {
     Tournament tournament{};
@@ -52,11 +41,7 @@ public:
     // The files of the tournaments that were started in a window, newest first.
     [[nodiscard]] static QFileInfoList earlier();
 
-    // These split a list in command-line syntax and validate each entry, without reading any file.
-    [[nodiscard]] Result<QStringList> typedSchedulers(const QString& list) const;
-    [[nodiscard]] static Result<QStringList> typedWorkflows(const QString& list);
-    [[nodiscard]] static Result<QStringList> typedClusters(const QString& list);
-
+    [[nodiscard]] FilePtr openScenario() const;
     // The form edits the choice in place.
     [[nodiscard]] TournamentChoice& choice() { return choice_; }
     [[nodiscard]] const TournamentReportPtr& report() const { return report_; }
@@ -94,10 +79,12 @@ private:
     Status run(Tournament& tournament, const QString& path, Progress& progress, const BackgroundJob::Post& post);
     Status saveAndPublish(const Tournament& tournament, const QString& path, const BackgroundJob::Post& post);
     void followDocument();
+    void followRivals();
 
     Studio* studio_;
     TournamentChoice choice_;
-    QString ownScheduler_;  // the entry added for the document's scheduler
+    std::vector<std::string> rivals_;  // those that the choice last took from the document
+    QString ownScheduler_;             // the entry added for the document's scheduler
     bool hadTasks_ = true;
     TournamentReportPtr report_;
     TournamentReportPtr former_;  // the last report that the user saved, after another has replaced it

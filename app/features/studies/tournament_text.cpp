@@ -103,7 +103,7 @@ Headline TournamentText::headline(const TournamentReportPtr& report) {
     if (report->ranking.reversal)
         details << messageText(described.reversal());
     else if (overall.ranks[overall.order[0]].ranked() && overall.seeds >= kLeastRankedSeeds)
-        details << tr("No case shows another scheduler to be faster than %1.").arg(first);
+        details << tr("No case shows another scheduler to be better than %1.").arg(first);
     if (const auto failed = ranges::count_if(overall.ranks, [](const SchedulerRank& rank) { return rank.failures > 0; });
         failed > 0)
         details << tr("Schedulers without a rank after failed runs: %1.").arg(failed);
@@ -130,8 +130,8 @@ Headline TournamentText::cell(const TournamentReportPtr& report, std::size_t cas
             labelled(who, unranked(ranking, rank)),
             messageText(report->tournament.results[question.runOf(runToOpen(report->tournament, caseIndex, scheduler))].failure)
                 .left(2 * kLongestName)};
-    const QString makespan = secondsText(rank.makespan);
-    QStringList facts{ranking.seedsMatter ? tr("%1 on average").arg(makespan) : makespan, tr("rank %1").arg(rankInterval(rank))};
+    const QString value = toQString(report->ranking.metric.text(rank.value));
+    QStringList facts{ranking.seedsMatter ? tr("%1 on average").arg(value) : value, tr("rank %1").arg(rankInterval(rank))};
     if (rank.ratio > 1) facts << behind(rank, ' ');
     return {labelled(who, listed(facts)), messageText(describe(report).verdict(ranking))};
 }
@@ -146,7 +146,9 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
                   : tr("the same result under every seed"));
     if (overall.seedsMatter) notes << messageText(describe(report).seedNote());
     notes.removeAll(QString());
-    RankFigure figure{{tr("Ranks"), listed(notes)}, tr("Possible ranks"), tr("Longer than the first, geometric mean")};
+    const RankMetric& metric = report->ranking.metric;
+    if (!metric.isMakespan()) notes.prepend(messageText(metric.title));
+    RankFigure figure{{tr("Ranks"), listed(notes)}, tr("Possible ranks"), tr("Behind the first, geometric mean")};
     for (const std::size_t s : overall.order) {
         const SchedulerRank& rank = overall.ranks[s];
         figure.rows.push_back({contestantName(question, s), rankInterval(rank),
@@ -179,10 +181,10 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
     };
     figure.table = {{{tr("Scheduler")},
                      {tr("Possible ranks")},
-                     {tr("Longer than the first"), tr("fraction")},
+                     {metric.isMakespan() ? tr("Longer than the first") : tr("Behind the first"), tr("fraction")},
                      {tr("At least"), tr("fraction")},
                      {tr("At most"), tr("fraction")},
-                     {tr("Times fastest")},
+                     {metric.isMakespan() ? tr("Times fastest") : tr("Times best")},
                      {tr("Failed runs")},
                      {tr("Best rank")},
                      {tr("Worst rank")},
@@ -195,21 +197,23 @@ RankFigure TournamentText::ranks(const TournamentReportPtr& report) {
 
 HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
     const TournamentQuestion& question = report->tournament.question;
+    const RankMetric& metric = report->ranking.metric;
     HeatFigure figure{
-        {tr("Who wins where"), tr("makespan, geometric mean; framed: the fastest; *: not shown to be slower")},
+        {tr("Who wins where"),
+         tr("%1, geometric mean; framed: the best; *: not shown to be worse").arg(messageText(metric.title))},
         {question.workflows.size() == 1 && question.cases() > 1 ? nameOf(question.workflows.front()).left(kLongestName)
                                                                 : tr("Case")},
         {tr("Scheduler")},
-        {tr("Makespan"), "s"}};
+        {metric.isMakespan() ? tr("Makespan") : messageText(metric.title), metric.unit == MeasureUnit::seconds ? "s" : ""}};
     for (std::size_t c = 0; c < question.cases(); ++c) figure.rows << caseName(question, c);
     for (const std::size_t s : report->ranking.overall.order) {
         figure.columns << contestantName(question, s);
         figure.exportedLabels[figure.columns.back()] = toQString(question.schedulerName(s));
     }
-    figure.briefNote = tr("percent longer than the fastest (framed), geometric mean; *: not shown to be slower");
+    figure.briefNote = tr("percent behind the best (framed), geometric mean; *: not shown to be worse");
     if (const QString own = ownClusterNote(question); !own.isEmpty())
         for (QString* note : {&figure.heading.note, &figure.briefNote}) *note = tr("%1; %2").arg(*note, own);
-    figure.cell = [report](int row, int column) {
+    figure.cell = [report, metric](int row, int column) {
         const std::size_t scheduler = report->ranking.overall.order[column];
         const Ranking& ranking = report->ranking.cases[row];
         const SchedulerRank& rank = ranking.ranks[scheduler];
@@ -217,8 +221,10 @@ HeatFigure TournamentText::cases(const TournamentReportPtr& report) {
         const QString tip = said.text + '\n' + said.detail;
         const QString doubt = rank.ratio > 1 && rank.bestRank == 1 ? "*" : "";
         if (rank.ranked())
-            return HeatCell{{secondsTextBeside(rank.makespan, rank.makespan / rank.ratio), rank.makespan},
-                            rank.ratio > 1 ? signedExcess(rank.ratio, 1) + doubt : tr("fastest"),
+            return HeatCell{{metric.isMakespan() ? secondsTextBeside(rank.value, rank.value / rank.ratio)
+                                                 : toQString(metric.text(rank.value)),
+                             rank.value},
+                            rank.ratio > 1 ? signedExcess(rank.ratio, 1) + doubt : tr("best"),
                             tip,
                             std::log2(rank.ratio),
                             rank.ratio <= 1,

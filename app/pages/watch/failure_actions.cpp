@@ -35,7 +35,7 @@ void FailureActions::refresh() {
     const bool forked = shown != nullptr && shown->forkedAt && shown->title == studio.document().lastEdit() &&
                         shown->baseline.file && shown->baseline.file->failures.crashes == shown->model.file->failures.crashes;
     undoFailure_->setVisible(forked && !page_.sceneHasOwnSentence());
-    const bool crashed = lastCrash() && !page_.showsSeveralRuns() && !undoFailure_->isVisible();
+    const bool crashed = lastCrash() && !undoFailure_->isVisible();
     undoCrash_->setVisible(crashed);
     moveCrash_->setVisible(crashed && !page_.compact());
 }

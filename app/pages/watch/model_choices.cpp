@@ -7,6 +7,7 @@
 #include <QLineEdit>
 #include <QRegularExpression>
 
+#include "app/frame/view_table.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/scheduler_text.h"
@@ -22,11 +23,16 @@ SchedulerCombo::SchedulerCombo(Studio* studio, QWidget* parent) : QComboBox(pare
     setInsertPolicy(NoInsert);
     setSizeAdjustPolicy(AdjustToMinimumContentsLengthWithIcon);
     setMinimumContentsLength(10);
-    addSystemNames(this);
+    if (findView("compare") != nullptr) addItem(tr("Rank all that suit…"), "compare");
     addSchedulerNames(this);
+    addSystemNames(this);
     insertSeparator(count());
     addItem(tr("A script …"));
-    connect(this, &QComboBox::activated, this, [this](int index) { index == count() - 1 ? chooseScript() : takeText(); });
+    connect(this, &QComboBox::activated, this, [this](int index) {
+        if (itemData(index) != "compare") return index == count() - 1 ? chooseScript() : takeText();
+        showDocument();
+        emit studio_->viewWanted("compare");
+    });
     connect(lineEdit(), &QLineEdit::returnPressed, this, &SchedulerCombo::takeText);
     connect(&studio->document(), &Document::modelChanged, this, &SchedulerCombo::showDocument);
     showDocument();

@@ -134,15 +134,11 @@ QMenu* makeCompareMenu(Studio* studio, Page* parent) {
         });
         calm->setObjectName("compareWithoutFailures");
         calm->setEnabled(!studio->view().run()->scenario->file.failures.empty());
-        addChoiceMenus(*menu.addMenu(RunMenus::tr("Another scheduler")),
-                       [studio](const QString& choice) { studio->tryScheduler(choice); });
         menu.addAction(RunMenus::tr("A saved run…"), studio, [studio, parent] {
             const QString path = QFileDialog::getOpenFileName(parent, RunMenus::tr("Compare with a saved run"),
                                                               studio->document().path(), RunMenus::tr("Saved runs (*.loom)"));
             if (!path.isEmpty()) studio->compareWithFile(path);
         });
-        if (findView("compare") != nullptr)
-            menu.addAction(RunMenus::tr("Several runs side by side"), studio, [parent] { parent->reveal("compare"); });
     });
 }
 

@@ -41,7 +41,7 @@ private:
     void moveTile(const Tile& tile, QSplitter& row);
 
     std::vector<Tile> tiles_;
-    QList<int> shares_;  // of the rows
+    QList<int> shares_;           // of the rows
     bool hasGraphOnTop_ = false;  // the task graph has the first of two rows to itself
     int topHeight_ = 0;
     bool hasPanel_ = false, hasSide_ = false;

@@ -101,9 +101,11 @@ void WatchPage::makeTools() {
     QAction* crash = addTool("crashMenu", tr("Break…"), [] {});
     crash->setIcon(themedIcon("crash"));
     crash->setMenu(makeFaultsMenu(&studio(), this));
-    QAction* compare = addTool("compareMenu", tr("Compare with…"), [] {});
+    QAction* compare = addTool("compareMenu", tr("Baseline…"), [] {});
     compare->setIcon(themedIcon("fork"));
     compare->setMenu(makeCompareMenu(&studio(), this));
+
+    addTool("threeAnswers", findView("answers")->title(), [this] { emit viewRequested("answers"); });
 
     connect(scenes_, &QComboBox::activated, &listener_,
             [this](int index) { setScene(*sceneOfView(scenes_->itemData(index).toString(), run())); });
@@ -136,7 +138,7 @@ void WatchPage::followStudio() {
     connect(source, &Studio::aboutToReplace, &listener_, [this] { awaitsFirstRun_ = true; });
     connect(source, &Studio::opened, &listener_, [this] {
         requested_.clear();
-        if (showsSeveralRuns() || showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
+        if (showsScene("timeline") || !scene_->tiles.empty()) setScene(*openingScene_);
         if (const FilePtr& file = studio().document().model().file; file && file->question && findView("what-if") != nullptr)
             panelBar()->open("what-if");
         else if (panelBar()->opened() == "what-if")
@@ -172,16 +174,14 @@ void WatchPage::followRun() {
 void WatchPage::unfoldSmallGraph() {
     if (run() == nullptr || !compact() || !studio().runs().entries().empty() || !panelBar()->opened().isEmpty()) return;
     const Scenario& scenario = *run()->scenario;
-    if (!scenario.system && !showsSeveralRuns() && scenario.platform->nodeCount() <= 3 && panelBar()->offers("graph") &&
-        !heldBack_.contains("graph"))
+    if (!scenario.system && scenario.platform->nodeCount() <= 3 && panelBar()->offers("graph") && !heldBack_.contains("graph"))
         panelBar()->open("graph");
 }
 
 void WatchPage::followCanvases() {
-    canvasListener_ = std::make_unique<QObject>();
     for (RunCanvas* canvas : findChildren<RunCanvas*>()) {
-        connect(canvas, &Canvas::noticeChanged, canvasListener_.get(), [this] { showNotice(); });
-        connect(canvas, &RunCanvas::opened, canvasListener_.get(), [this, canvas] {
+        connect(canvas, &Canvas::noticeChanged, &listener_, [this] { showNotice(); });
+        connect(canvas, &RunCanvas::opened, &listener_, [this, canvas] {
             reveal("inspector");
             canvas->setFocus();
         });
@@ -229,7 +229,6 @@ void WatchPage::setScene(const SceneInfo& scene) {
     const bool isOther = std::exchange(scene_, &scene) != &scene;
     const bool hadFocus = isOther && body_->isInMainColumn(window()->focusWidget());
     sceneWasOffered_ = isOffered(scene.key);
-    if (isOther && showsSeveralRuns() && panelBar()->opened() == "graph") panelBar()->open({});  // its panes need the height
     if (isOther) emit sceneChanged();
     arrange();
     if (isOther) body_->setTopHeight(graph_->sizeHint().height());
@@ -333,11 +332,6 @@ void WatchPage::reveal(const QString& key) {
     if (isCrowdedOut()) panelBar()->open({});
     if (isCrowdedOut()) setInspectorWanted(false);
     Page::reveal(isPart ? key : QString(scene_->focus != nullptr ? scene_->focus : scene_->key));
-}
-
-// The views beside a comparison show only one of its runs.
-QString WatchPage::captionOf(const QString& key) const {
-    return (showsSeveralRuns() && key != scene_->key ? runHeadline(studio()) : sentence()).text;
 }
 
 void WatchPage::showSentence() {

@@ -33,7 +33,6 @@ public:
 
     // If the view cannot be shown for this run, a message says why.
     void reveal(const QString& key) override;
-    [[nodiscard]] QString captionOf(const QString& key) const override;
     [[nodiscard]] bool idle() const override;
     void finishRendering() override;
 
@@ -52,7 +51,6 @@ public:
     // Makes the view from its row, once. The caller places the result.
     [[nodiscard]] QWidget* makeView(const QString& key);
     [[nodiscard]] bool showsScene(const char* key) const { return qstrcmp(scene_->key, key) == 0; }
-    [[nodiscard]] bool showsSeveralRuns() const { return scene_->showsSeveralRuns; }
     [[nodiscard]] const SideColumn& sideColumn() const { return side_; }
     [[nodiscard]] static bool isSideView(const QString& key);
     // Unfolds or folds the inspector, where the side column is folded.
@@ -65,8 +63,6 @@ public:
     void setSceneTexts(const QString& key, Function<Headline()> sentence, Function<QString()> notice = {});
     void showSentence();
     void showNotice();
-    // Call this when a view has created or destroyed canvases.
-    void followCanvases();
     // False for an overview, whose headline is still that of the run once something has changed or failed.
     [[nodiscard]] bool sceneHasOwnSentence() const { return sceneTexts_.contains(scene_->key) && scene_->tiles.empty(); }
 
@@ -88,6 +84,7 @@ private:
     void makeTools();
     void followStudio();
     void followRun();
+    void followCanvases();
     void unfoldSmallGraph();
     [[nodiscard]] const Run* run() const;
     [[nodiscard]] bool isOffered(const QString& key) const;
@@ -103,7 +100,6 @@ private:
 
     // The context of all connections to the views and the studio. It is destroyed first, because dying views may emit signals.
     QObject listener_;
-    std::unique_ptr<QObject> canvasListener_;
     PlayControls* playControls_;
     QComboBox* scenes_;
     WatchBody* body_ = nullptr;

@@ -25,19 +25,19 @@ _MOST_VALUES = 100_000
 
 def compare(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], schedulers: Schedulers = None, *, systems: Texts = None,
             platforms: Platforms = None, networks: Texts = None, repeat: int = 1, metrics: Texts = None, measures: Texts = None,
-            jobs: Optional[int] = None, progress: Progress = None, **changes: Any) -> Comparison:
+            jobs: Optional[int] = None, progress: Progress = None, rank_by: str = "", **changes: Any) -> Comparison:
     """Runs every scheduler on every scenario, platform and network, under `repeat` seeds from the scenario's on.
 
-    Schedulers are texts, "all", scripts in Lua and those in Python, in any mix; without any, five usual ones. Every run gets a
+    Schedulers are texts, "all", scripts in Lua and those in Python, in any mix; without any, a few that suit. Every run gets a
     new instance of a class and a deep copy of an object. `systems` are compared on one scenario, platform and network.
     `metrics` (earlier `measures`) are more columns, `jobs` the number of threads, and `changes` those of run().
-    Warns where runs fail.
+    `rank_by` is the metric of the standings; by default it suits the work. Warns where runs fail.
     """
     asked = _Request(changes, repeat, jobs, schedulers=schedulers, systems=systems, platforms=platforms, networks=networks,
                      measures=_metrics(metrics, measures))
     natives = [asked.scenario(each) for each in _listed(scenarios, "scenarios")]
     with watching(progress) as watcher:
-        parts = studies.compare(natives, asked.options, asked.own.makers, watcher)
+        parts = studies.compare(natives, {**asked.options, "rank_by": rank_by}, asked.own.makers, watcher)
     return Comparison(parts)
 
 
@@ -66,7 +66,7 @@ def sweep(scenario: ScenarioLike, vary: Optional[Mapping[str, Any]] = None, *, s
 
 def tournament(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], schedulers: Schedulers = None, *,
                platforms: Platforms = None, repeat: int = 20, seed: int = 1, name: str = "", jobs: Optional[int] = None,
-               progress: Progress = None, **changes: Any) -> Tournament:
+               progress: Progress = None, rank_by: str = "", **changes: Any) -> Tournament:
     """Ranks schedulers, with intervals, over every scenario and platform under `repeat` seeds from `seed` on.
 
     The platform "own" is each scenario's, and "own[nodesFactor=2,bandwidthFactor=0.1]" that scaled. `name` is a title for the
@@ -77,12 +77,12 @@ def tournament(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], scheduler
         raise Error("", "system", "a tournament ranks schedulers; compare() takes systems")
     with watching(progress) as watcher:
         if isinstance(scenarios, (str, os.PathLike)) and studies.Tournament.is_file(path := os.path.expanduser(scenarios)):
-            if (schedulers, platforms, repeat, seed, name, changes) != (None, None, 20, 1, "", {}):
-                raise Error(path, "", "holds the whole question; it takes no schedulers, platforms, changes, name or seeds")
+            if (schedulers, platforms, repeat, seed, name, rank_by, changes) != (None, None, 20, 1, "", "", {}):
+                raise Error(path, "", "holds the whole question; it takes no schedulers, platforms, changes, metric, name or seeds")
             held = studies.Tournament.read(path, asked.jobs, watcher)
         else:
             natives = [asked.scenario(each) for each in _listed(scenarios, "scenarios")]
-            options = {**asked.options, "seed": checked_seed(seed), "name": name}
+            options = {**asked.options, "seed": checked_seed(seed), "name": name, "rank_by": rank_by}
             held = studies.tournament(natives, options, asked.own.makers, watcher)
     return Tournament(held)
 

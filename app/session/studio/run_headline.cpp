@@ -153,7 +153,8 @@ public:
         const bool ofJobs = digest_.jobs && baseline.digest_.jobs;
         // Unlike tr(), a Message drops the space after a Chinese subject.
         const auto endsAfter = [&](const Text& opening) {
-            const Message who(opening, {subject, digest_.system ? systemName().toStdString() : "", changes.value(0).toStdString()});
+            const Message who(opening,
+                              {subject, digest_.system ? systemName().toStdString() : "", changes.value(0).toStdString()});
             return messageText(Message(!baseline.run_.complete() ? Text("%1 ends at %2; the baseline did not finish.")
                                        : now == before           ? Text("%1 still ends at %2.")
                                                                  : Text("%1 ends at %2 instead of %3."),
@@ -176,8 +177,9 @@ public:
                     joinedSentences({causes, gone, reason, tr("Before: %1").arg(baseline.costs())})};
         // A single difference opens the sentence. With several, none of them is known to be the cause.
         if (added.size() + changes.size() == 1 && removed.isEmpty())
-            return {changes.isEmpty() || ofJobs ? joinedSentences({causes, ends})
-                                                : endsAfter(Text("With %3, %select{the run|under %2 the job|the last workload|the job}1")),
+            return {changes.isEmpty() || ofJobs
+                        ? joinedSentences({causes, ends})
+                        : endsAfter(Text("With %3, %select{the run|under %2 the job|the last workload|the job}1")),
                     joinedSentences({reason, workloads(), costs()})};
         const QString detail = joinedSentences({causes, gone});
         return {ends, joinedSentences({detail.isEmpty() ? tr("Compared with %1.").arg(baselineName) : detail, reason, costs()})};

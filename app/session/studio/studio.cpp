@@ -44,7 +44,6 @@ Studio::Studio(QObject* parent)
       real_(document_, runs_, view_, engine_, display_),
       faults_(document_, runs_, view_, runner_, display_),
       loader_(document_, engine_) {
-    connect(&document_, &Document::modelChanged, this, &Studio::aboutToFollowDocument);
     recent_ = std::make_unique<RecentFiles>(this);
     connect(&display_, &RunDisplay::answersChanged, this, &Studio::answersChanged);
     connect(&display_, &RunDisplay::digestChanged, this, &Studio::digestChanged);

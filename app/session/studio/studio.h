@@ -134,8 +134,6 @@ signals:
     void platformOpened(const QString& path);
     // The runs are about to be dropped, because another document follows.
     void aboutToReplace();
-    // The document has changed, and the view still shows the former run.
-    void aboutToFollowDocument();
     // compareWithFile() has added this run.
     void baselineOpened(int serial);
     // What was opened is a workload of others, not a scenario.

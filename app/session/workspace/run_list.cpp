@@ -1,7 +1,7 @@
 #include "app/session/workspace/run_list.h"
 
 #include "core/base/ranges.h"
-#include "core/scenario/operations/capacity_question.h"
+#include "core/scenario/operations/saved_questions.h"
 
 #include <algorithm>
 
@@ -100,7 +100,7 @@ const RunEntry* RunList::bySerial(int serial) const {
 
 void RunList::followQuestion(const Model& model) {
     RunEntry* shown = find(current_);
-    if (shown != nullptr && shown->model.file && shown->model.whatIf == model.whatIf && differOnlyInPlan(*shown->model.file, *model.file)) shown->model = model;
+    if (shown != nullptr && shown->model.file && shown->model.whatIf == model.whatIf && differOnlyInQuestions(*shown->model.file, *model.file)) shown->model = model;
 }
 
 const RunEntry* RunList::byModel(const Model& model) const {

@@ -370,7 +370,8 @@ bool TaskMap::paintFigure(QPainter& painter, const GraphFrame& frame, const QRec
     shapes.overlays();
     painter.setFont(detailFontOf(frame.font));
     painter.setPen(Theme::instance().colors().text);
-    if (hasManyEdges) painter.drawText(area, Qt::AlignRight | Qt::AlignBottom, messageText(Text("The edges are too many to draw.")));
+    if (hasManyEdges)
+        painter.drawText(area, Qt::AlignRight | Qt::AlignBottom, messageText(Text("The edges are too many to draw.")));
     painter.restore();
     return true;
 }

@@ -47,7 +47,7 @@ void addChoiceMenus(QMenu& menu, const Function<void(const QString& choice)>& ch
 
 void addSchedulerNames(QComboBox* combo) {
     const std::vector<RegistryEntry>& table = schedulerRegistry();
-    combo->setMaxVisibleItems(combo->count() + static_cast<int>(table.size() + schedulerFamilies().size()) + 1);  // as far as the screen goes
+    combo->setMaxVisibleItems(20);
     for (const SchedulerFamily& family : schedulerFamilies()) {
         addHeading(combo, registryText(family.title));
         for (const std::string& member : family.members) {

@@ -1,11 +1,14 @@
 #include "app/views/timeline/schedule_canvas.h"
 
+#include <QMetaMethod>
+#include <QPainter>
 #include <algorithm>
 #include <utility>
 
 #include <QMenu>
 
 #include "app/frame/feature.h"
+#include "app/style/theme.h"
 #include "app/views/timeline/schedule_source.h"
 #include "app/views/timeline/timeline_rows.h"
 #include "core/base/function.h"
@@ -143,6 +146,41 @@ void ScheduleCanvas::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
     menu.addAction(schedule_->stagesAreOpen() ? tr("Collapse the stages") : tr("Expand the stages"), this,
                    &ScheduleCanvas::toggleStages)
         ->setObjectName(QStringLiteral("foldStages"));
+}
+
+void ScheduleCanvas::paintCanvas(QPainter& painter) {
+    TimeCanvas::paintCanvas(painter);
+    if (!drag_) return;
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(Theme::instance().colors().text, 2));
+    painter.drawLine(*drag_);
+    painter.drawEllipse(drag_->p2(), 4, 4);
+}
+
+bool ScheduleCanvas::pressed(const CanvasPointer& pointer) {
+    dragged_ = {};
+    if (TimeCanvas::pressed(pointer)) return true;
+    if (isSignalConnected(QMetaMethod::fromSignal(&ScheduleCanvas::taskMoved))) dragged_ = at(pointer.position).task();
+    return dragged_.valid();
+}
+
+void ScheduleCanvas::dragMoved(const CanvasPointer& pointer) {
+    if (!dragged_.valid()) return TimeCanvas::dragMoved(pointer);
+    drag_.emplace(pointer.origin, pointer.position);
+    update();
+}
+
+void ScheduleCanvas::dragEnded(const CanvasPointer& pointer) {
+    if (!dragged_.valid()) return TimeCanvas::dragEnded(pointer);
+    dragCancelled();
+    if (const NodeId node = faultTargetAt(pointer.position).node; node.valid())
+        emit taskMoved(dragged_, node, scene().layout.scale.time(std::max(pointer.position.x(), scene().layout.plot.left())));
+}
+
+void ScheduleCanvas::dragCancelled() {
+    TimeCanvas::dragCancelled();
+    drag_.reset();
+    update();
 }
 
 FaultRequest ScheduleCanvas::faultTargetAt(QPointF position) const {

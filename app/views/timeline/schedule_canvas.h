@@ -48,8 +48,15 @@ public:
 signals:
     // Emitted when a feature has read its rows.
     void rowsRead();
+    // The user has dragged a task to a node and a time. Tasks can be dragged only once this signal is connected.
+    void taskMoved(loom::TaskId task, loom::NodeId node, loom::Time time);
 
 protected:
+    void paintCanvas(QPainter& painter) override;
+    bool pressed(const CanvasPointer& pointer) override;
+    void dragMoved(const CanvasPointer& pointer) override;
+    void dragEnded(const CanvasPointer& pointer) override;
+    void dragCancelled() override;
     // A click on the name of the stage band collapses it; a double-click on a stage zooms to it.
     void clicked(const CanvasPointer& pointer) override;
     void doubleClicked(const CanvasPointer& pointer) override;
@@ -68,7 +75,9 @@ private:
     TaskReasonsPtr reasons_;
     CatchUp reading_;
     std::vector<std::unique_ptr<TimelineRows>> featureRows_;
-    bool wantsNodes_ = false;  // the user chose nodes instead of a feature's rows
+    TaskId dragged_;
+    std::optional<QLineF> drag_;  // of that task, once the mouse has moved
+    bool wantsNodes_ = false;     // the user chose nodes instead of a feature's rows
 };
 
 }  // namespace loom

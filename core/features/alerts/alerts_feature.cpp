@@ -83,7 +83,9 @@ CoreFeature alertsCoreFeature() {
                              "what happens between two scrapes",
                              nullptr,
                              nullptr,
-                             seriesOfRun<SeriesFormat::prometheus>, false, hasMonitor},
+                             seriesOfRun<SeriesFormat::prometheus>,
+                             false,
+                             hasMonitor},
                             {"openmetrics",
                              "the monitor's series as OpenMetrics, for backfilling",
                              {"om"},
@@ -91,7 +93,9 @@ CoreFeature alertsCoreFeature() {
                              "what happens between two scrapes",
                              nullptr,
                              nullptr,
-                             seriesOfRun<SeriesFormat::openMetrics>, false, hasMonitor}});
+                             seriesOfRun<SeriesFormat::openMetrics>,
+                             false,
+                             hasMonitor}});
     };
     feature.addHarms = addFiredAlerts;
     feature.addScenarioKeys = addAlertsScenarioKeys;

@@ -10,6 +10,7 @@
 #include "core/import/importer.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
@@ -129,6 +130,7 @@ ScenarioFile asTournamentWorkflow(ScenarioFile file) {
     const ScenarioFile defaults;
     useScheduler(file, defaults.scheduler);
     file.seed = defaults.seed;
+    file.of<ComparisonChoices>() = {file.of<ComparisonChoices>().rankBy, {}, {}};
     forEachPath(file, [&](std::string& path) { path = absolutePath(path, file.baseFolder); });
     file.baseFolder.clear();
     return file;

@@ -16,7 +16,7 @@ inline constexpr std::size_t kMaxTournamentSchedulers = 100;
 inline constexpr std::size_t kMaxTournamentCases = 1000;
 // The word for each workflow's own cluster.
 inline constexpr const char* kOwnCluster = "own";
-// The default contestants.
+// The default contestants on a task graph.
 inline constexpr const char* kUsualSchedulers = "heft,peft,cpop,min-min,fifo,round-robin";
 
 struct TournamentCluster {
@@ -45,6 +45,7 @@ struct TournamentQuestion {
     std::vector<TournamentCluster> clusters{};
     std::uint64_t seed = 1;
     std::uint32_t seeds = 20;
+    std::string rankBy = "makespan";  // a metric; if it is empty, prepareTournament() takes the one that suits the work
 
     [[nodiscard]] std::size_t cases() const { return workflows.size() * clusters.size(); }
     [[nodiscard]] std::size_t runs() const { return cases() * schedulers.size() * seeds; }
@@ -67,6 +68,7 @@ struct TournamentResult {
     double makespan = 0;        // s; of a run that finished
     std::string fingerprint{};  // empty unless the run finished
     Message failure{};          // why it did not finish
+    double value = 0;           // of the question's metric
     [[nodiscard]] bool finished() const { return done && failure.empty(); }
 };
 

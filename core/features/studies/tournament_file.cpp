@@ -5,6 +5,7 @@
 
 #include "core/base/file.h"
 #include "core/base/hash.h"
+#include "core/features/studies/rank_metric.h"
 #include "core/import/log_importer.h"
 #include "core/io/fields/json_values.h"
 #include "core/io/text/plain_text.h"
@@ -50,7 +51,8 @@ std::string questionMembers(TournamentQuestion question, const PathVisitor& rena
     for (const TournamentCluster& cluster : question.clusters)
         clusters.push_back(cluster.platform ? compactJson(clusterJson(*cluster.platform)) : jsonText(clusterName(cluster)));
     return arrayMember("schedulers", schedulers) + arrayMember("workflows", workflows) + arrayMember("clusters", clusters) +
-           "  \"seed\": " + std::to_string(question.seed) + ",\n  \"seeds\": " + std::to_string(question.seeds) + ",\n";
+           "  \"seed\": " + std::to_string(question.seed) + ",\n  \"seeds\": " + std::to_string(question.seeds) + ",\n" +
+           (question.rankBy == kMakespanMetric ? "" : "  \"rankBy\": " + jsonText(question.rankBy) + ",\n");
 }
 
 void declareTournamentWorkflow(FieldDef& field, ScenarioFile& workflow, const std::string& folder) {
@@ -89,6 +91,7 @@ void describeTournamentQuestion(Fields& f, TournamentQuestion& question, const s
               [&](FieldDef& each, TournamentCluster& cluster) { declareTournamentCluster(each, cluster, folder); });
     f.key("seed").whole(question.seed);
     f.key("seeds").whole(question.seeds, 1, kMaxTournamentRuns);
+    f.key("rankBy").notEmpty().text(question.rankBy);
     if (!f.reads()) return;
     if (const Status settled = settleQuestion(question); !settled) return f.fail(errorBelow(".", settled.error()));
     forEachPathOf(question, [&](std::string& path) { path = absolutePath(path, folder); });
@@ -103,12 +106,14 @@ void describeTournamentResult(Fields& f, Tournament& tournament) {
     f.key("case").required().whole(caseIndex, 0, static_cast<std::uint32_t>(question.cases() - 1));
     f.key("scheduler").required().whole(scheduler, 0, static_cast<std::uint32_t>(question.schedulers.size() - 1));
     f.key("seed").required().whole(seed);
-    FieldDef makespan = f.key("makespan"), fingerprint = f.key("fingerprint");
+    FieldDef makespan = f.key("makespan"), fingerprint = f.key("fingerprint"), value = f.key("value");
     f.key("failure").text(failed);
     result.failure = Message::stored(failed);
     if (result.failure.empty()) {
         makespan.required().seconds(result.makespan, 0, Time::never().seconds());
         fingerprint.required().text(result.fingerprint);
+        result.value = result.makespan;
+        if (question.rankBy != kMakespanMetric) value.required().number(result.value, -1e300, 1e300);
     }
     if (!f.reads()) return;
     if (seed - question.seed >= question.seeds) return f.fail("seed", Message("is none of the tournament's seeds"));
@@ -163,7 +168,8 @@ std::string formatTournament(const Tournament& tournament, const std::string& fo
         const TournamentResult& result = tournament.results[run];
         if (!result.done) continue;
         const TournamentCell cell = question.cellOf(run);
-        const std::string outcome = result.finished() ? "\"makespan\": " + exactNumber(result.makespan) +
+        const std::string value = question.rankBy == kMakespanMetric ? "" : ", \"value\": " + exactNumber(result.value);
+        const std::string outcome = result.finished() ? "\"makespan\": " + exactNumber(result.makespan) + value +
                                                             ", \"fingerprint\": " + jsonText(result.fingerprint)
                                                       : "\"failure\": " + jsonText(result.failure.english());
         results.push_back("{\"case\": " + std::to_string(cell.caseIndex) + ", \"scheduler\": " + std::to_string(cell.scheduler) +
@@ -212,6 +218,7 @@ std::string tournamentDigest(const Tournament& tournament) {
     for (const TournamentResult& result : tournament.results) {
         hasher.add(result.finished() ? exactNumber(result.makespan) : result.done ? "failed" : "");
         hasher.add(result.fingerprint);
+        if (tournament.question.rankBy != kMakespanMetric) hasher.add(exactNumber(result.value));
     }
     return hex64(hasher.value());
 }
@@ -221,7 +228,8 @@ std::string tournamentCitation(const Tournament& tournament) {
     const std::string runs = std::to_string(question.runs()) + " runs";
     return "Clusterloom " + (tournament.version.empty() ? "" : tournament.version + ", ") + "tournament" +
            (question.name.empty() ? "" : " " + jsonText(question.name)) + ": " + std::to_string(question.schedulers.size()) +
-           " schedulers, " + std::to_string(question.cases()) + (question.cases() == 1 ? " case" : " cases") + ", seeds " +
+           " schedulers" + (question.rankBy == kMakespanMetric ? "" : " by " + question.rankBy) + ", " +
+           std::to_string(question.cases()) + (question.cases() == 1 ? " case" : " cases") + ", seeds " +
            std::to_string(question.seed) + " to " + std::to_string(question.seed + question.seeds - 1) + ", " +
            (tournament.complete() ? runs : "unfinished after " + std::to_string(tournament.runsDone()) + " of " + runs) +
            ", digest " + tournamentDigest(tournament) + ".";

@@ -27,7 +27,7 @@ struct Study {
 // scripts, "all", and `own:NAME` where every scenario was given that one by addScheduler(); no maker is called after the study
 // has returned. Platforms are text forms, files, or the JSON of a scenario's "platform".
 struct CompareOptions {
-    std::vector<std::string> schedulers = {};  // none: the usual five, or the systems if the scenario has one
+    std::vector<std::string> schedulers = {};  // none: a few that suit the work, or the systems if the scenario has one
     std::vector<std::string> systems = {};     // or "all"; on one scenario, platform and network
     std::vector<std::string> platforms = {};   // none: each scenario's own
     std::vector<std::string> networks = {};    // or "all"; none: each scenario's own
@@ -36,6 +36,7 @@ struct CompareOptions {
     std::uint32_t repeat = 1;                  // seeds, from the scenario's on
     unsigned jobs = 0;                         // threads; 0: one a core
     Watcher watcher = {};                      // is called until the threads have ended
+    std::string rankBy = {};                   // the metric of the standings; empty: one that suits the work
 };
 
 // A row for each scenario, platform, scheduler and network, with means over the seeds. One whose run failed says why under
@@ -66,7 +67,7 @@ struct SweepOptions {
 [[nodiscard]] Result<Study> sweep(const Scenario& scenario, const SweepOptions& options);
 
 struct TournamentOptions {
-    std::vector<std::string> schedulers = {};  // none: the usual six
+    std::vector<std::string> schedulers = {};  // none: a few that suit the work
     std::vector<std::string> platforms = {};   // "own" is each scenario's, own[nodesFactor=2,bandwidthFactor=0.1] that scaled
     std::vector<std::string> settings = {};
     std::uint64_t seed = 1;  // the first; those of the scenarios do not count
@@ -75,6 +76,7 @@ struct TournamentOptions {
     std::string version = {};  // of Clusterloom, for the citation
     unsigned jobs = 0;
     Watcher watcher = {};
+    std::string rankBy = {};  // a metric; empty: one that suits the work
 };
 
 // A ranking of schedulers with its question and all its results. Copies share it.

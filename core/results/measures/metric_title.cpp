@@ -11,6 +11,10 @@ namespace loom {
 Message metricTitle(const Scenario& scenario, const std::string& name) {
     if (scenario.system && name.starts_with("system."))
         return systemFigureTitle(*scenario.system->system, name.substr(name.find('.') + 1));
+    return metricTitle(name);
+}
+
+Message metricTitle(const std::string& name) {
     if (const MeasureDef* measure = findMeasure(name))
         return *measure->title.english != 0 ? Message(measure->title) : titleOfKey(measure->name, "metric");
     const std::optional<TaskStatistic> statistic = parseTaskStatistic(name);

@@ -14,14 +14,6 @@ namespace {
 
 constexpr double kShortestJob = 10;  // s; shorter jobs must not decide the bounded slowdown
 
-std::optional<double> quantityOf(const JobTime& job, TaskQuantity quantity) {
-    if (quantity == TaskQuantity::wait) return job.wait;
-    if (quantity == TaskQuantity::response) return job.response;
-    const double took = job.response - job.wait;
-    if (quantity == TaskQuantity::boundedSlowdown) return std::max(1.0, job.response / std::max(took, kShortestJob));
-    return took > 0 ? std::optional(job.response / took) : std::nullopt;
-}
-
 std::optional<TaskStatistic> statisticCalled(const std::string& word, TaskQuantity quantity) {
     if (word == "mean") return TaskStatistic{quantity};
     for (const auto& [name, share] : {std::pair("min", 0.0), {"median", 0.5}, {"max", 1.0}})
@@ -45,6 +37,14 @@ std::optional<TaskStatistic> parseTaskStatistic(std::string_view name) {
         for (const std::string& ending : {std::string(word), std::string("(") + word + ")"})
             if (text.ends_with(ending)) return statisticCalled(text.substr(0, text.size() - ending.size()), quantity);
     return std::nullopt;
+}
+
+std::optional<double> quantityOf(const JobTime& job, TaskQuantity quantity) {
+    if (quantity == TaskQuantity::wait) return job.wait;
+    if (quantity == TaskQuantity::response) return job.response;
+    const double took = job.response - job.wait;
+    if (quantity == TaskQuantity::boundedSlowdown) return std::max(1.0, job.response / std::max(took, kShortestJob));
+    return took > 0 ? std::optional(job.response / took) : std::nullopt;
 }
 
 std::optional<double> statisticOf(std::span<const JobTime> jobs, const TaskStatistic& statistic) {

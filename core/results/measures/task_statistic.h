@@ -24,6 +24,8 @@ struct TaskStatistic {
 
 // "p95(wait)" or "p95Wait"; also mean, median, min, max, and p99.9. None for any other text.
 std::optional<TaskStatistic> parseTaskStatistic(std::string_view name);
+// None for the slowdown of a job that takes no time.
+std::optional<double> quantityOf(const JobTime& job, TaskQuantity quantity);
 // None without jobs.
 std::optional<double> statisticOf(std::span<const JobTime> jobs, const TaskStatistic& statistic);
 

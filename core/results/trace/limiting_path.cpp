@@ -75,7 +75,8 @@ std::string shortStepName(std::string_view name) {
 }
 
 Message mainSteps(std::span<const StepTotal> steps) {
-    if (steps.size() == 1 && steps[0].tasks > 1 && steps[0].name == "task") return Message("spread over %1 tasks", {steps[0].tasks});
+    if (steps.size() == 1 && steps[0].tasks > 1 && steps[0].name == "task")
+        return Message("spread over %1 tasks", {steps[0].tasks});
     double all = 0, named = 0;
     for (const StepTotal& step : steps) all += step.seconds;
     Messages names;

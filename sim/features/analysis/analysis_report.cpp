@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/results/measures/rough_duration.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
@@ -30,8 +31,8 @@ Message recordedClause(const RunAnalysis& analysis) {
     if (!(recorded.time > 0)) return {};
     const Scenario& scenario = *analysis.run->scenario;
     if (recorded.cores == 0 || (recorded.cores == scenario.platform->totalCores() && scenario.report.replay))
-        return Message(" (recorded: %1)", {analyzedTime(recorded.time)});
-    return Message(" (recorded: %1 on %2)", {analyzedTime(recorded.time), recorded.size});
+        return Message(" (recorded: %1)", {briefDuration(recorded.time)});
+    return Message(" (recorded: %1 on %2)", {briefDuration(recorded.time), recorded.size});
 }
 
 ReportValue workerPointData(const WorkerPoint& point) {
@@ -48,8 +49,8 @@ ReportSection workersSection(const RunAnalysis& analysis) {
     ReportSection section;
     for (const WorkerPoint& point : analysis.curve) {
         table.columns.push_back({"", Message("%1%select{| (now)}2", {point.workers, point.workers == analysis.own.workers})});
-        times.emplace_back(analyzedTime(point.time));
-        independent.emplace_back(point.timeIfIndependent ? analyzedTime(*point.timeIfIndependent) : kNoFigure);
+        times.emplace_back(briefDuration(point.time));
+        independent.emplace_back(point.timeIfIndependent ? briefDuration(*point.timeIfIndependent) : kNoFigure);
         costs.emplace_back(point.cost ? moneyDigits(*point.cost) : kNoFigure);
         section.data["curve"].add(workerPointData(point));
     }
@@ -109,7 +110,7 @@ ReportSection limitSection(const RunAnalysis& analysis) {
     const bool hasKinds = !ranges::all_of(steps.first(shown), isOneTask);
     ReportTable table({{"", Text("step")},
                        {"", Text("tasks")},
-                       {"", Text("work"), analyzedTime},
+                       {"", Text("work"), briefDuration},
                        {"", Text("share")},
                        {"", titleIf(hasKinds, Text("longest task"))}});
     const auto share = [&](double time) { return all > 0 ? formatNumber(std::round(100 * time / all)) + " %" : kNoFigure; };
@@ -117,7 +118,7 @@ ReportSection limitSection(const RunAnalysis& analysis) {
         table.add({shortStepName(step.name), step.tasks, step.seconds, share(step.seconds),
                    isOneTask(step)
                        ? ReportCell::absent()
-                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), analyzedTime(step.longestSeconds)})});
+                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), briefDuration(step.longestSeconds)})});
     std::size_t otherTasks = 0;
     for (const StepTotal& step : steps.subspan(shown)) otherTasks += step.tasks;
     if (const double time = sumOfSteps(steps.subspan(shown)); shown < steps.size())
@@ -162,8 +163,8 @@ Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
 
 ReportSection changesSection(const RunAnalysis& analysis) {
     ReportTable table({{"change", Text("what would help")},
-                       {"time", Text("time"), analyzedTime},
-                       {"gain", Text("gain"), analyzedTime},
+                       {"time", Text("time"), briefDuration},
+                       {"gain", Text("gain"), briefDuration},
                        {"set"}});
     for (const Improvement& change : analysis.changes) {
         ReportValue settings;
@@ -187,18 +188,14 @@ ReportSection changesSection(const RunAnalysis& analysis) {
 
 }  // namespace
 
-std::string analyzedTime(double time) {
-    return time >= 0.9995 ? roughDuration(time, 3) : time >= 1e-3 ? formatNumber(1e3 * time, 3) + " ms" : seconds(time);
-}
-
 Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (!analysis.enough)
         return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
     const Message size = workersPhrase(analysis.enough->workers, analysis.unit);
     if (analysis.limit != Bottleneck::load)
-        return Message("Beyond %1, more hardly help: the best is %2.", {size, analyzedTime(analysis.leastTime)});
+        return Message("Beyond %1, more hardly help: the best is %2.", {size, briefDuration(analysis.leastTime)});
     return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
-                   {size, analyzedTime(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
+                   {size, briefDuration(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
 }
 
 Message limitCaption(const RunAnalysis& analysis) {
@@ -206,15 +203,16 @@ Message limitCaption(const RunAnalysis& analysis) {
     Messages parts;
     if (analysis.isOfLoad()) {
         const double work = sumOfSteps(analysis.loadSteps), share = work / analysis.run->scenario->platform->totalCores();
-        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {analyzedTime(work)});
+        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {briefDuration(work)});
         const double idle = analysis.own.time - share - path.beforeRelease;
-        parts.push_back(Message("%1 of work", {analyzedTime(share)}));
-        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {analyzedTime(idle)}));
-        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {analyzedTime(path.beforeRelease)}));
+        parts.push_back(Message("%1 of work", {briefDuration(share)}));
+        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {briefDuration(idle)}));
+        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {briefDuration(path.beforeRelease)}));
         return Message("The load on the average core: %1.", {joinMessages(parts, Text("%1 + %2"))});
     }
     for (const PathTimeRow& row : kPathTimeRows)
-        if (path.*row.time > 0 || parts.empty()) parts.emplace_back(row.phrase, Message::Arguments{analyzedTime(path.*row.time)});
+        if (path.*row.time > 0 || parts.empty())
+            parts.emplace_back(row.phrase, Message::Arguments{briefDuration(path.*row.time)});
     return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
 }
 
@@ -228,11 +226,11 @@ RecordedPoint recordedPointOf(const RunAnalysis& analysis) {
 Message analysisHeadline(const RunAnalysis& analysis) {
     const Message workers = workersPhrase(analysis.own.workers, analysis.unit);
     const Message steps = mainSteps(analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps);
-    Message time = Message::verbatim(analyzedTime(analysis.own.time));
+    Message time = Message::verbatim(briefDuration(analysis.own.time));
     time += recordedClause(analysis);
     if (const std::optional<double> other = analysis.own.timeIfIndependent;
-        other && analyzedTime(*other) != analyzedTime(analysis.own.time))
-        time += Message(", or %1 if the tasks are independent", {analyzedTime(*other)});
+        other && briefDuration(*other) != briefDuration(analysis.own.time))
+        time += Message(", or %1 if the tasks are independent", {briefDuration(*other)});
     // In the order of Bottleneck.
     constexpr Text kHeadlines[]{Text("On %1, the run takes %2; its critical path limits it, %3."),
                                 Text("On %1, the run takes %2; the load limits it, %3."),

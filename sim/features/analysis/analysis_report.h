@@ -6,9 +6,6 @@
 
 namespace loom {
 
-// Seconds with three digits, which is more than a prediction deserves.
-std::string analyzedTime(double time);
-
 struct RecordedPoint {
     double time = 0;          // s; 0 without a record, and if the analysis is of response times
     std::uint32_t cores = 0;  // 0 if they are not known

@@ -9,6 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/features/jobs/schedule/job_limits.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/results/measures/rough_duration.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/planning/calibrate/log_limits.h"
 #include "sim/features/planning/round_values.h"

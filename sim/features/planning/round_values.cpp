@@ -62,14 +62,6 @@ std::string durationPhrase(double seconds) {
     return seconds == 3600 ? "1 h" : formatNumber(seconds / 60, 4) + " min";
 }
 
-std::string roughDuration(double seconds, int digits) {
-    const auto [unit, name] = seconds >= 2 * 86'400 ? std::pair(86'400, " d")
-                              : seconds >= 7200     ? std::pair(3600, " h")
-                              : seconds >= 120      ? std::pair(60, " min")
-                                                    : std::pair(1, " s");
-    return formatNumber(seconds / unit, digits) + name;
-}
-
 std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
     const auto [from, to] = std::minmax(range.from, range.to);
     const double step = range.step;

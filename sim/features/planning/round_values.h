@@ -19,8 +19,6 @@ double settingNumber(const std::string& text);
 double roundedUpTime(double seconds);
 // "50.5 s", "10 min", "3 h": minutes where formatQuantity has hundreds of seconds.
 std::string durationPhrase(double seconds);
-// A duration with few significant digits, for estimates.
-std::string roughDuration(double seconds, int digits = 2);
 
 struct ValueRange {
     double from = 0, to = 0;

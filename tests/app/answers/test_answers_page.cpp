@@ -223,8 +223,8 @@ private slots:
 
         const QSignalSpy views(page_.get(), &Page::viewRequested);
         QVERIFY(click("answersLink") && click("Back") && says("Scenario · 10 tasks"));
-        QVERIFY(click("planLink") && click("tournamentLink") && click("drawCluster"));
-        QCOMPARE(views[0] + views[1] + views[2] + views[3], QVariantList({"answers", "plan", "tournament", "build"}));
+        QVERIFY(click("planLink") && click("compareLink") && click("drawCluster"));
+        QCOMPARE(views[0] + views[1] + views[2] + views[3], QVariantList({"answers", "plan", "compare", "build"}));
     }
 
     void aBegunLessonComesFirst() {

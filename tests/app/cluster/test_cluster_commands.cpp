@@ -115,8 +115,9 @@ private slots:
         QVERIFY(lost == std::vector{message.value});
         goTo(state().end().seconds() / 2);
         view_->repaint();
-        QVERIFY(ranges::any_of(view_->drawing().shapes(),
-                               [&](const picture::Shape& shape) { return shape.target.thing == message && shape.stroke.ink == picture::Ink::failed; }));
+        QVERIFY(ranges::any_of(view_->drawing().shapes(), [&](const picture::Shape& shape) {
+            return shape.target.thing == message && shape.stroke.ink == picture::Ink::failed;
+        }));
     }
 
     void timeGoesOnBetweenTheRecordsOfARealRun() {

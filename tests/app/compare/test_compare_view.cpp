@@ -1,8 +1,10 @@
 // The window's comparison by real clicks and keys, offscreen.
 #include <QCheckBox>
 #include <QComboBox>
+#include <QInputDialog>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenu>
 #include <QPainter>
 #include <QPushButton>
 #include <QSpinBox>
@@ -14,12 +16,13 @@
 
 #include "app/features/studies/compare/compare_view.h"
 #include "app/features/studies/compare/comparison.h"
-#include "app/features/studies/compare/difference_strip.h"
+#include "app/features/studies/compare/drawn_chart.h"
 #include "app/features/studies/compare/pane_legend.h"
 #include "app/frame/controls.h"
 #include "app/views/timecanvas/time_scene.h"
 #include "app/views/timeline/timeline_view.h"
 #include "app/window/main_window.h"
+#include "sim/features/studies/study/rivals.h"
 #include "tests/app/support/contended_window.h"
 #include "tests/app/support/qt_test.h"
 
@@ -41,10 +44,6 @@ class TestCompareView : public QObject {
     }
     ScheduleCanvas* gantt(const char* pane) { return child<TimelineView>(pane)->canvas(); }
     CompareView* view() { return child<CompareView>("compareView"); }
-    void showDetail(int index) {
-        QTest::mouseClick(child<Segments>("compareDetail")->button(index), Qt::LeftButton);
-        QCoreApplication::processEvents();  // lays it out
-    }
     QByteArray figure() {
         QBuffer buffer;
         QSvgGenerator svg;
@@ -53,12 +52,6 @@ class TestCompareView : public QObject {
         view()->paintVector(painter, {0, 0, 1200, 700});
         painter.end();
         return buffer.data();
-    }
-    // A pane that was just made has no height until its row is laid out, and nobody clicks on what is not there.
-    bool takeOut(const char* button) {
-        if (!test::waitUntil([&] { return child<QToolButton>(button)->height() > 0; })) return false;
-        QTest::mouseClick(child<QToolButton>(button), Qt::LeftButton);
-        return true;
     }
     void key(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(gantt("comparePaneA"), key, modifiers); }
 
@@ -69,25 +62,24 @@ private slots:
         studio().view().setCursor(Time::zero());  // the run played until now, however long it took to get here
         window_->showView("compare");
         QVERIFY(child<CompareView>("compareView")->isVisible());
+        comparison().showOnly({{{"round-robin", {}}}, {{"heft", {}}}});
         QVERIFY(waitForRuns());
     }
     void cleanup() { window_.reset(); }
 
     void manyRunsAreSmallMultiplesWithATable() {
         window_->resize(1280, 720);
-        auto* table = child<QTableView>("compareTable");
-        for (std::size_t count = 3; count <= Comparison::kMost; ++count) {
-            QTest::mouseClick(child<QPushButton>("compareAdd"), Qt::LeftButton);
-            QCOMPARE(table->isVisible(), count > 4);
-        }
+        for (const Spec& rival : allRivals(*studio().scenario())) comparison().add({rival});
         QVERIFY(waitForRuns());
-        QVERIFY(!child<QPushButton>("compareAdd")->isEnabled());
+        QCOMPARE(comparison().sides().size(), Comparison::kMost);
         QCOMPARE(window_->size(), QSize(1280, 720));
         QTRY_COMPARE(gantt("comparePaneP")->visibleRegion().boundingRect(), gantt("comparePaneP")->rect());
         const Time at = Time::fromSeconds(5);
         QCOMPARE(gantt("comparePaneP")->position(NodeId(0), 0, at).x(), gantt("comparePaneA")->position(NodeId(0), 0, at).x());
         QVERIFY(figure().contains(">Utilisation<"));
-        QVERIFY(takeOut("compareRemoveP"));
+        window_->showView("compare-table");
+        auto* table = child<QTableView>("compareTable");
+        comparison().remove(15);
         QTRY_COMPARE(table->model()->rowCount(), 15);
         QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(1, 0)).center());
         QTest::keyClick(table, Qt::Key_Return);
@@ -106,8 +98,8 @@ private slots:
 
     // Under fifo a task loads its data in its slot; under heft the node receives them before.
     void oneLegendExplainsAllPanes() {
-        QString error;
-        QVERIFY(comparison().setScheduler(0, "fifo", &error) && waitForRuns());
+        comparison().showOnly({{{"fifo", {}}}, {{"heft", {}}}});
+        QVERIFY(waitForRuns());
         view()->finishRendering();
         const auto* legend = view()->findChild<PaneLegend*>();
         QVERIFY(!legend->visibleRegion().isEmpty());
@@ -123,7 +115,7 @@ private slots:
         studio().injectFault({NodeId(2), Time::fromSeconds(1)});
         QVERIFY(waitForRuns());
         window_->showView("compare");
-        comparison().add();
+        comparison().add({{"fifo", {}}});
         QVERIFY(waitForRuns());
         view()->finishRendering();
         for (int height = 600; height < 900; height += 30) {
@@ -143,10 +135,9 @@ private slots:
         QVERIFY(a != b);
         const char* slower = a > b ? "compareTitleA" : "compareTitleB";
         const char* faster = a > b ? "compareTitleB" : "compareTitleA";
-        QVERIFY(child<QLabel>(faster)->text().contains(QStringLiteral("✓")));
-        QVERIFY(child<QLabel>(slower)->text().contains(QLocale().toString(std::max(a, b) / std::min(a, b), 'f', 3)));
-        QVERIFY(view()->headline().text.startsWith(a > b ? "heft ends first" : "round-robin ends first"));
-        QCOMPARE(child<QComboBox>("compareChoiceB")->currentText(), QStringLiteral("heft"));
+        QVERIFY(child<QLabel>(faster)->font().bold() && !child<QLabel>(slower)->font().bold());
+        QVERIFY(child<QLabel>(slower)->text().contains(comparison().valueText(std::max(a, b))));
+        QVERIFY(window_->page().sentence().text.startsWith(a > b ? "heft ends after" : "round-robin ends after"));
     }
 
     void onePaneMovesTheOthersUntilUnlinked() {
@@ -164,65 +155,32 @@ private slots:
         QCOMPARE(b.rangeBegin(), a.rangeBegin());
         key(Qt::Key_L);
         QVERIFY(!comparison().linked());
-        QVERIFY(!child<QCheckBox>("compareLink")->isChecked());
         const Time still = b.rangeBegin();
         key(Qt::Key_D);
         QVERIFY(a.rangeBegin() != still);
         QCOMPARE(b.rangeBegin(), still);
-        child<QCheckBox>("compareLink")->click();
+        key(Qt::Key_L);
         QVERIFY(comparison().linked());
         QCOMPARE(b.rangeBegin(), studio().view().rangeBegin());
         QCOMPARE(a.rangeBegin(), studio().view().rangeBegin());
     }
 
-    void panesComeAndGo() {
-        QTest::mouseClick(child<QPushButton>("compareAdd"), Qt::LeftButton);
-        QTest::mouseClick(child<QPushButton>("compareAdd"), Qt::LeftButton);
-        QVERIFY(waitForRuns());
-        QVERIFY(child<TimelineView>("comparePaneD")->isVisible());
-        // One time axis: the same moment is above the same pixel.
-        const Time at = Time::fromNanoseconds(comparison().sides()[0]->view.end().nanoseconds() / 3);
-        QCOMPARE(gantt("comparePaneD")->position(NodeId(0), 0, at).x(), gantt("comparePaneA")->position(NodeId(0), 0, at).x());
-        QVERIFY(takeOut("compareRemoveC"));
-        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 3; }));
-        QVERIFY(takeOut("compareRemoveC"));
-        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 2; }));
-        QVERIFY(!child<QToolButton>("compareRemoveA")->isVisible());
-    }
-
-    void undoBringsAPaneBackAndShowsIt() {
-        QTest::mouseClick(child<QPushButton>("compareAdd"), Qt::LeftButton);
-        QVERIFY(waitForRuns());
-        QVERIFY(takeOut("compareRemoveB"));
-        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 2; }));
-        window_->showView("timeline");
-        QTest::keyClick(window_.get(), Qt::Key_Z, Qt::ControlModifier);
-        QVERIFY(child<CompareView>("compareView")->isVisible());
-        QVERIFY(waitForRuns());
-        QCOMPARE(comparison().sides().size(), std::size_t{3});
-        QVERIFY(test::waitUntil([&] { return child<TimelineView>("comparePaneC")->isVisible(); }));
-        key(Qt::Key_Z, Qt::ControlModifier);
-        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 2; }));
-        key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(test::waitUntil([&] { return comparison().sides().size() == 3; }));
-        QVERIFY(!studio().document().modified());
-    }
-
     void anotherSchedulerIsTypedIn() {
-        auto* choice = child<QComboBox>("compareChoiceB");
-        choice->lineEdit()->selectAll();
-        QTest::keyClicks(choice->lineEdit(), QStringLiteral("heft[insertion=false]"));
-        QTest::keyClick(choice->lineEdit(), Qt::Key_Return);
-        QVERIFY(waitForRuns());
-        QCOMPARE(comparison().sides()[1]->run->scenario->file.scheduler.text(), std::string("heft[insertion=false]"));
-        choice->lineEdit()->setText(QStringLiteral("hefty"));
-        QTest::keyClick(choice->lineEdit(), Qt::Key_Return);
+        emit child<QAction>("compareAdd")->menu()->aboutToShow();
+        for (const char* text : {"heft[insertion=false]", "hefty"}) {
+            QTimer::singleShot(0, this, [this, text] {
+                auto* field = window_->findChild<QInputDialog*>()->findChild<QLineEdit*>();
+                QTest::keyClicks(field, text);
+                QTest::keyClick(field, Qt::Key_Return);
+            });
+            child<QAction>("compareTyped")->trigger();
+            QVERIFY(waitForRuns());
+            QCOMPARE(comparison().sides().back()->run->scenario->file.scheduler.text(), std::string("heft[insertion=false]"));
+        }
         QVERIFY(child<QLabel>("messageText")->text().contains(QStringLiteral("heft")));
-        QCOMPARE(choice->currentText(), QStringLiteral("heft[insertion=false]"));
     }
 
-    // A run that failed before it placed anything does not "put every task on the same node".
-    void aRunThatFailsIsSaidInItsPaneAndBelow() {
+    void aRunThatFailsIsSaidInItsPane() {
         QTemporaryDir folder;
         const QString path = folder.filePath(QStringLiteral("broken.lua"));
         QFile file(path);
@@ -231,10 +189,8 @@ private slots:
             "function react(ready)\n  error('this student went home before lunch and left a very long sentence about it, "
             "twice')\nend\n");
         file.close();
-        QString error;
-        QVERIFY2(comparison().setScheduler(1, path, &error), qPrintable(error));
+        comparison().showOnly({{{"heft", {}}}, {{path.toStdString(), {}}}});
         QVERIFY(waitForRuns());
-        QVERIFY(child<QLabel>("partingWords")->text().contains(QStringLiteral("went home")));
         auto* state = child<QLabel>("compareTitleB");
         QVERIFY(state->toolTip().contains(QStringLiteral("broken.lua:2")));
         QVERIFY(test::waitUntil([&] { return state->text().contains(QStringLiteral("broken.lua:2")); }));
@@ -242,146 +198,30 @@ private slots:
         QVERIFY(test::waitUntil(
             [&] { return state->text().contains("twice") && state->heightForWidth(state->width()) <= state->height(); }));
         key(Qt::Key_N);  // leads nowhere and says no more than that
-        QVERIFY(child<QLabel>("partingWords")->text().contains(QStringLiteral("went home")));
-    }
-
-    void nGoesToTheNextDivergentDecision() {
-        key(Qt::Key_N);
-        QVERIFY(waitForRuns());
-        auto* a = child<QTableView>("partingTableA");
-        auto* b = child<QTableView>("partingTableB");
-        QVERIFY(a->isVisible() && b->isVisible());
-        QCOMPARE(a->model()->rowCount(), b->model()->rowCount());
-        const Parting first = comparison().diff().difference()->partings[0];
-        QCOMPARE(studio().view().cursor(), first.at);
-        QVERIFY(child<QLabel>("partingWords")->text().contains(QStringLiteral("1")));
-        QVERIFY(!child<QLabel>("partingRuleB")->text().isEmpty());
-        key(Qt::Key_N);
-        QCOMPARE(comparison().diff().parting(), 1);
-        key(Qt::Key_N, Qt::ShiftModifier);
-        QCOMPARE(comparison().diff().parting(), 0);
-        key(Qt::Key_N, Qt::ShiftModifier);
-        QVERIFY(child<QLabel>("partingWords")->text().endsWith(QStringLiteral("before this.")));
-        key(Qt::Key_N);
-        QVERIFY(!child<QLabel>("partingWords")->text().contains(QStringLiteral("before this.")));
-    }
-
-    // A run that was played stands at its end.
-    void theFirstStepFromTheEndLeadsSomewhere() {
-        studio().view().setCursor(studio().view().end());
-        key(Qt::Key_N);
-        QCOMPARE(comparison().diff().parting(), 0);
-        QCOMPARE(studio().view().cursor(), comparison().diff().difference()->partings[0].at);
-        studio().view().setCursor(studio().view().end());
-        key(Qt::Key_N);
-        QCOMPARE(comparison().diff().parting(), 0);
-        QVERIFY(child<QLabel>("partingWords")->text().endsWith(QStringLiteral("after this.")));
-    }
-
-    void aDecisionGoneToStaysWhenAPaneIsAdded() {
-        key(Qt::Key_N);
-        key(Qt::Key_N);
-        QVERIFY(waitForRuns());
-        QTest::mouseClick(child<QPushButton>("compareAdd"), Qt::LeftButton);
-        QVERIFY(waitForRuns());
-        QCOMPARE(comparison().diff().parting(), 1);
-        showDetail(2);
-        QVERIFY(child<QTableView>("partingTableA")->isVisible());
-    }
-
-    void aStepShowsTheRowsOfBothNodes() {
-        window_->resize(1024, 600);
-        showDetail(2);
-        // Taller rows, so that they scroll.
-        for (const char* pane : {"comparePaneA", "comparePaneB"}) {
-            QWheelEvent wheel({20, 20}, {}, {}, {0, 1200}, Qt::NoButton, Qt::ControlModifier, Qt::NoScrollPhase, false);
-            gantt(pane)->setFocus();
-            QApplication::sendEvent(gantt(pane), &wheel);
-        }
-        bool scrolled = false;
-        for (std::size_t i = 0; i < comparison().diff().difference()->partings.size(); ++i) {
-            key(Qt::Key_N);
-            const Parting parting = comparison().diff().difference()->partings[i];
-            for (const auto& [pane, node] : {std::pair("comparePaneA", parting.a), std::pair("comparePaneB", parting.b)}) {
-                const double y = gantt(pane)->position(node, 0, parting.at).y();
-                QVERIFY2(y >= 0 && y <= gantt(pane)->scene().layout.plot.bottom(), qPrintable(QString::number(y)));
-                scrolled = scrolled || gantt(pane)->scene().layout.scroll > 0;
-            }
-        }
-        QVERIFY(scrolled);
+        QVERIFY(window_->page().sentence().text.startsWith("heft: "));
     }
 
     void thePanesHaveMostOfTheRoom() {
-        showDetail(2);
-        QTRY_VERIFY(gantt("comparePaneA")->width() > view()->width() / 2);
-    }
-
-    void withoutAScenarioASentenceSaysWhatBelongsHere() {
-        Studio own;
-        CompareView empty(&own);
-        empty.show();
-        own.part<Comparison>().setActive(true);
-        auto* sentence = empty.findChild<QLabel*>(QStringLiteral("compareEmpty"));
-        QVERIFY(sentence->isVisible() && sentence->text().contains(QStringLiteral("Ctrl+O")));
-        QVERIFY(empty.findChild<TimelineView*>() == nullptr);
-        own.adopt(test::contendedScenario(), {});
-        QVERIFY(test::waitForRun(own));
-        QVERIFY(!sentence->isVisible());
-        QVERIFY(empty.findChild<TimelineView*>()->isVisible());
-    }
-
-    void theStripPutsTheCursor() {
-        showDetail(2);
-        auto* strip = child<DifferenceStrip>("differenceStrip");
-        QTest::mouseClick(strip, Qt::LeftButton, {}, QPoint(strip->width() / 2, strip->height() / 3));
-        QVERIFY(comparison().sides()[1]->view.cursor() > Time::zero());
-        QVERIFY(!strip->grab().isNull());
-    }
-
-    void ratiosAreMeasuredInTheBackground() {
-        showDetail(3);
-        child<QSpinBox>("ratioSeeds")->setValue(4);
-        QTest::mouseClick(child<QPushButton>("ratioMeasure"), Qt::LeftButton);
-        QVERIFY(!child<QPushButton>("ratioMeasure")->isEnabled());
-        QVERIFY(test::waitUntil([&] { return !comparison().measuring(); }));
-        auto* table = child<QTableView>("ratioTable");
-        QCOMPARE(table->model()->rowCount(), 2);
-        QVERIFY(table->model()->index(0, 2).data().toString().contains(QStringLiteral("±")));
-        const auto isBold = [&](int row) { return table->model()->index(row, 0).data(Qt::FontRole).value<QFont>().bold(); };
-        const int winner = table->model()->index(0, 5).data().toString() == "4 / 4" ? 0 : 1;
-        QVERIFY(isBold(winner) && !isBold(1 - winner));
-        // What was measured on another scenario does not pass for this one's.
-        const QString stale = QStringLiteral("before the scenario was changed");
-        QVERIFY(!child<QLabel>("ratioWords")->text().contains(stale));
-        studio().nextSeed();
-        QVERIFY(waitForRuns());
-        QVERIFY(child<QLabel>("ratioWords")->text().contains(stale));
-        // Long work can be stopped and keeps what is done.
-        child<QSpinBox>("ratioSeeds")->setValue(1000);
-        QTest::mouseClick(child<QPushButton>("ratioMeasure"), Qt::LeftButton);
-        QVERIFY(child<QPushButton>("ratioStop")->isVisible());
-        QTest::mouseClick(child<QPushButton>("ratioStop"), Qt::LeftButton);
-        QVERIFY(test::waitUntil([&] { return !comparison().measuring(); }));
-        QVERIFY(comparison().ratios()->seeds < 1000);
+        QTRY_VERIFY(gantt("comparePaneA")->width() > window_->width() / 2);
     }
 
     void languageAndThemeChangeWhileComparing() {
         key(Qt::Key_N);
         QVERIFY(waitForRuns());
         window_->setLanguage(QStringLiteral("zh_CN"));
-        QVERIFY(test::waitUntil([&] { return child<QCheckBox>("compareLink")->text() != QStringLiteral("&Linked"); }));
+        QVERIFY(test::waitUntil([&] { return child<QAction>("compareAdd")->text() != "Add…"; }));
         QVERIFY(child<CompareView>("compareView")->isVisible());
-        QVERIFY(child<QTableView>("partingTableA")->isVisible());
+        QVERIFY(waitForRuns() && child<DrawnChart>("compareGap")->twinRowCount() > 0);
         window_->parts().preferences.setDark(true);
         window_->parts().preferences.setDark(false);
         window_->setLanguage(QStringLiteral("en"));
-        QVERIFY(test::waitUntil([&] { return child<QCheckBox>("compareLink")->text() == QStringLiteral("&Linked"); }));
+        QVERIFY(test::waitUntil([&] { return child<QAction>("compareAdd")->text() == "Add…"; }));
     }
 
     void everyControlHasANameForScreenReaders() {
-        for (const QWidget* widget : child<CompareView>("compareView")->findChildren<QWidget*>()) {
+        for (const QWidget* widget : child<QSplitter>("compareColumns")->findChildren<QWidget*>()) {
             const bool control = qobject_cast<const QComboBox*>(widget) || qobject_cast<const QTableView*>(widget) ||
-                                 qobject_cast<const QSpinBox*>(widget) || qobject_cast<const QToolButton*>(widget) ||
+                                 qobject_cast<const QSpinBox*>(widget) || qobject_cast<const DrawnChart*>(widget) ||
                                  qobject_cast<const ScheduleCanvas*>(widget);
             if (control && !widget->objectName().isEmpty() && !widget->objectName().startsWith(QLatin1String("qt_")))
                 QVERIFY2(!widget->accessibleName().isEmpty(), qPrintable(widget->objectName()));

@@ -20,6 +20,8 @@ protected:
         QTest::keyClick(window_.get(), Qt::Key_E, Qt::ControlModifier);
         return dialog("exportDialog") != nullptr;
     }
+    // The export lists the figures of the pages that have been opened.
+    bool openWithComparison() { return window_->pages().page(*findView("compare")) != nullptr && open(); }
     QTreeWidget* tree() { return child<QTreeWidget>("exportTree"); }
     QString said() { return child<QLabel>("exportState")->text(); }
     QString chosen() { return tree()->currentItem()->text(0); }

@@ -20,6 +20,7 @@
 #include "app/views/dag/dag_view.h"
 #include "core/files/export/exporter.h"
 #include "core/files/runfile/run_file.h"
+#include "core/scenario/variation.h"
 #include "tests/app/export/export_test_base.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
@@ -60,10 +61,10 @@ private slots:
     }
 
     void everyFigureOfARunIsWrittenInEveryFormat() {
-        QVERIFY(open());
+        QVERIFY(openWithComparison());
         const QStringList inSight = window_->page().viewsInSight();
         type("figureWidth", "4 in");
-        for (const QString title : {"Task graph", "Timeline", "Cluster", "Network", "Charts", "Comparison"}) {
+        for (const QString title : {"Task graph", "Timeline", "Cluster", "Network", "Charts", "Compare › Schedules"}) {
             QVERIFY(choose(title));
             for (const char* ending : {"-1.svg", "-2.pdf", "-3.png"}) {
                 QVERIFY(write(file(title + ending)));
@@ -93,8 +94,8 @@ private slots:
     void figuresAreLightUnlessAskedAndTheWindowStaysDark() {
         Theme::instance().setDark(true);
         const QSignalSpy changes(&Theme::instance(), &Theme::changed);
-        QVERIFY(open());
-        for (const QString title : {"Task graph", "Cluster", "Network", "Charts", "Comparison", "Timeline"}) {
+        QVERIFY(openWithComparison());
+        for (const QString title : {"Task graph", "Cluster", "Network", "Charts", "Compare › Schedules", "Timeline"}) {
             QVERIFY(choose(title) && write(file(title + ".svg")));
             const QByteArray svg = bytesOf(file(title + ".svg"));
             QVERIFY2(svg.contains("#ffffff") && !svg.contains("#1b1e23") && !svg.contains("#e6e8ec"), qPrintable(title));
@@ -114,20 +115,20 @@ private slots:
         studio().view().select(TaskId(3));
         setColorBy(ColorBy::kind);
         window_->findChild<DagView*>()->setMode(GraphMode::kinds);
-        QVERIFY(open() && choose("Timeline"));
+        QVERIFY(openWithComparison() && choose("Timeline"));
         type("figureCaption", "It's <b> & $HOME");
         QCOMPARE(repeat("a b.svg"), QString());
         QVERIFY(bytesOf(file("a b.svg")).contains("&lt;b&gt; &amp; $HOME</text>"));
         QVERIFY(QFile::exists(file("a b.scenario.json")) && QFile::exists(file("a b.ghost.loom")));
         QVERIFY(choose("Task graph"));
         QCOMPARE(repeat("graph.pdf"), QString());
-        QVERIFY(choose("Comparison"));
-        studio().part<Comparison>().add(0);
+        QVERIFY(choose("Compare › Schedules"));
+        studio().part<Comparison>().add({.serial = 0});
         QCOMPARE(repeat("panes.png"), QString());
     }
 
     void aPdfWithTwoFontsDoesNotDependOnTheHashSeed() {
-        QVERIFY(open() && choose("Comparison") && write(file("a.pdf")));
+        QVERIFY(openWithComparison() && choose("Compare › Schedules") && write(file("a.pdf")));
         const QByteArray first = bytesOf(file("a.pdf"));
         for (int round = 0; round < 6; ++round) {
             QHashSeed::resetRandomGlobalSeed();
@@ -201,6 +202,11 @@ private slots:
 
     // The file is what the registry's writer makes, no more and no less.
     void everythingOfTheRegistryIsOfferedAndWritten() {
+        QVERIFY(open() && line(QString::fromStdString(exporter("prometheus").title)) == nullptr);
+        click("exportClose");
+        const Setting more[]{{"programs", R"([{"run": "gossip"}])"}, {"monitoring", R"({"goals": [{"name": "quick", "objective": "99 %", "latency": "5 s"}]})"}};
+        document().edit({std::make_shared<const ScenarioFile>(ScenarioVariation(*document().effective()).with(more).value()), {}}, "more");
+        QVERIFY(waitForRun());
         QVERIFY(open());
         ExportSource source = exportSource(studio().view().run());
         source.name = "before";
@@ -235,7 +241,7 @@ private slots:
         QVERIFY(rows.size() < static_cast<qsizetype>(studio().view().run()->trace->size()));
         for (const QJsonValue row : rows) QCOMPARE(row.toObject().value(QStringLiteral("Event")).toString(), QStringLiteral("start"));
         QVERIFY(rows.at(0).toObject().value(QStringLiteral("Time [s]")).isDouble());
-        QVERIFY(choose(QStringLiteral("Answers › The three answers")));
+        QVERIFY(choose(QStringLiteral("Watch › The three answers")));
         setFormat("csv");
         QVERIFY(write(file("answers.csv")));
         const QList<QByteArray> lines = bytesOf(file("answers.csv")).split('\n');

@@ -178,8 +178,7 @@ private slots:
         Comparison& comparison = studio().part<Comparison>();
         QCOMPARE(comparison.sides().at(1)->scheduler.name, "fcfs");
         QCOMPARE(ComparedRuns::table(comparison).cell(0, 2).text, "2.58 h");
-        comparison.add(-1);
-        QCOMPARE(comparison.sides().back()->scheduler.name, "easy-count");
+        QCOMPARE(comparison.metric().name, "meanBoundedSlowdown");
     }
 
     void theTableOfJobsSortsByWait() {

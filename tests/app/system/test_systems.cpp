@@ -1,4 +1,5 @@
 // Runs under the systems in the window, with real clicks: what is shown, how one is chosen, and what is refused.
+#include <QMenu>
 #include <QtTest>
 #include <QtWidgets>
 
@@ -293,24 +294,24 @@ private slots:
         QVERIFY(settle() && !file().system);
     }
 
-    void allSystemsStandSideBySide() {
+    void allSystemsAreRanked() {
         QVERIFY(open("spark"));
         window_->showView("compare");
         Comparison& comparison = studio().part<Comparison>();
-        QTRY_VERIFY(comparison.idle());
-        QCOMPARE(comparison.sides().size(), kSystemsOfTasks.size());
-        for (const auto& side : comparison.sides()) QCOMPARE(side->isRefused(), side->scheduler.name == "system pregel");
-        QVERIFY2(sentence().contains("Cannot run this job: pregel."), qPrintable(sentence()));
-        comparison.measure(2);
-        QTRY_VERIFY(comparison.idle());
-        QCOMPARE(comparison.ratios()->rows.size(), kSystemsOfTasks.size() - 1);
+        QVERIFY(settle());
+        const auto* ranking = window_->findChild<Canvas*>("compareRanking");
+        QCOMPARE(ranking->twinRowCount(), std::ssize(kSystemsOfTasks));
+        for (int row = 0; row < ranking->twinRowCount(); ++row)
+            QCOMPARE(ranking->twinCell(row, 1).bare.isValid(), ranking->twinCell(row, 0).text != "system pregel");
 
         studio().adopt(test::plainScenario("2"), {});
         QVERIFY(settle());
         window_->showView("compare");
-        click("compareSystems");
-        QTRY_VERIFY(comparison.idle());
-        QCOMPARE(comparison.sides().size(), kSystemsOfTasks.size() + 1);
+        emit window_->findChild<QAction*>("compareAdd")->menu()->aboutToShow();
+        window_->findChild<QAction*>("compareSystems")->trigger();
+        comparison.add({{"system mapreduce", {}}});
+        QVERIFY(settle());
+        QCOMPARE(ranking->twinCell(ranking->twinRowCount() - 1, 0).text, "system pregel");
         QVERIFY2(sentence().contains("mapreduce") && sentence().contains("networks differ"), qPrintable(sentence()));
     }
 

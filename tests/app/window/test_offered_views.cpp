@@ -65,23 +65,23 @@ private slots:
         for (const char* column : {"keys", "listed", "shown", "ownFolds"}) QTest::addColumn<QString>(column);
         const QString pair = "'platform': 'star[nodes=4]', 'workload': 'chain[tasks=2]'";
         QTest::newRow("task graph") << "'platform': 'star[nodes=4]', 'workload': 'cholesky[tiles=3]'"
-                                    << "Schedule, Cluster, Network, Side by side, Throughput, Overview, Serial and parallel work"
+                                    << "Schedule, Cluster, Network, Throughput, Overview, Serial and parallel work"
                                     << "timeline graph cluster advice"
                                     << "charts tables";
         QTest::newRow("job log") << "'platform': 'star[nodes=2]', 'scheduler': 'easy-count', 'workload': {'tasks': ["
                                     "{'id': 'a', 'work': 1e9, 'user': 'ann'}, {'id': 'b', 'work': 1e9, 'user': 'bo'}]}"
-                                 << "Schedule, Cluster, Side by side, Throughput"
+                                 << "Schedule, Cluster, Throughput"
                                  << "timeline cluster inspector queue"
                                  << "charts tables";
         QTest::newRow("Raft") << kRaftRun << "Cluster, Programs" + kRaftPictures << "programs"
                               << "";
         QTest::newRow("MapReduce")
             << "'platform': 'star[nodes=4]', 'system': 'mapreduce', 'workload': 'sort[bytes=1GB,maps=4,reduces=2]'"
-            << "Schedule, Cluster, Network, Side by side, System"
+            << "Schedule, Cluster, Network, System"
             << "timeline system system-figures"
             << "graph charts system-tables tables";
         QTest::newRow("Spark") << "'platform': 'star[nodes=4]', 'system': 'spark', 'workload': 'sort[bytes=1GB,maps=4,reduces=2]'"
-                               << "Schedule, Cluster, Network, Side by side, System"
+                               << "Schedule, Cluster, Network, System"
                                << "timeline cluster"
                                << "graph charts system-tables tables";
         QTest::newRow("gossip") << "'platform': 'star[nodes=8]', 'programs': [{'name': 'news', 'run': 'gossip'}]"
@@ -89,16 +89,16 @@ private slots:
                                 << "programs"
                                 << "";
         QTest::newRow("MPI ranks") << "'workload': 'collective[ranks=4,bytes=1kB]'"
-                                   << "Ranks, Cluster, Network, Side by side, System"
+                                   << "Ranks, Cluster, Network, System"
                                    << "timeline breakdown"
                                    << "system-tables tables";
         QTest::newRow("crowd") << "'workload': 'labelling[items=4]', 'platform': 'crowd[people=4]'"
-                               << "Schedule, Cluster, Side by side, System, Crowd"
+                               << "Schedule, Cluster, System, Crowd"
                                << "crowd crowd-people crowd-frontier crowd-dial"
                                << "charts system-tables tables";
         QTest::newRow("training")
             << "'workload': 'training[model=quadratic,steps=4]', 'platform': 'star[nodes=4]', 'system': 'ddp'"
-            << "Ranks, Cluster, Network, Side by side, System"
+            << "Ranks, Cluster, Network, System"
             << "timeline breakdown"
             << "system-tables tables";
         QTest::newRow("serving") << "'workload': 'llm[count=4,output=4]'"
@@ -113,7 +113,7 @@ private slots:
         QTest::newRow("alerts") << pair +
                                        ", 'failures': {'crashes': [{'node': 'n3', 'at': 0.1}]}, 'monitoring': {'rules': "
                                        "[{'name': 'Down', 'when': 'up == 0'}]}"
-                                << "Schedule, Cluster, Network, Side by side, Throughput, Overview"
+                                << "Schedule, Cluster, Network, Throughput, Overview"
                                 << "timeline graph cluster advice"
                                 << "charts costs alerts tables";
     }
@@ -207,8 +207,8 @@ private slots:
         QCOMPARE(side("system", {.isCompact = true}), "system-figures");
         QCOMPARE(side("system", {.isCompact = true, .wantsInspector = true}), "inspector");
         QCOMPARE(side("crowd", {.isCompact = true, .wantsInspector = true, .wantsCluster = true}), "inspector crowd-people");
-        QCOMPARE(side("compare", {}), "");
-        QCOMPARE(side("compare", {.wantsInspector = true}), "inspector queue");
+        QCOMPARE(side("advice", {}), "");
+        QCOMPARE(side("advice", {.wantsInspector = true}), "inspector");
         QCOMPARE(side("timeline", {.solo = "participant"}), "participant");
     }
 };

@@ -129,15 +129,6 @@ private slots:
         QVERIFY(child<QLabel>("messageText")->text().endsWith(" more"));
     }
 
-    void aFigureBesideAComparisonHasTheCaptionOfItsRun() {
-        QVERIFY(show());
-        window_->showView("timeline");
-        const QString ofRun = window_->page().sentence().text;
-        window_->showView("compare");
-        QTRY_VERIFY(window_->page().captionOf("compare") != ofRun);
-        QCOMPARE(window_->page().captionOf("graph"), ofRun);
-    }
-
     void nothingPlaysByItselfWhereTheDesktopAsksForLessMotion() {
         folder_ = std::make_unique<QTemporaryDir>();
         for (const char* variable : {"XDG_CONFIG_HOME", "XDG_CONFIG_DIRS", "XDG_STATE_HOME"})

@@ -30,7 +30,7 @@ Status statusOfLabelFile(Studio& studio) {
 
 void addLabelPages(Feature& feature) {
     feature.of<PlanningHooks>().plannerOf = [](const ScenarioFile& file) { return asksPeople(file) ? "labelling" : nullptr; };
-    feature.addPage(MainTab::answers,
+    feature.addPage(MainTab::plan,
                     {.key = "labels",
                      .english = QT_TRANSLATE_NOOP("Views", "Label sets"),
                      .make = makeWithStudio<LabelsPage>,

@@ -5,7 +5,7 @@
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
-#include "core/scenario/operations/capacity_question.h"
+#include "core/scenario/operations/saved_questions.h"
 
 namespace loom {
 
@@ -79,7 +79,7 @@ Status LabellingPlanStudy::findPlan(const FilePtr& file, Runs& runs, Progress& p
 void LabellingPlanStudy::followDocument() {
     const FilePtr file = applies() ? studio().original() : nullptr;
     if (file == asked_) return;
-    if (!file || !asked_ || !differOnlyInPlan(*file, *asked_)) {
+    if (!file || !asked_ || !differOnlyInQuestions(*file, *asked_)) {
         runs_ = file ? std::make_shared<Runs>() : nullptr;
         subject_.reset();
         plan_.reset();

@@ -133,12 +133,7 @@ void LessonCommands::showSchedulerGuide() {
     });
     connect(dialog, &LessonDialog::comparisonRequested, dialog, [this] {
         navigator_.showView("compare");
-        Comparison& comparison = studio_.part<Comparison>();
-        if (comparison.sides().empty()) return;
-        QString error;
-        const QString own = toQString(choicesInUse(*studio_.document().model().file).front().text());
-        if (!comparison.setScheduler(0, own, &error) || !comparison.setScheduler(1, QStringLiteral("heft"), &error))
-            navigator_.say(error);
+        studio_.part<Comparison>().suggest({"heft", {}});
     });
     dialog->show();
 }

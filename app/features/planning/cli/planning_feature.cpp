@@ -4,6 +4,7 @@
 #include "app/cli/commands.h"
 #include "app/features/planning/cli/commands.h"
 #include "core/results/measures/measures.h"
+#include "core/results/measures/rough_duration.h"
 #include "core/results/sections/run_sections.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/calibrate/past_replay.h"

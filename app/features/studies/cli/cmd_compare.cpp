@@ -17,6 +17,7 @@
 #include "core/results/measures/measures.h"
 #include "core/scenario/models_in_use.h"
 #include "core/systems/system.h"
+#include "sim/features/studies/study/comparison_verdict.h"
 #include "sim/features/studies/sweep/contest_report.h"
 #include "sim/features/studies/study/spec_lists.h"
 #include "sim/features/studies/study/sweep_rows.h"
@@ -39,6 +40,7 @@ struct CompareOptions {
     bool times = false;  // processor time in JSON and CSV
     std::vector<std::string> measures{};  // more columns
     std::string systems{};                // comma-separated text forms, or "all"
+    std::string rankBy{};
 };
 
 std::string formulaCell(const Scenario& scenario) {
@@ -109,7 +111,7 @@ int compareSystems(const std::vector<ScenarioInput>& inputs, const ComparisonReq
     const Result<std::vector<SweepResult>> results = runSweeps(plan->sweeps, options.jobs);
     if (!results) return reportError(results.error());
     ReportSection section = systemComparisonSection(*plan, *results, options.times);
-    options.csv ? printCsv(section.data["rows"]) : printReport({section}, options.json);
+    options.csv ? printCsv(section.data["rows"]) : printReport({verdictSection(*plan, *results, Progress()), section}, options.json);
     warnOfRefused(*plan, kCommandLine);
     int status = kDone;
     for (const SweepResult& result : *results) status = std::max(status, sweepStatus(result, inputs.front().path));
@@ -120,7 +122,7 @@ int compareSystems(const std::vector<ScenarioInput>& inputs, const ComparisonReq
 Message repeatedCasesNote(const Contest& contest, std::uint32_t seeds) {
     const auto repeated = ranges::count_if(contest.cases(), [](const ContestCase& one) { return one.seeds > 1; });
     if (repeated == 0 || contest.contestants().size() < 2) return {};
-    return Message("%1: the %2 seeds differ only for schedulers that draw, and count as one case of mean makespans",
+    return Message("%1: the %2 seeds differ only for schedulers that draw, and count as one case of means",
                    {repeated == std::ssize(contest.cases()) ? Message("nothing in the scenarios is drawn")
                                                             : Message("in %1 cases nothing in the scenario is drawn", {repeated}),
                     seeds});
@@ -150,16 +152,17 @@ Report comparisonReport(const std::vector<ComparedRound>& rounds, bool times) {
     repeated.line(repeatedCasesNote(contest, first.repeat));
     if (rounds.size() > 1) return {comparedCasesHeading(rounds, contest), rows, repeated, contestSection(contest), measures};
     models.lines(modelsInUse(*first.base));
-    return {sweepHeading(first), models, rows, measures, repeated, contestSection(contest)};
+    const bool byTime = contest.metric().isMakespan();
+    return {sweepHeading(first), models, byTime ? rows : measures, byTime ? measures : rows, repeated, contestSection(contest)};
 }
 
 int compare(const CompareOptions& options) {
     if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
     std::vector<ScenarioInput> inputs;
     for (const std::string& input : options.inputs) inputs.push_back(openInput(input));
-    const ComparisonRequest request{
+    const ComparisonRequest request = withSavedChoices({
         {options.overrides, wordsOfList(options.schedulers), wordsOfList(options.networks), options.repeat, options.measures},
-        wordsOfList(options.platforms), wordsOfList(options.systems)};
+        wordsOfList(options.platforms), wordsOfList(options.systems), options.rankBy}, inputs);
     if (comparesSystems(inputs.front(), request)) return compareSystems(inputs, request, options);
     const Result<ComparisonPlan> plan = planComparison(inputs, request, kCommandLine);
     if (!plan) return reportError(plan.error());
@@ -168,7 +171,9 @@ int compare(const CompareOptions& options) {
     const std::vector<ComparedRound> rounds = roundsOf(*plan, *results);
     int status = kDone;
     for (const ComparedRound& round : rounds) status = std::max(status, sweepStatus(round.result, round.input));
-    const Report report = comparisonReport(rounds, options.times);
+    warnOfUnequalWork(rounds, kCommandLine);
+    Report report = comparisonReport(rounds, options.times);
+    if (!options.csv && !rounds.back().result.cancelled) report.insert(report.begin(), verdictSection(rounds, contestOf(rounds), Progress()));
     options.csv ? printCsv(dataOf(report)["rows"]) : printReport(report, options.json);
     return std::max(status, measuresStatus(sweptCases(rounds)));
 }
@@ -180,7 +185,8 @@ CommandAction declareCompare(CLI::App& command) {
     command.add_option("INPUT", options.inputs, "scenarios, workload files or generators such as cholesky[tiles=7]")
         ->required()->transform(inputFile());
     addGridOptions(command, options);
-    command.get_option("--schedulers")->default_str(kComparedSchedulers);
+    command.get_option("--schedulers")->description("comma-separated schedulers, or 'all' (default: a few that suit the work)");
+    addText(command, "--rank-by", options.rankBy, kRankByHelp);
     addText(command, "--systems,--system", options.systems, "comma-separated systems, or 'all', on one job; see 'clusterloom systems'");
     addText(command, "--platforms,--platform", options.platforms, "comma-separated platforms; every input runs on each");
     command.footer(std::string(kWhichStudy) +

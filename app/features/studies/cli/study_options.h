@@ -14,6 +14,9 @@ inline constexpr const char* kWhichStudy =
     "  sweep       how a result changes with a number, such as nodes or bandwidth\n"
     "  tournament  a ranking to publish, with file, figures and citation; its tests hold for the chosen cases only\n\n";
 
+inline constexpr const char* kRankByHelp =
+    "the metric that decides (default: makespan, slowdown, missed deadlines or latency, by the work)";
+
 // The options that compare and sweep share.
 template <class Options>
 void addGridOptions(CLI::App& command, Options& options) {

@@ -67,6 +67,7 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
         if (anySweptRow(cases, happens)) add(name);
     }
     for (const std::string& name : cases.front().plan->measures) add(name);
+    if (cases.front().plan->rankBy != "makespan") add(cases.front().plan->rankBy);
     return names;
 }
 
@@ -193,7 +194,8 @@ ReportSection sweptMeasuresSection(const std::vector<SweptCase>& cases) {
 
 int measuresStatus(const std::vector<SweptCase>& cases) {
     int status = kDone;
-    for (const std::string& lack : lackingMeasures(cases)) status = reportError(Error{"--metric", {}, Message::verbatim(lack)});
+    const char* option = cases.front().plan->measures.empty() ? "--rank-by" : "--metric";
+    for (const std::string& lack : lackingMeasures(cases)) status = reportError(Error{option, {}, Message::verbatim(lack)});
     return status;
 }
 

@@ -53,7 +53,8 @@ ReportSection tournamentSection(const Tournament& tournament, const TournamentDe
     ReportSection section;
     section.line(described.verdict(ranking.overall));
     section.table(described.rankTable(ranking.overall));
-    section.paragraph(Text("behind: how much longer than the first (geometric mean)"));
+    section.paragraph(Message("behind: how much %select{worse in %2|longer}1 than the first (geometric mean)",
+                              {ranking.metric.isMakespan(), ranking.metric.title}));
     section.lines(tournamentMethod());
     addRankConditions(question, section);
     addSeedAdvice(described, section);
@@ -73,7 +74,7 @@ constexpr Text kRunAnew("; --again --replace runs it anew");
 
 struct TournamentOptions {
     std::vector<std::string> inputs;
-    std::optional<std::string> schedulers, platforms, network, compute, name;
+    std::optional<std::string> schedulers, platforms, network, compute, name, rankBy;
     Overrides overrides;  // only --assume and --set
     std::optional<std::uint64_t> seed;
     std::optional<std::uint32_t> repeat;
@@ -97,17 +98,19 @@ Result<Tournament> askedTournament(const TournamentOptions& options) {
                                     options.compute.value_or(""),
                                     options.overrides,
                                     options.seed,
-                                    options.repeat};
+                                    options.repeat,
+                                    options.rankBy.value_or("")};
     return askTournament(std::move(inputs), request, kCommandLine);
 }
 
 Result<Tournament> storedTournament(const TournamentOptions& options) {
     if (options.inputs.size() > 1 || options.schedulers || options.platforms || options.network || options.name || options.seed ||
-        options.repeat || options.compute || !options.overrides.assume.empty() || !options.overrides.settings.empty())
-        return Error{
-            options.inputs.front(),
-            {},
-            Message("holds the whole question; it takes no other input, schedulers, platforms, models, changes, name or seeds")};
+        options.repeat || options.rankBy || options.compute || !options.overrides.assume.empty() ||
+        !options.overrides.settings.empty())
+        return Error{options.inputs.front(),
+                     {},
+                     Message("holds the whole question; it takes no other input, schedulers, platforms, models, changes, metric, "
+                             "name or seeds")};
     Result<Tournament> tournament = loadTournament(options.inputs.front());
     if (tournament && options.again) tournament->results.clear();
     return tournament;
@@ -243,9 +246,11 @@ CommandAction declareTournament(CLI::App& command) {
                     "one tournament file; or scenarios, workload files and generators such as cholesky[tiles=7]")
         ->required()
         ->check(notEmpty());
-    command.add_option("--schedulers,--scheduler", options.schedulers, "comma-separated schedulers and scripts, or 'all'")
-        ->check(notEmpty())
-        ->default_str(kUsualSchedulers);
+    command
+        .add_option("--schedulers,--scheduler", options.schedulers,
+                    "comma-separated schedulers and scripts, or 'all' (default: a few that suit the work)")
+        ->check(notEmpty());
+    command.add_option("--rank-by", options.rankBy, kRankByHelp)->check(notEmpty());
     command
         .add_option("--platforms,--platform", options.platforms,
                     "comma-separated platforms; 'own' is each input's, own[nodesFactor=2,bandwidthFactor=0.1] that scaled")

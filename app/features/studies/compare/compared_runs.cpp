@@ -24,6 +24,7 @@ QList<int> ComparedRuns::columnsOf(const Comparison& comparison) {
     if (!anyHas(accuracyColumn)) columns.removeOne(accuracyColumn);
     for (const int column : {costColumn, energyColumn, carbonColumn})
         if (anyHas(column)) columns << column;
+    if (!comparison.metric().isMakespan()) columns << metricColumn;
     return columns;
 }
 
@@ -36,9 +37,14 @@ TwinCell ComparedRuns::cell(const Comparison& comparison, const CompareSide& sid
         return {side.run || !side.wrong.isEmpty() ? tr("does not end") : tr("simulating …")};
     }
     const auto& digest = *side.digest;
-    const double ratio = side.seconds() / comparison.best();
-    if (column == makespanColumn) return {briefSeconds(side.seconds(), comparison.best()), side.seconds()};
-    if (column == ratioColumn) return {ratio == 1 ? tr("✓ shortest") : QStringLiteral("× %L1").arg(ratio, 0, 'f', 3), ratio};
+    if (column == makespanColumn) return {briefSeconds(side.seconds()), side.seconds()};
+    if (column == ratioColumn || column == metricColumn) {
+        if (!side.value) return {none};
+        const double value = *side.value, best = comparison.sides()[comparison.ranked().front()]->value.value_or(0);
+        if (column == metricColumn) return {comparison.valueText(value), value};
+        if (value == best) return {tr("✓ best"), 1.0};
+        return best > 0 ? TwinCell{QStringLiteral("× %L1").arg(value / best, 0, 'f', 3), value / best} : TwinCell{none};
+    }
     if (column == utilisationColumn) return {percentText(digest.metrics.utilisation * 100, 0), digest.metrics.utilisation};
     if (column == movedColumn) return {quantityText(digest.metrics.bytesMoved, Dimension::bytes), digest.metrics.bytesMoved};
     if (column == accuracyColumn || column == payColumn) {
@@ -66,10 +72,19 @@ TwinCell ComparedRuns::cell(const Comparison& comparison, const CompareSide& sid
 }
 
 CellTable ComparedRuns::table(const Comparison& comparison) {
-    const TwinColumn all[]{{tr("Run")},         {tr("Makespan"), "s"},   {tr("Against best")},
-                           {tr("Utilisation")}, {tr("Data moved"), "B"}, {tr("Accuracy")},
-                           {tr("Cost")},        {tr("Mean wait"), "s"},  {tr("p95 wait"), "s"},
-                           {tr("Cost")},        {tr("Energy"), "J"},     {tr("Carbon"), "g"}};
+    const TwinColumn all[]{{tr("Run")},
+                           {tr("Makespan"), "s"},
+                           {tr("Against best")},
+                           {tr("Utilisation")},
+                           {tr("Data moved"), "B"},
+                           {tr("Accuracy")},
+                           {tr("Cost")},
+                           {tr("Mean wait"), "s"},
+                           {tr("p95 wait"), "s"},
+                           {tr("Cost")},
+                           {tr("Energy"), "J"},
+                           {tr("Carbon"), "g"},
+                           {messageText(comparison.metric().title)}};
     QList<TwinColumn> columns;
     QList<QList<TwinCell>> rows(std::ssize(comparison.sides()));
     for (const int column : columnsOf(comparison)) {

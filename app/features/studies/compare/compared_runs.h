@@ -24,7 +24,8 @@ public:
         p95WaitColumn,
         costColumn,
         energyColumn,
-        carbonColumn
+        carbonColumn,
+        metricColumn
     };
 
     // The columns for waits, accuracy and the bill appear only if some run has those metrics.

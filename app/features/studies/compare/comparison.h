@@ -1,137 +1,136 @@
-// Two to sixteen runs, or schedulers on the document's scenario, side by side: their runs, where the first two part, and how far
-// each is from the best over several seeds.
+// The runs that stand side by side: schedulers or systems on the document's scenario, and runs that are compared as they are.
 #pragma once
 
+#include <QObject>
 #include <memory>
 #include <optional>
 #include <vector>
 
-#include <QObject>
-
-#include "app/session/document/document.h"
-#include "app/session/engine/engine.h"
-#include "app/features/studies/compare/ratios.h"
-#include "app/features/studies/compare/run_diff.h"
+#include "app/session/engine/background_job.h"
 #include "app/session/workspace/run_list.h"
 #include "app/state/view_link.h"
+#include "app/state/view_state.h"
+#include "core/features/studies/moved_task.h"
+#include "core/features/studies/rank_metric.h"
+#include "core/scenario/operations/saved_questions.h"
 
 namespace loom {
 
 class Studio;
 
-// One of those compared. The run is null while it is made, and where `wrong` says why there is none.
-struct CompareSide {
-    Spec scheduler;   // or a system: a choice of app/text/scheduler_text.h
-    int serial = -1;  // of a run of the sitting that is compared as it stands; -1: the document under `scheduler`
-    FilePtr of;       // the scenario the run was made of
+// What a pane shows.
+struct CompareEntrant {
+    Spec scheduler{};       // or a system: a choice of app/text/scheduler_text.h
+    int serial = -1;        // of a run of the list that is compared as it stands; -1: the document under `scheduler`
+    QString name{};         // in place of its own
+    SchedulerMaker make{};  // of a scheduler that has no file
+    bool isManual = false;  // it is a plan that the user has changed, and goes with the next edit
+
+    // Whether the document can name it.
+    [[nodiscard]] bool isChoice() const { return serial < 0 && !make; }
+    // The scenario under its scheduler. Any thread.
+    [[nodiscard]] ScenarioFile appliedTo(ScenarioFile file) const;
+};
+
+// The run is null while it is made, and where `wrong` says why there is none.
+struct CompareSide : CompareEntrant {
     RunPtr run;
     DigestPtr digest;
     QString wrong;
-    QString name;    // given on a command line, in place of the run's own
-    ViewState view;  // what its pane shows
+    std::optional<double> value;      // of the metric
+    std::vector<double> percentiles;  // 0 to 100, of Comparison::spreadMetric() over the jobs; empty unless the work is a queue
+    ViewState view;                   // what its pane shows
+
     // How long the run takes; 0 unless it is there and has finished.
     [[nodiscard]] double seconds() const;
     // It is a system, and cannot run the document; `wrong` says why.
     [[nodiscard]] bool isRefused() const;
 };
 
-// GUI thread only. While active it follows the document: an edit makes all runs anew.
+// GUI thread only. While active it follows the document: an edit makes all runs anew. The user's choices are edits of its key
+// "comparison", so they are saved and undone with it.
 class Comparison : public QObject {
     Q_OBJECT
 
 public:
-    static constexpr std::size_t kFewest = 2, kMost = 16;
-    static constexpr int kMostSeeds = 1000;
+    static constexpr std::size_t kMost = 16;
 
     // The studio's view is linked with the panes.
     explicit Comparison(Studio* studio);
     ~Comparison() override;
 
-    // Nothing is computed while nobody looks. The first time it chooses the run on show and another to set beside it.
+    // Nothing is computed while nobody looks.
     void setActive(bool active);
     [[nodiscard]] bool active() const { return active_; }
-    // Forgets everything: another document.
-    void clear();
+    // The document as it is compared; null while it is being read. It stays the same while only the choices change.
+    [[nodiscard]] const ScenarioPtr& scenario() const { return scenario_; }
+    [[nodiscard]] const ComparisonChoices& choices() const { return choices_; }
+    void choose(const ComparisonChoices& choices, const QString& what);
 
     [[nodiscard]] const std::vector<std::unique_ptr<CompareSide>>& sides() const { return sides_; }
-    // A text form of a scheduler; false and one sentence when it names nothing known.
-    // Like all that changes the panes it is a step in the document's history.
-    bool setScheduler(std::size_t side, const QString& text, QString* error);
-    void setRun(std::size_t side, int serial);
-    // Another scheduler, or the run of the list with this serial.
-    void add(int serial = -1);
+    // The number of sides if no pane shows the document under this choice.
+    [[nodiscard]] std::size_t placeOf(const Spec& choice) const;
+    void add(const CompareEntrant& entrant);
+    // The last pane stays.
     void remove(std::size_t side);
-    // A pane for each system in place of those there are; the document's scheduler keeps one.
-    void compareSystems();
-    // Runs of the sitting whose results are there.
-    [[nodiscard]] std::vector<const RunEntry*> choosable() const;
-    [[nodiscard]] QString nameOf(const CompareSide& side) const;
-    [[nodiscard]] static QString letterOf(std::size_t side);
-    // The shortest makespan of those that finished, s; 0 while there is none.
-    [[nodiscard]] double best() const;
+    // These two leave the document as it is. A suggestion is taken only while the panes are the default ones.
+    void showOnly(const std::vector<CompareEntrant>& entrants);
+    void suggest(const Spec& choice);
+    // Shows a scheduler that has no file in the pane of this name, which is added if it is missing.
+    void tryScheduler(const QString& name, SchedulerMaker make);
+    void dropScheduler(const QString& name);
+    [[nodiscard]] const CompareSide* triedSide(const QString& name) const;
+    // Shows the schedule of a side with one task moved, in a pane of its own.
+    void moveTask(std::size_t side, TaskId task, NodeId node, Time time);
 
+    [[nodiscard]] QString nameOf(const CompareEntrant& side) const;
+    [[nodiscard]] static QString letterOf(std::size_t side);
+    [[nodiscard]] const RankMetric& metric() const { return metric_; }
+    [[nodiscard]] QString valueText(double value) const;
+    // The metric whose distribution the sides have.
+    [[nodiscard]] const RankMetric& spreadMetric() const { return spread_; }
+    // Why a finished run has no value; empty if all have one.
+    [[nodiscard]] const QString& lack() const { return lack_; }
+    // The places of the sides that have a value, best first.
+    [[nodiscard]] std::vector<std::size_t> ranked() const;
     [[nodiscard]] bool linked() const { return link_.linked(); }
     void setLinked(bool linked);
-
-    // Of the first two panes.
-    [[nodiscard]] const RunDiff& diff() const { return diff_; }
-    // Selects the next task (or the one before, direction -1) that the first two put on different nodes, puts the cursor
-    // there and asks both why: from the cursor on, the first time from the other end where there is none. False when there is
-    // none further on.
-    bool goToParting(int direction);
-
-    // Measures the ratios over `seeds` seeds; stopping it keeps what is done.
-    void measure(int seeds);
-    void stopMeasuring() { measureJob_.stop(); }
-    [[nodiscard]] std::pair<quint64, quint64> measured() const { return measureJob_.progress(); }  // runs done, and in all
-    [[nodiscard]] bool measuring() const { return measureJob_.busy(); }
-    [[nodiscard]] const RatiosPtr& ratios() const { return ratios_; }  // null before the first
-    // Everything asked for is there; for pictures and tests.
-    [[nodiscard]] bool idle() const;
+    // Everything asked for is there.
+    [[nodiscard]] bool idle() const { return raceRequest_ == 0 && !measuring_.busy(); }
 
 signals:
+    void questionChanged();      // the scenario or the metric
     void sidesChanged();         // there are others
     void sideChanged(int side);  // its run came, or another is made
-    void sidesRestored();        // a step was undone or done again
+    void measured();             // all runs are there, with their values
     void linkedChanged();
-    void ratiosChanged();
 
 private:
-    friend class PanesCommand;
-    // What a pane shows, with its run, so that undoing computes nothing anew.
-    struct Pane {
-        Spec scheduler;
-        int serial;
-        FilePtr of;
-        RunPtr run;
-        DigestPtr digest;
-        QString wrong;
-    };
-    [[nodiscard]] std::vector<Pane> panes() const;
-    void restore(const std::vector<Pane>& panes);
-    void remember(std::vector<Pane> before, const QString& what);
-
-    CompareSide& appendSide();
-    void choose();
-    void appendSystems();
+    void clear();
+    void followDocument();
+    [[nodiscard]] std::vector<Spec> chosenSchedulers() const;
+    void append(const CompareEntrant& entrant);
+    void removeIf(const Function<bool(const CompareSide&)>& isGone);
+    void tryEntrant(const CompareEntrant& entrant);
+    void rememberSides(const QString& what);
     void refresh();
-    void take(CompareSide& side, RunPtr run, DigestPtr digest, const QString& wrong);
-    void raced(int index, const RunPtr& run, const DigestPtr& digest, const QString& wrong);
-    void compareFirstTwo();
+    void take(std::size_t side, RunPtr run, DigestPtr digest, const QString& wrong);
+    void measure();
     void linkViews();
 
-    ViewState* view_;
-    Document* document_;
-    RunList* runs_;
-    Engine* engine_;
+    Studio* studio_;
     bool active_ = false;
+    bool hasDefaultSides_ = true;
+    FilePtr file_;  // from which scenario_ was resolved
+    ScenarioPtr scenario_;
+    ComparisonChoices choices_;
+    RankMetric metric_, spread_;
+    QString lack_;
     std::vector<std::unique_ptr<CompareSide>> sides_;
     std::vector<std::size_t> racing_;  // sides whose runs are made, in the order asked for
-    ViewLink link_;
-    RunDiff diff_;
-    RatiosPtr ratios_;
-    BackgroundJob measureJob_;
     quint64 raceRequest_ = 0;
+    ViewLink link_;
+    BackgroundJob measuring_;
 };
 
 }  // namespace loom

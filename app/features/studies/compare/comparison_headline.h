@@ -1,4 +1,4 @@
-// The headline of the runs that are shown side by side.
+// What a comparison shows, in a sentence or two.
 #pragma once
 
 #include "app/text/headline.h"
@@ -7,6 +7,9 @@ namespace loom {
 
 class Comparison;
 
-Headline comparisonHeadline(const Comparison& comparison);
+// `better` and `worse` are places among its sides, or -1. The detail has only what qualifies the result.
+Headline comparisonHeadline(const Comparison& comparison, int better, int worse);
+// Of the makespan on the document's cluster, in s; 0 under another metric or a system.
+double lowerBoundOf(const Comparison& comparison);
 
 }  // namespace loom

@@ -1,7 +1,6 @@
 #include "app/features/studies/compare/comparison_rows.h"
 
 #include <algorithm>
-#include <cassert>
 #include <optional>
 
 #include <QMenu>
@@ -9,11 +8,11 @@
 #include "app/features/formats/export_hooks.h"
 #include "app/features/formats/figure_inputs.h"
 #include "app/features/studies/adversary_dialog.h"
-#include "app/features/studies/compare/compare_view.h"
-#include "app/frame/view_hooks.h"
-#include "app/pages/general/general_rows.h"
+#include "app/features/studies/compare/compare_page.h"
+#include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/compare/gap_panel.h"
+#include "app/frame/page_stack.h"
 #include "app/pages/watch/scenes.h"
-#include "app/pages/watch/watch_page.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "app/window/main_window.h"
@@ -23,38 +22,6 @@
 namespace loom {
 
 namespace {
-
-CompareView* compareViewOf(Page& watch) {
-    auto* view = qobject_cast<CompareView*>(watch.view("compare"));
-    assert(view != nullptr);
-    return view;
-}
-
-QWidget* makeCompareView(Studio& studio) {
-    auto* view = new CompareView(&studio);
-    return ViewHooks::attach(view, {.isBusy = [&studio] { return !studio.part<Comparison>().idle(); },
-                                    .finish = [view] { view->finishRendering(); },
-                                    .fit = [view] { view->fit(); }});
-}
-
-// The picture shows the first decision in which the two runs part.
-void poseComparison(Page& page, Studio& studio) {
-    if (!studio.view().run()->scenario->system) compareViewOf(page)->step(1);
-}
-
-void extendWatchForComparison(WatchPage& page, QObject* owner) {
-    CompareView* view = compareViewOf(page);
-    Comparison* comparison = &page.studio().part<Comparison>();
-    page.setSceneTexts("compare", [view] { return view->headline(); });
-    QObject::connect(&page, &WatchPage::sceneChanged, owner,
-                     [&page, comparison] { comparison->setActive(page.showsScene("compare")); });
-    QObject::connect(comparison, &Comparison::sidesRestored, owner, [&page] { emit page.viewRequested("compare"); });
-    QObject::connect(view, &CompareView::headlineChanged, owner, [&page] { page.showSentence(); });
-    QObject::connect(view, &CompareView::message, &page, &Page::message);
-    QObject::connect(view, &CompareView::panesChanged, owner, [&page] { page.followCanvases(); });
-    QObject::connect(view, &CompareView::runOpened, owner,
-                     [&page] { page.reveal(openingScene(page.studio().view().run().get()).key); });
-}
 
 class CompareCommands : public WindowExtension {
 public:
@@ -76,58 +43,54 @@ private:
 
 void CompareCommands::fillMenu(WindowMenus& menus, QMenu* menu) {
     Comparison* comparison = &studio_.part<Comparison>();
-    const auto sideBySide = [this] {
-        CompareView* view = compareViewOf(navigator_.watch());
-        if (!view->isVisible()) navigator_.showView("compare");
-        return view;
+    const auto page = [this] {
+        if (&navigator_.pages().current() != findView("comparison")) navigator_.showView("compare");
+        return qobject_cast<ComparePage*>(&navigator_.page());
     };
-    menus.watch().addWatchAction(menu, "showCompare", WatchCommands::tr("Schedulers &side by side"), {}, sideBySide);
     QAction* link = menus.watch().addWatchAction(menu, "linkPanes", WatchCommands::tr("&Link the panes"), {Qt::Key_L},
                                                  [comparison] { comparison->setLinked(!comparison->linked()); });
     checkBy(menu, link, [comparison] { return comparison->linked(); });
-    menus.watch().addWatchAction(menu, "nextParting", WatchCommands::tr("&Next divergent decision"), {Qt::Key_N},
-                                 [sideBySide] { sideBySide()->step(1); });
-    menus.watch().addWatchAction(menu, "previousParting", WatchCommands::tr("&Previous divergent decision"),
-                                 {Qt::SHIFT | Qt::Key_N}, [sideBySide] { sideBySide()->step(-1); });
-    menus.watch().addWatchAction(menu, "ratios", WatchCommands::tr("&Ratios over many seeds"), {},
-                                 [sideBySide] { sideBySide()->showRatios(); });
+    menus.watch().addWatchAction(menu, "nextParting", WatchCommands::tr("&Next reason for the difference"), {Qt::Key_N},
+                                 [page] { page()->gap().step(1); });
+    menus.watch().addWatchAction(menu, "previousParting", WatchCommands::tr("&Previous reason for the difference"),
+                                 {Qt::SHIFT | Qt::Key_N}, [page] { page()->gap().step(-1); });
     menus.watch().addWatchAction(menu, "adversary", WatchCommands::tr("&Worst instance for a scheduler…"),
                                  {Qt::CTRL | Qt::SHIFT | Qt::Key_A}, [this] { showAdversary(); });
 }
 
 bool describeComparedPanes(Studio& studio, FigureOrder& order, FigureFiles& beside) {
-    if (order.key != "compare") return false;
+    if (!order.key.startsWith("compare")) return false;
     const Comparison& comparison = studio.part<Comparison>();
     for (const auto& side : comparison.sides()) {
         const QString letter = Comparison::letterOf(static_cast<std::size_t>(order.panes.size()));
-        order.panes << (side->serial >= 0 ? FigurePane{comparison.nameOf(*side), beside.addRun(letter, side->run)}
-                                          : FigurePane{toQString(withSchedulerName(comparison.nameOf(*side))), {}});
+        if (side->isChoice())
+            order.panes << FigurePane{toQString(side->scheduler.text()), {}};
+        else if (side->run)
+            order.panes << FigurePane{comparison.nameOf(*side), beside.addRun(letter, side->run)};
     }
     return true;
 }
 
 std::optional<Error> showOrderedPanes(MainWindow& window, const FigureOrder& order) {
     static_assert(FigureOrder::kMostPanes == Comparison::kMost);
-    if (order.key != "compare") return std::nullopt;
+    if (order.panes.isEmpty()) return std::nullopt;
     Studio& studio = window.studio();
     Comparison& comparison = studio.part<Comparison>();
-    if (!order.panes.isEmpty() && comparison.sides().empty()) return failure("--compare needs a scenario");
-    for (std::size_t side = 0; const FigurePane& pane : order.panes) {
-        if (side == comparison.sides().size()) comparison.add();
+    if (comparison.sides().empty()) return failure("--compare needs a scenario");
+    std::vector<CompareEntrant> entrants;
+    for (const FigurePane& pane : order.panes) {
         if (pane.file.isEmpty()) {
-            if (QString error; !comparison.setScheduler(side, pane.name, &error))
-                return failure("--compare: %1", {error.toStdString()});
+            const Result<Spec> choice = readChoice(pane.name.trimmed());
+            if (!choice) return failure("--compare: %1", {choice.error().message()});
+            entrants.push_back({*choice});
         } else {
             const Result<int> serial = addSavedRun(studio, pane.file);
             if (!serial) return serial.error();
-            comparison.sides()[side]->name = pane.name;
-            comparison.setRun(side, *serial);
+            entrants.push_back({.serial = *serial, .name = pane.name});
         }
-        ++side;
     }
-    // Under a system there are more panes to begin with.
-    const std::size_t wanted = std::max(static_cast<std::size_t>(order.panes.size()), Comparison::kFewest);
-    while (!order.panes.isEmpty() && comparison.sides().size() > wanted) comparison.remove(wanted);
+    if (entrants.size() == 1 && comparison.sides().size() > 1) entrants.push_back(*comparison.sides()[1]);
+    comparison.showOnly(entrants);
     awaitPage(window);
     for (const auto& side : comparison.sides())
         if (!side->run && !side->wrong.isEmpty() && !side->isRefused())
@@ -138,24 +101,26 @@ std::optional<Error> showOrderedPanes(MainWindow& window, const FigureOrder& ord
 }  // namespace
 
 void addComparisonRows(Feature& feature) {
-    feature.addParts("watch", {{.key = "compare",
-                                .english = QT_TRANSLATE_NOOP("Views", "Comparison"),
-                                .kind = ViewKind::figure,
-                                .make = makeCompareView,
-                                .isRelevant = isJudgedByTasks,
-                                .pose = poseComparison,
-                                .shortcut = "Alt+4",
-                                .manual = "tutorials/compare-schedulers.md",
-                                .after = "network"}});
-    feature.scenes = {{.key = "compare",
-                       .english = QT_TRANSLATE_NOOP("Views", "Side by side"),
-                       .main = {{"compare"}},
-                       .side = usualSideColumn(),
-                       .foldsSide = true,
-                       .showsSeveralRuns = true,
-                       .after = "network"}};
+    feature.addPage(MainTab::compare,
+                    {.key = "comparison",
+                     .english = QT_TRANSLATE_NOOP("Views", "Ranking"),
+                     .make = makeWithStudio<ComparePage>,
+                     .playsRun = true,
+                     .manual = "tutorials/compare-schedulers.md"},
+                    {{.key = "compare",
+                      .english = QT_TRANSLATE_NOOP("Views", "Schedules"),
+                      .kind = ViewKind::figure,
+                      .pose = [](Page&, Studio& studio) { studio.view().select({}); },
+                      .shortcut = "Alt+4"},
+                     figureRow("compare-ranking", QT_TRANSLATE_NOOP("Views", "Ranking of schedulers")),
+                     figureRow("compare-why", QT_TRANSLATE_NOOP("Views", "Why one scheduler loses")),
+                     {.key = "compare-distribution",
+                      .english = QT_TRANSLATE_NOOP("Views", "Distribution over the jobs"),
+                      .kind = ViewKind::figure,
+                      .isRelevant = [](Studio&, const Scenario& scenario) { return isQueueOfWork(scenario); }},
+                     figureRow("compare-curves", QT_TRANSLATE_NOOP("Views", "Curves of the schedulers")),
+                     panelRow("compare-table", QT_TRANSLATE_NOOP("Views", "Table of the runs"))});
     feature.extendWindow = [](WindowParts& parts) { new CompareCommands(parts.navigator); };
-    feature.extendWatch = extendWatchForComparison;
     feature.of<ExportHooks>().describePanes = describeComparedPanes;
     feature.of<ExportHooks>().showPanes = showOrderedPanes;
 }

@@ -1,4 +1,4 @@
-// The scene Side by side, its menu and its exported figure.
+// The page Compare, its menu and its exported figures.
 #pragma once
 
 namespace loom {

@@ -8,15 +8,15 @@
 #include <QRegularExpression>
 
 #include "app/features/studies/compare/compared_runs.h"
-#include "app/features/studies/compare/difference_strip.h"
 #include "app/features/studies/compare/pane_legend.h"
-#include "app/features/studies/compare/run_chooser.h"
 #include "app/frame/controls.h"
 #include "app/style/theme.h"
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
+#include "app/text/text.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "app/views/timeline/timeline_view.h"
+#include "core/results/trace/limiting_path.h"
 
 namespace loom {
 
@@ -24,11 +24,8 @@ namespace {
 constexpr int kPaneMargin = 8, kLeastPaneHeight = 60, kNarrowPane = 600, kLegendDelayMs = 100;
 }  // namespace
 
-PaneGrid::PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent)
-    : QWidget(parent),
-      comparison_(comparison),
-      panes_(firstTwo ? Comparison::kFewest : comparison->sides().size()),
-      legend_(new PaneLegend(this)) {
+PaneGrid::PaneGrid(Comparison* comparison)
+    : comparison_(comparison), panes_(comparison->sides().size()), legend_(new PaneLegend(this)) {
     setBackgroundRole(QPalette::Base);
     // A long run is read in slices, so what the legend has to explain becomes known late.
     legendDelay_.setSingleShot(true);
@@ -38,10 +35,6 @@ PaneGrid::PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent)
     for (std::size_t i = 0; i < panes_.size(); ++i) {
         Pane& pane = panes_[i];
         const QString letter = Comparison::letterOf(i);
-        if (columns() == 1) {
-            pane.chooser = new RunChooser(comparison, i, this);
-            connect(pane.chooser, &RunChooser::wrong, this, &PaneGrid::wrong);
-        }
         pane.title = plainLabel();
         pane.title->setParent(this);
         pane.title->setObjectName(QStringLiteral("compareTitle") + letter);
@@ -51,15 +44,8 @@ PaneGrid::PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent)
             if (!legendDelay_.isActive()) legendDelay_.start(kLegendDelayMs);
         });
     }
-    if (firstTwo) {
-        strip_ = new DifferenceStrip(&comparison->sides().front()->view, this);
-        connect(strip_, &DifferenceStrip::timeChosen, this, &PaneGrid::timeChosen);
-        const auto showDifference = [this] {
-            strip_->setDifference(comparison_->diff().difference(), comparison_->diff().parting());
-        };
-        connect(&comparison_->diff(), &RunDiff::changed, this, showDifference);
-        showDifference();
-    }
+    connect(comparison_, &Comparison::sideChanged, this, &PaneGrid::refresh);
+    connect(comparison_, &Comparison::measured, this, &PaneGrid::refresh);
     connect(comparison_, &Comparison::linkedChanged, this, &PaneGrid::placePanes);
     connect(&Theme::instance(), &Theme::changed, this, &PaneGrid::refresh);
     setFocusProxy(timeline(0));
@@ -68,24 +54,27 @@ PaneGrid::PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent)
 int PaneGrid::columnsFor(std::size_t panes) { return panes <= kMaxStacked ? 1 : panes <= 8 ? 2 : panes <= 12 ? 3 : 4; }
 int PaneGrid::rowsFor(std::size_t panes) { return (static_cast<int>(panes) + columnsFor(panes) - 1) / columnsFor(panes); }
 
-QString PaneGrid::titleOf(std::size_t place, bool named) const {
+QString PaneGrid::titleOf(std::size_t place) const {
     using Runs = ComparedRuns;
     const CompareSide& side = *comparison_->sides()[place];
     const auto cell = [&](int column) { return Runs::cell(*comparison_, side, column).text; };
-    QStringList parts;
-    if (named) parts << cell(Runs::nameColumn);
-    if (columns() == 1 && !side.wrong.isEmpty() && !side.isRefused())
+    QStringList parts{cell(Runs::nameColumn)};
+    if (columns() == 1 && !side.wrong.isEmpty() && !side.isRefused() &&
+        (!side.make || side.isManual))  // the editor has a script's error
         parts << QStringLiteral("⚠ ") + side.wrong;
+    else if (side.value && !comparison_->metric().isMakespan())
+        parts << labelled(messageText(comparison_->metric().title), comparison_->valueText(*side.value));
     else
-        parts << cell(Runs::makespanColumn);
+        parts << (side.value ? comparison_->valueText(*side.value) : cell(Runs::makespanColumn));
     const QList<int> shown = Runs::columnsOf(*comparison_);
     if (side.seconds() > 0 && shown.contains(Runs::accuracyColumn)) parts << tr("%1 right").arg(cell(Runs::accuracyColumn));
     if (side.seconds() > 0 && shown.contains(Runs::payColumn))
         parts << cell(Runs::payColumn);
-    else if (columns() == 1 && side.seconds() > 0)
-        parts << cell(Runs::ratioColumn) << tr("%1 busy").arg(cell(Runs::utilisationColumn))
-              << (side.digest->jobs ? tr("mean wait %1").arg(cell(Runs::meanWaitColumn))
-                                    : tr("%1 moved").arg(cell(Runs::movedColumn)));
+    else if (columns() == 1 && side.seconds() > 0 && side.digest->jobs)
+        parts << tr("mean wait %1").arg(cell(Runs::meanWaitColumn));
+    else if (const auto path = side.view.path(); path && columns() == 1 && comparison_->metric().isMakespan())
+        parts << tr("the critical path waits %1")
+                     .arg(comparison_->valueText(path->total.waitingForCore + path->total.waitingForData));
     if (columns() == 1 && side.seconds() > 0 && side.digest->bill && side.digest->bill->cost) parts << cell(Runs::costColumn);
     return parts.join(QStringLiteral(" · "));
 }
@@ -94,11 +83,10 @@ void PaneGrid::refresh() {
     for (std::size_t i = 0; i < count(); ++i) {
         const Pane& pane = panes_[i];
         const CompareSide& side = *comparison_->sides()[i];
-        if (pane.chooser != nullptr) pane.chooser->fillChoices();
-        pane.title->setText(titleOf(i, pane.chooser == nullptr));
+        pane.title->setText(titleOf(i));
         pane.title->setToolTip(side.wrong.isEmpty() ? QString() : plainTip(side.wrong));
         QFont weight = font();
-        weight.setBold(side.seconds() > 0 && side.seconds() == comparison_->best());
+        weight.setBold(side.value && i == comparison_->ranked().front());
         pane.title->setFont(weight);
         pane.timeline->canvas()->setAccessibleName(tr("Timeline of %1").arg(comparison_->nameOf(side)));
         pane.timeline->canvas()->setEmptyText(
@@ -112,7 +100,7 @@ std::vector<PaneGrid::Cell> PaneGrid::arrange(const QRect& area, int headHeight)
     const int axis = comparison_->linked() ? fontMetrics().height() + 9 : 0;
     const int cellWidth = area.width() / columns(), cellHeight = (area.height() - axis) / rows();
     std::vector<Cell> cells;
-    double gutter = cellWidth < kNarrowPane && strip_ == nullptr ? 0 : kTimelineGutter;
+    double gutter = cellWidth < kNarrowPane ? 0 : kTimelineGutter;
     for (const Pane& pane : panes_) {
         const int i = static_cast<int>(cells.size());
         const bool lowest = i + columns() >= static_cast<int>(count());
@@ -126,7 +114,6 @@ std::vector<PaneGrid::Cell> PaneGrid::arrange(const QRect& area, int headHeight)
     }
     gutter = std::min(gutter, std::ceil(cellWidth / 3.0));  // the same limit as in a single timeline
     for (const Pane& pane : panes_) pane.timeline->canvas()->setPaneGutter(gutter);
-    if (strip_ != nullptr) strip_->setGutter(static_cast<int>(gutter));
     return cells;
 }
 
@@ -139,24 +126,17 @@ std::vector<const TimeCanvas*> PaneGrid::canvases() const {
 bool PaneGrid::gatherLegend() { return legend_->gather(canvases(), timeline(0)->size(), false); }
 
 void PaneGrid::placePanes() {
-    const int room = width() / columns() - 2 * kPaneMargin, stripHeight = strip_ != nullptr ? strip_->sizeHint().height() : 0;
-    QSize chooser(0, 0);
-    for (const Pane& pane : panes_)
-        if (pane.chooser != nullptr) chooser = chooser.expandedTo(pane.chooser->sizeHint());
-    chooser.setWidth(std::min(chooser.width(), room * 2 / 3));
-    int headHeight = chooser.height();
-    for (const Pane& pane : panes_) headHeight = std::max(headHeight, pane.title->heightForWidth(room - chooser.width()) + 4);
-    const int foot = legend_->heightForWidth(width()) + stripHeight;
+    const int room = width() / columns() - 2 * kPaneMargin;
+    int headHeight = 0;
+    for (const Pane& pane : panes_) headHeight = std::max(headHeight, pane.title->heightForWidth(room) + 4);
+    const int foot = legend_->heightForWidth(width());
     setMinimumHeight(rows() * (headHeight + kLeastPaneHeight) + foot + fontMetrics().height() + 9);
     const std::vector<Cell> cells = arrange(rect().adjusted(0, 0, 0, -foot), headHeight);
     for (std::size_t i = 0; i < count(); ++i) {
-        if (panes_[i].chooser != nullptr)
-            panes_[i].chooser->setGeometry(QRect(cells[i].head.topLeft(), QSize(chooser.width(), headHeight)));
-        panes_[i].title->setGeometry(cells[i].head.adjusted(chooser.width(), 0, 0, 0));
+        panes_[i].title->setGeometry(cells[i].head);
         panes_[i].timeline->setGeometry(cells[i].body);
     }
-    if (strip_ != nullptr) strip_->setGeometry(0, height() - foot, width(), stripHeight);
-    legend_->setGeometry(0, height() - foot + stripHeight, width(), foot - stripHeight);
+    legend_->setGeometry(0, height() - foot, width(), foot);
 }
 
 void PaneGrid::resizeEvent(QResizeEvent*) {
@@ -170,7 +150,7 @@ void PaneGrid::paintFigure(QPainter& painter, const QRect& target) {
     int headHeight = 0;
     for (std::size_t i = 0; i < count(); ++i)
         headHeight =
-            std::max(headHeight, panes_[i].title->fontMetrics().boundingRect(room, kTitleFlags, titleOf(i, true)).height() + 8);
+            std::max(headHeight, panes_[i].title->fontMetrics().boundingRect(room, kTitleFlags, titleOf(i)).height() + 8);
     for (const Pane& pane : panes_) pane.timeline->finishRendering();
     PaneLegend legend;
     legend.gather(canvases(), arrange(target, headHeight).front().body.size(), true);
@@ -180,7 +160,7 @@ void PaneGrid::paintFigure(QPainter& painter, const QRect& target) {
         painter.save();
         painter.setFont(panes_[i].title->font());
         painter.setPen(Theme::instance().colors().text);
-        painter.drawText(cells[i].head, kTitleFlags, titleOf(i, true));
+        painter.drawText(cells[i].head, kTitleFlags, titleOf(i));
         painter.restore();
         panes_[i].timeline->paintVector(painter, cells[i].body);
     }

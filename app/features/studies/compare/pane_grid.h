@@ -12,9 +12,7 @@ class QLabel;
 
 namespace loom {
 
-class DifferenceStrip;
 class PaneLegend;
-class RunChooser;
 class TimeCanvas;
 class TimelineView;
 
@@ -25,8 +23,7 @@ class PaneGrid : public QWidget {
 public:
     static constexpr std::size_t kMaxStacked = 4;
 
-    // With `firstTwo` it shows only the first two runs and their difference.
-    PaneGrid(Comparison* comparison, bool firstTwo, QWidget* parent = nullptr);
+    explicit PaneGrid(Comparison* comparison);
 
     [[nodiscard]] static int columnsFor(std::size_t panes);
     [[nodiscard]] static int rowsFor(std::size_t panes);
@@ -36,16 +33,11 @@ public:
     [[nodiscard]] TimelineView* timeline(std::size_t place) const { return panes_[place].timeline; }
     void paintFigure(QPainter& painter, const QRect& target);
 
-signals:
-    void wrong(const QString& sentence);
-    void timeChosen(loom::Time time);
-
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
     struct Pane {
-        RunChooser* chooser = nullptr;  // null in small multiples
         QLabel* title = nullptr;
         TimelineView* timeline = nullptr;
     };
@@ -54,7 +46,7 @@ private:
     };
     [[nodiscard]] int columns() const { return columnsFor(count()); }
     [[nodiscard]] int rows() const { return rowsFor(count()); }
-    [[nodiscard]] QString titleOf(std::size_t place, bool named) const;
+    [[nodiscard]] QString titleOf(std::size_t place) const;
     // Also tells every timeline whether it has the axis and where its plot begins.
     std::vector<Cell> arrange(const QRect& area, int headHeight);
     // Returns whether the legend's texts have changed.
@@ -66,7 +58,6 @@ private:
     std::vector<Pane> panes_;
     PaneLegend* legend_;
     QTimer legendDelay_;
-    DifferenceStrip* strip_ = nullptr;
 };
 
 }  // namespace loom

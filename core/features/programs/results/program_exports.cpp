@@ -30,9 +30,16 @@ Result<Exported> clientHistory(const ExportSource& source) {
 }  // namespace
 
 Exporter historyExporter() {
-    return {"history",          "the clients' history as JSON lines", {"jsonl"},
-            ExportSubject::run, "all but the clients' operations",    clientHistory,
-            historyLosses, nullptr, false, [](const Scenario& scenario) { return !scenario.file.programs.empty(); }};
+    return {"history",
+            "the clients' history as JSON lines",
+            {"jsonl"},
+            ExportSubject::run,
+            "all but the clients' operations",
+            clientHistory,
+            historyLosses,
+            nullptr,
+            false,
+            [](const Scenario& scenario) { return !scenario.file.programs.empty(); }};
 }
 
 }  // namespace loom

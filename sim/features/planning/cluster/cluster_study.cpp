@@ -11,6 +11,7 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/io/text/shell_text.h"
+#include "core/results/measures/rough_duration.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/workload/workload_sources.h"

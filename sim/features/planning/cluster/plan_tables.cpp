@@ -6,6 +6,7 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
+#include "core/results/measures/rough_duration.h"
 #include "sim/features/planning/cluster/remarks.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/waits/advice.h"

@@ -7,10 +7,12 @@
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "sim/extension/sim_feature.h"
+#include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/study/spec_lists.h"
+#include "sim/features/studies/study/sweep_rows.h"
 #include "sim/features/studies/study/sweep_table.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 
@@ -18,28 +20,19 @@ namespace loom {
 
 namespace {
 
-// `alone`: it is the only input.
-Result<SweepPlan> planRound(ScenarioInput input, const GridRequest& request, bool alone, const Caller& caller) {
-    const std::vector<std::string> usual = splitList(kComparedSchedulers);
-    const std::vector<std::string>& words = request.schedulers.empty() ? usual : request.schedulers;
-    Result<std::vector<Spec>> schedulers = schedulerList(words, caller);
+// Without schedulers in the request, it takes those that suit the input.
+Result<SweepPlan> planRound(ScenarioInput input, const GridRequest& request, const Caller& caller) {
+    Result<std::vector<Spec>> schedulers =
+        schedulerList(request.schedulers.empty() ? splitList(kComparedSchedulers) : request.schedulers, caller);
     if (!schedulers) return schedulers.error();
     if (!request.overrides.sets("platform")) input.followJobLog(request.overrides);
     Messages unused;
     const Result<ScenarioPtr> scenario =
         resolveInput(input, request.overrides, *schedulers, holdingUnusedSettings(caller, unused));
     if (!scenario) return scenario.error();
+    if (request.schedulers.empty()) *schedulers = usualRivals(**scenario, kComparedSchedulers);
     if (hasNoTasks((*scenario)->file) && schedulers->size() > 1)
         caller.warn(Message("%1: without tasks, all schedulers give the same run; sweep a parameter instead", {input.label}));
-    // Most default schedulers are static, and cannot follow an autoscaler.
-    if (words == usual && alone && (*scenario)->file.autoscaling.rule)
-        schedulers = schedulerList({"fifo", "fcfs", "easy-count", "conservative-count", "sjf"}, caller);
-    if (request.schedulers.empty() && alone) {
-        std::vector<std::string> more;
-        callEach(simFeatures(), &SimFeature::addComparedSchedulers, **scenario, more);
-        const Spec& own = (*scenario)->file.scheduler;
-        for (const std::string& name : more) schedulers->push_back(name == own.name ? own : Spec{name, {}});
-    }
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
     if (!networks) return networks.error();
     SweepPlan plan{*scenario, {}, std::move(*schedulers), std::move(*networks), request.repeat, request.measures};
@@ -53,6 +46,11 @@ void addCases(const ComparedRound& round, const std::string& name, std::vector<C
     const std::size_t networks = std::max<std::size_t>(1, round.plan.networks.size());
     const std::size_t schedulers = round.plan.schedulers.size();
     if (round.result.rows.size() != networks * schedulers) return;
+    std::vector<bool> mayDraw;
+    for (const Spec& scheduler : round.plan.schedulers) mayDraw.push_back(mayDrawNumbers(scheduler));
+    std::vector<std::vector<double>> values;
+    values.reserve(round.result.rows.size());
+    for (const SweepRow& row : round.result.rows) values.push_back(rankedValues(round.plan, row));
     for (std::size_t n = 0; n < networks; ++n) {
         std::vector<ContestCase> bySeed;
         for (std::uint32_t seed = 0; seed < round.plan.repeat; ++seed) {
@@ -62,17 +60,41 @@ void addCases(const ComparedRound& round, const std::string& name, std::vector<C
                 {}};
             for (std::size_t s = 0; s < schedulers; ++s) {
                 const SweepRow& row = round.result.rows[s * networks + n];
-                if (seed >= row.makespans.size() || row.makespans[seed] <= 0) break;
+                if (seed >= values[s * networks + n].size() || row.makespans[seed] <= 0) break;
                 one.makespans.push_back(row.makespans[seed]);
+                if (round.plan.rankBy != kMakespanMetric) one.values.push_back(values[s * networks + n][seed]);
                 one.lowerBound = row.lowerBounds[seed];
             }
             if (one.makespans.size() == schedulers) bySeed.push_back(std::move(one));
         }
-        for (ContestCase& one : independentCases(std::move(bySeed))) cases.push_back(std::move(one));
+        for (ContestCase& one : independentCases(std::move(bySeed), mayDraw)) cases.push_back(std::move(one));
     }
 }
 
 }  // namespace
+
+ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<ScenarioInput>& inputs) {
+    constexpr std::string_view kSystem = "system ";
+    if (inputs.size() != 1 || !inputs.front().file || !request.grid.schedulers.empty() || !request.systems.empty())
+        return request;
+    for (const std::string& text : inputs.front().file->of<ComparisonChoices>().schedulers)
+        text.starts_with(kSystem) ? request.systems.push_back(text.substr(kSystem.size()))
+                                  : request.grid.schedulers.push_back(text);
+    return request;
+}
+
+Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest& request, const Caller& caller) {
+    std::string name = request.rankBy.empty() ? defaultRankMetric(*sweeps.front().base) : request.rankBy;
+    for (const SweepPlan& each : sweeps)
+        if (request.rankBy.empty() && defaultRankMetric(*each.base) != name) name = kMakespanMetric;
+    for (SweepPlan& each : sweeps) {
+        if (const Status known = checkMeasureName(*each.base, name); !known)
+            return request.rankBy.empty() ? failureAt("comparison.rankBy", known.error().cause)
+                                          : caller.blame("rank-by", known.error().cause);
+        each.rankBy = RankMetric(name).name;
+    }
+    return Done{};
+}
 
 Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, const ComparisonRequest& request,
                                       const Caller& caller) {
@@ -81,11 +103,14 @@ Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, 
     for (const ScenarioInput& input : inputs)
         for (const std::string& platform : request.platforms.empty() ? std::vector<std::string>(1) : request.platforms) {
             grid.overrides.platform = platform;
-            Result<SweepPlan> round = planRound(input, grid, inputs.size() == 1, caller);
+            Result<SweepPlan> round = planRound(input, grid, caller);
             if (!round) return round.error();
+            if (grid.schedulers.empty())
+                for (const Spec& scheduler : round->schedulers) grid.schedulers.push_back(scheduler.text());
             plan.sweeps.push_back(std::move(*round));
             plan.inputs.push_back(input.label);
         }
+    if (const Status chosen = chooseRankMetric(plan.sweeps, request, caller); !chosen) return chosen.error();
     return plan;
 }
 
@@ -98,13 +123,27 @@ std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vecto
     return rounds;
 }
 
+void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller) {
+    for (const ComparedRound& round : rounds) {
+        const SweepRow *kills = nullptr, *spares = nullptr;
+        for (const SweepRow& row : round.result.rows)
+            if (const SweptMeasure* killed = sweptMeasure(row, "killedJobs"); killed != nullptr && row.failure.empty())
+                (killed->mean > 0 ? kills : spares) = &row;
+        if (kills != nullptr && spares != nullptr)
+            return caller.warn(
+                Message("%1 ends jobs at their time limits and %2 does not, so they do different work; a batch "
+                        "policy with overrun=allow lets them finish",
+                        {kills->schedulers, spares->schedulers}));
+    }
+}
+
 Contest contestOf(const std::vector<ComparedRound>& rounds) {
     std::vector<std::string> contestants;
     for (const Spec& scheduler : rounds.front().plan.schedulers) contestants.push_back(scheduler.text());
     std::vector<ContestCase> cases;
     for (const ComparedRound& round : rounds)
         addCases(round, round.input + " on " + round.plan.base->platform->description(), cases);
-    return {std::move(contestants), std::move(cases)};
+    return {std::move(contestants), std::move(cases), RankMetric(rounds.front().plan.rankBy, rounds.front().plan.base.get())};
 }
 
 std::vector<SweptCase> sweptCases(const std::vector<ComparedRound>& rounds) {

@@ -11,14 +11,20 @@
 
 namespace loom {
 
-// The default schedulers of a comparison.
+// The default schedulers of a comparison on a task graph.
 inline constexpr const char* kComparedSchedulers = "fifo,round-robin,min-min,heft,peft";
 
 struct ComparisonRequest {
     GridRequest grid;
     std::vector<std::string> platforms;  // empty: each input's own
     std::vector<std::string> systems;    // see system_comparison.h
+    std::string rankBy = {};             // empty: the metric that suits all inputs, or else the makespan
 };
+
+// The request with the schedulers and systems of the input's key "comparison", if it names none and has one input.
+ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<ScenarioInput>& inputs);
+// Sets SweepPlan::rankBy of all sweeps.
+Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest& request, const Caller& caller);
 
 // A sweep for each input and platform.
 struct ComparisonPlan {
@@ -37,6 +43,8 @@ struct ComparedRound {
 // The rounds up to the first cancelled one; later rounds have hardly begun.
 std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vector<SweepResult>& results);
 
+// Warns where only some of the schedulers end jobs at their time limits.
+void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller);
 Contest contestOf(const std::vector<ComparedRound>& rounds);
 std::vector<SweptCase> sweptCases(const std::vector<ComparedRound>& rounds);
 // With contestSection(), the data of `compare --json`. Rows name their input and platform where there are several rounds, and

@@ -27,7 +27,9 @@ const SweptMeasure* sweptMeasure(const SweepRow& row, const std::string& name) {
 
 std::vector<std::string> lackingMeasures(const std::vector<SweptCase>& cases) {
     std::vector<std::string> lacks;
-    for (const std::string& name : cases.front().plan->measures) {
+    std::vector<std::string> names = cases.front().plan->measures;
+    if (ranges::count(names, cases.front().plan->rankBy) == 0) names.push_back(cases.front().plan->rankBy);
+    for (const std::string& name : names) {
         std::string lack;
         const auto has = [&](const SweepRow& row) {
             const SweptMeasure* measure = sweptMeasure(row, name);

@@ -88,6 +88,7 @@ public:
           figures_(columnsOfSweptRows(result, &SweepRow::figures)),
           measures_(columnsOfSweptRows(result, &SweepRow::measures)),
           recorded_(recordedWaitsOf(*plan.base)) {
+        ranksByMakespan_ = plan.rankBy == "makespan";
         for (const SweepRow& row : result.rows) {
             if (row.failure.empty()) best_ = std::min(best_, mean(row.makespans));
             if (!options.deadline)
@@ -140,7 +141,7 @@ private:
     void addMetricColumns(std::vector<ReportColumn>& all) const {
         all.insert(all.end(), {{"makespan", titleIf(showsMakespan_, Text("makespan")), nullptr, "s"},
                                {"ci95", titleIf(showsMakespan_, Text("± 95 %")), nullptr, "s"},
-                               {"", titleIf(showsMakespan_, Text("vs best"))},
+                               {"", titleIf(showsMakespan_ && ranksByMakespan_, Text("vs best"))},
                                {"repeats"},
                                {"speedup", titleIf(showsTasks_, Text("speed-up"))},
                                {"efficiency", titleIf(showsTasks_, Text("efficiency"))},
@@ -268,7 +269,7 @@ private:
     double best_ = std::numeric_limits<double>::infinity();  // s, the shortest makespan
     double longest_ = 0;                                     // s; it gives all times of a column their unit
     std::vector<bool> isNearMakespan_;                       // by time column; such a column has the unit of the makespans
-    bool showsMakespan_ = false, showsTasks_ = false, showsPrograms_ = false;
+    bool ranksByMakespan_ = true, showsMakespan_ = false, showsTasks_ = false, showsPrograms_ = false;
 };
 
 }  // namespace

@@ -115,6 +115,10 @@ Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& 
     plan.measures = comparedMeasures(plan.sweeps, request.grid.measures);
     for (SweepPlan& each : plan.sweeps)
         for (const ComparedMeasure& measure : plan.measures) each.measures.push_back(measure.name);
+    if (const Status chosen = chooseRankMetric(plan.sweeps, request, caller); !chosen) return chosen.error();
+    if (const std::string& name = plan.sweeps.front().rankBy;
+        name != kMakespanMetric && ranges::count(plan.measures, name, &ComparedMeasure::name) == 0)
+        plan.measures.push_back({name, name});
     return plan;
 }
 

@@ -5,8 +5,10 @@
 #include "core/features/studies/tournament_file.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/scenario_paths.h"
+#include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/named_files.h"
 #include "core/schedule/scheduler.h"
+#include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/study/spec_lists.h"
 #include "sim/features/studies/sweep/axis.h"
 
@@ -17,6 +19,7 @@ namespace {
 Result<ScenarioFile> askedWorkflow(ScenarioInput input, const std::vector<TournamentCluster>& clusters,
                                    const TournamentRequest& request, const Caller& caller) {
     if (!input.file) return input.file.error();
+    if (!request.overrides.sets("platform")) input.followJobLog(request.overrides);
     ScenarioFile& file = *input.file;
     if (const Message outside = warningOfFilesOutside(input.path, namedFiles(file)); !outside.empty())
         caller.warn(Message("%1: %2", {input.label, outside}));
@@ -66,6 +69,13 @@ Result<Tournament> askTournament(std::vector<ScenarioInput> inputs, const Tourna
         if (!workflow) return workflow.error();
         question.workflows.push_back(std::move(*workflow));
     }
+    if (request.schedulers.empty() && !question.workflows.empty())  // prepareTournament() reports a case that cannot be built
+        if (Result<ScenarioFile> first = question.scenarioOf({})) {
+            useScheduler(*first, {"fifo", {}});  // which no scenario refuses
+            if (const Result<ScenarioPtr> scenario = resolveScenario(std::move(*first)))
+                question.schedulers = usualRivals(**scenario, kUsualSchedulers);
+        }
+    question.rankBy = request.rankBy;
     question.seed = request.seed.value_or(question.seed);
     question.seeds = request.repeat.value_or(question.seeds);
     return Tournament{std::move(question)};

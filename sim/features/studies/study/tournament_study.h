@@ -18,6 +18,7 @@ struct TournamentRequest {
     Overrides overrides;  // only assumptions and settings
     std::optional<std::uint64_t> seed;
     std::optional<std::uint32_t> repeat;
+    std::string rankBy = {};
 };
 
 // Makes a tournament without results. The inputs must come from asTournamentWorkflow().

@@ -36,28 +36,32 @@ double studentizedRange95(std::size_t groups) {
     return high;
 }
 
-std::vector<ContestCase> independentCases(std::vector<ContestCase> bySeed) {
+std::vector<ContestCase> independentCases(std::vector<ContestCase> bySeed, const std::vector<bool>& mayDraw) {
     if (bySeed.size() < 2) return bySeed;
-    const ContestCase& first = bySeed.front();
-    const auto isSteady = [&](std::size_t c) {
-        return ranges::all_of(bySeed, [&](const ContestCase& one) { return one.makespans[c] == first.makespans[c]; });
-    };
-    bool drawn = true;
-    for (std::size_t c = 0; c < first.makespans.size(); ++c) drawn = drawn && !isSteady(c);
-    if (drawn) return bySeed;
-    ContestCase one{first.name, first.lowerBound, {}, bySeed.size()};
-    for (std::size_t c = 0; c < first.makespans.size(); ++c) {
-        std::vector<double> values;
-        for (const ContestCase& seed : bySeed) values.push_back(seed.makespans[c]);
-        one.makespans.push_back(isSteady(c) ? values.front() : mean(values));  // a mean of equals may round
-    }
-    return {std::move(one)};
+    ContestCase one = bySeed.front();
+    one.seeds = bySeed.size();
+    std::vector<bool> varies(mayDraw.size());
+    for (const auto column : {&ContestCase::makespans, &ContestCase::values})
+        for (std::size_t c = 0; c < (one.*column).size(); ++c) {
+            std::vector<double> values;
+            for (const ContestCase& seed : bySeed) values.push_back((seed.*column)[c]);
+            if (ranges::count(values, values.front()) == std::ssize(values)) continue;  // a mean of equals may round
+            if (!mayDraw[c]) return bySeed;
+            varies[c] = true;
+            (one.*column)[c] = mean(values);
+        }
+    const bool isDrawn = ranges::any_of(bySeed, [&](const ContestCase& seed) { return seed.lowerBound != one.lowerBound; });
+    return isDrawn || std::count(varies.begin(), varies.end(), false) == 0 ? bySeed : std::vector{std::move(one)};
 }
 
-Contest::Contest(std::vector<std::string> contestants, std::vector<ContestCase> cases)
-    : contestants_(std::move(contestants)), cases_(std::move(cases)) {}
-
-double Contest::best(const ContestCase& one) const { return *std::min_element(one.makespans.begin(), one.makespans.end()); }
+Contest::Contest(std::vector<std::string> contestants, std::vector<ContestCase> cases, RankMetric metric)
+    : contestants_(std::move(contestants)), cases_(std::move(cases)), metric_(std::move(metric)) {
+    std::vector<double> all;
+    for (const ContestCase& one : cases_) all.insert(all.end(), one.values.begin(), one.values.end());
+    const CostScale scale(metric_, all);
+    for (const ContestCase& one : cases_)
+        for (double& value : costs_.emplace_back(metric_.isMakespan() ? one.makespans : one.values)) value = scale.costOf(value);
+}
 
 std::vector<Standing> Contest::standings() const {
     std::vector<Standing> standings(contestants_.size());
@@ -69,12 +73,12 @@ std::vector<Standing> Contest::standings() const {
         standing.meanRank = standing.boundRatio = 0;
         for (std::size_t i = 0; i < cases_.size(); ++i) {
             const ContestCase& one = cases_[i];
-            const double own = one.makespans[c];
-            ratios[i] = own / best(one);
-            standing.boundRatio += (one.lowerBound > 0 ? own / one.lowerBound : 1) / count;
-            if (own == best(one)) ++standing.best;
-            const auto better = ranges::count_if(one.makespans, [&](double other) { return other < own; });
-            const auto equal = ranges::count(one.makespans, own);
+            const double own = costs_[i][c], best = std::ranges::min(costs_[i]);
+            ratios[i] = own / best;
+            standing.boundRatio += (one.lowerBound > 0 ? one.makespans[c] / one.lowerBound : 1) / count;
+            if (own == best) ++standing.best;
+            const auto better = ranges::count_if(costs_[i], [&](double other) { return other < own; });
+            const auto equal = ranges::count(costs_[i], own);
             standing.meanRank += (static_cast<double>(better) + (static_cast<double>(equal) + 1) / 2) / count;
         }
         standing.meanRatio = mean(ratios);
@@ -85,20 +89,20 @@ std::vector<Standing> Contest::standings() const {
 }
 
 PairedDifference Contest::difference(std::size_t a, std::size_t b) const {
-    std::vector<double> differences;
-    for (const ContestCase& one : cases_) differences.push_back((one.makespans[a] - one.makespans[b]) / one.makespans[b]);
-    return {mean(differences), halfWidth95(differences)};
+    std::vector<double> logarithms;
+    for (const std::vector<double>& costs : costs_) logarithms.push_back(std::log(costs[a] / costs[b]));
+    return {std::expm1(mean(logarithms)), std::exp(mean(logarithms)) * std::sinh(halfWidth95(logarithms))};
 }
 
 std::size_t Contest::wins(std::size_t a, std::size_t b) const {
     return static_cast<std::size_t>(
-        ranges::count_if(cases_, [&](const ContestCase& one) { return one.makespans[a] < one.makespans[b]; }));
+        ranges::count_if(costs_, [&](const std::vector<double>& costs) { return costs[a] < costs[b]; }));
 }
 
 double Contest::profile(std::size_t contestant, double factor) const {
     if (cases_.empty()) return 0;
-    const auto within = ranges::count_if(cases_, [&](const ContestCase& one) {
-        return one.makespans[contestant] <= factor * best(one);
+    const auto within = ranges::count_if(costs_, [&](const std::vector<double>& costs) {
+        return costs[contestant] <= factor * std::ranges::min(costs);
     });
     return static_cast<double>(within) / static_cast<double>(cases_.size());
 }

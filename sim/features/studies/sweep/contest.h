@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "core/features/studies/rank_metric.h"
+
 namespace loom {
 
 // One case all contestants ran on under the same random numbers.
@@ -13,16 +15,17 @@ struct ContestCase {
     double lowerBound = 0;          // s, no contestant can do better
     std::vector<double> makespans;  // s, positive, by contestant
     std::size_t seeds = 1;          // it stands for so many; makespans are their means
+    std::vector<double> values{};   // of the contest's metric, by contestant; empty where that is the makespan
 };
 
-// The cases that count of one scenario under several seeds. Where some contestant takes exactly as long under every seed, nothing
-// in the scenario is drawn, at most in other contestants: the seeds repeat one case, and counting them as several would make every
-// interval too narrow. Then it is one case of mean makespans; else all are given back.
-std::vector<ContestCase> independentCases(std::vector<ContestCase> bySeed);
+// The cases that count of one scenario under several seeds. Where only contestants that `mayDraw` random numbers differ between
+// the seeds, and not all contestants do, nothing in the scenario is drawn: counting the seeds as cases would make every interval
+// too narrow. Then it is one case of means; else all are given back.
+std::vector<ContestCase> independentCases(std::vector<ContestCase> bySeed, const std::vector<bool>& mayDraw);
 
 // What a contestant did over all cases. Ratios are to the best of the case; ranks start at 1, equals share the mean of theirs.
 struct Standing {
-    double meanRatio = 1;   // makespan / best
+    double meanRatio = 1;   // cost / best; see CostScale
     double ratio95 = 0;     // half the width of the 95 % interval of that mean (Student's t)
     double worstRatio = 1;
     double boundRatio = 1;  // mean of makespan / lower bound
@@ -30,7 +33,7 @@ struct Standing {
     std::size_t best = 0;   // cases in which nobody was better
 };
 
-// Of contestants a and b: the mean of (a - b) / b over the cases, and half the width of its 95 % interval. Paired, so that
+// Of contestants a and b: the geometric mean of a / b over the cases minus 1, and half the width of its 95 % interval. Paired, so that
 // what makes a case hard for both does not blur it.
 struct PairedDifference {
     double mean = 0;
@@ -40,7 +43,8 @@ struct PairedDifference {
 // Pure; all arguments must have one makespan a contestant in every case.
 class Contest {
 public:
-    Contest(std::vector<std::string> contestants, std::vector<ContestCase> cases);
+    Contest(std::vector<std::string> contestants, std::vector<ContestCase> cases, RankMetric metric = RankMetric());
+    [[nodiscard]] const RankMetric& metric() const { return metric_; }
 
     [[nodiscard]] const std::vector<std::string>& contestants() const { return contestants_; }
     [[nodiscard]] const std::vector<ContestCase>& cases() const { return cases_; }
@@ -56,10 +60,10 @@ public:
     [[nodiscard]] double criticalDifference() const;
 
 private:
-    [[nodiscard]] double best(const ContestCase& one) const;
-
     std::vector<std::string> contestants_;
     std::vector<ContestCase> cases_;
+    RankMetric metric_;
+    std::vector<std::vector<double>> costs_;  // by case and contestant
 };
 
 // The value that the range of `groups` independent standard normals exceeds with probability 0.05: the studentized range

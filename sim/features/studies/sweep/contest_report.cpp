@@ -4,6 +4,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 
@@ -52,7 +53,7 @@ ReportTable standingsInOrder(const Contest& contest, const ContestOrder& order) 
                        {"ratioToBest", Text("vs best"), excess},
                        {"ci95", Text("± 95 %"), percentOf},
                        {"worstRatio", Text("worst"), excess},
-                       {"ratioToBound", Text("vs bound"), multiple},
+                       {"ratioToBound", titleIf(contest.metric().isMakespan(), Text("vs bound")), multiple},
                        {"", Text("vs first ± 95 %")}});
     const std::vector<Standing> standings = contest.standings();
     for (const std::size_t c : order) {
@@ -102,8 +103,10 @@ ReportValue contestMatrixData(const ReportTable& table) {
 }
 
 ReportValue contestData(const Contest& contest) {
-    ReportTable cases({{"name"}, {"lowerBound"}, {"makespans"}, {"seeds"}});
-    for (const ContestCase& one : contest.cases()) cases.add({one.name, one.lowerBound, one.makespans, one.seeds});
+    ReportTable cases({{"name"}, {"lowerBound"}, {"makespans"}, {"seeds"}, {"values"}});
+    for (const ContestCase& one : contest.cases())
+        cases.add(
+            {one.name, one.lowerBound, one.makespans, one.seeds, contest.metric().isMakespan() ? one.makespans : one.values});
     const ContestOrder order = contestantsAsGiven(contest);
     return ReportValue::object(
         {{"contestants", contest.contestants()},
@@ -113,7 +116,8 @@ ReportValue contestData(const Contest& contest) {
          {"differences", contestMatrixData(headToHeadTable(contest, order, {}, contestDifferenceCell))},
          {"profile", ReportValue::object({{"factors", std::vector(std::begin(kProfileFactors), std::end(kProfileFactors))},
                                           {"shares", contestMatrixData(contestProfileTable(contest, order))}})},
-         {"criticalDifference", contest.criticalDifference()}});
+         {"criticalDifference", contest.criticalDifference()},
+         {"rankBy", contest.metric().name}});
 }
 
 }  // namespace
@@ -127,9 +131,12 @@ ReportSection contestSection(const Contest& contest) {
     const ContestOrder order = contestantsByRank(contest);
     section.table(standingsInOrder(contest, order));
     section.paragraph(
-        Text("vs best, worst: how much longer than the best of the case (arithmetic mean, largest); vs bound: mean multiple of "
-             "its lower bound;"));
-    section.line(Text("vs first: the mean difference to the first row, paired by case"));
+        Message("vs best, worst: how far behind the best of the case in %1 (arithmetic mean, largest);%select{| vs bound: mean "
+                "multiple of its lower bound;}2",
+                {contest.metric().title, contest.metric().isMakespan()}));
+    section.line(Text("vs first: the difference to the first row, as a geometric mean over the cases"));
+    if (ranges::any_of(contest.cases(), [](const ContestCase& one) { return ranges::count(one.values, 0.0) > 0; }))
+        section.line(Text("a result is 0, so the percentages are of results that are raised by a hundredth of their range"));
     if (const double apart = contest.criticalDifference(); std::isfinite(apart))
         section.paragraph(
             Message("mean ranks at least %1 apart differ significantly (Nemenyi test, 5 %)", {formatNumber(apart, 3)}));

@@ -45,22 +45,35 @@ std::vector<std::vector<TrialResults>> countedTrials(const Tournament& tournamen
 
 // By scheduler, for those of `field`. Notes their makespans and how often each was fastest.
 std::vector<SeedScores> scoreField(const std::vector<std::vector<TrialResults>>& bySeed, const std::vector<std::size_t>& field,
-                                   Ranking& ranking) {
-    std::vector<SeedScores> scores(ranking.ranks.size(), SeedScores(bySeed.size()));
+                                   const RankMetric& metric, Ranking& ranking) {
+    std::vector<double> values;
+    const auto valueOf = [&](const TournamentResult& run) {
+        return metric.isMakespan() ? std::max(run.makespan, kShortestMakespan) : run.value;
+    };
+    for (const std::vector<TrialResults>& trials : bySeed)
+        for (const TrialResults trial : trials)
+            for (const std::size_t s : field) values.push_back(valueOf(trial[s]));
+    const CostScale scale(metric, values);
+    std::vector<SeedScores> scores(ranking.ranks.size(), SeedScores(bySeed.size())), lengths = scores;
     std::vector<ContestCase> cases;
     for (std::size_t seed = 0; seed < bySeed.size(); ++seed)
         for (const TrialResults trial : bySeed[seed]) {
-            std::vector<double>& makespans = cases.emplace_back().makespans;
+            std::vector<double>& costs = cases.emplace_back().makespans;
+            const auto trials = static_cast<double>(bySeed[seed].size());
             for (const std::size_t s : field) {
-                makespans.push_back(std::max(trial[s].makespan, kShortestMakespan));
-                scores[s][seed] += std::log(makespans.back()) / static_cast<double>(bySeed[seed].size());
+                costs.push_back(scale.costOf(valueOf(trial[s])));
+                scores[s][seed] += std::log(costs.back()) / trials;
+                lengths[s][seed] += std::log(std::max(trial[s].makespan, kShortestMakespan)) / trials;
             }
         }
     const std::vector<Standing> standings = Contest(std::vector<std::string>(field.size()), std::move(cases)).standings();
     for (std::size_t i = 0; i < field.size(); ++i) {
         const SeedScores& own = scores[field[i]];
-        ranking.ranks[field[i]] = {
-            .bestRank = 1, .worstRank = field.size(), .makespan = std::exp(mean(own)), .fastest = standings[i].best};
+        ranking.ranks[field[i]] = {.bestRank = 1,
+                                   .worstRank = field.size(),
+                                   .makespan = std::exp(mean(lengths[field[i]])),
+                                   .fastest = standings[i].best,
+                                   .value = scale.valueOf(std::exp(mean(own)))};
         ranking.ranks[field[i]].steady = own.size() > 1 && std::ranges::min(own) == std::ranges::max(own);
         ranking.seedsMatter |= std::ranges::min(own) != std::ranges::max(own);
     }
@@ -99,9 +112,11 @@ Ranking rankCases(const Tournament& tournament, std::size_t firstCase, std::size
     if (bySeed.empty()) return ranking;
     std::vector<std::size_t> field = ranking.order;
     ranges::erase_if(field, [&](std::size_t s) { return ranking.ranks[s].failures > 0; });
-    const std::vector<SeedScores> scores = scoreField(bySeed, field, ranking);
-    std::ranges::sort(ranking.order, {},
-                      [&](std::size_t s) { return std::tuple(ranking.ranks[s].failures, ranking.ranks[s].makespan, s); });
+    const RankMetric metric(tournament.question.rankBy);
+    const std::vector<SeedScores> scores = scoreField(bySeed, field, metric, ranking);
+    std::ranges::sort(ranking.order, {}, [&](std::size_t s) {
+        return std::tuple(ranking.ranks[s].failures, (metric.prefersMore ? -1 : 1) * ranking.ranks[s].value, s);
+    });
     for (const std::size_t s : field) {
         const SeedScores behind = pairedDifferences(scores[s], scores[ranking.order.front()]);
         const double centre = mean(behind), half = halfWidth95(behind);
@@ -134,6 +149,7 @@ std::optional<std::size_t> Ranking::winner() const {
 
 TournamentRanking rankTournament(const Tournament& tournament) {
     TournamentRanking all{rankCases(tournament, 0, tournament.question.cases())};
+    all.metric = RankMetric(tournament.question.rankBy);
     const std::size_t first = all.overall.order.front();
     for (std::size_t c = 0; c < tournament.question.cases(); ++c) {
         const Ranking& here = all.cases.emplace_back(rankCases(tournament, c, 1));

@@ -4,6 +4,7 @@
 #include <optional>
 #include <vector>
 
+#include "core/features/studies/rank_metric.h"
 #include "core/features/studies/tournament.h"
 
 namespace loom {
@@ -14,11 +15,12 @@ inline constexpr std::size_t kLeastRankedSeeds = 5;
 struct SchedulerRank {
     std::size_t bestRank = 0, worstRank = 0;  // 95 % interval, simultaneous for all schedulers; 0: not ranked
     double makespan = 0;                      // s, geometric mean
-    double ratio = 1;                         // makespan relative to the first scheduler's
+    double ratio = 1;                         // its cost (see CostScale) relative to the first scheduler's
     double ratioLow = 1, ratioHigh = 1;       // 95 % interval of that, paired by seed
     std::size_t fastest = 0;                  // trials in which no ranked scheduler was faster
     std::size_t failures = 0;                 // trials that it did not finish and another did
     bool steady = false;                      // its score is the same under each of several seeds
+    double value = 0;                         // of the tournament's metric, geometric mean
     [[nodiscard]] bool ranked() const { return bestRank > 0; }
 };
 
@@ -58,6 +60,7 @@ struct TournamentRanking {
     std::vector<Ranking> cases{};
     std::optional<Reversal> reversal{};
     SteadyCases steady{};
+    RankMetric metric{};  // "faster" means better in it
 };
 
 TournamentRanking rankTournament(const Tournament& tournament);

@@ -55,6 +55,7 @@ std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& 
     }
     if (scenario.report.cluster && scenario.system == nullptr)
         for (const char* name : {"mean(wait)", "p95(wait)"}) add(name);
+    if (plan.rankBy != "makespan") add(plan.rankBy);
     return names;
 }
 
@@ -261,6 +262,7 @@ SweepResult collect(PlanWork& work) {
             if (!row.failure.empty()) continue;
             row.makespans.push_back(slot.makespan);
             row.lowerBounds.push_back(slot.lowerBound);
+            for (std::size_t k = 0; k < row.measures.size(); ++k) row.measures[k].values.push_back(slot.measureAt(k));
         }
         average(work, point, row);
         for (SweptMeasure& each : row.measures)
@@ -268,7 +270,7 @@ SweepResult collect(PlanWork& work) {
         averageWithFailedRuns(work, point, done, row);
         // What nobody asked for goes where there is none, such as money without prices. A run that failed is not cheap.
         const auto unasked = row.measures.begin() + std::min(std::ssize(row.measures), std::ssize(work.plan->measures));
-        row.measures.erase(std::remove_if(unasked, row.measures.end(), [](const SweptMeasure& each) { return !each.lack.empty(); }), row.measures.end());
+        row.measures.erase(std::remove_if(unasked, row.measures.end(), [&](const SweptMeasure& each) { return !each.lack.empty() && each.name != work.plan->rankBy; }), row.measures.end());
         result.cancelled |= done < work.plan->repeat;
         if (done > 0) result.rows.push_back(std::move(row));
     }
@@ -296,6 +298,12 @@ FarmedRuns farmedRunsOf(SharedWork& shared, const Progress& progress) {
 }
 
 }  // namespace
+
+std::vector<double> rankedValues(const SweepPlan& plan, const SweepRow& row) {
+    const auto found = ranges::find(row.measures, plan.rankBy, &SweptMeasure::name);
+    if (found == row.measures.end()) return row.makespans;
+    return {found->values.begin(), ranges::find_if(found->values, [](double value) { return !std::isfinite(value); })};
+}
 
 Result<SweepResult> sweep(const SweepPlan& plan, unsigned threads, Progress& progress) {
     Result<std::vector<SweepResult>> results = sweep(std::span(&plan, 1), threads, progress);

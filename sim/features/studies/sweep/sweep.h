@@ -29,6 +29,7 @@ struct SweepPlan {
     std::vector<Spec> networks;    // empty: the scenario's
     std::uint32_t repeat = 1;
     std::vector<std::string> measures{};  // for SweepRow::measures, as RunMeasures::value() takes them
+    std::string rankBy = "makespan";      // of a comparison; it is the last of SweepRow::measures, unless it is among the others
 };
 
 // Over the seeds that have a makespan in the row.
@@ -39,6 +40,7 @@ struct SweptMeasure {
     double half95 = 0;    // half the width of the mean's 95 % interval
     std::string lack{};  // why the first seed has no value
     std::string currency{};  // a system's metric may have another currency than the row's prices
+    std::vector<double> values{};  // by seed, as SweepRow::makespans; NaN where a run has none
 };
 
 struct ProgramFigure {
@@ -80,6 +82,9 @@ struct SweepResult {
     std::size_t points = 0;      // of the whole grid
     bool cancelled = false;      // not everything was done
 };
+
+// The values of SweepPlan::rankBy by seed, up to the first run that failed or has none.
+std::vector<double> rankedValues(const SweepPlan& plan, const SweepRow& row);
 
 inline constexpr std::size_t kMostSweepRuns = 1'000'000;
 

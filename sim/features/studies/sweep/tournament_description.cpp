@@ -37,6 +37,9 @@ Message TournamentDescription::verdict(const Ranking& of) const {
     const std::string first = schedulerName(of.order[0]);
     const SchedulerRank& second = of.ranks[of.order[1]];
     if (!second.ranked()) return Message("Only %1 finished every run that counts.", {first});
+    const RankMetric& metric = ranking_->metric;
+    if (of.winner() && !metric.isMakespan())
+        return comparisonVerdict(metric, {first, of.ranks[of.order[0]].value}, {schedulerName(of.order[1]), second.value}, 0);
     if (of.winner())
         return Message(of.trials > of.seeds ? Text("%1 is best on average: the next, %2, takes %3 longer.")
                                             : Text("%1 is best here: the next, %2, takes %3 longer."),
@@ -47,16 +50,17 @@ Message TournamentDescription::verdict(const Ranking& of) const {
     for (const std::size_t s : contenders) names.push_back(Message::verbatim(schedulerName(s)));
     const Message who = names.size() > names_.maxListed ? Message("%1 schedulers", {names.size()}) : joinAsList(names);
     const bool equal = ranges::all_of(contenders, [&](std::size_t s) { return of.ranks[s].ratioHigh == 1; });
-    return equal ? Message("No single winner: %1 are equally fast.", {who})
-                 : Message("No clear winner: %1 seeds do not tell %2 apart.", {of.seeds, who});
+    return equal
+               ? Message("No single winner: %1 are %select{equal in %3|equally fast}2.", {who, metric.isMakespan(), metric.title})
+               : Message("No clear winner: %1 seeds do not tell %2 apart.", {of.seeds, who});
 }
 
 Message TournamentDescription::reversal() const {
     const std::optional<Reversal>& found = ranking_->reversal;
     if (!found) return {};
-    return Message("The order is reversed with %1: there %2 takes %3 longer than %4.",
+    return Message("The order is reversed with %1: there %2 %select{is %3 behind|takes %3 longer than}5 %4.",
                    {caseName(found->caseIndex), schedulerName(ranking_->overall.order[0]), excessPercent(found->ratio),
-                    schedulerName(found->scheduler)});
+                    schedulerName(found->scheduler), ranking_->metric.isMakespan()});
 }
 
 Message TournamentDescription::lostTrials() const {
@@ -90,6 +94,7 @@ Message TournamentDescription::aheadOf(const Ranking& of, std::size_t scheduler)
 }
 
 ReportTable TournamentDescription::rankTable(const Ranking& of) const {
+    const RankMetric& metric = ranking_->metric;
     ReportTable table({{"", Text("rank", "tournament")},
                        {"scheduler", Text("scheduler")},
                        {"bestRank"},
@@ -99,10 +104,11 @@ ReportTable TournamentDescription::rankTable(const Ranking& of) const {
                        {"ratioLow"},
                        {"ratioHigh"},
                        {"", Text("95 % interval")},
-                       {"fastest", Text("fastest")},
+                       {"fastest", metric.isMakespan() ? Text("fastest") : Text("best in")},
                        {"failures", Text("failed")},
                        {"", Text("significantly ahead of")},
                        {"failure"}});
+    if (!metric.isMakespan()) table.columns.push_back({"value", metric.title});
     const ReportCell none;
     for (const std::size_t s : of.order) {
         const SchedulerRank& rank = of.ranks[s];
@@ -114,10 +120,14 @@ ReportTable TournamentDescription::rankTable(const Ranking& of) const {
         }
         const std::string worst = rank.bestRank == rank.worstRank ? "" : "-" + std::to_string(rank.worstRank);
         const Message interval("%1 to %2", {percentDifference(rank.ratioLow, 1), percentDifference(rank.ratioHigh, 1)});
-        table.add({std::to_string(rank.bestRank) + worst, name, rank.bestRank, rank.worstRank, rank.makespan, rank.ratio,
-                   of.seeds > 1 ? rank.ratioLow : none, of.seeds > 1 ? rank.ratioHigh : none,
-                   rank.ratioLow == rank.ratioHigh ? none : interval,
-                   ReportCell(rank.fastest, Message("%1 of %2", {rank.fastest, of.trials})), rank.failures, aheadOf(of, s)});
+        ReportRow row(
+            {std::to_string(rank.bestRank) + worst, name, rank.bestRank, rank.worstRank, rank.makespan,
+             rank.ratio > 1 && of.ranks[of.order[0]].value == 0 ? ReportCell(rank.ratio, kNoFigure) : ReportCell(rank.ratio),
+             of.seeds > 1 ? rank.ratioLow : none, of.seeds > 1 ? rank.ratioHigh : none,
+             rank.ratioLow == rank.ratioHigh ? none : interval,
+             ReportCell(rank.fastest, Message("%1 of %2", {rank.fastest, of.trials})), rank.failures, aheadOf(of, s)});
+        if (!metric.isMakespan()) row.insert(row.end(), {ReportCell::absent(), ReportCell(rank.value, metric.text(rank.value))});
+        table.add(std::move(row));
     }
     return table;
 }
@@ -139,27 +149,32 @@ ReportTable TournamentDescription::runTable() const {
         const TournamentCell at = question.cellOf(run);
         const TournamentResult& result = self.tournament_->results[run];
         const std::uint64_t seed = question.seed + at.repetition;
-        return {question.workflowOf(at.caseIndex).name,
-                clusterName(question.clusterOf(at.caseIndex)),
-                self.caseName(at.caseIndex),
-                ReportCell(question.schedulerName(at.scheduler), self.schedulerName(at.scheduler)),
-                seed,
-                std::to_string(seed),  // a window would copy the number as a double, which rounds large seeds
-                result.finished() ? ReportCell(result.makespan) : ReportCell(),
-                result.fingerprint,
-                result.failure};
+        ReportRow cells{question.workflowOf(at.caseIndex).name,
+                        clusterName(question.clusterOf(at.caseIndex)),
+                        self.caseName(at.caseIndex),
+                        ReportCell(question.schedulerName(at.scheduler), self.schedulerName(at.scheduler)),
+                        seed,
+                        std::to_string(seed),  // a window would copy the number as a double, which rounds large seeds
+                        result.finished() ? ReportCell(result.makespan) : ReportCell(),
+                        result.fingerprint,
+                        result.failure};
+        if (const RankMetric& metric = self.ranking_->metric; !metric.isMakespan())
+            cells.push_back(result.finished() ? ReportCell(result.value, metric.text(result.value)) : ReportCell());
+        return cells;
     };
-    return {{{"workflow"},
-             {"cluster"},
-             {"", Text("case")},
-             {"scheduler", Text("scheduler")},
-             {"seed"},
-             {"", Text("seed")},
-             {"makespan", Text("makespan"), seconds, "s"},
-             {"fingerprint", Text("fingerprint")},
-             {"failure", Text("failure", "why a run failed")}},
-            tournament_->results.size(),
-            row};
+    ReportTable table{{{"workflow"},
+                       {"cluster"},
+                       {"", Text("case")},
+                       {"scheduler", Text("scheduler")},
+                       {"seed"},
+                       {"", Text("seed")},
+                       {"makespan", Text("makespan"), seconds, "s"},
+                       {"fingerprint", Text("fingerprint")},
+                       {"failure", Text("failure", "why a run failed")}},
+                      tournament_->results.size(),
+                      row};
+    if (!ranking_->metric.isMakespan()) table.columns.push_back({"value", ranking_->metric.title});
+    return table;
 }
 
 ReportValue TournamentDescription::runRows() const {
@@ -177,7 +192,7 @@ ReportValue TournamentDescription::rankingData(const Ranking& of) const {
     for (std::size_t place = 0; place < table.size(); ++place) {
         ReportValue all = table.data(place), row;
         for (const char* key :
-             {"scheduler", "failures", "bestRank", "worstRank", "makespan", "ratio", "fastest", "ratioLow", "ratioHigh"})
+             {"scheduler", "failures", "bestRank", "worstRank", "makespan", "ratio", "fastest", "ratioLow", "ratioHigh", "value"})
             if (all[key].kind() != ReportValue::Kind::null) row[key] = all[key];
         row["aheadOf"] = ReportValue::list();
         for (const std::size_t beaten : of.beatenBy(of.order[place])) row["aheadOf"].add(question.schedulerName(beaten));
@@ -205,6 +220,7 @@ ReportValue TournamentDescription::data() const {
         row.merge(self.rankingData(self.ranking_->cases[c]));
         return row;
     });
+    all["rankBy"] = question.rankBy;
     all["reversal"] = nullptr;
     if (const std::optional<Reversal>& found = ranking_->reversal)
         all["reversal"] = ReportValue::object({{"case", question.caseName(found->caseIndex)},
@@ -224,8 +240,9 @@ Message excessPercent(double ratio, int digits) {
 }
 
 Messages tournamentMethod() {
-    return {Text("Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their makespans, "
-                 "with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight."),
+    return {Text("Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their results, "
+                 "with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0, "
+                 "all are first raised by a hundredth of their range."),
             Text("A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap differ only "
                  "if one is significantly ahead of the other.")};
 }

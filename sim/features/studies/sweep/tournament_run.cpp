@@ -1,15 +1,18 @@
 #include "sim/features/studies/sweep/tournament_run.h"
 
+#include <cmath>
 #include <filesystem>
 #include <memory>
 #include <mutex>
 #include <string>
 
 #include "core/base/function.h"
+#include "core/features/studies/rank_metric.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 #include "sim/parallel/threads.h"
+#include "sim/session/measured_run.h"
 #include "sim/session/open_scheduler.h"
 #include "sim/session/session.h"
 
@@ -35,11 +38,17 @@ TournamentResult simulateTournamentRun(const Tournament& tournament, std::size_t
     const Result<ScenarioPtr> scenario = last ? resolveScenario(std::move(*file), *last) : resolveScenario(std::move(*file));
     if (!scenario) return failedTournamentRun(scenario.error().message(), tournament);
     last = *scenario;
-    const Result<RunPtr> simulated = simulate(last, control, {}, RecordDetail::full, Baseline::skipped);
+    const std::string& metric = tournament.question.rankBy;
+    const Result<RunPtr> simulated = simulate(last, control, {}, RecordDetail::full, baselineFor({metric}));
     if (!simulated) return failedTournamentRun(simulated.error().message(), tournament);
     const Run& run = **simulated;
-    if (run.complete()) return {true, run.totals.lastCommit.seconds(), fingerprint(*run.trace), {}};
-    return failedTournamentRun(run.failure.empty() ? Message("the run did not finish") : run.failure, tournament);
+    if (!run.complete())
+        return failedTournamentRun(run.failure.empty() ? Message("the run did not finish") : run.failure, tournament);
+    const double makespan = run.totals.lastCommit.seconds();
+    const Result<MeasureValue> value = metric == kMakespanMetric ? MeasureValue{makespan} : RunMeasures(run).value(metric);
+    if (!value) return failedTournamentRun(value.error().cause, tournament);
+    if (!std::isfinite(value->value)) return failedTournamentRun(Message("%1 is not finite", {metric}), tournament);
+    return {true, makespan, fingerprint(*run.trace), {}, value->value};
 }
 
 // Computes the runs whose `done` is as given. One thread at a time calls `take`, in any order.
@@ -65,7 +74,9 @@ Status computeRuns(const Tournament& tournament, bool done, unsigned threads, Pr
 }
 
 std::string outcomeText(const TournamentResult& result) {
-    return result.finished() ? exactNumber(result.makespan) + " s with fingerprint " + result.fingerprint : "a failure";
+    const std::string value = result.value == result.makespan ? "" : " and the value " + exactNumber(result.value);
+    return result.finished() ? exactNumber(result.makespan) + " s" + value + " with fingerprint " + result.fingerprint
+                             : "a failure";
 }
 
 }  // namespace
@@ -85,6 +96,7 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
     for (const Spec& scheduler : question.schedulers)
         if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
             return opened.error();
+    const bool choosesMetric = question.rankBy.empty();
     for (std::size_t c = 0; c < question.cases() && !progress.cancelled(); ++c) {
         const auto build = [&](std::size_t scheduler) -> Result<ScenarioPtr> {
             Result<ScenarioFile> file = question.scenarioOf({c, scheduler});
@@ -94,6 +106,12 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         // A case that only some schedulers refuse is a result about those.
         for (std::size_t s = 1; !scenario && s < question.schedulers.size() && !progress.cancelled(); ++s) scenario = build(s);
         if (!scenario) return failureAt(question.caseName(c), scenario.error().message());
+        if (choosesMetric) {
+            const std::string suited = defaultRankMetric(**scenario);
+            question.rankBy = c == 0 || suited == question.rankBy ? suited : kMakespanMetric;
+        }
+        if (const Status known = checkMeasureName(**scenario, question.rankBy); !known)
+            return failureAt("rankBy", known.error().cause);
         if (!warn) continue;
         for (const Message& warning : withoutUsedSettings((*scenario)->warnings, question.schedulers.size(), build)) {
             // The setting may have an effect on another platform or network.
@@ -101,6 +119,7 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
             warn(Message("%1: %2", {isOfCase ? question.caseName(c) : question.workflowOf(c).name, warning}));
         }
     }
+    question.rankBy = RankMetric(question.rankBy.empty() ? kMakespanMetric : question.rankBy).name;
     tournament.inputs = std::move(*inputs);
     tournament.version = version;
     tournament.results.assign(question.runs(), {});

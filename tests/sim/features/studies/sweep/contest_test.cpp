@@ -38,8 +38,11 @@ TEST(Contest, CountsWinsAndPairsDifferences) {
     EXPECT_EQ(contest.wins(1, 0), 2u);
     EXPECT_EQ(contest.wins(1, 2), 1u);
     EXPECT_EQ(contest.wins(2, 1), 1u);
-    EXPECT_DOUBLE_EQ(contest.difference(0, 1).mean, (-0.5 + 0.5 + 0.5) / 3);
-    EXPECT_NEAR(contest.difference(0, 1).half95, 4.303 / 3, 1e-12);  // deviation 1/sqrt(3), of three
+    const double ratio = std::cbrt(0.5 * 1.5 * 1.5);
+    EXPECT_NEAR(contest.difference(0, 1).mean, ratio - 1, 1e-12);
+    EXPECT_NEAR(contest.difference(1, 0).mean, 1 / ratio - 1, 1e-12) << "the two are not each behind the other";
+    // The logarithms have the deviation log(3) / sqrt(3).
+    EXPECT_NEAR(contest.difference(0, 1).half95, ratio * std::sinh(4.303 * std::log(3.0) / 3), 1e-12);
 }
 
 TEST(Contest, ProfilesCountCasesWithinAFactor) {
@@ -51,15 +54,16 @@ TEST(Contest, ProfilesCountCasesWithinAFactor) {
 
 TEST(Contest, SeedsThatDrawNothingInTheScenarioAreOneCase) {
     // b draws, a does not: what varies is b, not what both ran on.
-    const std::vector<ContestCase> one = independentCases({{"s, seed 1", 5, {10, 20}}, {"s, seed 2", 5, {10, 24}}, {"s, seed 3", 5, {10, 22}}});
+    const std::vector<ContestCase> one = independentCases({{"s, seed 1", 5, {10, 20}}, {"s, seed 2", 5, {10, 24}}, {"s, seed 3", 5, {10, 22}}}, {false, true});
     ASSERT_EQ(one.size(), 1u);
     EXPECT_EQ(one[0].name, "s, seed 1");
     EXPECT_EQ(one[0].seeds, 3u);
     EXPECT_EQ(one[0].makespans, (std::vector<double>{10, 22}));
     EXPECT_EQ(Contest({"a", "b"}, one).difference(0, 1).half95, 0) << "one case has no interval";
-    const std::vector<ContestCase> three = independentCases({{"s", 5, {10, 20}}, {"s", 6, {11, 20.5}}, {"s", 7, {10, 22}}});
+    const std::vector<ContestCase> three = independentCases({{"s", 5, {10, 20}}, {"s", 6, {11, 20.5}}, {"s", 7, {10, 22}}}, {false, true});
     EXPECT_EQ(three.size(), 3u) << "the scenario itself is drawn";
-    EXPECT_EQ(independentCases({}).size(), 0u);
+    EXPECT_EQ(independentCases({}, {}).size(), 0u);
+    EXPECT_EQ(independentCases({{"s", 5, {10, 20}}, {"s", 5, {10, 24}}}, {false, false}).size(), 2u) << "b draws nothing, so the scenario does";
 }
 
 // Demsar 2006, table 5(a): q of the Nemenyi test at 5 %, whose last digit is not always rounded.

@@ -1,0 +1,41 @@
+// The charts of the page Compare. A title that is empty takes no room. The functions that return places have one for each row.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/common/picture/drawing.h"
+#include "core/features/studies/run_gap.h"
+
+namespace loom {
+
+struct RankingBar {
+    std::string name;
+    std::optional<double> value;
+    std::string remark;  // in place of a value
+    int pane = -1;       // which gives it its colour; -1 if it is not shown
+};
+inline constexpr double kLinesOfRankingBar = 2.1;
+// Only a ranking without a title has check boxes. A `lowerBound` of 0 is left out.
+std::vector<picture::Rect> drawRanking(picture::Drawing& out, const Message& title, const std::vector<RankingBar>& bars,
+                                       const RankMetric& metric, double lowerBound);
+
+// A waterfall chart, in which each part begins where the last has ended.
+std::vector<picture::Rect> drawGap(picture::Drawing& out, const Message& title, const RunGap& gap);
+
+struct SchedulerCurves {
+    struct Curve {
+        std::string name;
+        std::size_t pane = 0;
+        picture::Path points{};  // by ascending x
+    };
+    RankMetric metric{};
+    std::vector<Curve> curves{};
+    std::vector<std::pair<double, std::string>> ticks{};  // ascending; at least two
+    std::optional<double> now{};                          // the x of the document
+};
+// The values are on a logarithmic scale where they span more than a factor of 100.
+void drawCurves(picture::Drawing& out, const Message& title, const SchedulerCurves& chart);
+
+}  // namespace loom

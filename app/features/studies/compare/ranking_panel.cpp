@@ -1,0 +1,201 @@
+#include "app/features/studies/compare/ranking_panel.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include "app/features/studies/compare/compare_pictures.h"
+#include "app/features/studies/compare/compared_systems.h"
+#include "app/features/studies/compare/comparison_headline.h"
+#include "app/features/studies/compare/drawn_chart.h"
+#include "app/features/studies/compare/run_values.h"
+#include "app/frame/controls.h"
+#include "app/frame/view_hooks.h"
+#include "app/session/studio/studio.h"
+#include "app/text/scheduler_text.h"
+#include "app/text/text.h"
+#include "app/views/form/scrolled.h"
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/features/studies/tournament.h"
+#include "core/results/bill/bill.h"
+#include "sim/features/studies/study/rivals.h"
+
+namespace loom {
+
+RankingPanel::RankingPanel(Studio* studio)
+    : studio_(studio),
+      comparison_(&studio->part<Comparison>()),
+      metrics_(new QComboBox),
+      chart_(new DrawnChart("compareRanking", tr("Ranking of schedulers"))),
+      more_(linkButton({})) {
+    metrics_->setObjectName("compareMetric");
+    metrics_->setAccessibleName(tr("Rank by"));
+    metrics_->setToolTip(tr("Choose a metric, or type the name of any other"));
+    metrics_->setEditable(true);
+    metrics_->setInsertPolicy(QComboBox::NoInsert);
+    metrics_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    more_->setObjectName("compareShowAll");
+    auto* head = new QVBoxLayout;
+    head->setContentsMargins(8, 6, 8, 2);
+    head->addWidget(headingLabel(tr("Rank by")));
+    head->addWidget(metrics_);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 4);
+    column->setSpacing(3);
+    column->addLayout(head);
+    column->addWidget(squeezable(chart_), 1);
+    column->addWidget(more_, 0, Qt::AlignHCenter);
+
+    ViewHooks::attach(this, {.isBusy = [this] { return job_.busy(); }});
+    connect(metrics_, &QComboBox::activated, this, &RankingPanel::chooseMetric, Qt::QueuedConnection);
+    connect(metrics_->lineEdit(), &QLineEdit::returnPressed, this, &RankingPanel::chooseMetric, Qt::QueuedConnection);
+    connect(more_, &QPushButton::clicked, this, [this] {
+        showsAll_ = !showsAll_;
+        showRows();
+    });
+    connect(chart_, &DrawnChart::rowOpened, this, [this](int index) {
+        const Row row = shown_.at(static_cast<std::size_t>(index));
+        row.pane < 0 ? comparison_->add({row.choice}) : comparison_->remove(static_cast<std::size_t>(row.pane));
+    });
+    connect(comparison_, &Comparison::questionChanged, this, &RankingPanel::followQuestion);
+    connect(comparison_, &Comparison::sidesChanged, this, &RankingPanel::showRows);
+    connect(comparison_, &Comparison::measured, this, &RankingPanel::showRows);
+    followQuestion();
+}
+
+void RankingPanel::followQuestion() {
+    if (scenario_ != comparison_->scenario() || metric_ != comparison_->metric().name) {
+        scenario_ = comparison_->scenario();
+        metric_ = comparison_->metric().name;
+        rivals_.clear();
+        offerMetrics();
+        if (scenario_ && scenario_->system) return includeSystems();
+        if (scenario_ && scenario_->graph->taskCount() > 0) {
+            const std::size_t usual = usualRivals(*scenario_, kUsualSchedulers).size();
+            for (const Spec& rival : allRivals(*scenario_)) rivals_.push_back({rival, rivals_.size() < usual});
+            if (const Spec own = choicesInUse(scenario_->file).front(); ranges::count(rivals_, own, &Row::choice) == 0)
+                rivals_.insert(rivals_.begin(), {own, true});
+        }
+    }
+    simulateMissing();
+}
+
+void RankingPanel::includeSystems() {
+    if (!scenario_) return;
+    for (const Spec& choice : comparedSystems(scenario_->file))
+        if (ranges::count(rivals_, choice, &Row::choice) == 0) rivals_.push_back({choice, true});
+    simulateMissing();
+}
+
+void RankingPanel::offerMetrics() {
+    metrics_->clear();
+    if (!scenario_) return;
+    std::vector<std::string> names = keyMeasures(*scenario_);
+    names.insert(names.begin(), metricOfWork(*scenario_));
+    if (isQueueOfWork(*scenario_)) names.insert(names.end(), {"meanWait", "p95(wait)", "meanResponse", "p99Response"});
+    if (isBilled(*scenario_)) names.insert(names.end(), {"cost", "energy"});
+    names.insert(names.end(), {kMakespanMetric, "utilisation", "bytesMoved", metric_});
+    for (const std::string& name : names)
+        if (metrics_->findData(toQString(name)) < 0)
+            metrics_->addItem(messageText(RankMetric(name, scenario_.get()).title), toQString(name));
+    metrics_->setCurrentIndex(metrics_->findData(toQString(metric_)));
+}
+
+void RankingPanel::chooseMetric() {
+    if (!scenario_) return;
+    const QString text = metrics_->currentText().trimmed();
+    const int index = metrics_->findText(text);
+    ComparisonChoices choices = comparison_->choices();
+    choices.rankBy = (index < 0 ? text : metrics_->itemData(index).toString()).toStdString();
+    if (const Status known = checkMeasureName(*scenario_, choices.rankBy); !known)
+        emit studio_->notice(errorText(known.error()));
+    else if (choices.rankBy != metric_)
+        comparison_->choose(choices, tr("rank by %1").arg(text));
+    offerMetrics();
+}
+
+// Before the searches begin, the best so far gets a pane if it beats those that are shown.
+void RankingPanel::simulateMissing() {
+    job_.cancel();
+    showRows();
+    if (!comparison_->active() || rivals_.empty()) return;
+    job_.compute([this, rivals = rivals_, scenario = scenario_, metric = metric_](RunControl& control,
+                                                                                  const BackgroundJob::Post& post) {
+        for (const bool searches : {false, true}) {
+            for (std::size_t place = 0; place < rivals.size() && !control.progress.cancelled(); ++place) {
+                const Row& row = rivals[place];
+                if (row.value || !row.failure.isEmpty() || searchesPlans(row.choice) != searches) continue;
+                post([this, place,
+                      found = simulatedValue(CompareEntrant{row.choice}.appliedTo(scenario->file), *scenario, metric, control)] {
+                    if (found) rivals_[place].value = found->value;
+                    if (!found) rivals_[place].failure = errorText(found.error());
+                    showRows();
+                });
+            }
+            if (!searches)
+                post([this] {
+                    if (const Row* best = bestHiddenRival()) comparison_->suggest(best->choice);
+                });
+        }
+        return BackgroundJob::Action();
+    });
+}
+
+// A lead that the three digits of the bars do not show does not count.
+const RankingPanel::Row* RankingPanel::bestHiddenRival() const {
+    const auto first = ranges::find_if(shown_, [](const Row& row) { return row.pane >= 0; });
+    if (first == shown_.end()) return nullptr;
+    const std::optional<double> best = shown_.front().value, drawn = first->value;
+    return best && drawn && comparison_->valueText(*best) != comparison_->valueText(*drawn) ? &shown_.front() : nullptr;
+}
+
+QString RankingPanel::betterRival() const {
+    const Row* best = bestHiddenRival();
+    return best == nullptr ? QString()
+                           : tr("%1 is better still, with %2.")
+                                 .arg(comparison_->nameOf({best->choice}), comparison_->valueText(best->value.value_or(0)));
+}
+
+// The short list has the panes, the usual rivals and the three best.
+void RankingPanel::showRows() {
+    const auto& sides = comparison_->sides();
+    const RankMetric metric = comparison_->metric();
+    std::vector<Row> all = rivals_;
+    for (int pane = 0; const auto& side : sides) {
+        const auto same = side->isChoice() ? ranges::find(all, side->scheduler, &Row::choice) : all.end();
+        Row& row = same != all.end() ? *same : all.emplace_back(Row{.failure = side->wrong});
+        row.pane = pane++;
+        if (side->value) row.value = side->value;
+    }
+    stableSort(all, [&](const Row& a, const Row& b) { return a.value && (!b.value || metric.isBetter(*a.value, *b.value)); });
+    shown_.clear();
+    std::vector<RankingBar> bars;
+    QList<QList<TwinCell>> cells;
+    for (const Row& row : all) {
+        if (!showsAll_ && all.size() > 10 && row.pane < 0 && !row.isUsual && shown_.size() >= 3) continue;
+        const QString name =
+            row.pane < 0 ? comparison_->nameOf({row.choice}) : comparison_->nameOf(*sides[static_cast<std::size_t>(row.pane)]);
+        shown_.push_back(row);
+        bars.push_back({name.toStdString(), row.value, row.failure.isEmpty() ? "…" : tr("no result").toStdString(), row.pane});
+        cells.push_back({{name}, row.value ? TwinCell{comparison_->valueText(*row.value), *row.value} : TwinCell{row.failure}});
+    }
+    more_->setText(showsAll_ ? tr("Show fewer") : tr("Show all %1").arg(all.size()));
+    more_->setVisible(showsAll_ || shown_.size() < all.size());
+    const int rows = static_cast<int>(cells.size());
+    chart_->setChart(
+        [bars, metric, bound = lowerBoundOf(*comparison_)](picture::Drawing& out, bool isFigure) {
+            return drawRanking(out, isFigure ? metric.title : Message(), bars, metric, bound);
+        },
+        {{{tr("Scheduler")}, {messageText(metric.title), metric.unit == MeasureUnit::seconds ? "s" : ""}},
+         rows,
+         [cells](int row) { return cells[row]; },
+         chart_->hasFocus() ? std::min(chart_->selectedTwinRow(), rows - 1) : -1},
+        kLinesOfRankingBar * rows + 1.6);
+    emit ranked();
+}
+
+}  // namespace loom

@@ -1,0 +1,92 @@
+#include "core/features/studies/rank_metric.h"
+
+#include <algorithm>
+#include <cmath>
+#include <string_view>
+
+#include "core/base/ranges.h"
+#include "core/base/typed_text.h"
+#include "core/base/units.h"
+#include "core/extension/core_feature.h"
+#include "core/model/graph/graph_measures.h"
+#include "core/results/measures/metric_title.h"
+#include "core/results/measures/rough_duration.h"
+#include "core/results/measures/service_needs.h"
+#include "core/results/measures/task_statistic.h"
+#include "core/scenario/operations/saved_questions.h"
+
+namespace loom {
+
+RankMetric::RankMetric(const std::string& metric, const Scenario* scenario) : name(metric) {
+    // Words instead of declarations, because programs and systems name metrics of their own.
+    constexpr std::string_view kGains[]{"utilisation",    "throughput",  "goodput",   "speedup",  "efficiency",
+                                        "availability",   "successrate", "locality",  "cachehit", "batterylife",
+                                        "effectiveshare", "accuracy",    "committed", "mtbf"};
+    if (const MeasureDef* declared = findMeasure(metric)) {
+        name = declared->name;
+        unit = declared->unit;
+    } else if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(metric)) {
+        if (statistic->quantity <= TaskQuantity::response) unit = MeasureUnit::seconds;
+    }
+    title = scenario != nullptr ? metricTitle(*scenario, name) : metricTitle(name);
+    if (scenario != nullptr) currency = currencyOfMeasure(*scenario, name);
+    const std::string key = lowerCase(name.substr(name.rfind('.') + 1));
+    prefersMore = ranges::any_of(kGains, [&](std::string_view word) { return key.find(word) != std::string::npos; });
+}
+
+std::string RankMetric::text(double value) const {
+    if (unit == MeasureUnit::seconds && value >= 0) return briefDuration(value);
+    if (unit == MeasureUnit::share) return formatNumber(100 * value, 3) + " %";
+    if (unit == MeasureUnit::number) return value < 999 ? formatNumber(value, 3) : formatNumber(std::round(value));
+    return formatMeasure({value, unit}, currency);
+}
+
+bool isQueueOfWork(const Scenario& scenario) {
+    const TaskGraph& graph = *scenario.graph;
+    if (scenario.system != nullptr) return false;
+    return (arrivesOverTime(graph) && 2 * graph.edgeCount() < graph.taskCount() && !scenario.report.isOfOneRun()) ||
+           firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario).has_value();
+}
+
+std::string metricOfWork(const Scenario& scenario) {
+    constexpr double kShortJob = 10;  // s; the bounded slowdown of shorter jobs hides their waits
+    for (const std::string& name : keyMeasures(scenario))
+        if (name.starts_with("system.p99")) return name;
+    const TaskGraph& graph = *scenario.graph;
+    if (graph.hasDeadlines()) return "missedDeadlines";
+    if (const std::optional<RelativeGoal> goal = firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario))
+        return goal->metric;
+    if (!isQueueOfWork(scenario)) return kMakespanMetric;
+    double work = 0;
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) work += referenceSeconds(graph, TaskId(task));
+    return work > kShortJob * static_cast<double>(graph.taskCount()) ? "meanBoundedSlowdown" : "meanResponse";
+}
+
+std::string defaultRankMetric(const Scenario& scenario) {
+    const std::string& saved = scenario.file.of<ComparisonChoices>().rankBy;
+    return saved.empty() ? metricOfWork(scenario) : saved;
+}
+
+CostScale::CostScale(const RankMetric& metric, std::span<const double> values) : inverts_(metric.prefersMore) {
+    if (values.empty() || metric.isMakespan()) return;
+    const auto [least, most] = std::ranges::minmax(values);
+    if (least <= 0) shift_ = (most > least ? (most - least) / 100 : 1) - least;
+}
+
+double CostScale::valueOf(double cost) const {
+    const double value = (inverts_ ? 1 / cost : cost) - shift_;
+    return std::abs(value) < 1e-9 * shift_ ? 0 : value;  // the logarithm has rounded it
+}
+
+Message comparisonVerdict(const RankMetric& metric, const RankedEntrant& better, const RankedEntrant& worse, double lowerBound) {
+    const std::string value = metric.text(better.value);
+    if (better.value == worse.value)
+        return Message("%1 and %2 are equal in %3: %4.", {better.name, worse.name, metric.title, value});
+    if (!metric.isMakespan())
+        return Message("%1 leads in %3: %4, against %5 under %2.",
+                       {better.name, worse.name, metric.title, value, metric.text(worse.value)});
+    return Message("%1 ends after %3%select{|, and no scheduler can be faster}4. %2 needs %5 more.",
+                   {better.name, worse.name, value, value == metric.text(lowerBound), metric.text(worse.value - better.value)});
+}
+
+}  // namespace loom

@@ -1,0 +1,303 @@
+#include "core/features/studies/run_gap.h"
+
+#include <algorithm>
+#include <array>
+#include <cassert>
+#include <cmath>
+#include <map>
+#include <tuple>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/base/units.h"
+#include "core/features/studies/task_schedule.h"
+#include "core/model/graph/job_cores.h"
+#include "core/results/measures/rough_duration.h"
+#include "core/results/trace/limiting_path.h"
+
+namespace loom {
+
+namespace {
+
+// Sums the amounts of two runs by name: those of the worse run count as positive, and those of the better one as negative.
+class GapLedger {
+public:
+    // The task with the greatest `weight` stands for its part.
+    void add(const Message& name, double amount, TaskId task = {}, double weight = 0) {
+        if (amount == 0) return;
+        Entry& entry = entries_.try_emplace(name.english(), Entry{{name}}).first->second;
+        entry.part.amount += amount;
+        if (amount > 0 && weight > entry.weight) std::tie(entry.part.task, entry.weight) = std::pair(task, weight);
+    }
+
+    [[nodiscard]] std::vector<GapPart> parts() const {
+        constexpr std::size_t kMostParts = 5;
+        std::vector<GapPart> all;
+        for (const auto& [name, entry] : entries_)
+            if (std::abs(entry.part.amount) > 1e-9) all.push_back(entry.part);
+        stableSort(all, {}, [](const GapPart& part) { return -std::abs(part.amount); });
+        for (; all.size() > kMostParts; all.pop_back())
+            all[kMostParts - 1] = {Text("all else"), all[kMostParts - 1].amount + all.back().amount};
+        return all;
+    }
+
+private:
+    struct Entry {
+        GapPart part;
+        double weight = 0;
+    };
+    std::map<std::string, Entry> entries_;
+};
+
+Time endOfWork(const Run& run) { return run.totals.lastCommit; }
+
+// The tasks whose waits grow most get parts of their own. Where each path has only one task of a kind, the two are set against
+// each other, although they may be different tasks.
+void splitCriticalPaths(const Run& worse, const Run& better, GapLedger& ledger) {
+    constexpr std::size_t kNamedTasks = 3;
+    constexpr double kLeastShare = 0.05;
+    const std::array sides{std::tuple(&worse, limitingPathOf(worse), 1), std::tuple(&better, limitingPathOf(better), -1)};
+    const auto kindOf = [](const Run& run, TaskId task) {
+        return run.scenario->graph->kindName(run.scenario->graph->kind(task));
+    };
+    std::map<std::string_view, std::array<std::vector<TaskId>, 2>> ofKind;
+    for (const auto& [run, path, sign] : sides)
+        for (const ChainStep& step : path.chain) ofKind[kindOf(*run, step.task)][sign > 0 ? 0 : 1].push_back(step.task);
+    const auto nameOf = [&](const Run& run, TaskId task) {
+        const auto& [ofWorse, ofBetter] = ofKind[kindOf(run, task)];
+        return ofWorse.size() == 1 && ofBetter.size() == 1 ? worse.scenario->graph->name(ofWorse[0])
+                                                           : run.scenario->graph->name(task);
+    };
+    std::map<std::string_view, double> growth;
+    for (const auto& [run, path, sign] : sides)
+        for (std::size_t i = 0; i < path.chain.size(); ++i)
+            growth[nameOf(*run, path.chain[i].task)] += sign * (path.times[i].waitingForCore + path.times[i].waitingForData);
+    std::vector<std::pair<std::string_view, double>> named(growth.begin(), growth.end());
+    const double least = kLeastShare * std::abs((endOfWork(worse) - endOfWork(better)).seconds());
+    ranges::erase_if(named, [&](const auto& each) { return each.second <= least; });
+    stableSort(named, {}, [](const auto& each) { return -each.second; });
+    named.resize(std::min(named.size(), kNamedTasks));
+
+    // Under a system, a task also waits for start-ups and for other tasks.
+    const bool hasSystem = worse.scenario->system != nullptr || better.scenario->system != nullptr;
+    for (const auto& [run, path, sign] : sides) {
+        for (std::size_t i = 0; i < path.chain.size(); ++i) {
+            const TaskId task = path.chain[i].task;
+            const std::string_view name = nameOf(*run, task);
+            const bool isNamed = ranges::any_of(named, [&](const auto& each) { return each.first == name; });
+            for (const auto& [cause, wait] :
+                 {std::pair(hasSystem ? 2 : 0, path.times[i].waitingForCore), {1, path.times[i].waitingForData}})
+                ledger.add(isNamed
+                               ? Message("%2 waits%select{ for a core| for data|}1", {cause, shortStepName(name)})
+                               : Message("%select{other |}2tasks wait%select{ for a core| for data|}1", {cause, named.empty()}),
+                           sign * wait, task, wait);
+        }
+        ledger.add(Text("computing on the path"), sign * path.total.work);
+        ledger.add(Text("failures and recovery"), sign * path.total.failures);
+        const Time after = endOfWork(*run) - (path.chain.empty() ? Time::zero() : path.chain.back().end);
+        ledger.add(Text("time outside the tasks"), sign * (path.total.beforeRelease + after.seconds()));
+    }
+}
+
+// At each moment a core computes, or it idles for one of three causes. The means over the cores add up to the makespan.
+void splitCoreTime(const Run& run, int sign, GapLedger& ledger) {
+    enum Demand : std::size_t { computes, fetches, isReady, kDemands };
+    const TaskGraph& graph = *run.scenario->graph;
+    const std::vector<ScheduledTask> tasks = taskScheduleOf(run);
+    std::vector<std::tuple<Time, Demand, double>> changes{{endOfWork(run), computes, 0}};
+    for (std::size_t index = 0; index < tasks.size(); ++index) {
+        const ScheduledTask& task = tasks[index];
+        for (const auto& [begin, end, demand] : {std::tuple(task.ready, task.fetchBegin, isReady),
+                                                 {task.fetchBegin, task.fetchEnd, fetches},
+                                                 {task.fetchEnd, task.start, isReady},
+                                                 {task.start, task.finish, computes}}) {
+            if (begin == end) continue;
+            changes.emplace_back(begin, demand, exactJobCores(graph, TaskId(index)));
+            changes.emplace_back(end, demand, -exactJobCores(graph, TaskId(index)));
+        }
+    }
+    std::sort(changes.begin(), changes.end());
+
+    const std::vector<ChainStep> chain = dependencyChain(run);
+    const double cores = run.scenario->platform->totalCores();
+    std::array<double, kDemands> demanded{};
+    std::vector<std::array<double, kDemands + 1>> seconds(chain.size());  // by step of the critical path; the last is the rest
+    std::size_t step = 0;
+    Time now;
+    for (const auto& [time, demand, change] : changes) {
+        while (step + 1 < chain.size() && chain[step].end < time) ++step;
+        double left = cores;
+        for (std::size_t use = 0; use <= kDemands; ++use) {
+            const double taken = use < kDemands ? std::clamp(demanded[use], 0.0, left) : left;
+            seconds[step][use] += taken / cores * (time - now).seconds();
+            left -= taken;
+        }
+        now = time;
+        demanded[demand] += change;
+    }
+    for (step = 0; step < chain.size(); ++step) {
+        const TaskId task = chain[step].task;
+        const std::string kind = shortStepName(graph.kindName(graph.kind(task)));
+        const Message names[]{
+            Text("computing"), Text("cores idle while data moves"), Text("cores idle although tasks are ready"),
+            graph.kindCount() > 1 ? Message("cores idle until %1 ends", {kind}) : Text("cores idle as no task is ready")};
+        for (std::size_t use = 0; use <= kDemands; ++use)
+            ledger.add(names[use], sign * seconds[step][use], task, use == computes ? 0 : seconds[step][use]);
+    }
+}
+
+bool isLimitedByLoad(const Run& run) {
+    const Scenario& scenario = *run.scenario;
+    if (scenario.system != nullptr || !scenario.file.failures.empty()) return false;
+    const RunMeasures measures(run);
+    return measures.metrics().committed > 0 && measures.metrics().areaBound > measures.metrics().criticalPathSeconds * (1 + 1e-6);
+}
+
+// A request ends with a small task that takes its result home, and is decided by the task before it.
+TaskId mainTaskOf(const TaskGraph& graph, TaskId last) {
+    TaskId main = last;
+    for (const TaskId before : graph.predecessors(last))
+        if (graph.release(before) == graph.release(last) && graph.work(before) > graph.work(main)) main = before;
+    return main;
+}
+
+// Jobs are grouped at the medians of their run times and cores. Those that are all alike go by their node in the worse run.
+class JobGroups {
+public:
+    JobGroups(const Run& run, const std::vector<ScheduledTask>& tasks, const JobValues& jobs) : run_(run), tasks_(tasks) {
+        const TaskGraph& graph = *run.scenario->graph;
+        std::vector<double> lengths, widths;
+        const TaskId first = mainTaskOf(graph, jobs.values.front().first);
+        for (const auto& [last, value] : jobs.values) {
+            const TaskId job = mainTaskOf(graph, last);
+            lengths.push_back(lengthOf(job));
+            widths.push_back(exactJobCores(graph, job));
+            areAlike_ = areAlike_ && graph.work(job) == graph.work(first) && widths.back() == widths.front();
+        }
+        std::ranges::sort(lengths);
+        std::ranges::sort(widths);
+        length_ = lengths[(lengths.size() - 1) / 2];
+        width_ = widths[(widths.size() - 1) / 2];
+        hasWider_ = widths.back() > width_;
+    }
+
+    // Group 0 has the jobs that the worse run lacks or does not finish.
+    [[nodiscard]] std::size_t of(TaskId job) const {
+        if (!tasks_[job.index()].node.valid()) return 0;
+        if (areAlike_) return 1 + tasks_[job.index()].node.index();
+        return 1 + (lengthOf(job) > length_ ? 1 : 0) + (exactJobCores(*run_.scenario->graph, job) > width_ ? 2 : 0);
+    }
+
+    [[nodiscard]] Message nameOf(std::size_t group) const {
+        if (group-- == 0) return Text("unfinished jobs");
+        if (areAlike_) return Message("jobs that run on %1", {run_.scenario->platform->node(NodeId(group)).name});
+        const Message length("jobs %select{up to|over}1 %2", {group % 2, briefDuration(length_)});
+        return hasWider_ ? Message("%1, cores %select{≤|>}2 %3", {length, group / 2, formatNumber(width_)}) : length;
+    }
+
+private:
+    [[nodiscard]] double lengthOf(TaskId job) const { return (tasks_[job.index()].finish - tasks_[job.index()].start).seconds(); }
+
+    const Run& run_;
+    const std::vector<ScheduledTask>& tasks_;
+    double length_ = 0, width_ = 0;
+    bool areAlike_ = true, hasWider_ = false;
+};
+
+// Returns the name of the mean that it has split.
+std::string splitJobs(const Run& worse, const Run& better, const std::string& metric, GapLedger& ledger) {
+    const TaskGraph &graph = *worse.scenario->graph, &otherGraph = *better.scenario->graph;
+    const std::vector<ScheduledTask> tasks = taskScheduleOf(worse);
+    const JobValues jobs = jobValuesOf(graph, tasks, metric), others = jobValuesOf(otherGraph, taskScheduleOf(better), metric);
+    if (jobs.values.empty() || others.values.empty()) return jobs.metric;
+    const JobGroups groups(worse, tasks, jobs);
+    std::vector<double> losses(tasks.size());
+    std::map<std::size_t, GapPart> parts;
+    for (const auto& [job, value] : jobs.values) losses[job.index()] = value / static_cast<double>(jobs.values.size());
+    for (const auto& [other, value] : others.values) {
+        const TaskId job = &graph == &otherGraph ? other : graph.find(otherGraph.name(other)).value_or(TaskId());
+        (job.valid() ? losses[job.index()] : parts[0].amount) -= value / static_cast<double>(others.values.size());
+    }
+    for (std::size_t job = 0; job < losses.size(); ++job) {
+        GapPart& part = parts[groups.of(mainTaskOf(graph, TaskId(job)))];
+        part.amount += losses[job];
+        if (!part.task.valid() || losses[job] > losses[part.task.index()]) part.task = TaskId(job);
+    }
+    for (const auto& [group, part] : parts)
+        ledger.add(groups.nameOf(group), part.amount, group > 0 ? mainTaskOf(graph, part.task) : TaskId(), 1);
+    return jobs.metric;
+}
+
+}  // namespace
+
+RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric) {
+    assert(worse.complete() && better.complete());
+    RunGap gap;
+    for (const Run* run : {&worse, &better})
+        if (run->detail == RecordDetail::none || run->scenario->graph->taskCount() == 0 || hasKeyMeasures(*run->scenario))
+            return gap;
+    GapLedger ledger;
+    if (parseTaskStatistic(metric) || metric == "missedDeadlines" ||
+        (metric != kMakespanMetric && isQueueOfWork(*worse.scenario))) {
+        gap = {RunGap::Kind::jobs, RankMetric(splitJobs(worse, better, metric, ledger))};
+    } else if (isLimitedByLoad(worse) && isLimitedByLoad(better)) {
+        gap.kind = RunGap::Kind::load;
+        splitCoreTime(worse, 1, ledger);
+        splitCoreTime(better, -1, ledger);
+    } else {
+        splitCriticalPaths(worse, better, ledger);
+    }
+    gap.parts = ledger.parts();
+    for (const GapPart& part : gap.parts) gap.total += part.amount;
+    return gap;
+}
+
+Message gapSentence(const RunGap& gap, const std::string& nameOfWorse) {
+    if (!(gap.total > 1e-9)) return {};
+    // Parts are named until they come near the total, so a large gain is not left out.
+    Messages named;
+    double sum = 0;
+    for (const GapPart& part : gap.parts) {
+        named.push_back(Message("%1 (%select{+|−}2%3)", {part.name, part.amount < 0, gap.metric.text(std::abs(part.amount))}));
+        sum += part.amount;
+        if (std::abs(sum - gap.total) < 0.3 * gap.total || named.size() == 3) break;
+    }
+    return Message("%1 loses %2 %select{on the critical path|on the average core|in %4}3: %5.",
+                   {nameOfWorse, gap.metric.text(gap.total), static_cast<int>(gap.kind), gap.metric.title,
+                    joinMessages(named, Text("%1; %2"))});
+}
+
+ExplainedWait explainWait(const Run& run, TaskId task, const TaskReasons& reasons) {
+    const Scenario& scenario = *run.scenario;
+    const std::vector<ScheduledTask> tasks = taskScheduleOf(run);
+    const ScheduledTask& own = tasks[task.index()];
+    if (!own.node.valid()) return {};
+    const auto nameOf = [&](std::size_t index) { return shortStepName(scenario.graph->name(TaskId(index))); };
+    const std::string& node = scenario.platform->node(own.node).name;
+    Messages said{Message("%1 is ready at %2, and starts on %3 %select{at once|%5 later}4.",
+                          {nameOf(task.index()), briefDuration(own.ready.seconds()), node, own.start > own.ready,
+                           briefDuration((own.start - own.ready).seconds())})};
+    if (const double fetching = (own.fetchEnd - own.fetchBegin).seconds(); fetching > 0.1 * (own.start - own.ready).seconds())
+        said.push_back(Message("Its data moves for %1.", {briefDuration(fetching)}));
+    // A job of a batch queue waits for the whole cluster.
+    const bool isQueued = !reasons.holds.empty();
+    std::vector<std::pair<Time, std::size_t>> instead;
+    for (std::size_t other = 0; other < tasks.size(); ++other)
+        if (const Time overlap = std::min(own.start, tasks[other].finish) - std::max(own.ready, tasks[other].start);
+            overlap > Time::zero() && (isQueued || tasks[other].node == own.node))
+            instead.emplace_back(overlap, other);
+    if (!instead.empty())
+        said.push_back(
+            Message("Meanwhile %select{%2|the cluster}1 runs %3%select{| and %5 more}4.",
+                    {isQueued, node, nameOf(std::ranges::max(instead).second), instead.size() > 1, instead.size() - 1}));
+    Message rule;
+    if (const MadeDecision* decision = reasons.inForce(own.start)) rule = decision->decision.rule;
+    Time longest;
+    for (std::size_t hold = 0; hold < reasons.holds.size(); ++hold)
+        if (reasons.heldFor(hold) > longest)
+            std::tie(longest, rule) = std::pair(reasons.heldFor(hold), sentenceOf(reasons.holds[hold], scenario));
+    if (!rule.empty()) said.push_back(Message("The rule: %1.", {rule}));
+    return {own.ready, own.node, joinSentences(said)};
+}
+
+}  // namespace loom

@@ -1,0 +1,39 @@
+// Why one run of some work is worse than another: their difference, split into named parts that add up.
+#pragma once
+
+#include <vector>
+
+#include "core/features/studies/rank_metric.h"
+#include "core/results/trace/explain/task_reasons.h"
+
+namespace loom {
+
+struct GapPart {
+    Message name;
+    double amount = 0;  // negative where the worse run gains
+    TaskId task = {};   // of the worse run, whose wait shows the part best; may be none()
+};
+
+struct RunGap {
+    // The parts are waits on the critical path, idle cores where the load is the limit, or groups of jobs.
+    enum class Kind : std::uint8_t { path, load, jobs };
+    Kind kind = Kind::path;
+    RankMetric metric{};           // what is split; for a metric that is no sum, the makespan or a mean over jobs
+    double total = 0;              // the worse run's value minus the better one's
+    std::vector<GapPart> parts{};  // the largest first, and then the rest as one; empty if the runs have no tasks to explain them
+};
+
+// Both runs are complete. Their tasks are matched by name. Thread-safe.
+RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric);
+// Names the largest parts; empty if the runs are equal.
+Message gapSentence(const RunGap& gap, const std::string& nameOfWorse);
+
+struct ExplainedWait {
+    Time since;  // when the task became ready
+    NodeId node;
+    Message text;
+};
+// When the task waited, what ran instead and by which rule. The text is empty if it never committed.
+ExplainedWait explainWait(const Run& run, TaskId task, const TaskReasons& reasons);
+
+}  // namespace loom

@@ -1,0 +1,152 @@
+// The page Compare at 1280x720, by real clicks and keys, on work whose schedules follow by hand.
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+
+#include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/compare/drawn_chart.h"
+#include "app/features/studies/tournament_study.h"
+#include "app/views/timeline/schedule_canvas.h"
+#include "app/views/timeline/timeline_view.h"
+#include "core/files/runfile/load_scenario.h"
+#include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+
+using namespace loom;
+
+class TestComparePage : public test::OpeningTest {
+    Q_OBJECT
+
+    Comparison& comparison() { return studio().part<Comparison>(); }
+    Headline said() { return window_->page().sentence(); }
+    bool settle() {
+        return test::waitUntil([this] { return window_->ready() && window_->page().idle(); });
+    }
+    bool compare(const QString& name, const QByteArray& scenario) {
+        studio().adopt(std::make_shared<const ScenarioFile>(loadScenarioFile(write(name, scenario).toStdString()).value()), {});
+        if (!waitForRun()) return false;
+        window_->showView("compare");
+        return settle();
+    }
+    QStringList rowsOf(const char* name) {
+        const auto* chart = child<DrawnChart>(name);
+        QStringList rows;
+        for (int row = 0; row < chart->twinRowCount(); ++row) {
+            QStringList cells;
+            for (int column = 0; column < chart->twinColumns().size(); ++column) cells << chart->twinCell(row, column).text;
+            rows << cells.join(", ");
+        }
+        return rows;
+    }
+    bool clickRow(const char* name, const QString& text) {
+        auto* chart = child<DrawnChart>(name);
+        const auto row = static_cast<int>(rowsOf(name).indexOf(text));
+        chart->repaint();
+        QTest::mouseClick(chart, Qt::LeftButton, {}, chart->twinRect(row).center().toPoint());
+        return row >= 0 && settle();
+    }
+    bool rankBy(const QString& metric) {
+        QLineEdit* field = child<QComboBox>("compareMetric")->lineEdit();
+        field->selectAll();
+        QTest::keyClicks(field, metric);
+        QTest::keyClick(field, Qt::Key_Return);
+        QCoreApplication::processEvents();
+        return settle();
+    }
+
+private slots:
+    // fifo gives both nodes to the short tasks first, and ends at 13 s instead of 11 s.
+    void init() {
+        QVERIFY(installLanguage("en") && show());
+        window_->resize(1280, 720);
+        QVERIFY(compare("chain.json", R"({"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=2,latency=0]",
+            "workload": {"tasks": [{"id": "s1", "work": 2e9}, {"id": "s2", "work": 2e9}, {"id": "long", "work": 10e9},
+                                   {"id": "tail", "work": 1e9}], "edges": [{"from": "long", "to": "tail"}]}})"));
+    }
+    void cleanup() { closeWindow(); }
+
+    void itOpensWithTheWinnerAndTheReason() {
+        QCOMPARE(said().text, "heft ends after 11 s, and no scheduler can be faster. fifo needs 2 s more.");
+        QCOMPARE(said().detail, "fifo loses 2 s on the critical path: long waits for a core (+2 s).");
+        QCOMPARE(rowsOf("compareRanking").front(), "heft, 11 s");
+        click("compareShowAll");
+        QVERIFY(rowsOf("compareRanking").contains("genetic, 11 s"));
+        for (const char* point : {"fifo, 1, 15 s", "fifo, 2, 13 s", "fifo, 3, 11 s", "heft, 2, 11 s"})
+            QVERIFY2(rowsOf("compareCurves").contains(point), point);
+        QVERIFY(!document().modified());
+    }
+
+    void aPartLeadsToItsDecision() {
+        QVERIFY(clickRow("compareGap", "long waits for a core, +2 s"));
+        QVERIFY2(said().detail.contains("Meanwhile n0 runs s1. The rule: "), qPrintable(said().detail));
+        for (const auto& side : comparison().sides()) QCOMPARE(side->view.selection().task(), TaskId(2));
+        QCOMPARE(studio().view().cursor(), Time::zero());
+    }
+
+    void theChoicesAreSavedAndUndoneWithTheScenario() {
+        const RunPtr run = comparison().sides()[1]->run;
+        QVERIFY(clickRow("compareRanking", "min-min, 13 s") && clickRow("compareRanking", "fifo, 13 s"));
+        QTest::keyClick(child<QComboBox>("compareAxis"), Qt::Key_End);
+        QVERIFY(settle() && rowsOf("compareCurves").contains("heft, ×2, 22 s"));
+        QVERIFY(rankBy("utilisation"));
+        const QString verdict = "heft leads in utilisation: 68.2 %, against 57.7 % under min-min.";
+        QCOMPARE(said().text, verdict);
+        const std::string saved = formatScenario(*document().effective());
+        document().undoStack().setIndex(0);
+        QVERIFY(settle() && said().text.endsWith("fifo needs 2 s more."));
+        QCOMPARE(comparison().sides()[comparison().placeOf({"heft", {}})]->run, run);
+        QCOMPARE(studio().runs().entries().size(), std::size_t{1});
+        QVERIFY(compare("saved.json", QByteArray::fromStdString(saved)));
+        QCOMPARE(said().text, verdict);
+        QCOMPARE(child<QComboBox>("compareAxis")->currentIndex(), 2);
+    }
+
+    void aMetricThatIsUnknownOrMissingSaysSo() {
+        QVERIFY(rankBy("utilisatio"));
+        QVERIFY(child<QLabel>("messageText")->text().contains("utilisation") && comparison().metric().isMakespan());
+        QVERIFY(rankBy("missedDeadlines"));
+        QCOMPARE(said().text, "None of these runs has a result.");
+        QVERIFY2(said().detail.contains("deadline"), qPrintable(said().detail));
+    }
+
+    void aDraggedTaskGivesAScheduleBesideTheOriginal() {
+        studio().playback().toEnd();
+        window_->finishRendering();
+        ScheduleCanvas* canvas = child<TimelineView>("comparePaneA")->canvas();
+        const QPoint to = canvas->position(NodeId(1), 0, Time::fromSeconds(4)).toPoint();
+        QTest::mousePress(canvas, Qt::LeftButton, {}, canvas->position(NodeId(0), 0, Time::fromSeconds(1)).toPoint());
+        QTest::mouseMove(canvas, to);
+        QTest::mouseRelease(canvas, Qt::LeftButton, {}, to);
+        QTRY_VERIFY(rowsOf("compareRanking").contains("fifo, changed by hand, 11 s"));
+        QVERIFY(rowsOf("compareRanking").contains("fifo, 13 s"));
+        studio().nextSeed();
+        QVERIFY(waitForRun() && settle());
+        QCOMPARE(comparison().sides().size(), std::size_t{2});
+    }
+
+    void theRankingIsRepeatedUnderOtherConditions() {
+        for (const char* box : {"compareCondition1", "compareCondition2", "compareCondition4"}) {
+            QTest::keyClick(child<QCheckBox>(box), Qt::Key_Space);
+            QVERIFY(settle());
+        }
+        const Tournament& held = studio().part<TournamentStudy>().report()->tournament;
+        QVERIFY(held.complete() && held.question.cases() == 9 && held.question.schedulers.size() == 2);
+        QVERIFY(held.results[held.question.runOf({6, 1})].makespan > 11);  // the crash hits "long"
+        QVERIFY2(child<QLabel>("compareHolds")->text().contains("is best on average"),
+                 qPrintable(child<QLabel>("compareHolds")->text()));
+    }
+
+    // The bounded slowdowns are 1, 1.09 and 11.8 under fcfs, and 1, 1.19 and 1.8 under sjf. Both end at 120 s.
+    void aQueueIsRankedByWhatItsJobsExperience() {
+        QVERIFY(compare("queue.json", R"({"clusterloom": 1, "scheduler": "fcfs", "platform": "star[nodes=1]",
+            "workload": {"tasks": [{"id": "a", "work": 10e9}, {"id": "b", "work": 100e9, "release": 1},
+                                   {"id": "c", "work": 10e9, "release": 2}]}})"));
+        QVERIFY2(said().text.startsWith("sjf leads in mean bounded slowdown: 1.33, against 4.63"), qPrintable(said().text));
+        QVERIFY(rowsOf("compareRanking").filter("heft").isEmpty());
+        QVERIFY(rowsOf("compareDistribution").contains("fcfs, 100, 11.8"));
+        QCOMPARE(studio().part<TournamentStudy>().choice().schedulers.back().word, "sjf");
+    }
+};
+
+LOOM_QT_TEST(TestComparePage)
+#include "test_compare_page.moc"

@@ -1,0 +1,126 @@
+#include "core/features/studies/run_gap.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include <gtest/gtest.h>
+
+#include "core/features/studies/moved_task.h"
+#include "core/schedule/own_schedulers.h"
+#include "sim/analysis/explain/reasons.h"
+#include "sim/features/studies/study/rivals.h"
+#include "sim/session/session.h"
+#include "tests/support/system_run.h"
+
+namespace loom::run_gap_test {
+namespace {
+
+RunPtr runUnder(const std::string& scheduler, const std::string& keys) {
+    std::string text = "{'clusterloom': 1, 'scheduler': '" + scheduler + "', " + keys + "}";
+    std::ranges::replace(text, '\'', '"');
+    return test::checkedRun(text);
+}
+
+std::string reasonOf(const char* worse, const char* better, const std::string& keys, const char* metric = kMakespanMetric) {
+    return gapSentence(gapBetween(*runUnder(worse, keys), *runUnder(better, keys), metric), worse).english();
+}
+
+// fifo gives both nodes to the short tasks first, and ends at 13 s instead of 11 s.
+constexpr const char* kChain = R"('platform': 'star[nodes=2,latency=0]', 'workload': {'tasks': [{'id': 's1', 'work': 2e9},
+    {'id': 's2', 'work': 2e9}, {'id': 'long', 'work': 10e9}, {'id': 'tail', 'work': 1e9}], 'edges': [{'from': 'long', 'to': 'tail'}]})";
+
+TEST(RunGap, NamesTheTaskThatWaitsOnThePathAndWhatRanInstead) {
+    EXPECT_EQ(reasonOf("fifo", "heft", kChain), "fifo loses 2 s on the critical path: long waits for a core (+2 s).");
+    const RunPtr run = runUnder("fifo", kChain);
+    RunControl control;
+    const std::string said = explainWait(*run, TaskId(2), explainTask(*run, TaskId(2), control).value()).text.english();
+    EXPECT_TRUE(said.starts_with("long is ready at 0 s, and starts on n0 2 s later. Meanwhile n0 runs s1. The rule: ")) << said;
+}
+
+// fifo leaves "big" for last, beside which one of two cores idles for 4 s.
+TEST(RunGap, NamesIdleCoresWhereTheLoadIsTheLimit) {
+    EXPECT_EQ(reasonOf("fifo", "heft", R"('platform': 'star[nodes=2]', 'workload': {'tasks': [{'id': 'a1', 'work': 2e9},
+        {'id': 'a2', 'work': 2e9}, {'id': 'a3', 'work': 2e9}, {'id': 'a4', 'work': 2e9}, {'id': 'big', 'work': 4e9}]})"),
+              "fifo loses 2 s on the average core: cores idle until big ends (+2 s).");
+}
+
+// The waits are 0, 9 and 108 s under fcfs, and 0, 19 and 8 s under sjf.
+TEST(RunGap, NamesGroupsOfJobsInAQueue) {
+    EXPECT_EQ(reasonOf("fcfs", "sjf", R"('platform': 'star[nodes=1]', 'workload': {'tasks': [{'id': 'a', 'work': 10e9},
+        {'id': 'b', 'work': 100e9, 'release': 1}, {'id': 'c', 'work': 10e9, 'release': 2}]})",
+                       "meanWait"),
+              "fcfs loses 30 s in mean wait: jobs up to 10 s (+33.3 s).");
+}
+
+TEST(RunGap, ThePartsAddUpToTheDifferenceOfTheMetric) {
+    struct Work {
+        std::string keys;
+        std::vector<const char*> schedulers, metrics;
+    };
+    const std::vector ofGraphs{"heft", "fifo", "min-min", "random", "work-stealing"};
+    const std::string graph = "'network': 'max-min', 'workload': 'layered[tasks=40,width=8,deps=2,max-bytes=1GB]', ";
+    const Work works[]{{graph + "'platform': 'star[nodes=2,speeds=1Gf;3Gf]'", ofGraphs, {"makespan"}},
+                       {graph + "'platform': 'star[nodes=6,cores=2]'", ofGraphs, {"makespan", "meanResponse"}},
+                       {graph + "'failures': {'crashes': [{'node': 'n1', 'at': 3, 'repair': 5}]}", ofGraphs, {"makespan"}},
+                       {"'workload': 'jobs[tasks=60,capacity=8,load=0.95]', 'platform': 'star[nodes=8]'",
+                        {"fcfs", "sjf", "easy-count"},
+                        {"meanBoundedSlowdown", "p95(wait)", "makespan"}},
+                       {"'workload': 'requests[devices=4,count=9,gap=150ms,work=2Gflop,deadline=300ms]', 'platform': "
+                        "'edge-fog-cloud[fogs=1,devices=4]'",
+                        {"offload-nearest", "offload-cloud", "offload-local"},
+                        {"missedDeadlines"}}};
+    std::array<int, 3> kinds{};
+    for (std::size_t seed = 1; seed <= 20; ++seed)
+        for (const Work& work : works) {
+            const std::string keys = "'seed': " + std::to_string(seed) + ", " + work.keys;
+            const RunPtr a = runUnder(work.schedulers[seed % work.schedulers.size()], keys);
+            const RunPtr b = runUnder(work.schedulers[(seed + 1 + seed % 2) % work.schedulers.size()], keys);
+            ASSERT_TRUE(a && b && a->complete() && b->complete()) << keys;
+            for (const char* metric : work.metrics) {
+                const RunGap gap = gapBetween(*a, *b, metric);
+                double sum = 0;
+                for (const GapPart& part : gap.parts) sum += part.amount;
+                EXPECT_NEAR(sum, RunMeasures(*a).value(gap.metric.name)->value - RunMeasures(*b).value(gap.metric.name)->value,
+                            1e-6)
+                    << metric << keys;
+                kinds.at(static_cast<std::size_t>(gap.kind)) += std::abs(sum) > 1e-3 ? 1 : 0;
+            }
+        }
+    EXPECT_GE(std::ranges::min(kinds), 15);
+}
+
+TEST(MovedTask, KeepsTheOtherTasksAndTheDependencies) {
+    const RunPtr run = runUnder("fifo", kChain);
+    const auto makespanWith = [&](std::size_t task, std::size_t node) {
+        ScenarioFile file = run->scenario->file;
+        file.scheduler = {"own:manual", {}};
+        file.ownSchedulers = std::make_shared<OwnSchedulers>(
+            OwnSchedulers{{{"own:manual", planWithMovedTask(*run, TaskId(task), NodeId(node), Time::zero())}}});
+        RunControl control;
+        return makespanOf(resolveScenario(file).value(), control).value();
+    };
+    EXPECT_EQ(makespanWith(0, 0), 13);
+    EXPECT_EQ(makespanWith(0, 1), 11);
+    EXPECT_EQ(makespanWith(2, 1), 12) << "long goes before s2";
+    EXPECT_EQ(makespanWith(3, 0), 13) << "tail stays behind long";
+}
+
+TEST(Rivals, OnlyThoseThatSaySoDependOnTheSeed) {
+    const std::string keys = "'workload': 'cholesky[tiles=4]', 'platform': 'star[nodes=3,speeds=1Gf;2Gf;3Gf]', 'seed': ";
+    for (const RegistryEntry& entry : schedulerRegistry()) {
+        if (mayDrawNumbers({entry.name, {}})) continue;
+        EXPECT_EQ(runUnder(entry.name, keys + "1")->trace->end(), runUnder(entry.name, keys + "2")->trace->end()) << entry.name;
+    }
+}
+
+TEST(Rivals, OfAQueueAreBatchPoliciesThatTreatTimeLimitsAlike) {
+    const ScenarioPtr queue = runUnder("fcfs[overrun=allow]", "'workload': 'jobs[tasks=30,capacity=4]'")->scenario;
+    EXPECT_EQ(metricOfWork(*queue), "meanBoundedSlowdown");
+    const std::vector<Spec> rivals = allRivals(*queue);
+    EXPECT_GE(rivals.size(), 4U);
+    for (const Spec& rival : rivals) EXPECT_TRUE(rival.text().ends_with("overrun=allow]")) << rival.text();
+}
+
+}  // namespace
+}  // namespace loom::run_gap_test
