@@ -17,6 +17,7 @@
 #include "app/text/import_text.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
+#include "app/views/search/search_model.h"
 #include "app/window/file_opener.h"
 #include "app/window/window_menus.h"
 
@@ -52,12 +53,25 @@ EditorCommands::EditorCommands(const Navigator& navigator, DocumentSaver& saver,
         };
         QMetaObject::invokeMethod(this, hideBesideEditor, Qt::QueuedConnection);
     });
+    // The scheduler's editor also shows its error itself. The connection is queued, so that the bar has the sentence by then.
+    const auto withdrawBesideEditor = [this, messages](const QString& sentence) {
+        const auto& mistake = studio_.script().mistake();
+        if (mistake && sentence.contains(mistake->text) && navigator_.page().viewsInSight().contains("script"))
+            messages->withdraw(sentence);
+    };
+    for (const auto signal : {&Studio::failed, &Studio::notice})
+        connect(&studio_, signal, this, withdrawBesideEditor, Qt::QueuedConnection);
 }
 
 void EditorCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* menu) {
     if (section == MenuSection::paste)
         menus.add(menu, "pasteWorkflow", WindowMenus::tr("&Paste tasks from a spreadsheet"), {QKeySequence::Paste},
                   [this] { pasteWorkflow(); });
+}
+
+// The menus offer the editor only once its page has been opened.
+void EditorCommands::addSearchCommands(std::vector<SearchCommand>& commands) {
+    commands.push_back({viewText("Write a scheduler"), {}, "Lua", [this] { navigator_.showView("script"); }, false});
 }
 
 // A scheduler's script is no scenario: it is opened where it is written.

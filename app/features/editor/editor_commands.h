@@ -18,6 +18,7 @@ public:
     EditorCommands(const Navigator& navigator, DocumentSaver& saver, FileOpener& opener);
 
     void addActions(MenuSection section, WindowMenus& menus, QMenu* menu) override;
+    void addSearchCommands(std::vector<SearchCommand>& commands) override;
     static bool openFiles(const Navigator& navigator, const QStringList& paths);
     bool mayReplaceDocument() override;
     bool mayClose() override;

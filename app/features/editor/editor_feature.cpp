@@ -1,4 +1,4 @@
-// The pages of the tab Build.
+// The pages of the tab Build, and the editor of a scheduler.
 #include <QMenu>
 
 #include "app/features/editor/build/failures_page.h"
@@ -9,6 +9,7 @@
 #include "app/features/editor/drawing/diagram_canvas.h"
 #include "app/features/editor/drawing/workflow_page.h"
 #include "app/features/editor/editor_commands.h"
+#include "app/features/editor/script/scheduler_editor.h"
 #include "app/frame/feature.h"
 #include "app/pages/watch/watch_page.h"
 #include "app/session/studio/studio.h"
@@ -76,8 +77,7 @@ void addBuildPages(Feature& feature) {
                      .make = makeWithStudio<SchedulerPage>,
                      .shortcut = "Ctrl+H",
                      .manual = "explanations/scheduling.md"},
-                    {{.key = "script", .english = QT_TRANSLATE_NOOP("Views", "Scheduler script in Lua"), .pose = poseScript},
-                     panelRow("scheduler-changes", QT_TRANSLATE_NOOP("Views", "Changes"))});
+                    {panelRow("scheduler-changes", QT_TRANSLATE_NOOP("Views", "Changes"))});
     feature.addPage(MainTab::build,
                     {.key = "operation",
                      .english = QT_TRANSLATE_NOOP("Views", "Operation"),
@@ -97,6 +97,11 @@ void addBuildPages(Feature& feature) {
 Feature editorFeature() {
     Feature feature;
     addBuildPages(feature);
+    feature.addParts("comparison", {{.key = "script",
+                                     .english = QT_TRANSLATE_NOOP("Views", "Scheduler script in Lua"),
+                                     .make = makeWithStudio<SchedulerEditor>,
+                                     .pose = poseScript,
+                                     .manual = "how-to/write-a-scheduler.md"}});
     feature.addFiles = [](Listing<FeatureFiles>& files) { files.add("program", {{"script", EditorCommands::openFiles}}); };
     feature.extendWindow = [](WindowParts& parts) { new EditorCommands(parts.navigator, parts.saver, parts.opener); };
     feature.questions = {{.key = "script", .english = QT_TRANSLATE_NOOP("Views", "Write a scheduler"), .door = "compare"}};

@@ -4,7 +4,7 @@
 #include <QFileDialog>
 #include <QMenu>
 
-#include "app/features/editor/script/code_edit.h"
+#include "app/features/editor/script/lua_edit.h"
 #include "app/features/programs/external_dialog.h"
 #include "app/features/programs/program_code.h"
 #include "app/text/marks.h"

@@ -94,8 +94,9 @@ bool ScriptFile::save(const QString& path, QString* error) {
 }
 
 void ScriptFile::takeFailure(const QString& sentence) {
-    if (name_.isEmpty() || (path_.isEmpty() && modified())) return;
-    const QString name = QRegularExpression::escape(name_);
+    if (empty()) return;
+    // A script without a name runs under one that its editor makes up.
+    const QString name = name_.isEmpty() ? QStringLiteral("\\w+\\.lua") : QRegularExpression::escape(name_);
     const QRegularExpression place(QStringLiteral("(?<![\\w.-])%1(?::(\\d+))?(?:: |\\x{FF1A})(.*)").arg(name),  // or a full-width colon
                                    QRegularExpression::DotMatchesEverythingOption);
     const QRegularExpressionMatch match = place.match(sentence);

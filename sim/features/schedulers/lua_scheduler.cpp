@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "core/base/stable_sort.h"
 #include "core/io/archive/input_file.h"
 #include "core/features/lua/lua_sandbox.h"
 #include "sim/features/schedulers/script_advice.h"
@@ -16,7 +17,40 @@ namespace {
 constexpr std::uint64_t kPlanInstructions = 4'000'000'000;
 constexpr std::uint64_t kReactInstructions = 200'000'000;
 
+// The upvalue is the sandbox's tostring, which shows no addresses.
+int printToPrinter(lua_State* state) {
+    ScriptContext& context = script::contextOf(state);
+    const int arguments = lua_gettop(state);
+    if (!context.printer) return 0;
+    lua_pushliteral(state, "");
+    for (int i = 1; i <= arguments; ++i) {
+        lua_pushstring(state, i > 1 ? "\t" : "");
+        lua_pushvalue(state, lua_upvalueindex(1));
+        lua_pushvalue(state, i);
+        lua_call(state, 1, 1);
+        lua_concat(state, 3);
+    }
+    const Time now = context.view != nullptr ? context.view->now : Time::zero();
+    // A __tostring may have printed the last line meanwhile.
+    if (context.printer && !context.printer(now, lua_tostring(state, -1))) context.printer = {};
+    return 0;
+}
+
+// Adds the functions of the table on top of the stack, and those of the tables in it.
+void addCallNames(lua_State* state, const std::string& prefix, std::vector<std::string>& names) {
+    for (lua_pushnil(state); lua_next(state, -2) != 0; lua_pop(state, 1)) {
+        const std::string name = prefix + lua_tostring(state, -2);
+        if (lua_istable(state, -1)) addCallNames(state, name + ".", names);
+        else names.push_back(name);
+    }
+}
+
 int prepare(lua_State* state) {
+    if (script::contextOf(state).printer) {
+        lua_getglobal(state, "tostring");
+        lua_pushcclosure(state, printToPrinter, 1);
+        lua_setglobal(state, "print");
+    }
     script::addIdList(state);
     script::addWorldFunctions(state);
     script::addPlacingFunctions(state);
@@ -84,9 +118,12 @@ int callSecondAttempt(lua_State* state) {
 
 class LuaScheduler final : public Scheduler {
 public:
+    explicit LuaScheduler(ScriptPrinter printer) : printer_(std::move(printer)) {}
+
     Status open(const std::string& name, std::string_view text) {
         name_ = name;
         text_ = text;
+        context_.printer = printer_;
         Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load(name, text, &context_, prepare);
         if (!sandbox) return sandbox.error().in(name);
         sandbox_ = std::move(*sandbox);
@@ -181,6 +218,7 @@ private:
     }
 
     std::string name_, text_;
+    ScriptPrinter printer_;
     Message rule_;
     ScriptContext context_;
     PlacingRound round_;
@@ -191,8 +229,8 @@ private:
 
 }  // namespace
 
-Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text) {
-    auto scheduler = std::make_unique<LuaScheduler>();
+Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text, ScriptPrinter printer) {
+    auto scheduler = std::make_unique<LuaScheduler>(std::move(printer));
     if (const Status opened = scheduler->open(name, text); !opened) return script::withAdvice(opened.error(), text);
     return std::unique_ptr<Scheduler>(std::move(scheduler));
 }
@@ -204,6 +242,18 @@ Result<std::unique_ptr<Scheduler>> openLuaScheduler(const Spec& spec, const std:
     const Result<std::string> text = readInputFile(path.string(), LuaSandbox::kMostText);
     if (!text) return text.error();
     return makeLuaScheduler(path.filename().string(), *text);
+}
+
+std::vector<std::string> luaSchedulerCalls() {
+    std::vector<std::string> names;
+    const std::unique_ptr<lua_State, decltype(&lua_close)> state(luaL_newstate(), lua_close);
+    if (!state) return names;
+    script::addWorldFunctions(state.get());
+    script::addPlacingFunctions(state.get());
+    lua_pushglobaltable(state.get());
+    addCallNames(state.get(), {}, names);
+    stableSort(names);
+    return names;
 }
 
 }  // namespace loom

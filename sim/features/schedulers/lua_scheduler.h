@@ -4,17 +4,26 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "core/base/function.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
 
+// Takes a line that a script prints, with its simulated time. It returns whether it wants more.
+using ScriptPrinter = Function<bool(Time, std::string_view)>;
+
 // Reads the script's text and runs its top level. `name` stands in errors, with the line. A script with react() is an
 // online scheduler (its plan(), if any, runs once before time zero to prepare); one with plan() alone is static.
 // What a script may call is described in resources/manual/how-to/write-a-scheduler.md.
-Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text);
+// Without a printer, print() writes to standard error.
+Result<std::unique_ptr<Scheduler>> makeLuaScheduler(const std::string& name, std::string_view text, ScriptPrinter printer = {});
 
 // The same for the file that `spec` names, whose path starts at `baseFolder`.
 Result<std::unique_ptr<Scheduler>> openLuaScheduler(const Spec& spec, const std::string& baseFolder);
+
+// The sorted names of the functions that scripts get beyond Lua's own, such as "place" and "tasks.work".
+std::vector<std::string> luaSchedulerCalls();
 
 }  // namespace loom

@@ -1,13 +1,11 @@
 #include "sim/features/schedulers/script_advice.h"
 
 #include <charconv>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "core/base/nearest.h"
-#include "core/base/stable_sort.h"
-#include "sim/features/schedulers/script_values.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 namespace loom::script {
 
@@ -74,17 +72,10 @@ std::string_view sourceLine(std::string_view source, const std::string& place) {
     return line == 1 ? source.substr(0, source.find('\n')) : std::string_view();
 }
 
-// Asks a new interpreter, since the script may have changed its own tables.
 std::vector<std::string> functionsOf(const std::string& table) {
     std::vector<std::string> names;
-    const std::unique_ptr<lua_State, decltype(&lua_close)> state(luaL_newstate(), lua_close);
-    if (!state) return names;
-    addWorldFunctions(state.get());
-    addPlacingFunctions(state.get());
-    lua_getglobal(state.get(), table.c_str());
-    for (lua_pushnil(state.get()); lua_next(state.get(), -2) != 0; lua_pop(state.get(), 1))
-        names.emplace_back(lua_tostring(state.get(), -2));
-    stableSort(names);
+    for (const std::string& call : luaSchedulerCalls())
+        if (call.starts_with(table + ".")) names.push_back(call.substr(table.size() + 1));
     return names;
 }
 

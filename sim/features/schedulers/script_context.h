@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/features/schedulers/user_scheduler.h"
+#include "sim/features/schedulers/lua_scheduler.h"
 
 namespace loom {
 
@@ -18,6 +19,7 @@ struct ScriptContext {
     PartialSchedule* schedule = nullptr;  // while it plans
     PlacingRound* round = nullptr;        // while it reacts
     DecisionLog* log = nullptr;
+    ScriptPrinter printer;        // empty once it wants no more
     std::uint32_t tasks = 0;      // knownTaskCount() of the view
     std::uint32_t toldTasks = 0;  // those that plan() or grew() were called for
     KnownRanks ranks;

@@ -15,6 +15,7 @@
 #include <QTextDocument>
 #include <QTimer>
 #include <QToolButton>
+#include <QTreeWidget>
 #include <QtTest>
 
 #include "app/features/editor/editor_commands.h"
@@ -60,6 +61,20 @@ class TestScript : public QObject {
             if (box != nullptr) box->button(button)->click();
         });
     }
+    // The keys go through the window, so that its shortcuts and the list of calls can take them.
+    void type(std::string_view keys) {
+        for (const char key : keys) QTest::keyClick(window_->windowHandle(), key == '\n' ? '\r' : key);
+    }
+    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(window_->windowHandle(), key, modifiers); }
+    bool settle() {
+        return test::waitUntil([&] { return window_->ready(); });
+    }
+    const CompareSide* tried() { return studio().part<Comparison>().triedSide("mine.lua"); }
+    int labelsSaying(const QString& words) {
+        int count = 0;
+        for (const QLabel* label : window_->findChildren<QLabel*>()) count += label->isVisible() && label->text().contains(words) ? 1 : 0;
+        return count;
+    }
 
 private slots:
     void init() {
@@ -94,11 +109,12 @@ private slots:
         QVERIFY(waitForRun(example));
         QTest::mouseClick(lesson->findChild<QPushButton*>(QStringLiteral("lessonCompare")), Qt::LeftButton);
         QVERIFY(test::waitUntil([&] { return studio().part<Comparison>().idle() && window_->ready(); }));
-        const auto& sides = studio().part<Comparison>().sides();
-        QVERIFY(QString::fromStdString(sides[0]->scheduler.name).endsWith(QStringLiteral("my-heft.lua")));
-        QCOMPARE(sides[1]->scheduler.name, std::string("heft"));
-        QCOMPARE(fingerprint(*sides[0]->run->trace), fingerprint(*sides[1]->run->trace));
-        QVERIFY(studio().part<Comparison>().diff().difference()->partings.empty());
+        const Comparison& comparison = studio().part<Comparison>();
+        const CompareSide& own = *comparison.sides().at(comparison.placeOf(studio().document().model().file->scheduler));
+        const CompareSide& heft = *comparison.sides().at(comparison.placeOf({"heft", {}}));
+        QVERIFY(own.scheduler.name.ends_with("my-heft.lua"));
+        QCOMPARE(fingerprint(*own.run->trace), fingerprint(*heft.run->trace));
+        QVERIFY(own.value && own.value == heft.value);
     }
 
     // Every call the lesson lists stands in the reference of scripts, and the other way round.
@@ -117,6 +133,92 @@ private slots:
             }
         }
         QVERIFY(calls > 25);
+    }
+
+    void aSchedulerIsWrittenAndImprovedByKeys() {
+        window_->resize(1280, 720);
+        const RunPtr before = studio().view().run();
+        studio().open({test::sourceFile("examples/10-write-your-own/scenario.json")});
+        QVERIFY(waitForRun(before));
+        studio().playback().setPlaying(false);
+        const QString path = write("mine.lua", {});
+        window_->showView("scheduler");
+        QTest::mouseClick(child<QPushButton>("schedulerOwn"), Qt::LeftButton);
+        QVERIFY(edit()->hasFocus());
+        type("function react(ready)\nfor _, t in ipairs(ready) do\nfor n = 2, 2 do\nif can");
+        press(Qt::Key_Space, Qt::ControlModifier);
+        type("\t(t, n) then\nprint(tasks.na\n(t), n)\nplace(t, n)\nbreak\nend\nend\nend\nend");
+        const QString first =
+            "function react(ready)\n  for _, t in ipairs(ready) do\n    for n = 2, 2 do\n      if can_place(t, n) then\n"
+            "        print(tasks.name(t), n)\n        place(t, n)\n        break\n      end\n    end\n  end\nend";
+        QCOMPARE(edit()->toPlainText(), first);
+        QVERIFY(settle() && tried() != nullptr && tried()->value);
+        const double onOneNode = *tried()->value;
+
+        const auto* printed = child<QPlainTextEdit>("scriptPrinted");
+        const auto tasks = static_cast<int>(tried()->run->scenario->graph->taskCount());
+        studio().view().setCursor(Time::zero());
+        QVERIFY(printed->isVisible() && !printed->document()->isEmpty() && printed->blockCount() < tasks);
+        studio().view().setCursor(tried()->run->trace->end());
+        QCOMPARE(printed->blockCount(), tasks);
+
+        edit()->goToLine(3);
+        press(Qt::Key_End);
+        type("\b\b\b\b\b\b\b1, #node do");
+        QVERIFY(settle());
+        QCOMPARE(edit()->wrongLine(), 3);
+        QCOMPARE(labelsSaying("nil value"), 1);
+        type("\b\b\bs do");
+        QVERIFY(settle() && !script().mistake() && tried()->value && *tried()->value < onOneNode);
+        type(" -- all");
+        QVERIFY(settle());
+        const QString second = edit()->toPlainText();
+        auto* versions = child<QTreeWidget>("scriptVersions");
+        QCOMPARE(versions->topLevelItemCount(), 3);  // the first is the script of the example
+        QCOMPARE(versions->topLevelItem(1)->text(2), studio().part<Comparison>().valueText(onOneNode));
+        QTest::mouseClick(versions->viewport(), Qt::LeftButton, {}, versions->visualItemRect(versions->topLevelItem(1)).center());
+        QCOMPARE(edit()->toPlainText(), first);
+        QVERIFY(settle() && tried()->value == onOneNode);
+        press(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(edit()->toPlainText(), second);
+        QCOMPARE(QFileInfo(path).size(), 0);
+        QVERIFY(!studio().document().modified());
+        QVERIFY(edit()->parentWidget()->minimumSizeHint().width() <= 340);
+
+        // Saving keeps the earlier results, but they do not hold for another scenario.
+        edit()->goToLine(5);
+        type("--");  // the saved file would print to the terminal
+        press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(settle());
+        QCOMPARE(versions->topLevelItem(1)->text(2), studio().part<Comparison>().valueText(onOneNode));
+        studio().adopt(test::contendedScenario("unshared"), {});
+        window_->showView("script");
+        QVERIFY(settle() && tried() != nullptr);
+        QCOMPARE(versions->topLevelItem(1)->text(2), QStringLiteral("–"));
+    }
+
+    void anEndlessLoopGivesWayToTheNextText() {
+        script().start({}, "mine.lua");
+        type("function plan()\nwhile true do print(1) end\nend");
+        QVERIFY(test::waitUntil([&] { return tried() != nullptr; }));
+        QVERIFY(!tried()->run && tried()->wrong.isEmpty());
+        QCOMPARE(labelsSaying("The script is running"), 1);
+        press(Qt::Key_A, Qt::ControlModifier);
+        type("function plan()\nfor _, t in ipairs(tasks.top\n()) do schedule.place(t, 1) end\nend");
+        QVERIFY(settle() && tried()->value && !script().mistake());
+    }
+
+    void linesPrintedBeforeAnErrorAreShown() {
+        type("function plan()\nprint('so far', {})\nerror('no further')\nend");
+        QVERIFY(settle());
+        QCOMPARE(edit()->wrongLine(), 3);
+        QVERIFY(child<QPlainTextEdit>("scriptPrinted")->toPlainText().endsWith("so far  table"));
+    }
+
+    void onlyCodeIsIndentedAndCompleted() {
+        type("if a then -- end tasks.\nending = 'do'\nelseif b then\nf(function()\nx = node\nend)\nelse\nt = {\n}\nend");
+        QCOMPARE(edit()->toPlainText(), "if a then -- end tasks.\n  ending = 'do'\nelseif b then\n  f(function()\n    x = node\n"
+                                        "  end)\nelse\n  t = {\n  }\nend");
     }
 
     void wordsHaveTheirColours() {
@@ -195,6 +297,8 @@ private slots:
         QVERIFY(test::waitUntil([&] { return script().mistake().has_value(); }));
         QCOMPARE(edit()->wrongLine(), 3);
         QVERIFY(child<QLabel>("scriptWords")->text().contains(QStringLiteral("nil value")));
+        QVERIFY(settle());
+        QVERIFY(!window_->parts().navigator.messages().isVisible());
         QTest::mouseClick(child<QPushButton>("scriptGoTo"), Qt::LeftButton);
         QCOMPARE(edit()->textCursor().blockNumber(), 2);
         QTest::keyClicks(edit(), QStringLiteral("-- "));

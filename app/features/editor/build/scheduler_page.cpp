@@ -3,15 +3,14 @@
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QLabel>
+#include <QPushButton>
 #include <QSplitter>
-#include <QStackedWidget>
 
 #include "app/features/editor/build/change_list.h"
 #include "app/features/editor/build/scheduler_catalogue.h"
 #include "app/features/editor/build/scheduler_sentences.h"
 #include "app/features/editor/build/sentence_list.h"
 #include "app/features/editor/build/spec_editor.h"
-#include "app/features/editor/script/script_panel.h"
 #include "app/frame/controls.h"
 #include "app/session/studio/studio.h"
 #include "app/text/scheduler_text.h"
@@ -48,14 +47,11 @@ SchedulerPage::SchedulerPage(Studio* studio, QWidget* parent)
     : BuildPage(studio, parent),
       catalogue_(new SchedulerCatalogue),
       workloads_(new QComboBox),
-      switch_(new Segments({tr("Built in"), tr("Your own, in Lua")})),
-      stack_(new QStackedWidget),
       name_(headingLabel({}, 1.4)),
       description_(plainLabel()),
       paper_(mutedLabel()),
       parameters_(new SpecEditor(choiceRegistry(), tr("Scheduler"))),
       text_(new FieldEdit),
-      script_(new ScriptPanel(studio)),
       conditions_(new SentenceList(studio)) {
     addTool("schedulerLesson", tr("How to write a scheduler…"), [this] { emit commandRequested("lesson"); });
     addSentenceAction("whichIsBest", tr("Which is best here?"), [this, studio] {
@@ -65,24 +61,22 @@ SchedulerPage::SchedulerPage(Studio* studio, QWidget* parent)
     workloads_->setAccessibleName(tr("Workload"));
     workloads_->setMaximumWidth(360);
     workloads_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    addView("script", script_);
+    QPushButton* own = linkButton(tr("Write your own in Lua…"));
+    own->setObjectName("schedulerOwn");
     auto* builtIn = new QSplitter;
     builtIn->setObjectName("schedulerListSplit");
     builtIn->addWidget(catalogue_);
     builtIn->addWidget(makeParameters());
     builtIn->setSizes({5200, 4800});
-    builtIn->setFocusProxy(catalogue_);
-    stack_->addWidget(builtIn);
-    stack_->addWidget(script_);
     auto* choice = new QWidget;
     auto* column = new QVBoxLayout(choice);
     column->setContentsMargins(12, 10, 0, 6);
     auto* top = new QHBoxLayout;
-    top->addWidget(switch_);
     top->addWidget(workloads_);
+    top->addWidget(own);
     top->addStretch(1);
     column->addLayout(top);
-    column->addWidget(stack_, 1);
+    column->addWidget(builtIn, 1);
     auto* split = new QSplitter;
     split->setObjectName("schedulerSplit");
     split->addWidget(choice);
@@ -99,7 +93,7 @@ SchedulerPage::SchedulerPage(Studio* studio, QWidget* parent)
         if (shown_.size() != 1 || toQString(shown_.front().name) != name) choose(name);
     });
     connect(text_, &FieldEdit::committed, this, &SchedulerPage::choose);
-    connect(switch_, &Segments::chosen, stack_, &QStackedWidget::setCurrentIndex);
+    connect(own, &QPushButton::clicked, this, [this] { emit viewRequested("script"); });
     connect(workloads_, &QComboBox::activated, this, [this](int index) {
         if (pause_.isActive()) applyParameters();
         workload_ = index > 0 ? std::optional(static_cast<std::size_t>(index - 1)) : std::nullopt;
@@ -107,7 +101,6 @@ SchedulerPage::SchedulerPage(Studio* studio, QWidget* parent)
     });
     connect(conditions_, &SentenceList::edited, this,
             [this](const QString& what, const ScenarioChange& change) { edit(what, change); });
-    if (studio->script().modified()) showScript();
 }
 
 QWidget* SchedulerPage::makeParameters() {
@@ -193,7 +186,6 @@ void SchedulerPage::showDocument() {
     pause_.stop();
     // Filling the form anew would take the keyboard from the parameter that made this change.
     if (listed && parameters_->spec() != now) parameters_->setSpec(now);
-    if (!several && namesScript(now)) showScript();
 }
 
 void SchedulerPage::showResult() { conditions_->showProblem(); }
@@ -219,15 +211,9 @@ bool SchedulerPage::applyEdits() {
     return BuildPage::applyEdits();
 }
 
-void SchedulerPage::showScript() {
-    switch_->setCurrent(1);
-    stack_->setCurrentIndex(switch_->current());
-}
-
 void SchedulerPage::reveal(const QString& key) {
-    if (key == "script") showScript();
     BuildPage::reveal(key);
-    if (key == "scheduler") stack_->currentWidget()->setFocus();
+    if (key == "scheduler") catalogue_->setFocus();
 }
 
 }  // namespace loom

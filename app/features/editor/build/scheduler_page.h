@@ -1,4 +1,4 @@
-// Which scheduler or system decides, with which parameters and under which conditions; or one's own, in Lua.
+// Which scheduler or system decides, with which parameters and under which conditions.
 #pragma once
 
 #include <optional>
@@ -10,14 +10,11 @@
 
 class QComboBox;
 class QLabel;
-class QStackedWidget;
 
 namespace loom {
 
 class FieldEdit;
 class SchedulerCatalogue;
-class ScriptPanel;
-class Segments;
 class SentenceList;
 class SpecEditor;
 
@@ -39,19 +36,15 @@ private:
     QWidget* makeParameters();
     QWidget* makeConditions();
     void showWorkloads();
-    void showScript();
     [[nodiscard]] std::vector<Spec> schedulers() const;
     void choose(const QString& text);
     void applyParameters();
 
     SchedulerCatalogue* catalogue_;
     QComboBox* workloads_;
-    Segments* switch_;
-    QStackedWidget* stack_;
     QLabel *name_, *description_, *paper_;
     SpecEditor* parameters_;
     FieldEdit* text_;
-    ScriptPanel* script_;
     SentenceList* conditions_;
     std::vector<Spec> shown_;              // the specs that the form shows
     std::optional<std::size_t> workload_;  // absent while all workloads are edited

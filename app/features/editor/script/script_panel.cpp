@@ -15,7 +15,7 @@
 #include "app/session/document/file_place.h"
 #include "app/style/theme.h"
 #include "app/views/save/save_dialog.h"
-#include "app/features/editor/script/code_edit.h"
+#include "app/features/editor/script/lua_edit.h"
 #include "app/features/editor/script/lua_highlighter.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
@@ -24,13 +24,11 @@
 
 namespace loom {
 
-ScriptPanel::ScriptPanel(Studio* studio, QWidget* parent) : ScriptPanel(studio, &studio->script(), QStringLiteral("script"), parent) {}
-
 ScriptPanel::ScriptPanel(Studio* studio, ScriptFile* script, const QString& prefix, QWidget* parent)
     : QWidget(parent),
       studio_(studio),
       script_(script),
-      edit_(new CodeEdit),
+      edit_(new LuaEdit),
       name_(plainLabel()),
       words_(new QLabel),
       new_(new QToolButton),
@@ -39,12 +37,8 @@ ScriptPanel::ScriptPanel(Studio* studio, ScriptFile* script, const QString& pref
       saveAs_(new QPushButton(tr("Save &as…"))),
       toMistake_(new QPushButton(tr("&Go there"))) {
     edit_->setObjectName(prefix + "Edit");
-    edit_->setAccessibleName(tr("The scheduler's script"));
     edit_->setAccessibleDescription(tr("Lua. Ctrl+S saves and runs it, Ctrl+Tab leaves the editor."));
     edit_->setText(script_->text());
-    edit_->setPlaceholderText(
-        tr("A scheduler is a page of Lua: react(ready) places tasks while the run goes on, plan() places all of "
-           "them before.\nNew starts from an example, Open takes a script of yours. Ctrl+S saves it and runs it."));
     auto* highlighter = new LuaHighlighter(script_->text());
     connect(this, &QObject::destroyed, highlighter, &QObject::deleteLater);
     name_->setObjectName(prefix + "Name");

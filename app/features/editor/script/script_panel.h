@@ -1,4 +1,4 @@
-// The scheduler's script: an editor that saves and runs it, and says where it is wrong.
+// The base of the editors of Lua. It saves and runs a script, and says where it is wrong.
 #pragma once
 
 #include <QWidget>
@@ -12,15 +12,13 @@ class QToolButton;
 
 namespace loom {
 
-class CodeEdit;
+class LuaEdit;
 
 // GUI thread. The text lives in the studio's script, so nothing is lost when the panel is made anew.
 class ScriptPanel : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ScriptPanel(Studio* studio, QWidget* parent = nullptr);
-
     // Asks what to do with unsaved changes; false: stay.
     bool mayDiscard();
     // Asks before changes are lost; what cannot be read is said and leaves all as it was.
@@ -29,10 +27,10 @@ public:
     void startFrom(const QString& name);
 
 protected:
-    // For the editor of another kind of script. The object names of its controls begin with `prefix`.
+    // The object names of its controls begin with `prefix`.
     ScriptPanel(Studio* studio, ScriptFile* script, const QString& prefix, QWidget* parent = nullptr);
     [[nodiscard]] Studio& studio() const { return *studio_; }
-    [[nodiscard]] CodeEdit& edit() const { return *edit_; }
+    [[nodiscard]] LuaEdit& edit() const { return *edit_; }
     virtual void saveAndRun();
 
 private:
@@ -51,7 +49,7 @@ private:
 
     Studio* studio_;
     ScriptFile* script_;
-    CodeEdit* edit_;
+    LuaEdit* edit_;
     QLabel *name_, *words_;
     QToolButton* new_;
     QPushButton *open_, *save_, *saveAs_, *toMistake_;

@@ -1,0 +1,57 @@
+// Runs the text of the scheduler's editor in the comparison, and keeps its earlier versions and what it prints.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "app/session/engine/background_job.h"
+#include "app/session/studio/studio.h"
+
+namespace loom {
+
+class Comparison;
+struct CompareSide;
+
+// It is a part of the studio, so the versions outlast the editor. GUI thread only.
+class LiveScript : public QObject {
+    Q_OBJECT
+
+public:
+    struct Version {
+        QString text;
+        QString change;               // the first line that the version before it lacks
+        std::optional<double> value;  // absent once the scenario or the metric has changed
+    };
+    struct PrintedLine {
+        Time at;
+        QString text;
+    };
+
+    explicit LiveScript(Studio* studio);
+
+    // Does nothing if the comparison already has this text.
+    void run();
+    [[nodiscard]] bool busy() const;
+    [[nodiscard]] const std::vector<Version>& versions() const { return versions_; }
+    [[nodiscard]] const std::vector<PrintedLine>& printed() const { return printed_; }
+
+signals:
+    void changed();
+
+private:
+    void takeResult();
+    void keepVersion();
+    void collectPrinted(const CompareSide& side);
+
+    Studio& studio_;
+    Comparison& comparison_;
+    QString name_, pane_, text_;  // of the script that the comparison has
+    std::vector<Version> versions_;
+    ScenarioFile measuredIn_;  // the values hold for this scenario and metric
+    std::string measuredBy_;
+    std::vector<PrintedLine> printed_;
+    bool hasResult_ = false;
+    BackgroundJob printing_;
+};
+
+}  // namespace loom
