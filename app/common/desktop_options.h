@@ -40,7 +40,7 @@ inline constexpr auto kDesktopOptions = std::to_array<DesktopOption>({
     {"frames", "N", "write N numbered files that follow the playback over the range, for an animation", nullptr},
     {"color-by", "WHAT", "what the colours of the figure's tasks mean", "state kind node workload user queue wait"},
     {"baseline", "FILE", "saved run drawn thin above the figure's run, or none (the run without its crashes)", nullptr},
-    {"compare", "WHO", "a pane of the figure compare: a scheduler, or RUN.loom=NAME; once for each pane", nullptr},
+    {"compare", "WHO", "a pane of the page Compare: a scheduler, or RUN.loom=NAME; once for each pane", nullptr},
     {"set", "NAME=VALUE", "an option of the figure's view, as the export dialog names it", nullptr},
 });
 

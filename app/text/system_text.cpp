@@ -62,10 +62,4 @@ QString systemAmountText(double amount, Dimension dimension) {
     return isCount ? countText(static_cast<qulonglong>(std::round(amount))) : toQString(formatNumber(amount, 4));
 }
 
-QString systemPlacesItself(const ScenarioFile& file) {
-    if (!file.system) return {};
-    return QCoreApplication::translate("SystemText", "The system %1 places its tasks itself, without a scheduler.")
-        .arg(toQString(file.system->name));
-}
-
 }  // namespace loom

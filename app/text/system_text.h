@@ -30,7 +30,5 @@ QString kindOfRankText(const Scenario& scenario, TaskId rank);
 QString replicaText(const Platform& platform, std::span<const NodeId> nodes, const picture::Aliases& aliases = {});
 // An amount with its unit: whole numbers in full, others with four digits, and a dash for NaN.
 QString systemAmountText(double amount, Dimension dimension);
-// Why something that needs a scheduler cannot be done with the file; empty where it has no system.
-QString systemPlacesItself(const ScenarioFile& file);
 
 }  // namespace loom

@@ -4,6 +4,7 @@
 
 #include "core/base/file.h"
 #include "core/extension/core_feature.h"
+#include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scenario_paths.h"
@@ -65,6 +66,8 @@ void forEachPath(ScenarioFile& file, const PathVisitor& visit) {
     visitSystemPath(file.system, visit);
     if (!file.real.images.empty()) visit(file.real.images);
     if (file.plan.contains("benchmark")) visit(file.plan["benchmark"]);
+    for (std::string& scheduler : file.of<ComparisonChoices>().schedulers)
+        if (namesScript({scheduler, {}})) visit(scheduler);
     if (!file.failures.log.empty()) visit(file.failures.log);
     for (SheetSource* sheet : {&file.billing.prices, &file.billing.power})
         if (sheet->namesFile()) visit(sheet->name);

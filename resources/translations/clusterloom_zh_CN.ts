@@ -644,10 +644,6 @@
         <translation>无法运行</translation>
     </message>
     <message>
-        <source>does not end</source>
-        <translation>未能完成</translation>
-    </message>
-    <message>
         <source>simulating …</source>
         <translation>正在仿真…</translation>
     </message>
@@ -702,6 +698,10 @@
     <message>
         <source>✓ best</source>
         <translation>✓ 最佳</translation>
+    </message>
+    <message>
+        <source>no result</source>
+        <translation>无结果</translation>
     </message>
 </context>
 <context>
@@ -5381,10 +5381,6 @@
         <translation>系统下链路是共享的，因此网络模型不同：%1。</translation>
     </message>
     <message>
-        <source>Only %1 has the scenario&apos;s parameters, with any faults among them.</source>
-        <translation>只有 %1 使用场景中的参数，包括其中的故障。</translation>
-    </message>
-    <message>
         <source>Each scheduler places all workloads.</source>
         <translation>每个调度器都负责全部工作负载。</translation>
     </message>
@@ -7326,13 +7322,6 @@
     <message>
         <source>read back</source>
         <translation>已回读</translation>
-    </message>
-</context>
-<context>
-    <name>SystemText</name>
-    <message>
-        <source>The system %1 places its tasks itself, without a scheduler.</source>
-        <translation>系统 %1 自行放置任务，不使用调度器。</translation>
     </message>
 </context>
 <context>
@@ -12064,12 +12053,12 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>请选择两次能完成的运行。</translation>
     </message>
     <message>
-        <source>No wait of a task tells these two apart.</source>
-        <translation>无法用任务的等待来区分这两者。</translation>
-    </message>
-    <message>
         <source>Part</source>
         <translation>组成部分</translation>
+    </message>
+    <message>
+        <source>Waits of tasks explain no difference in this metric.</source>
+        <translation>这个指标没有可用任务等待来解释的差距。</translation>
     </message>
 </context>
 <context>

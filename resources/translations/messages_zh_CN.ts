@@ -668,6 +668,8 @@
   <translation>%1 并 %2</translation></message>
 <message><source>%1 and %2 are equal in %3: %4.</source>
   <translation>%1 和 %2 的 %3 相同：%4。</translation></message>
+<message><source>%1 and %2 are nearly equal in %3: %4.</source>
+  <translation>%1 和 %2 的 %3 几乎相同：%4。</translation></message>
 <message><source>%1 and '%2' has %3; only a shuffle changes their number</source>
   <translation>%1，而 '%2' 有 %3 个；只有混洗才能改变分区数</translation></message>
 <message><source>%1 and the times before it are not all dates or all seconds from the beginning</source>
@@ -772,8 +774,6 @@
   <translation>%1 在 %2 结束，原来是 %3。</translation></message>
 <message><source>%1 ends at %2; the baseline did not finish.</source>
   <translation>%1 在 %2 结束；基线未能完成。</translation></message>
-<message><source>%1 ends jobs at their time limits and %2 does not, so they do different work; a batch policy with overrun=allow lets them finish</source>
-  <translation>%1 会终止超过时限的作业而 %2 不会，两者的计算量不同；批处理策略加上 overrun=allow 可让作业运行完</translation></message>
 <message><source>%1 ends with an error</source>
   <translation>%1 以错误结束</translation></message>
 <message><source>%1 entries should follow, but %2 do</source>
@@ -884,6 +884,8 @@
   <translation>假设 %2 的价格与 %3 相同，都是 %1%hint{；比较两者的费用之前，请给出 --price}</translation></message>
 <message><source>%1 is best here: the next, %2, takes %3 longer.</source>
   <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation></message>
+<message><source>%1 is best on average in %2, and %3 is next.</source>
+  <translation>按 %2，%1 平均最好，其次是 %3。</translation></message>
 <message><source>%1 is best on average: the next, %2, takes %3 longer.</source>
   <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation></message>
 <message><source>%1 is cut off for %2</source>
@@ -1396,6 +1398,8 @@
   <translation>%1，核心数 %select{≤|&gt;}2 %3</translation></message>
 <message><source>%1, every %2</source>
   <translation>%1，每隔 %2</translation></message>
+<message><source>%1, geometric mean</source>
+  <translation>%1，几何平均</translation></message>
 <message><source>%1, more than its bundle of the placement group '%2' has</source>
   <translation>%1，超过了它在放置组 '%2' 中的资源束所含的资源</translation></message>
 <message><source>%1, refused by %2</source>
@@ -1500,6 +1504,8 @@
   <translation>%1：没有区域 '%2'</translation></message>
 <message><source>%1: ok</source>
   <translation>%1：成功</translation></message>
+<message><source>%1: only some of the schedulers kill jobs at their time limits, so they may do different work</source>
+  <translation>%1：只有部分调度器会终止超过时限的作业，它们完成的工作可能不同</translation></message>
 <message><source>%1: other %2</source>
   <translation>%1：其余 %2 个</translation></message>
 <message><source>%1: p = %2</source>
@@ -1718,6 +1724,8 @@
   <translation>%select{，且 |，此时 }1%2 为 %3%select{| s}4</translation></message>
 <message><source>%select{ or |, on }1%2</source>
   <translation>%select{ 或 |，且须位于 }1%2</translation></message>
+<message><source>%select{%2 ties|%3 others tie}1 for first.</source>
+  <translation>%select{%2 |另有 %3 个}1并列第一。</translation></message>
 <message><source>%select{, '|'}1%2'</source>
   <translation>%select{、'|'}1%2'</translation></message>
 <message><source>%select{A typical %2 and the worst of %3|This opens it as a run}1%hint{ (--csv has the command of every configuration)}:</source>
@@ -4010,6 +4018,8 @@
   <translation>一种解法</translation></message>
 <message><source>Only %1 finished every run that counts.</source>
   <translation>只有 %1 跑完了所有计入的运行。</translation></message>
+<message><source>Only %1 has the scenario's parameters, with any faults among them.</source>
+  <translation>只有 %1 使用场景中的参数，包括其中的故障。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the checkpoint of superstep %2; the others send them logged messages.</source>
   <translation>只有丢失的 %3 个分区从超步 %1 回到超步 %2 的检查点；其余分区向它们发送日志中的消息。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the input and superstep %2; the others send them logged messages.</source>
@@ -5078,6 +5088,8 @@
   <translation>这些数字由公式算出。这条命令对答案做仿真%hint{，与 --check 相同}：</translation></message>
 <message><source>These prices in %1 per GPU-hour are assumed: %2%hint{; --price gives yours}.</source>
   <translation>每 GPU 小时的价格（%1）是假设值：%2%hint{；可用 --price 给出你的价格}。</translation></message>
+<message><source>They do different work: tasks that are dropped or killed number %1 under %2, and %3 under %4.</source>
+  <translation>它们完成的工作不同：被丢弃或终止的任务，%2 有 %1 个，%4 有 %3 个。</translation></message>
 <message><source>They get %1 answers a second.</source>
   <translation>这些用户每秒共得到 %1 个响应。</translation></message>
 <message><source>This answer is preliminary: nothing has been learnt from the log yet.</source>
@@ -9566,6 +9578,8 @@
   <translation>名称</translation></message>
 <message><source>name server down</source>
   <translation>NameNode 宕机</translation></message>
+<message><source>name the schedulers with %1</source>
+  <translation>请用 %1 指定调度器</translation></message>
 <message><source>names '%1' twice</source>
   <translation>两次列出了 '%1'</translation></message>
 <message><source>names a node that 'storage.on' leaves out</source>
@@ -12550,6 +12564,8 @@
   <translation>推理引擎无法读取这个网络：%1</translation></message>
 <message><source>the inference engine cannot run the network: %1</source>
   <translation>推理引擎无法运行这个网络：%1</translation></message>
+<message><source>the inputs are work of different kinds, so they are ranked by makespan, and default schedulers suit only the first</source>
+  <translation>各输入的工作类别不同，因此按完工时间排名，默认的调度器只适合第一个输入</translation></message>
 <message><source>the interval must be between 1 ms and a year</source>
   <translation>间隔必须在 1 ms 到一年之间</translation></message>
 <message><source>the invariant returned false</source>

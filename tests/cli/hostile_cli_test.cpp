@@ -82,8 +82,8 @@ TEST(Info, PrintsNamesThatHoldAnythingAsOneLineOfText) {
     EXPECT_LT(shortened.size(), 2000u);
     EXPECT_EQ(shortened.substr(0, 18), "error: long.json:a");
     EXPECT_NE(shortened.find("a' names parent 'b', which does not exist"), std::string::npos);
-    folder.write("bytes.dag", "TASK a\xFF x -1\n");
-    EXPECT_EQ(clusterloom("info bytes.dag", folder.path()).errors, "error: bytes.dag:1:11: task 'a\xEF\xBF\xBD': runtime is '-1'\n");
+    folder.write("bytes.dag", "TASK b x 1\nTASK a\xFF x one\n");
+    EXPECT_EQ(clusterloom("info bytes.dag", folder.path()).errors, "error: bytes.dag:2:11: task 'a\xEF\xBF\xBD': runtime is 'one'\n");
 }
 
 TEST(Validate, ChecksPlatformsToo) {

@@ -150,9 +150,13 @@ void TimeLayout::placeBands(const TimeOptions& options) {
         return outline_->rows[band.index].isNote ? 0.0 : weightOf(outline_->rows[band.index]);
     };
     const double line = lineHeight + 6;
+    // A single head row, such as the critical path, keeps room for its labels.
+    const bool hasSecondHead = bands_.size() > 1 && !bands_[1].isGroup && outline_->rows[bands_[1].index].isHead;
+    const double soleHead = hasSecondHead ? 0 : std::min<double>(lineHeight + 2, plot.height() / 3.5);
     const auto fixedHeight = [&](const TimeBand& band) {
         if (!band.isGroup && outline_->rows[band.index].isChart) return std::max(2 * line, std::round(plot.height() / 3));
-        if (!band.isGroup && outline_->rows[band.index].isHead) return std::clamp(std::round(plot.height() / 9), 6.0, line);
+        if (!band.isGroup && outline_->rows[band.index].isHead)
+            return std::clamp(std::round(std::max(plot.height() / 9, soleHead)), 6.0, line);
         return !band.isGroup && outline_->rows[band.index].isCurve ? std::max(line, std::min(3 * line, plot.height() / 7)) : line;
     };
     double weight = 0, heaviest = 1, fixed = 0;

@@ -53,13 +53,22 @@ std::string metricOfWork(const Scenario& scenario) {
     for (const std::string& name : keyMeasures(scenario))
         if (name.starts_with("system.p99")) return name;
     const TaskGraph& graph = *scenario.graph;
-    if (graph.hasDeadlines()) return "missedDeadlines";
+    std::size_t ends = 0, deadlines = 0;
+    for (std::size_t task = 0; graph.hasDeadlines() && task < graph.taskCount(); ++task) {
+        ends += graph.successors(TaskId(task)).empty() ? 1 : 0;
+        deadlines += graph.deadline(TaskId(task)) > 0 ? 1 : 0;
+    }
+    if (deadlines > 1 && 2 * deadlines >= ends) return "missedDeadlines";
     if (const std::optional<RelativeGoal> goal = firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario))
         return goal->metric;
     if (!isQueueOfWork(scenario)) return kMakespanMetric;
-    double work = 0;
-    for (std::size_t task = 0; task < graph.taskCount(); ++task) work += referenceSeconds(graph, TaskId(task));
-    return work > kShortJob * static_cast<double>(graph.taskCount()) ? "meanBoundedSlowdown" : "meanResponse";
+    double seconds = 0, speed = 0;
+    for (std::size_t node = 0; node < scenario.platform->nodeCount(); ++node)
+        speed = std::max(speed, scenario.platform->node(NodeId(node)).speed);
+    for (std::size_t task = 0; task < graph.taskCount(); ++task)
+        seconds +=
+            graph.runtimes(TaskId(task)).empty() ? graph.work(TaskId(task)) / speed : referenceSeconds(graph, TaskId(task));
+    return seconds > kShortJob * static_cast<double>(graph.taskCount()) ? "meanBoundedSlowdown" : "meanResponse";
 }
 
 std::string defaultRankMetric(const Scenario& scenario) {
@@ -78,15 +87,26 @@ double CostScale::valueOf(double cost) const {
     return std::abs(value) < 1e-9 * shift_ ? 0 : value;  // the logarithm has rounded it
 }
 
+Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntrant> unfinished) {
+    if (unfinished.empty() || metric.name == "missedDeadlines") return {};  // which counts them
+    const auto [fewest, most] = std::ranges::minmax(unfinished, {}, &RankedEntrant::value);
+    if (fewest.value == most.value) return {};
+    return Message("They do different work: tasks that are dropped or killed number %1 under %2, and %3 under %4.",
+                   {formatNumber(most.value), most.name, formatNumber(fewest.value), fewest.name});
+}
+
 Message comparisonVerdict(const RankMetric& metric, const RankedEntrant& better, const RankedEntrant& worse, double lowerBound) {
     const std::string value = metric.text(better.value);
     if (better.value == worse.value)
         return Message("%1 and %2 are equal in %3: %4.", {better.name, worse.name, metric.title, value});
+    if (!metric.isMakespan() && value == metric.text(worse.value))
+        return Message("%1 and %2 are nearly equal in %3: %4.", {better.name, worse.name, metric.title, value});
     if (!metric.isMakespan())
         return Message("%1 leads in %3: %4, against %5 under %2.",
                        {better.name, worse.name, metric.title, value, metric.text(worse.value)});
-    return Message("%1 ends after %3%select{|, and no scheduler can be faster}4. %2 needs %5 more.",
-                   {better.name, worse.name, value, value == metric.text(lowerBound), metric.text(worse.value - better.value)});
+    return Message(
+        "%1 ends after %3%select{|, and no scheduler can be faster}4. %2 needs %5 more.",
+        {better.name, worse.name, value, better.value <= lowerBound * (1 + 1e-6), metric.text(worse.value - better.value)});
 }
 
 }  // namespace loom

@@ -9,6 +9,8 @@
 namespace loom {
 
 inline constexpr const char* kMakespanMetric = "makespan";
+inline constexpr Text kMixedWork(
+    "the inputs are work of different kinds, so they are ranked by makespan, and default schedulers suit only the first");
 
 struct RankMetric {
     // `name` is as RunMeasures::value() takes it. Without a scenario, money has no currency.
@@ -50,6 +52,8 @@ struct RankedEntrant {
     std::string name;
     double value = 0;
 };
+// The values are the numbers of tasks that did not run to their end. Empty if those do not distort the ranking.
+Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntrant> unfinished);
 // The headline of a comparison. `lowerBound` is that of the makespan in s, or 0.
 Message comparisonVerdict(const RankMetric& metric, const RankedEntrant& better, const RankedEntrant& worse, double lowerBound);
 

@@ -49,6 +49,16 @@ private:
     std::map<std::string, Entry> entries_;
 };
 
+// A name that is only a number, as in Pegasus's DAX files, follows its kind.
+std::string labelOfTask(std::string_view name, std::string_view kind) {
+    const bool isNumber = name.find_first_not_of("0123456789", name.starts_with("ID") ? 2 : 0) == std::string_view::npos;
+    return isNumber ? shortStepName(kind) + " " + std::string(name) : shortStepName(name);
+}
+
+std::string_view kindOfTaskIn(const Run& run, TaskId task) {
+    return run.scenario->graph->kindName(run.scenario->graph->kind(task));
+}
+
 Time endOfWork(const Run& run) { return run.totals.lastCommit; }
 
 // The tasks whose waits grow most get parts of their own. Where each path has only one task of a kind, the two are set against
@@ -57,14 +67,11 @@ void splitCriticalPaths(const Run& worse, const Run& better, GapLedger& ledger) 
     constexpr std::size_t kNamedTasks = 3;
     constexpr double kLeastShare = 0.05;
     const std::array sides{std::tuple(&worse, limitingPathOf(worse), 1), std::tuple(&better, limitingPathOf(better), -1)};
-    const auto kindOf = [](const Run& run, TaskId task) {
-        return run.scenario->graph->kindName(run.scenario->graph->kind(task));
-    };
     std::map<std::string_view, std::array<std::vector<TaskId>, 2>> ofKind;
     for (const auto& [run, path, sign] : sides)
-        for (const ChainStep& step : path.chain) ofKind[kindOf(*run, step.task)][sign > 0 ? 0 : 1].push_back(step.task);
+        for (const ChainStep& step : path.chain) ofKind[kindOfTaskIn(*run, step.task)][sign > 0 ? 0 : 1].push_back(step.task);
     const auto nameOf = [&](const Run& run, TaskId task) {
-        const auto& [ofWorse, ofBetter] = ofKind[kindOf(run, task)];
+        const auto& [ofWorse, ofBetter] = ofKind[kindOfTaskIn(run, task)];
         return ofWorse.size() == 1 && ofBetter.size() == 1 ? worse.scenario->graph->name(ofWorse[0])
                                                            : run.scenario->graph->name(task);
     };
@@ -76,7 +83,11 @@ void splitCriticalPaths(const Run& worse, const Run& better, GapLedger& ledger) 
     const double least = kLeastShare * std::abs((endOfWork(worse) - endOfWork(better)).seconds());
     ranges::erase_if(named, [&](const auto& each) { return each.second <= least; });
     stableSort(named, {}, [](const auto& each) { return -each.second; });
-    named.resize(std::min(named.size(), kNamedTasks));
+    double room = 0;  // a wait that has only moved to another task explains nothing
+    for (const auto& [name, seconds] : growth) room += 1.5 * seconds;
+    std::size_t count = 0;
+    for (; count < std::min(named.size(), kNamedTasks) && named[count].second <= room; ++count) room -= named[count].second;
+    named.resize(count);
 
     // Under a system, a task also waits for start-ups and for other tasks.
     const bool hasSystem = worse.scenario->system != nullptr || better.scenario->system != nullptr;
@@ -88,7 +99,8 @@ void splitCriticalPaths(const Run& worse, const Run& better, GapLedger& ledger) 
             for (const auto& [cause, wait] :
                  {std::pair(hasSystem ? 2 : 0, path.times[i].waitingForCore), {1, path.times[i].waitingForData}})
                 ledger.add(isNamed
-                               ? Message("%2 waits%select{ for a core| for data|}1", {cause, shortStepName(name)})
+                               ? Message("%2 waits%select{ for a core| for data|}1",
+                                         {cause, labelOfTask(name, kindOfTaskIn(*run, task))})
                                : Message("%select{other |}2tasks wait%select{ for a core| for data|}1", {cause, named.empty()}),
                            sign * wait, task, wait);
         }
@@ -137,7 +149,7 @@ void splitCoreTime(const Run& run, int sign, GapLedger& ledger) {
     }
     for (step = 0; step < chain.size(); ++step) {
         const TaskId task = chain[step].task;
-        const std::string kind = shortStepName(graph.kindName(graph.kind(task)));
+        const std::string kind = shortStepName(kindOfTaskIn(run, task));
         const Message names[]{
             Text("computing"), Text("cores idle while data moves"), Text("cores idle although tasks are ready"),
             graph.kindCount() > 1 ? Message("cores idle until %1 ends", {kind}) : Text("cores idle as no task is ready")};
@@ -170,10 +182,12 @@ public:
         const TaskId first = mainTaskOf(graph, jobs.values.front().first);
         for (const auto& [last, value] : jobs.values) {
             const TaskId job = mainTaskOf(graph, last);
+            if (!tasks[job.index()].node.valid()) continue;
             lengths.push_back(lengthOf(job));
             widths.push_back(exactJobCores(graph, job));
             areAlike_ = areAlike_ && graph.work(job) == graph.work(first) && widths.back() == widths.front();
         }
+        if (lengths.empty()) return;
         std::ranges::sort(lengths);
         std::ranges::sort(widths);
         length_ = lengths[(lengths.size() - 1) / 2];
@@ -237,8 +251,8 @@ RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric
         if (run->detail == RecordDetail::none || run->scenario->graph->taskCount() == 0 || hasKeyMeasures(*run->scenario))
             return gap;
     GapLedger ledger;
-    if (parseTaskStatistic(metric) || metric == "missedDeadlines" ||
-        (metric != kMakespanMetric && isQueueOfWork(*worse.scenario))) {
+    if (metric != kMakespanMetric) {
+        if (!parseTaskStatistic(metric) && metric != "missedDeadlines" && !metric.ends_with("RequestTime")) return gap;
         gap = {RunGap::Kind::jobs, RankMetric(splitJobs(worse, better, metric, ledger))};
     } else if (isLimitedByLoad(worse) && isLimitedByLoad(better)) {
         gap.kind = RunGap::Kind::load;
@@ -260,7 +274,7 @@ Message gapSentence(const RunGap& gap, const std::string& nameOfWorse) {
     for (const GapPart& part : gap.parts) {
         named.push_back(Message("%1 (%select{+|−}2%3)", {part.name, part.amount < 0, gap.metric.text(std::abs(part.amount))}));
         sum += part.amount;
-        if (std::abs(sum - gap.total) < 0.3 * gap.total || named.size() == 3) break;
+        if (std::abs(sum - gap.total) < 0.3 * gap.total) break;
     }
     return Message("%1 loses %2 %select{on the critical path|on the average core|in %4}3: %5.",
                    {nameOfWorse, gap.metric.text(gap.total), static_cast<int>(gap.kind), gap.metric.title,
@@ -272,7 +286,9 @@ ExplainedWait explainWait(const Run& run, TaskId task, const TaskReasons& reason
     const std::vector<ScheduledTask> tasks = taskScheduleOf(run);
     const ScheduledTask& own = tasks[task.index()];
     if (!own.node.valid()) return {};
-    const auto nameOf = [&](std::size_t index) { return shortStepName(scenario.graph->name(TaskId(index))); };
+    const auto nameOf = [&](std::size_t index) {
+        return labelOfTask(scenario.graph->name(TaskId(index)), kindOfTaskIn(run, TaskId(index)));
+    };
     const std::string& node = scenario.platform->node(own.node).name;
     Messages said{Message("%1 is ready at %2, and starts on %3 %select{at once|%5 later}4.",
                           {nameOf(task.index()), briefDuration(own.ready.seconds()), node, own.start > own.ready,

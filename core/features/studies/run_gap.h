@@ -18,9 +18,10 @@ struct RunGap {
     // The parts are waits on the critical path, idle cores where the load is the limit, or groups of jobs.
     enum class Kind : std::uint8_t { path, load, jobs };
     Kind kind = Kind::path;
-    RankMetric metric{};           // what is split; for a metric that is no sum, the makespan or a mean over jobs
-    double total = 0;              // the worse run's value minus the better one's
-    std::vector<GapPart> parts{};  // the largest first, and then the rest as one; empty if the runs have no tasks to explain them
+    RankMetric metric{};  // what is split; for a percentile, the mean of its quantity
+    double total = 0;     // the worse run's value minus the better one's
+    std::vector<GapPart>
+        parts{};  // the largest first, and then the rest as one; empty if waits of tasks do not explain the metric
 };
 
 // Both runs are complete. Their tasks are matched by name. Thread-safe.

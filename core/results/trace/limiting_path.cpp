@@ -75,7 +75,7 @@ std::string shortStepName(std::string_view name) {
 }
 
 Message mainSteps(std::span<const StepTotal> steps) {
-    if (steps.size() == 1 && steps[0].tasks > 1 && steps[0].name == "task")
+    if (steps.size() == 1 && steps[0].tasks > 1 && (steps[0].name == "task" || steps[0].name.size() == 1))
         return Message("spread over %1 tasks", {steps[0].tasks});
     double all = 0, named = 0;
     for (const StepTotal& step : steps) all += step.seconds;

@@ -48,13 +48,6 @@ private:
 
 }  // namespace
 
-Result<std::optional<Decision>> explainPlacement(ScenarioPtr scenario, TaskId task, RunControl& control) {
-    TaskLog log(task, 1, &control);
-    if (const Status watched = watchDecisions(std::move(scenario), control, log); !watched) return watched.error();
-    std::vector<MadeDecision> made = log.take();
-    return made.empty() ? std::optional<Decision>() : std::optional(std::move(made.back().decision));
-}
-
 Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control) {
     TaskReasons reasons;
     reasons.steps = taskAccount(run, task);

@@ -6,10 +6,6 @@
 
 namespace loom {
 
-// Why the run placed `task` where it did: repeats the deterministic run up to that decision and records what the
-// scheduler compared. nullopt when the scheduler was not asked about it (a recovery placement).
-Result<std::optional<Decision>> explainPlacement(ScenarioPtr scenario, TaskId task, RunControl& control);
-
 // Explains a task of an existing run, as far as its trace goes. It repeats as much of the run as the decisions need. Thread-safe.
 Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control);
 

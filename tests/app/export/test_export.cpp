@@ -18,7 +18,6 @@
 #include "app/style/theme.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/dag/dag_view.h"
-#include "core/files/export/exporter.h"
 #include "core/files/runfile/run_file.h"
 #include "core/scenario/variation.h"
 #include "tests/app/export/export_test_base.h"
@@ -124,6 +123,7 @@ private slots:
         QCOMPARE(repeat("graph.pdf"), QString());
         QVERIFY(choose("Compare › Schedules"));
         studio().part<Comparison>().add({.serial = 0});
+        studio().part<Comparison>().moveTask(0, TaskId(0), NodeId(2), Time::zero());
         QCOMPARE(repeat("panes.png"), QString());
     }
 
@@ -204,7 +204,7 @@ private slots:
     void everythingOfTheRegistryIsOfferedAndWritten() {
         QVERIFY(open() && line(QString::fromStdString(exporter("prometheus").title)) == nullptr);
         click("exportClose");
-        const Setting more[]{{"programs", R"([{"run": "gossip"}])"}, {"monitoring", R"({"goals": [{"name": "quick", "objective": "99 %", "latency": "5 s"}]})"}};
+        const Setting more[]{{"programs", R"([{"name": "news", "run": "gossip"}])"}, {"monitoring", R"({"goals": [{"name": "quick", "objective": "99 %", "latency": "5 s"}]})"}};
         document().edit({std::make_shared<const ScenarioFile>(ScenarioVariation(*document().effective()).with(more).value()), {}}, "more");
         QVERIFY(waitForRun());
         QVERIFY(open());

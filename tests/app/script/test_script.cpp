@@ -15,7 +15,6 @@
 #include <QTextDocument>
 #include <QTimer>
 #include <QToolButton>
-#include <QTreeWidget>
 #include <QtTest>
 
 #include "app/features/editor/editor_commands.h"
@@ -25,35 +24,16 @@
 #include "app/features/editor/script/script_panel.h"
 #include "app/features/studies/compare/comparison.h"
 #include "app/window/main_window.h"
+#include "tests/app/script/script_test.h"
 #include "tests/app/support/contended_window.h"
 #include "tests/app/support/qt_test.h"
 #include "tests/app/support/reference_files.h"
 
 using namespace loom;
 
-class TestScript : public QObject {
+class TestScript : public test::ScriptTest {
     Q_OBJECT
 
-    std::unique_ptr<MainWindow> window_;
-    std::unique_ptr<QTemporaryDir> folder_;
-
-    Studio& studio() { return window_->studio(); }
-    ScriptFile& script() { return studio().script(); }
-    template <class Widget>
-    Widget* child(const char* name) {
-        return window_->findChild<Widget*>(QLatin1String(name));
-    }
-    CodeEdit* edit() { return child<CodeEdit>("scriptEdit"); }
-    bool waitForRun(const RunPtr& before) {
-        return test::waitUntil([&] { return studio().view().run() != before && window_->ready(); });
-    }
-    // A script saved in the folder and open in the editor.
-    QString write(const char* name, const QString& text) {
-        QString error;
-        script().start(text, {});
-        const QString path = folder_->filePath(QLatin1String(name));
-        return script().save(path, &error) ? path : error;
-    }
     // Answers the next question with the button.
     void answer(QMessageBox::StandardButton button) {
         QTimer::singleShot(100, this, [button] {
@@ -61,29 +41,9 @@ class TestScript : public QObject {
             if (box != nullptr) box->button(button)->click();
         });
     }
-    // The keys go through the window, so that its shortcuts and the list of calls can take them.
-    void type(std::string_view keys) {
-        for (const char key : keys) QTest::keyClick(window_->windowHandle(), key == '\n' ? '\r' : key);
-    }
-    void press(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) { QTest::keyClick(window_->windowHandle(), key, modifiers); }
-    bool settle() {
-        return test::waitUntil([&] { return window_->ready(); });
-    }
-    const CompareSide* tried() { return studio().part<Comparison>().triedSide("mine.lua"); }
-    int labelsSaying(const QString& words) {
-        int count = 0;
-        for (const QLabel* label : window_->findChildren<QLabel*>()) count += label->isVisible() && label->text().contains(words) ? 1 : 0;
-        return count;
-    }
 
 private slots:
-    void init() {
-        folder_ = std::make_unique<QTemporaryDir>();
-        window_ = test::contendedWindow();
-        QVERIFY(window_ != nullptr);
-        window_->showView("script");
-        QVERIFY(edit()->isVisible());
-    }
+    void init() { openEditor(); }
     void cleanup() { window_.reset(); }
 
     // The whole lesson by its buttons.
@@ -133,92 +93,6 @@ private slots:
             }
         }
         QVERIFY(calls > 25);
-    }
-
-    void aSchedulerIsWrittenAndImprovedByKeys() {
-        window_->resize(1280, 720);
-        const RunPtr before = studio().view().run();
-        studio().open({test::sourceFile("examples/10-write-your-own/scenario.json")});
-        QVERIFY(waitForRun(before));
-        studio().playback().setPlaying(false);
-        const QString path = write("mine.lua", {});
-        window_->showView("scheduler");
-        QTest::mouseClick(child<QPushButton>("schedulerOwn"), Qt::LeftButton);
-        QVERIFY(edit()->hasFocus());
-        type("function react(ready)\nfor _, t in ipairs(ready) do\nfor n = 2, 2 do\nif can");
-        press(Qt::Key_Space, Qt::ControlModifier);
-        type("\t(t, n) then\nprint(tasks.na\n(t), n)\nplace(t, n)\nbreak\nend\nend\nend\nend");
-        const QString first =
-            "function react(ready)\n  for _, t in ipairs(ready) do\n    for n = 2, 2 do\n      if can_place(t, n) then\n"
-            "        print(tasks.name(t), n)\n        place(t, n)\n        break\n      end\n    end\n  end\nend";
-        QCOMPARE(edit()->toPlainText(), first);
-        QVERIFY(settle() && tried() != nullptr && tried()->value);
-        const double onOneNode = *tried()->value;
-
-        const auto* printed = child<QPlainTextEdit>("scriptPrinted");
-        const auto tasks = static_cast<int>(tried()->run->scenario->graph->taskCount());
-        studio().view().setCursor(Time::zero());
-        QVERIFY(printed->isVisible() && !printed->document()->isEmpty() && printed->blockCount() < tasks);
-        studio().view().setCursor(tried()->run->trace->end());
-        QCOMPARE(printed->blockCount(), tasks);
-
-        edit()->goToLine(3);
-        press(Qt::Key_End);
-        type("\b\b\b\b\b\b\b1, #node do");
-        QVERIFY(settle());
-        QCOMPARE(edit()->wrongLine(), 3);
-        QCOMPARE(labelsSaying("nil value"), 1);
-        type("\b\b\bs do");
-        QVERIFY(settle() && !script().mistake() && tried()->value && *tried()->value < onOneNode);
-        type(" -- all");
-        QVERIFY(settle());
-        const QString second = edit()->toPlainText();
-        auto* versions = child<QTreeWidget>("scriptVersions");
-        QCOMPARE(versions->topLevelItemCount(), 3);  // the first is the script of the example
-        QCOMPARE(versions->topLevelItem(1)->text(2), studio().part<Comparison>().valueText(onOneNode));
-        QTest::mouseClick(versions->viewport(), Qt::LeftButton, {}, versions->visualItemRect(versions->topLevelItem(1)).center());
-        QCOMPARE(edit()->toPlainText(), first);
-        QVERIFY(settle() && tried()->value == onOneNode);
-        press(Qt::Key_Z, Qt::ControlModifier);
-        QCOMPARE(edit()->toPlainText(), second);
-        QCOMPARE(QFileInfo(path).size(), 0);
-        QVERIFY(!studio().document().modified());
-        QVERIFY(edit()->parentWidget()->minimumSizeHint().width() <= 340);
-
-        // Saving keeps the earlier results, but they do not hold for another scenario.
-        edit()->goToLine(5);
-        type("--");  // the saved file would print to the terminal
-        press(Qt::Key_S, Qt::ControlModifier);
-        QVERIFY(settle());
-        QCOMPARE(versions->topLevelItem(1)->text(2), studio().part<Comparison>().valueText(onOneNode));
-        studio().adopt(test::contendedScenario("unshared"), {});
-        window_->showView("script");
-        QVERIFY(settle() && tried() != nullptr);
-        QCOMPARE(versions->topLevelItem(1)->text(2), QStringLiteral("–"));
-    }
-
-    void anEndlessLoopGivesWayToTheNextText() {
-        script().start({}, "mine.lua");
-        type("function plan()\nwhile true do print(1) end\nend");
-        QVERIFY(test::waitUntil([&] { return tried() != nullptr; }));
-        QVERIFY(!tried()->run && tried()->wrong.isEmpty());
-        QCOMPARE(labelsSaying("The script is running"), 1);
-        press(Qt::Key_A, Qt::ControlModifier);
-        type("function plan()\nfor _, t in ipairs(tasks.top\n()) do schedule.place(t, 1) end\nend");
-        QVERIFY(settle() && tried()->value && !script().mistake());
-    }
-
-    void linesPrintedBeforeAnErrorAreShown() {
-        type("function plan()\nprint('so far', {})\nerror('no further')\nend");
-        QVERIFY(settle());
-        QCOMPARE(edit()->wrongLine(), 3);
-        QVERIFY(child<QPlainTextEdit>("scriptPrinted")->toPlainText().endsWith("so far  table"));
-    }
-
-    void onlyCodeIsIndentedAndCompleted() {
-        type("if a then -- end tasks.\nending = 'do'\nelseif b then\nf(function()\nx = node\nend)\nelse\nt = {\n}\nend");
-        QCOMPARE(edit()->toPlainText(), "if a then -- end tasks.\n  ending = 'do'\nelseif b then\n  f(function()\n    x = node\n"
-                                        "  end)\nelse\n  t = {\n  }\nend");
     }
 
     void wordsHaveTheirColours() {
@@ -299,6 +173,7 @@ private slots:
         QVERIFY(child<QLabel>("scriptWords")->text().contains(QStringLiteral("nil value")));
         QVERIFY(settle());
         QVERIFY(!window_->parts().navigator.messages().isVisible());
+        QCOMPARE(labelsSaying("nil value"), 1);
         QTest::mouseClick(child<QPushButton>("scriptGoTo"), Qt::LeftButton);
         QCOMPARE(edit()->textCursor().blockNumber(), 2);
         QTest::keyClicks(edit(), QStringLiteral("-- "));

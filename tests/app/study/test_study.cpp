@@ -219,7 +219,7 @@ private slots:
         QTest::keyClick(canvas("plan-heat-map"), Qt::Key_Return);
         QCOMPARE(watchedSeconds(), 3 * 3600.0);  // 2 nodes of 2 cores
         open<PlanPage>(twelveHours());
-        QTest::mouseClick(page_->findChild<Segments*>()->button(2), Qt::LeftButton);
+        studio_->part<Planner>().vary(&PlanInputs::axis, kPlanScheduler);
         QCOMPARE(said(), "3 nodes with fifo finish within 4 h (4 h), for 12 node-hours, with the least makespan (4 h).");
         QCOMPARE(studio_->part<Planner>().inputs().nodes, 3.0);
     }

@@ -309,10 +309,10 @@ private slots:
         window_->showView("compare");
         emit window_->findChild<QAction*>("compareAdd")->menu()->aboutToShow();
         window_->findChild<QAction*>("compareSystems")->trigger();
-        comparison.add({{"system mapreduce", {}}});
+        comparison.add({{"system dask", {}}});
         QVERIFY(settle());
         QCOMPARE(ranking->twinCell(ranking->twinRowCount() - 1, 0).text, "system pregel");
-        QVERIFY2(sentence().contains("mapreduce") && sentence().contains("networks differ"), qPrintable(sentence()));
+        QVERIFY2(sentence().contains("dask") && sentence().contains("networks differ"), qPrintable(sentence()));
     }
 
     void aJobIsNeverTurnedIntoTasksUnderASystem() {

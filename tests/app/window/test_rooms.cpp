@@ -64,15 +64,18 @@ private slots:
         QTRY_COMPARE(inSight(), first);
     }
 
-    void theKeysOfPlaybackWorkOnlyInWatch() {
+    void theKeysOfPlaybackWorkOnlyBesideTheCursor() {
         QVERIFY(show());
         studio().view().select(NodeId(1));
-        press("Ctrl+4");
+        press("Ctrl+5");
         window_->page().setFocus();
         press("X, Space");
         QVERIFY(!document().modified() && !studio().playback().playing());
-        press("Ctrl+3, Space");
-        QVERIFY(studio().playback().playing());
+        for (const char* keys : {"Ctrl+3, Space", "Ctrl+4, Space"}) {
+            press(keys);
+            QVERIFY(studio().playback().playing());
+        }
+        QVERIFY(window_->page().viewsInSight().contains("compare"));
     }
 
     void f6VisitsEveryViewInSight() {

@@ -7,13 +7,12 @@
 #include <QLabel>
 #include <QTreeWidget>
 
-#include "app/features/editor/script/live_script.h"
 #include "app/features/editor/script/lua_edit.h"
 #include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/compare/live_script.h"
 #include "app/frame/controls.h"
 #include "app/frame/view_hooks.h"
 #include "app/text/text.h"
-#include "sim/features/schedulers/lua_scheduler.h"
 
 namespace loom {
 
@@ -29,9 +28,7 @@ SchedulerEditor::SchedulerEditor(Studio* studio)
       state_(mutedLabel()),
       versions_(new QTreeWidget),
       printed_(new QPlainTextEdit) {
-    QStringList calls;
-    for (const std::string& call : luaSchedulerCalls()) calls << toQString(call);
-    edit().setCalls(calls);
+    edit().setCalls(LiveScript::calls());
     edit().setAccessibleName(tr("The scheduler's script"));
     edit().setPlaceholderText(
         tr("Write react(ready) to place tasks during the run, or plan() to place all of them before it. "

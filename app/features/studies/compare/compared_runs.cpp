@@ -34,7 +34,7 @@ TwinCell ComparedRuns::cell(const Comparison& comparison, const CompareSide& sid
     if (side.seconds() <= 0) {
         if (column != makespanColumn || (side.run && side.run->complete())) return {none};
         if (side.isRefused()) return {tr("cannot run it")};
-        return {side.run || !side.wrong.isEmpty() ? tr("does not end") : tr("simulating …")};
+        return {side.run || !side.wrong.isEmpty() ? tr("no result") : tr("simulating …")};
     }
     const auto& digest = *side.digest;
     if (column == makespanColumn) return {briefSeconds(side.seconds()), side.seconds()};

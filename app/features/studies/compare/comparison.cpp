@@ -6,6 +6,7 @@
 #include "app/features/studies/compare/compared_systems.h"
 #include "app/features/studies/compare/run_values.h"
 #include "app/session/studio/studio.h"
+#include "app/session/workspace/script_file.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
@@ -287,6 +288,7 @@ void Comparison::measure() {
                 metric_.unit = found.value->unit;
                 spread_ = found.spread;
                 sides_[side]->value = found.value->value;
+                sides_[side]->unfinished = found.unfinished;
                 sides_[side]->percentiles = found.percentiles;
             }
             emit measured();
@@ -324,6 +326,11 @@ QString Comparison::nameOf(const CompareEntrant& side) const {
     const bool named = !entry->name.isEmpty() || (entry->run && !entry->run->savedBy.empty());
     const bool unique = ranges::count(studio_->runs().entries(), entry->caption(), &RunEntry::caption) == 1;
     return named && unique ? entry->caption() : entry->labelledCaption();
+}
+
+bool Comparison::hasErrorInEditor(const CompareSide& side) const {
+    const auto& mistake = studio_->script().mistake();
+    return (side.make && !side.isManual) || (mistake && side.wrong.contains(mistake->text));
 }
 
 QString Comparison::letterOf(std::size_t side) { return QChar(static_cast<char16_t>(u'A' + side)); }

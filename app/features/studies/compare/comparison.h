@@ -38,6 +38,7 @@ struct CompareSide : CompareEntrant {
     DigestPtr digest;
     QString wrong;
     std::optional<double> value;      // of the metric
+    std::size_t unfinished = 0;  // tasks that were dropped or killed
     std::vector<double> percentiles;  // 0 to 100, of Comparison::spreadMetric() over the jobs; empty unless the work is a queue
     ViewState view;                   // what its pane shows
 
@@ -84,6 +85,8 @@ public:
     void moveTask(std::size_t side, TaskId task, NodeId node, Time time);
 
     [[nodiscard]] QString nameOf(const CompareEntrant& side) const;
+    // Whether the editor of scripts says what is wrong with it.
+    [[nodiscard]] bool hasErrorInEditor(const CompareSide& side) const;
     [[nodiscard]] static QString letterOf(std::size_t side);
     [[nodiscard]] const RankMetric& metric() const { return metric_; }
     [[nodiscard]] QString valueText(double value) const;

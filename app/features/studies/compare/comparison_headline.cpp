@@ -13,9 +13,9 @@
 #include "app/text/text.h"
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
-#include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/systems/system.h"
+#include "sim/features/studies/study/comparison_verdict.h"
 
 namespace loom {
 
@@ -41,7 +41,9 @@ QString bestByAccuracyAndCost(const Comparison& comparison, const std::vector<co
 // What keeps the sides from being equal in all but their scheduler, or sets them beside reality.
 QString caveatsOf(const Comparison& comparison) {
     QStringList said, networks;
+    std::vector<RankedEntrant> unfinished;
     for (const auto& side : comparison.sides()) {
+        if (side->value) unfinished.push_back({comparison.nameOf(*side).toStdString(), static_cast<double>(side->unfinished)});
         if (side->run && side->serial < 0) networks << toQString(side->run->scenario->file.network.text());
         if (const std::optional<RecordedWaits> recorded =
                 side->digest && side->digest->jobs ? side->digest->jobs->recorded : std::nullopt)
@@ -50,10 +52,8 @@ QString caveatsOf(const Comparison& comparison) {
     networks.removeDuplicates();
     if (networks.size() > 1)
         said << ComparisonPhrases::tr("Systems share the links, so the networks differ: %1.").arg(listed(networks));
-    if (const ScenarioFile& file = comparison.scenario()->file;
-        file.system && !file.system->arguments.empty() && leadingSystemOf(file) == nullptr)
-        said << ComparisonPhrases::tr("Only %1 has the scenario's parameters, with any faults among them.")
-                    .arg(toQString(file.system->name));
+    said << messageText(unequalWorkSentence(comparison.metric(), unfinished))
+         << messageText(ownParametersSentence(comparison.scenario()->file));
     if (comparison.scenario()->file.workloads.size() > 1) said << ComparisonPhrases::tr("Each scheduler places all workloads.");
     return joinedSentences(said << comparison.lack());
 }

@@ -101,7 +101,10 @@ CurvePanel::CurvePanel(Studio* studio)
         choices.against = static_cast<CurveAxis>(index);
         comparison_->choose(choices, axis_->currentText());
     });
-    connect(comparison_, &Comparison::questionChanged, this, &CurvePanel::sweep);
+    connect(comparison_, &Comparison::questionChanged, this, [this] {
+        known_.clear();
+        sweep();
+    });
     connect(comparison_, &Comparison::measured, this, &CurvePanel::sweep);
     sweep();
 }
@@ -123,7 +126,7 @@ void CurvePanel::sweep() {
     for (const std::size_t pane : comparison_->ranked())
         if (const CompareSide& side = *comparison_->sides()[pane]; side.serial < 0 && !side.isManual) {
             entrants.push_back(side);
-            chart.curves.push_back({comparison_->nameOf(side).toStdString(), pane});
+            chart.curves.push_back({comparison_->nameOf(side).toStdString(), pane, known_[{axis, side.scheduler.text()}]});
             until = std::max(until, Time::fromSeconds(kLongestRun * side.seconds()));
         }
     if (entrants.empty() || scenario->graph->taskCount() == 0) return;
@@ -131,13 +134,18 @@ void CurvePanel::sweep() {
                      RunControl& control, const BackgroundJob::Post& post) mutable -> BackgroundJob::Action {
         std::map<double, ScenarioFile> variants = variantsAlong(*scenario, axis, chart);
         if (variants.size() < 2) return [this] { chart_->setRemark(tr("This cannot be varied on this cluster.")); };
-        for (auto& [x, file] : variants) {
-            file.until = std::min(file.until, until);
-            for (std::size_t each = 0; each < entrants.size() && !control.progress.cancelled(); ++each)
+        for (std::size_t each = 0; each < entrants.size(); ++each) {
+            picture::Path& points = chart.curves[each].points;
+            const bool isKnown = !points.empty();
+            for (auto& [x, file] : variants) {
+                if (isKnown || control.progress.cancelled()) break;
+                file.until = std::min(file.until, until);
                 if (const Result<MeasureValue> found =
                         simulatedValue(entrants[each].appliedTo(file), *scenario, chart.metric.name, control))
-                    chart.curves[each].points.push_back({x, found->value});
-            post([this, chart] {
+                    points.push_back({x, found->value});
+            }
+            post([this, chart, axis, points, entrant = entrants[each]] {
+                if (entrant.isChoice()) known_[{axis, entrant.scheduler.text()}] = points;
                 showCurves(*chart_, labelled(axis_->currentText(), messageText(chart.metric.title)), axis_->currentText(), chart);
             });
         }

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <QWidget>
+#include <map>
 
+#include "app/common/picture/drawing.h"
 #include "app/features/studies/compare/comparison.h"
 
 class QComboBox;
@@ -25,6 +27,7 @@ private:
     Comparison* comparison_;
     QComboBox* axis_;
     DrawnChart* chart_;
+    std::map<std::pair<ComparisonChoices::Axis, std::string>, picture::Path> known_;  // whole curves, by scheduler
     BackgroundJob job_;
 };
 

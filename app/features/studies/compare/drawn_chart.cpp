@@ -1,8 +1,10 @@
 #include "app/features/studies/compare/drawn_chart.h"
 
+#include <QPainter>
 #include <algorithm>
 #include <utility>
 
+#include "app/style/theme.h"
 #include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/paint_helpers.h"
 #include "core/base/ranges.h"
@@ -28,7 +30,9 @@ void DrawnChart::setRemark(const QString& remark) {
     remark_ = remark;
 }
 
-int DrawnChart::figureHeight(int width) const { return std::max(width / 3, qRound((lines_ + 4) * fontMetrics().height())); }
+int DrawnChart::figureHeight(int width) const {
+    return std::max(width / 3, qRound((lines_ + 4) * QFontMetrics(detailFontOf(font())).height()));
+}
 
 std::vector<picture::Rect> DrawnChart::paintIn(QPainter& painter, const QRect& area, bool isFigure) {
     paintEmptyCanvas(painter, area, remark_);
@@ -41,7 +45,8 @@ std::vector<picture::Rect> DrawnChart::paintIn(QPainter& painter, const QRect& a
 
 void DrawnChart::paintCanvas(QPainter& painter) {
     places_ = paintIn(painter, rect(), false);
-    if (const QRectF place = twinRect(table_.marked); !place.isEmpty()) paintEmphasis(painter, place, Emphasis::hovered);
+    if (const QRectF place = twinRect(table_.marked); !place.isEmpty())
+        painter.fillRect(place, withOpacity(Theme::instance().colors().accent, 0.12));
 }
 
 int DrawnChart::rowAt(QPointF position) const {

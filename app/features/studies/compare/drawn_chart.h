@@ -24,6 +24,9 @@ public:
 
     void paintVector(QPainter& painter, const QRect& target) override { paintIn(painter, target, true); }
     [[nodiscard]] int figureHeight(int width) const override;
+    // It only keeps the options for its owner.
+    [[nodiscard]] FigureOptions figureOptions() const override { return options; }
+    void setFigureOptions(const FigureOptions& wanted) override { emit optionsWanted(wanted); }
     [[nodiscard]] QString tipAt(QPointF position) const override;
     [[nodiscard]] QString summary() const override { return remark_; }
     [[nodiscard]] QList<TwinColumn> twinColumns() const override { return table_.columns; }
@@ -33,7 +36,10 @@ public:
     [[nodiscard]] int selectedTwinRow() const override { return table_.marked; }
     void selectTwinRow(int row) override;
 
+    FigureOptions options;
+
 signals:
+    void optionsWanted(const loom::FigureOptions& options);
     // By a click or by Enter.
     void rowOpened(int row);
 

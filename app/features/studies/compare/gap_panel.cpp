@@ -47,6 +47,11 @@ GapPanel::GapPanel(Studio* studio)
         });
     }
     ViewHooks::attach(this, {.isBusy = [this] { return job_.busy(); }});
+    connect(chart_, &DrawnChart::optionsWanted, this, [this](const FigureOptions& options) {
+        pair_.clear();
+        for (const QString& number : options.value("panes").split(u',')) pair_.push_back(number.toUInt() - 1);
+        choosePair();
+    });
     connect(chart_, &DrawnChart::rowOpened, this, &GapPanel::explain);
     connect(comparison_, &Comparison::sidesChanged, this, [this] {
         pair_.clear();
@@ -84,6 +89,7 @@ void GapPanel::choosePair() {
             own = ranges::find(ranked, std::size_t{0});
         pair = {ranked.front(), own == ranked.end() ? ranked.back() : own == ranked.begin() ? ranked[1] : *own};
     }
+    chart_->options["panes"] = QStringLiteral("%1,%2").arg(pair[0] + 1).arg(pair[1] + 1);
     for (const auto& [combo, chosen] : {std::pair(better_, pair[0]), {worse_, pair[1]}}) {
         for (const std::size_t side : ranked) combo->addItem(comparison_->nameOf(*sides[side]), static_cast<int>(side));
         combo->setCurrentIndex(combo->findData(static_cast<int>(chosen)));
@@ -99,7 +105,7 @@ void GapPanel::showGap(const RunGap& gap) {
     gap_ = gap;
     reason_ = messageText(gapSentence(gap, worse_->currentText().toStdString()));
     emit reasonChanged();
-    if (gap.parts.empty()) return chart_->setRemark(tr("No wait of a task tells these two apart."));
+    if (gap.parts.empty()) return chart_->setRemark(tr("Waits of tasks explain no difference in this metric."));
     const Message title("Where %1 loses to %2", {worse_->currentText().toStdString(), better_->currentText().toStdString()});
     const auto row = [gap](int index) -> QList<TwinCell> {
         const GapPart& part = gap.parts[static_cast<std::size_t>(index)];

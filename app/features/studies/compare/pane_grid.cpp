@@ -59,8 +59,7 @@ QString PaneGrid::titleOf(std::size_t place) const {
     const CompareSide& side = *comparison_->sides()[place];
     const auto cell = [&](int column) { return Runs::cell(*comparison_, side, column).text; };
     QStringList parts{cell(Runs::nameColumn)};
-    if (columns() == 1 && !side.wrong.isEmpty() && !side.isRefused() &&
-        (!side.make || side.isManual))  // the editor has a script's error
+    if (columns() == 1 && !side.wrong.isEmpty() && !side.isRefused() && !comparison_->hasErrorInEditor(side))
         parts << QStringLiteral("⚠ ") + side.wrong;
     else if (side.value && !comparison_->metric().isMakespan())
         parts << labelled(messageText(comparison_->metric().title), comparison_->valueText(*side.value));
@@ -100,11 +99,14 @@ std::vector<PaneGrid::Cell> PaneGrid::arrange(const QRect& area, int headHeight)
     const int axis = comparison_->linked() ? fontMetrics().height() + 9 : 0;
     const int cellWidth = area.width() / columns(), cellHeight = (area.height() - axis) / rows();
     std::vector<Cell> cells;
+    std::size_t drawn = count();  // a pane without a run has no axis
+    while (columns() == 1 && drawn > 1 && !comparison_->sides()[drawn - 1]->run) --drawn;
     double gutter = cellWidth < kNarrowPane ? 0 : kTimelineGutter;
     for (const Pane& pane : panes_) {
         const int i = static_cast<int>(cells.size());
-        const bool lowest = i + columns() >= static_cast<int>(count());
-        const QPoint corner = area.topLeft() + QPoint(i % columns() * cellWidth, i / columns() * cellHeight);
+        const bool isBelow = cells.size() >= drawn, lowest = !isBelow && i + columns() >= static_cast<int>(drawn);
+        const QPoint corner =
+            area.topLeft() + QPoint(i % columns() * cellWidth, i / columns() * cellHeight + (isBelow ? axis : 0));
         const QSize body(cellWidth, std::max(1, cellHeight - headHeight + (lowest ? axis : 0)));
         cells.push_back({QRect(corner.x() + kPaneMargin, corner.y(), cellWidth - 2 * kPaneMargin, headHeight),
                          QRect(corner + QPoint(0, headHeight), body)});

@@ -11,10 +11,10 @@ namespace loom {
 
 namespace {
 constexpr int kLegendMargin = 8;
-constexpr int kLegendLayoutHeight = 320;  // height of the layout at whose foot the legend stands; it takes a quarter at most
 }  // namespace
 
 bool PaneLegend::gather(const std::vector<const TimeCanvas*>& canvases, QSize paneSize, bool isFigure) {
+    sheetHeight_ = isFigure ? 1000 : 320;  // a figure explains every colour
     entries_.clear();
     QStringList texts;
     for (const TimeCanvas* canvas : canvases)
@@ -35,7 +35,7 @@ bool PaneLegend::gather(const std::vector<const TimeCanvas*>& canvases, QSize pa
 
 TimeLayout PaneLegend::laidOut(int width) const {
     // An empty range, so that no bars are laid out.
-    TimeLayout sheet(*source_, {.showsLegend = false}, {}, QSizeF(width, kLegendLayoutHeight), font());
+    TimeLayout sheet(*source_, {.showsLegend = false}, {}, QSizeF(width, sheetHeight_), font());
     sheet.placeLegend(entries_, kLegendMargin, width - kLegendMargin);
     return sheet;
 }
@@ -43,14 +43,14 @@ TimeLayout PaneLegend::laidOut(int width) const {
 int PaneLegend::heightForWidth(int width) const {
     if (entries_.empty()) return 0;
     const TimeLayout sheet = laidOut(width);
-    return sheet.legend.empty() ? 0 : kLegendLayoutHeight - static_cast<int>(sheet.legend.front().box.top());
+    return sheet.legend.empty() ? 0 : sheetHeight_ - static_cast<int>(sheet.legend.front().box.top());
 }
 
 void PaneLegend::paintAtFoot(QPainter& painter, const QRect& target) const {
     if (entries_.empty()) return;
     const TimeScene scene(*source_, laidOut(target.width()), 1);
     painter.save();
-    painter.translate(target.left(), target.top() + target.height() - kLegendLayoutHeight);
+    painter.translate(target.left(), target.top() + target.height() - sheetHeight_);
     TimePainter(painter, scene, std::nullopt).paintLegend();
     painter.restore();
 }

@@ -29,6 +29,7 @@ private:
     [[nodiscard]] TimeLayout laidOut(int width) const;
 
     std::vector<TimeLegendEntry> entries_;
+    int sheetHeight_ = 0;                 // of the layout at whose foot the legend stands; it takes a quarter at most
     const TimeSource* source_ = nullptr;  // the source of any one canvas; set while there are entries
 };
 

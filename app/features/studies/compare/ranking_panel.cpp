@@ -118,7 +118,18 @@ void RankingPanel::chooseMetric() {
     offerMetrics();
 }
 
-// Before the searches begin, the best so far gets a pane if it beats those that are shown.
+// The best gets a pane if it beats those that are shown. If those tie, the worst gets one, so that there is a difference to see.
+void RankingPanel::suggestRival() {
+    if (const Row* best = bestHiddenRival()) return comparison_->suggest(best->choice);
+    const Row* worst = nullptr;
+    for (const Row& row : shown_) {
+        if (!row.value || row.value == shown_.front().value) continue;
+        if (row.pane >= 0) return;
+        worst = &row;
+    }
+    if (worst != nullptr) comparison_->suggest(worst->choice);
+}
+
 void RankingPanel::simulateMissing() {
     job_.cancel();
     showRows();
@@ -136,10 +147,7 @@ void RankingPanel::simulateMissing() {
                     showRows();
                 });
             }
-            if (!searches)
-                post([this] {
-                    if (const Row* best = bestHiddenRival()) comparison_->suggest(best->choice);
-                });
+            if (!searches) post([this] { suggestRival(); });
         }
         return BackgroundJob::Action();
     });

@@ -40,6 +40,7 @@ private:
     void followQuestion();
     void offerMetrics();
     void chooseMetric();
+    void suggestRival();
     void simulateMissing();
     [[nodiscard]] const Row* bestHiddenRival() const;
     void showRows();

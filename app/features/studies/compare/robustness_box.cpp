@@ -32,7 +32,7 @@ RobustnessBox::RobustnessBox(Studio* studio)
         connect(condition, &QCheckBox::clicked, this, &RobustnessBox::start);
     }
     verdict_->setObjectName("compareHolds");
-    column->addWidget(verdict_);
+    column->insertWidget(1, verdict_);  // above the boxes, which so stay under the mouse
     ViewHooks::attach(this, {.isBusy = [this] { return isAsked() && studio_->part<TournamentStudy>().busy(); }});
     connect(&studio->part<Comparison>(), &Comparison::questionChanged, this, &RobustnessBox::reset);
     connect(&studio->part<Comparison>(), &Comparison::sidesChanged, this, &RobustnessBox::reset);
@@ -55,7 +55,10 @@ void RobustnessBox::reset() {
 void RobustnessBox::start() {
     const Comparison& comparison = studio_->part<Comparison>();
     auto& study = studio_->part<TournamentStudy>();
-    if (!isAsked()) return showVerdict();
+    if (!isAsked()) {
+        study.stop();
+        return showVerdict();
+    }
     const Scenario& scenario = *comparison.scenario();
     TournamentChoice choice{.workflows = {{}}, .clusters = {{kOwnCluster}}, .rankBy = comparison.metric().name};
     double seconds = 0;

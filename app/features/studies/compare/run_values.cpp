@@ -23,7 +23,10 @@ Result<MeasureValue> finiteValueOf(const RunMeasures& measures, const std::strin
 }  // namespace
 
 RunValues runValuesOf(const Run& run, const std::string& metric) {
-    RunValues found{finiteValueOf(RunMeasures(run), metric)};
+    const RunMeasures measures(run);
+    RunValues found{finiteValueOf(measures, metric)};
+    if (!run.scenario->system)
+        found.unfinished = measures.metrics().tasks - measures.metrics().committed + measures.counts().killed;
     if (!isQueueOfWork(*run.scenario) || run.detail == RecordDetail::none) return found;
     JobValues jobs = jobValuesOf(*run.scenario->graph, taskScheduleOf(run), parseTaskStatistic(metric) ? metric : "meanResponse");
     if (!parseTaskStatistic(metric))  // a request ends with its last task

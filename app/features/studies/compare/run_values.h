@@ -12,6 +12,7 @@ namespace loom {
 
 struct RunValues {
     Result<MeasureValue> value;
+    std::size_t unfinished = 0;         // tasks that were dropped or killed
     RankMetric spread{};                // the mean of the quantity that has the percentiles
     std::vector<double> percentiles{};  // 0 to 100, over the jobs; empty unless the work is a queue
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
@@ -75,8 +76,8 @@ void addCases(const ComparedRound& round, const std::string& name, std::vector<C
 
 ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<ScenarioInput>& inputs) {
     constexpr std::string_view kSystem = "system ";
-    if (inputs.size() != 1 || !inputs.front().file || !request.grid.schedulers.empty() || !request.systems.empty())
-        return request;
+    const bool hasOneCase = inputs.size() == 1 && request.platforms.size() < 2 && request.grid.networks.empty();
+    if (!hasOneCase || !inputs.front().file || !request.grid.schedulers.empty() || !request.systems.empty()) return request;
     for (const std::string& text : inputs.front().file->of<ComparisonChoices>().schedulers)
         text.starts_with(kSystem) ? request.systems.push_back(text.substr(kSystem.size()))
                                   : request.grid.schedulers.push_back(text);
@@ -85,8 +86,13 @@ ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<
 
 Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest& request, const Caller& caller) {
     std::string name = request.rankBy.empty() ? defaultRankMetric(*sweeps.front().base) : request.rankBy;
-    for (const SweepPlan& each : sweeps)
-        if (request.rankBy.empty() && defaultRankMetric(*each.base) != name) name = kMakespanMetric;
+    if (request.rankBy.empty() &&
+        ranges::any_of(sweeps, [&](const SweepPlan& each) { return defaultRankMetric(*each.base) != name; })) {
+        name = kMakespanMetric;
+        caller.warn(kMixedWork);
+    }
+    if (request.grid.overrides.sets("comparison.schedulers"))
+        return caller.blame("set", Message("name the schedulers with %1", {caller.option("schedulers")}));
     for (SweepPlan& each : sweeps) {
         if (const Status known = checkMeasureName(*each.base, name); !known)
             return request.rankBy.empty() ? failureAt("comparison.rankBy", known.error().cause)
@@ -125,15 +131,15 @@ std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vecto
 
 void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller) {
     for (const ComparedRound& round : rounds) {
-        const SweepRow *kills = nullptr, *spares = nullptr;
-        for (const SweepRow& row : round.result.rows)
-            if (const SweptMeasure* killed = sweptMeasure(row, "killedJobs"); killed != nullptr && row.failure.empty())
-                (killed->mean > 0 ? kills : spares) = &row;
-        if (kills != nullptr && spares != nullptr)
-            return caller.warn(
-                Message("%1 ends jobs at their time limits and %2 does not, so they do different work; a batch "
-                        "policy with overrun=allow lets them finish",
-                        {kills->schedulers, spares->schedulers}));
+        std::vector<RankedEntrant> unfinished;
+        for (const SweepRow& row : round.result.rows) {
+            if (row.makespans.empty()) continue;
+            const SweptMeasure* killed = sweptMeasure(row, "killedJobs");
+            const double dropped = static_cast<double>(row.metrics.tasks) - static_cast<double>(row.metrics.committed);
+            unfinished.push_back({row.schedulers, dropped + (killed != nullptr ? killed->values.front() : 0)});
+        }
+        if (const Message said = unequalWorkSentence(RankMetric(round.plan.rankBy), unfinished); !said.empty())
+            caller.warn(Message("%1: %2", {round.input, said}));
     }
 }
 

@@ -21,7 +21,7 @@ struct ComparisonRequest {
     std::string rankBy = {};             // empty: the metric that suits all inputs, or else the makespan
 };
 
-// The request with the schedulers and systems of the input's key "comparison", if it names none and has one input.
+// The request with the schedulers and systems of the input's key "comparison", if it names none and varies nothing else.
 ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<ScenarioInput>& inputs);
 // Sets SweepPlan::rankBy of all sweeps.
 Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest& request, const Caller& caller);
@@ -43,7 +43,7 @@ struct ComparedRound {
 // The rounds up to the first cancelled one; later rounds have hardly begun.
 std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vector<SweepResult>& results);
 
-// Warns where only some of the schedulers end jobs at their time limits.
+// Warns where the schedulers drop or kill different numbers of tasks.
 void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller);
 Contest contestOf(const std::vector<ComparedRound>& rounds);
 std::vector<SweptCase> sweptCases(const std::vector<ComparedRound>& rounds);

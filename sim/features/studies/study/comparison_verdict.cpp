@@ -7,6 +7,7 @@
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
 #include "core/features/studies/run_gap.h"
+#include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/studies/study/sweep_rows.h"
 #include "sim/features/studies/sweep/grid.h"
@@ -67,9 +68,12 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const Progress& 
                [&](const ComparedEntrant& a, const ComparedEntrant& b) { return metric.isBetter(valueOf(a), valueOf(b)); });
     const ComparedEntrant &best = ranked.front(), &worst = ranked.back();
     const bool allTie = valueOf(best) == valueOf(worst);
-    const Message verdict =
+    Message verdict =
         allTie ? Message("All %1 are equal in %2: %3.", {ranked.size(), metric.title, metric.text(valueOf(best))})
                : comparisonVerdict(metric, {best.name, valueOf(best)}, {worst.name, valueOf(worst)}, mean(best.row->lowerBounds));
+    if (const auto ties = ranges::count(ranked, valueOf(best), valueOf) - 1; ties > 0 && !allTie)
+        verdict =
+            joinSentences({verdict, Message("%select{%2 ties|%3 others tie}1 for first.", {ties > 1, ranked[1].name, ties})});
     section.line(verdict);
     section.data["sentence"] = verdict;
     if (!allTie) addGapOf(worst, best, progress, section);
@@ -78,11 +82,22 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const Progress& 
 
 }  // namespace
 
+Message ownParametersSentence(const ScenarioFile& file) {
+    if (!file.system || file.system->arguments.empty() || leadingSystemOf(file) != nullptr) return {};
+    return Message("Only %1 has the scenario's parameters, with any faults among them.", {file.system->name});
+}
+
 ReportSection verdictSection(const SystemComparison& plan, const std::vector<SweepResult>& results, const Progress& progress) {
     std::vector<ComparedEntrant> entrants;
     for (std::size_t i = 0; i < results.size(); ++i)
         for (const SweepRow& row : results[i].rows) entrants.push_back({plan.entrants[i].name, &plan.sweeps[i], &row});
-    return ranges::any_of(results, &SweepResult::cancelled) ? ReportSection() : verdictAmong(std::move(entrants), progress);
+    if (ranges::any_of(results, &SweepResult::cancelled)) return {};
+    ReportSection section = verdictAmong(std::move(entrants), progress);
+    Messages own;
+    for (const SweepPlan& each : plan.sweeps)
+        if (Message said = ownParametersSentence(each.base->file); !said.empty()) own.push_back(std::move(said));
+    if (own.size() == 1 && plan.sweeps.size() > 1) section.line(own.front());
+    return section;
 }
 
 ReportSection verdictSection(const std::vector<ComparedRound>& rounds, const Contest& contest, const Progress& progress) {

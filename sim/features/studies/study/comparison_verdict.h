@@ -7,6 +7,9 @@
 
 namespace loom {
 
+// Says that other systems lack the parameters of the file's; empty if it has none, or is compared with its own variants.
+Message ownParametersSentence(const ScenarioFile& file);
+
 // Sets the best against the worst. For the reason it simulates those two again under the first seed, unless they are very large
 // or the calling program brings schedulers. Its data are the keys "sentence" and "reason". It is empty if fewer than two have a
 // value.

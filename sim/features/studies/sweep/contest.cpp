@@ -91,7 +91,7 @@ std::vector<Standing> Contest::standings() const {
 PairedDifference Contest::difference(std::size_t a, std::size_t b) const {
     std::vector<double> logarithms;
     for (const std::vector<double>& costs : costs_) logarithms.push_back(std::log(costs[a] / costs[b]));
-    return {std::expm1(mean(logarithms)), std::exp(mean(logarithms)) * std::sinh(halfWidth95(logarithms))};
+    return {std::expm1(mean(logarithms)), std::exp(mean(logarithms)) * halfWidth95(logarithms)};  // the delta method
 }
 
 std::size_t Contest::wins(std::size_t a, std::size_t b) const {

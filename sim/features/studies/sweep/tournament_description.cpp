@@ -38,6 +38,8 @@ Message TournamentDescription::verdict(const Ranking& of) const {
     const SchedulerRank& second = of.ranks[of.order[1]];
     if (!second.ranked()) return Message("Only %1 finished every run that counts.", {first});
     const RankMetric& metric = ranking_->metric;
+    if (of.winner() && !metric.isMakespan() && (of.trials > of.seeds || of.seedsMatter))
+        return Message("%1 is best on average in %2, and %3 is next.", {first, metric.title, schedulerName(of.order[1])});
     if (of.winner() && !metric.isMakespan())
         return comparisonVerdict(metric, {first, of.ranks[of.order[0]].value}, {schedulerName(of.order[1]), second.value}, 0);
     if (of.winner())
@@ -108,7 +110,7 @@ ReportTable TournamentDescription::rankTable(const Ranking& of) const {
                        {"failures", Text("failed")},
                        {"", Text("significantly ahead of")},
                        {"failure"}});
-    if (!metric.isMakespan()) table.columns.push_back({"value", metric.title});
+    if (!metric.isMakespan()) table.columns.push_back({"value", Message("%1, geometric mean", {metric.title})});
     const ReportCell none;
     for (const std::size_t s : of.order) {
         const SchedulerRank& rank = of.ranks[s];

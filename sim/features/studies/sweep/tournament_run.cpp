@@ -5,11 +5,14 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <utility>
 
 #include "core/base/function.h"
+#include "core/base/ranges.h"
 #include "core/features/studies/rank_metric.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scenario.h"
+#include "core/schedule/families.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 #include "sim/parallel/threads.h"
 #include "sim/session/measured_run.h"
@@ -73,6 +76,11 @@ Status computeRuns(const Tournament& tournament, bool done, unsigned threads, Pr
     return simulateOnThreads(threads, runs.size(), simulator, progress);
 }
 
+bool killsAtTimeLimits(const Spec& scheduler) {
+    const std::string* overrun = scheduler.find("overrun");
+    return familyOf(scheduler.name) == "batch queues" && (overrun == nullptr || *overrun == "kill");
+}
+
 std::string outcomeText(const TournamentResult& result) {
     const std::string value = result.value == result.makespan ? "" : " and the value " + exactNumber(result.value);
     return result.finished() ? exactNumber(result.makespan) + " s" + value + " with fingerprint " + result.fingerprint
@@ -96,6 +104,7 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
     for (const Spec& scheduler : question.schedulers)
         if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
             return opened.error();
+    bool isMixed = false;
     const bool choosesMetric = question.rankBy.empty();
     for (std::size_t c = 0; c < question.cases() && !progress.cancelled(); ++c) {
         const auto build = [&](std::size_t scheduler) -> Result<ScenarioPtr> {
@@ -108,11 +117,16 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         if (!scenario) return failureAt(question.caseName(c), scenario.error().message());
         if (choosesMetric) {
             const std::string suited = defaultRankMetric(**scenario);
+            if (c > 0 && suited != question.rankBy && warn && !std::exchange(isMixed, true)) warn(kMixedWork);
             question.rankBy = c == 0 || suited == question.rankBy ? suited : kMakespanMetric;
         }
         if (const Status known = checkMeasureName(**scenario, question.rankBy); !known)
             return failureAt("rankBy", known.error().cause);
         if (!warn) continue;
+        if (c % question.clusters.size() == 0 && statesEstimates(*(*scenario)->graph) &&
+            ranges::any_of(question.schedulers, killsAtTimeLimits) && !ranges::all_of(question.schedulers, killsAtTimeLimits))
+            warn(Message("%1: only some of the schedulers kill jobs at their time limits, so they may do different work",
+                         {question.workflowOf(c).name}));
         for (const Message& warning : withoutUsedSettings((*scenario)->warnings, question.schedulers.size(), build)) {
             // The setting may have an effect on another platform or network.
             const bool isOfCase = warning.tag() == MessageTag::unusedSetting && question.cases() > question.workflows.size();

@@ -205,9 +205,9 @@ TEST(Reasons, WhatDecidesTheTurnHasAName) {
         file.scheduler = Spec{entry.name, {}};
         const ScenarioPtr scenario = resolveScenario(file).value();
         RunControl control;
-        const Result<std::optional<Decision>> decision = explainPlacement(scenario, *scenario->graph->find("t5"), control);
-        ASSERT_TRUE(decision.ok() && *decision) << entry.name;
-        if ((*decision)->priority == 0) continue;
+        const Decision decision =
+            explainScenario(scenario, *scenario->graph->find("t5"), control).value().reasons.decisions.at(0).decision;
+        if (decision.priority == 0) continue;
         EXPECT_NE(priorityName(file.scheduler), "") << entry.name;
     }
 }

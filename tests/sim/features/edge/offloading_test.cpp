@@ -39,7 +39,7 @@ TEST(Offloading, ADecisionShowsTheEstimatesThatWereCompared) {
     for (const char* policy : {"offload-fastest", "offload-cut"}) {
         RunControl control;
         const ScenarioPtr scenario = edgeScenario(policy, kOneSite, "devices=1,count=1").value();
-        const Decision decision = explainPlacement(scenario, TaskId(1), control).value().value_or(Decision());
+        const Decision decision = explainScenario(scenario, TaskId(1), control).value().reasons.decisions.at(0).decision;
         ASSERT_NE(runnerUp(decision), nullptr);
         EXPECT_NEAR(chosenOf(decision)->score, 1.071, 1e-9);
         EXPECT_NEAR(runnerUp(decision)->score, 2.5, 1e-9);

@@ -111,11 +111,10 @@ TEST(LuaScheduler, RunsPassTheCheckerAndRepeat) {
 TEST(LuaScheduler, ExplainsInItsOwnWords) {
     const Result<ScenarioPtr> scenario = resolveScenario(cholesky(kFolder + "locality.lua"));
     RunControl control;
-    const auto decision = explainPlacement(*scenario, TaskId(3), control);
-    ASSERT_TRUE(decision && decision->has_value());
-    EXPECT_EQ((*decision)->rule, "the free node that has to fetch the fewest bytes");
-    EXPECT_EQ((*decision)->scoreName, "bytes to fetch");
-    EXPECT_EQ((*decision)->candidates.size(), 5u);
+    const Decision decision = explainScenario(*scenario, TaskId(3), control).value().reasons.decisions.at(0).decision;
+    EXPECT_EQ(decision.rule, "the free node that has to fetch the fewest bytes");
+    EXPECT_EQ(decision.scoreName, "bytes to fetch");
+    EXPECT_EQ(decision.candidates.size(), 5u);
 }
 
 TEST(LuaScheduler, UsualMistakesSayWhatToWrite) {

@@ -38,6 +38,20 @@ TEST(RunGap, NamesTheTaskThatWaitsOnThePathAndWhatRanInstead) {
     EXPECT_TRUE(said.starts_with("long is ready at 0 s, and starts on n0 2 s later. Meanwhile n0 runs s1. The rule: ")) << said;
 }
 
+// The second task waits for the first in both runs, which have them in opposite orders. The late crash keeps the parts on the
+// path.
+TEST(RunGap, NamesNoTaskWhoseWaitHasOnlyMoved) {
+    const auto tasks = [](const std::string& first, const std::string& second, const std::string& work) {
+        return "'platform': 'star[nodes=1]', 'failures': {'crashes': [{'node': 'n0', 'at': 99}]}, 'workload': {'tasks': [{'id': "
+               "'" +
+               first + "', 'work': " + work + "}, {'id': '" + second + "', 'work': 1e9}]}";
+    };
+    const RunPtr worse = runUnder("fifo", tasks("a", "b", "21e9")), better = runUnder("fifo", tasks("b", "a", "20e9"));
+    EXPECT_EQ(gapSentence(gapBetween(*worse, *better, kMakespanMetric), "x").english(),
+              "x loses 1 s on the critical path: tasks wait for a core (+1 s).");
+    EXPECT_TRUE(gapBetween(*worse, *better, "bytesMoved").parts.empty());
+}
+
 // fifo leaves "big" for last, beside which one of two cores idles for 4 s.
 TEST(RunGap, NamesIdleCoresWhereTheLoadIsTheLimit) {
     EXPECT_EQ(reasonOf("fifo", "heft", R"('platform': 'star[nodes=2]', 'workload': {'tasks': [{'id': 'a1', 'work': 2e9},

@@ -42,7 +42,7 @@ TEST(Contest, CountsWinsAndPairsDifferences) {
     EXPECT_NEAR(contest.difference(0, 1).mean, ratio - 1, 1e-12);
     EXPECT_NEAR(contest.difference(1, 0).mean, 1 / ratio - 1, 1e-12) << "the two are not each behind the other";
     // The logarithms have the deviation log(3) / sqrt(3).
-    EXPECT_NEAR(contest.difference(0, 1).half95, ratio * std::sinh(4.303 * std::log(3.0) / 3), 1e-12);
+    EXPECT_NEAR(contest.difference(0, 1).half95, ratio * 4.303 * std::log(3.0) / 3, 1e-12);
 }
 
 TEST(Contest, ProfilesCountCasesWithinAFactor) {

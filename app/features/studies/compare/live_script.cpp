@@ -1,5 +1,6 @@
-#include "app/features/editor/script/live_script.h"
+#include "app/features/studies/compare/live_script.h"
 
+#include <QSet>
 #include <algorithm>
 
 #include <QFileInfo>
@@ -17,6 +18,12 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kMostPrintedLines = 100'000, kLongestPrintedLine = 300;
+
+bool keepsNearlyAllLines(const QString& text, const QString& before) {
+    const QStringList lines = text.split(u'\n');
+    const QSet<QString> kept(lines.begin(), lines.end());
+    return ranges::count_if(before.split(u'\n'), [&](const QString& line) { return !kept.contains(line); }) <= 1;
+}
 
 QString firstNewLine(const QString& text, const QString& before) {
     const QStringList lines = text.split(u'\n', Qt::SkipEmptyParts), old = before.split(u'\n', Qt::SkipEmptyParts);
@@ -36,6 +43,12 @@ LiveScript::LiveScript(Studio* studio) : studio_(*studio), comparison_(studio->p
     connect(&studio->engine(), &Engine::cancelled, &printing_, &BackgroundJob::stop);
 }
 
+QStringList LiveScript::calls() {
+    QStringList names;
+    for (const std::string& call : luaSchedulerCalls()) names << toQString(call);
+    return names;
+}
+
 void LiveScript::run() {
     if (studio_.document().empty()) return;
     const ScriptFile& script = studio_.script();
@@ -44,31 +57,42 @@ void LiveScript::run() {
     // The saved file has a pane of its own while it is the scenario's scheduler.
     const bool isTaken = QFileInfo(toQString(choicesInUse(*studio_.document().model().file).front().name)).fileName() == name;
     const QString pane = isTaken ? tr("%1 as typed").arg(name) : name;
-    const bool isTried = comparison_.triedSide(pane_) != nullptr, isBlank = text.trimmed().isEmpty();
-    if (isTried && pane == pane_ && text == text_) return takeResult();
-    if (isTried && (pane != pane_ || isBlank)) comparison_.dropScheduler(pane_);
+    const bool isTried = comparison_.triedSide(pane_) != nullptr;
+    isSaved_ = isTaken && !script.modified() && !script.changedOutside();
+    const bool needsPane = !text.trimmed().isEmpty() && !isSaved_;
+    if (isTried && needsPane && pane == pane_ && text == text_) return takeResult();
+    if (isTried && (pane != pane_ || !needsPane)) comparison_.dropScheduler(pane_);
     name_ = name;
     pane_ = pane;
     text_ = text;
-    if (!isBlank)
+    hasResult_ = false;
+    printing_.cancel();
+    printed_.clear();
+    if (needsPane)
         comparison_.tryScheduler(pane, [name = name.toStdString(), text = text.toStdString()] {
             return makeLuaScheduler(name, text, [](Time, std::string_view) { return false; });
         });
     takeResult();
+    keepVersion();
 }
 
-bool LiveScript::busy() const {
-    return printing_.busy() || (!hasResult_ && comparison_.scenario() && comparison_.triedSide(pane_) != nullptr);
+const CompareSide* LiveScript::ownSide() const {
+    if (!isSaved_) return comparison_.triedSide(pane_);
+    for (const auto& side : comparison_.sides())
+        if (side->isChoice() && comparison_.nameOf(*side) == name_) return side.get();
+    return nullptr;
 }
+
+bool LiveScript::busy() const { return printing_.busy() || (!hasResult_ && comparison_.scenario() && ownSide() != nullptr); }
 
 void LiveScript::takeResult() {
-    const CompareSide* side = comparison_.triedSide(pane_);
+    const CompareSide* side = ownSide();
     const bool hasResult = side != nullptr && (side->run || !side->wrong.isEmpty());
     if (std::exchange(hasResult_, hasResult) != hasResult) {
         printing_.cancel();
         printed_.clear();
         // A run that was cancelled is not repeated.
-        if (hasResult && text_.contains("print") && (side->run || side->wrong.contains(name_))) collectPrinted(*side);
+        if (hasResult && text_.contains("print") && (side->run || side->wrong.contains(name_))) collectPrinted();
     }
     ScriptFile& script = studio_.script();
     if (hasResult && script.text()->toPlainText() == text_) {
@@ -82,10 +106,11 @@ void LiveScript::takeResult() {
 }
 
 void LiveScript::keepVersion() {
-    const CompareSide* side = comparison_.triedSide(pane_);
+    const CompareSide* side = ownSide();
     if (side == nullptr || !side->run || !side->value) return;
     ScenarioFile file = side->run->scenario->file;
     file.ownSchedulers.reset();
+    useChoice(file, {"fifo", {}});  // saving the script changes its name, and not the question
     if (measuredBy_ != comparison_.metric().name || (file != measuredIn_ && !differOnlyInQuestions(file, measuredIn_)))
         for (Version& version : versions_) version.value.reset();
     measuredIn_ = std::move(file);
@@ -93,7 +118,7 @@ void LiveScript::keepVersion() {
     const auto known = ranges::find(versions_, text_, &Version::text);
     if (known != versions_.end()) {
         known->value = side->value;
-    } else if (!versions_.empty() && versions_.back().value == side->value) {
+    } else if (!versions_.empty() && versions_.back().value == side->value && keepsNearlyAllLines(text_, versions_.back().text)) {
         versions_.back().text = text_;  // otherwise each pause in a comment would add a version
     } else {
         versions_.push_back({text_, firstNewLine(text_, versions_.empty() ? QString() : versions_.back().text), side->value});
@@ -102,9 +127,9 @@ void LiveScript::keepVersion() {
 }
 
 // The comparison runs the script on several scenarios at once, so the lines come from a run of their own.
-void LiveScript::collectPrinted(const CompareSide& side) {
-    printing_.compute([this, file = studio_.document().effective(), scheduler = side.scheduler, name = name_.toStdString(),
-                       text = text_.toStdString()](RunControl& control, const BackgroundJob::Post&) {
+void LiveScript::collectPrinted() {
+    printing_.compute([this, file = studio_.document().effective(), name = name_.toStdString(), text = text_.toStdString()](
+                          RunControl& control, const BackgroundJob::Post&) {
         std::vector<PrintedLine> lines;
         const auto print = [&lines](Time at, std::string_view line) {
             if (!lines.empty()) at = std::max(at, lines.back().at);  // a script that is loaded again knows no time
@@ -113,7 +138,8 @@ void LiveScript::collectPrinted(const CompareSide& side) {
             lines.push_back({at, toQString(line.substr(0, kLongestPrintedLine))});
             return true;
         };
-        const CompareEntrant printing{.scheduler = scheduler, .make = [&] { return makeLuaScheduler(name, text, print); }};
+        const CompareEntrant printing{.scheduler = {"own:script", {}},
+                                      .make = [&] { return makeLuaScheduler(name, text, print); }};
         if (const Result<ScenarioPtr> scenario = resolveScenario(printing.appliedTo(*file)))
             std::ignore = simulate(*scenario, control, {}, RecordDetail::none);  // the pane's run has reported any error
         return [this, lines = std::move(lines)] {

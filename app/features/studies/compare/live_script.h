@@ -29,6 +29,8 @@ public:
 
     explicit LiveScript(Studio* studio);
 
+    // The names of the functions that a script can call.
+    [[nodiscard]] static QStringList calls();
     // Does nothing if the comparison already has this text.
     void run();
     [[nodiscard]] bool busy() const;
@@ -39,9 +41,10 @@ signals:
     void changed();
 
 private:
+    [[nodiscard]] const CompareSide* ownSide() const;
     void takeResult();
     void keepVersion();
-    void collectPrinted(const CompareSide& side);
+    void collectPrinted();
 
     Studio& studio_;
     Comparison& comparison_;
@@ -50,6 +53,7 @@ private:
     ScenarioFile measuredIn_;  // the values hold for this scenario and metric
     std::string measuredBy_;
     std::vector<PrintedLine> printed_;
+    bool isSaved_ = false;  // the text is that of the scenario's scheduler, whose pane then stands for it
     bool hasResult_ = false;
     BackgroundJob printing_;
 };
