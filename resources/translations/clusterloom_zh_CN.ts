@@ -3468,10 +3468,6 @@
         <source>waits %1</source>
         <translation>等待 %1</translation>
     </message>
-    <message>
-        <source>waits</source>
-        <translation>等待</translation>
-    </message>
 </context>
 <context>
     <name>PeopleTimeline</name>
@@ -5391,6 +5387,14 @@
     <message>
         <source>None of these runs has a result.</source>
         <translation>这些运行都没有结果。</translation>
+    </message>
+    <message>
+        <source>This scenario has no tasks to schedule.</source>
+        <translation>这个场景没有需要调度的任务。</translation>
+    </message>
+    <message>
+        <source>“Add…” sets another run beside it.</source>
+        <translation>用“添加…”可以把另一次运行放在旁边。</translation>
     </message>
 </context>
 <context>

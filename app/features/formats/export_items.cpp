@@ -52,13 +52,16 @@ void addItemsOfPage(QList<ExportItem>& items, Studio& studio, PageStack& rooms, 
             items << ExportItem{ExportGroup::figures,  figureKey(view), room + view.title(), &view, nullptr, nullptr,
                                 view.whyAbsent(studio)};
     if (!rooms.isMade(info)) return;
-    const Page& page = *rooms.page(info);
+    Page& page = *rooms.page(info);
     for (QWidget* widget : page.findChildren<QWidget*>()) {
         if (widget->window() != page.window()) continue;
         if (isNamedTable(widget)) {
             const ViewInfo* view = findView(page.keyOf(widget));
             if (view != nullptr && !rooms.whyNotListed(*view).isEmpty()) continue;
-            items << ExportItem{ExportGroup::tables, tableKey(*widget), room + widget->accessibleName(), view != nullptr ? view : &info, widget};
+            const ExportItem table{ExportGroup::tables, tableKey(*widget), room + widget->accessibleName(), view != nullptr ? view : &info, widget};
+            // A table is filled when its view comes into sight, unless that view hides it.
+            const QWidget* holder = view != nullptr ? page.view(view->key) : &page;
+            if (holder == widget || widget->isVisibleTo(holder) || (view != nullptr && table.whyMissing().isEmpty())) items << table;
         }
     }
 }

@@ -57,13 +57,17 @@ void extendWatchForRealRuns(WatchPage& page, QObject* owner) {
         page.setInspectorWanted(false);
     });
     WatchPage::setPrimary(run);
+    QAction* answers =
+        page.addSentenceAction("threeAnswers", findView("answers")->title(), [&page] { emit page.viewRequested("answers"); });
     const auto follow = [&page, &real, run, hadAnswer = std::make_shared<bool>(true)] {
         run->setText(real.running() ? RealRunPanel::tr("Stop the real run") : RealRunPanel::tr("Run on real threads"));
         const bool hasAnswer = real.answer() != nullptr;
         if (std::exchange(*hadAnswer, hasAnswer) != hasAnswer) page.setHeldBack("real-run", !hasAnswer);
     };
     QObject::connect(&page.studio(), &Studio::answersChanged, owner, follow);
-    QObject::connect(&page, &WatchPage::arranged, owner, [&page, run] { run->setVisible(page.showsScene("throughput")); });
+    QObject::connect(&page, &WatchPage::arranged, owner, [&page, run, answers] {
+        for (QAction* action : {run, answers}) action->setVisible(page.showsScene("throughput"));
+    });
     QObject::connect(qobject_cast<RealRunPanel*>(page.view("real-run")), &RealRunPanel::closeRequested, owner,
                      [&page] { page.setHeldBack("real-run", true); });
     follow();

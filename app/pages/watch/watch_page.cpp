@@ -105,10 +105,12 @@ void WatchPage::makeTools() {
     compare->setIcon(themedIcon("fork"));
     compare->setMenu(makeCompareMenu(&studio(), this));
 
-    addTool("threeAnswers", findView("answers")->title(), [this] { emit viewRequested("answers"); });
-
-    connect(scenes_, &QComboBox::activated, &listener_,
-            [this](int index) { setScene(*sceneOfView(scenes_->itemData(index).toString(), run())); });
+    connect(scenes_, &QComboBox::activated, &listener_, [this](int index) {
+        const QString key = scenes_->itemData(index).toString();
+        if (const SceneInfo* scene = sceneOfView(key, run())) return setScene(*scene);
+        offerScenes();
+        emit viewRequested(key);
+    });
     connect(scheduler, &SchedulerCombo::message, this, &Page::message);
     connect(playControls_, &PlayControls::message, this, &Page::message);
     connect(playControls_, &PlayControls::timeEntered, &listener_, [this] { reveal({}); });
@@ -118,7 +120,7 @@ void WatchPage::makeTools() {
         connect(combo->view(), &QAbstractItemView::pressed, &listener_,
                 [this] { window()->setAttribute(Qt::WA_KeyboardFocusChange, false); });
         connect(combo, &QComboBox::activated, &listener_, [this] {
-            if (!window()->testAttribute(Qt::WA_KeyboardFocusChange)) reveal({});
+            if (isVisible() && !window()->testAttribute(Qt::WA_KeyboardFocusChange)) reveal({});
         });
     }
 }
@@ -270,6 +272,8 @@ void WatchPage::offerScenes() {
         const char* english = sceneOfView(scene->key, run())->english;
         titles << (english != nullptr ? viewText(english) : findView(scene->key)->title());
     }
+    keys << "answers";  // a page of this tab
+    titles << findView("answers")->title();
     for (int index = 0; index < scenes_->count(); ++index) listed << scenes_->itemText(index);
     if (listed != titles) {
         scenes_->clear();

@@ -231,7 +231,10 @@ void TimePainter::paintNames() {
         const BarLook look = lookAtCursor(scene_.bars[name.bar].bar);
         QColor ink = colors_.text;
         if (!name.isInside || look.shape != BarShape::box) {
-            painter_.fillRect(name.box.adjusted(0, 1, 0, -1), withOpacity(colors_.panel, 0.9));
+            if (name.isInside && look.shape == BarShape::hatched)  // no stripe touches a letter
+                painter_.fillRect(name.box.adjusted(-3, -1, 3, 1) & scene_.bars[name.bar].box, colors_.panel);
+            else
+                painter_.fillRect(name.box.adjusted(0, 1, 0, -1), withOpacity(colors_.panel, 0.9));
             if (look.shape == BarShape::dashed) ink = look.outline;
         } else if (!outline_.isSequence || name.box.left() < cursorX()) {
             ink = inkOn(look.fill);

@@ -58,7 +58,7 @@ void PathRow::addLegend(const std::vector<BarLook>& looks, std::vector<TimeLegen
 QStringList PathRow::namesOf(const TimeBar& bar) const {
     if (!isWait(bar)) return index_.labelsOf(path_->chain[bar.id].task);
     const QString length = briefSeconds((bar.end - bar.begin).seconds());
-    return {labelled(waitText(bar.look - kPathWaitLooks), length), tr("waits %1").arg(length), tr("waits")};
+    return {labelled(waitText(bar.look - kPathWaitLooks), length), tr("waits %1").arg(length)};
 }
 
 QString PathRow::describe(const TimeBar& bar) const {

@@ -1,4 +1,5 @@
 // The page Compare at 1280x720, by real clicks and keys, on work whose schedules follow by hand.
+#include <QAbstractItemView>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
@@ -74,6 +75,19 @@ private slots:
         for (const char* point : {"fifo, 1, 15 s", "fifo, 2, 13 s", "fifo, 3, 11 s", "heft, 2, 11 s"})
             QVERIFY2(rowsOf("compareCurves").contains(point), point);
         QVERIFY(!document().modified());
+    }
+
+    void theListsOfWatchLeadToThreeAnswersAndToTheRanking() {
+        for (const auto& [list, key] : {std::pair("sceneCombo", "answers"), {"schedulerCombo", "compare"}}) {
+            window_->showView("watch");
+            auto* combo = child<QComboBox>(list);
+            const QString before = combo->currentText();
+            combo->showPopup();
+            combo->view()->setCurrentIndex(combo->model()->index(combo->findData(key), 0));
+            QTest::keyClick(combo->view(), Qt::Key_Return);
+            QCOMPARE(&window_->pages().current(), &pageOf(*findView(key)));
+            QCOMPARE(combo->currentText(), before);
+        }
     }
 
     void aPartLeadsToItsDecision() {

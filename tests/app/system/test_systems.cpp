@@ -302,7 +302,7 @@ private slots:
         const auto* ranking = window_->findChild<Canvas*>("compareRanking");
         QCOMPARE(ranking->twinRowCount(), std::ssize(kSystemsOfTasks));
         for (int row = 0; row < ranking->twinRowCount(); ++row)
-            QCOMPARE(ranking->twinCell(row, 1).bare.isValid(), ranking->twinCell(row, 0).text != "system pregel");
+            QCOMPARE(ranking->twinCell(row, 1).bare.isValid(), ranking->twinCell(row, 0).text != "pregel");
 
         studio().adopt(test::plainScenario("2"), {});
         QVERIFY(settle());

@@ -124,17 +124,17 @@ private slots:
         QFETCH(QString, ownFolds);
         QVERIFY(open(keys));
         QTRY_COMPARE(inSight(), shown);
-        QCOMPARE(scenes(), listed);
+        QCOMPARE(scenes(), listed + ", Three answers");
         QCOMPARE(folds(), (ownFolds + " log what-if runs summary").trimmed());
     }
 
     void aViewThatIsNotOfferedOpensOnRequestOrSaysWhyNot() {
         QVERIFY(open(kRaftRun));
         window_->showView("network");
-        QCOMPARE(scenes(), "Cluster, Network, Programs" + kRaftPictures);
+        QCOMPARE(scenes(), "Cluster, Network, Programs" + kRaftPictures + ", Three answers");
         QCOMPARE(inSight(), "network");
         window_->showView("programs");
-        QCOMPARE(scenes(), "Cluster, Programs" + kRaftPictures);
+        QCOMPARE(scenes(), "Cluster, Programs" + kRaftPictures + ", Three answers");
         window_->showView("overview");
         QCOMPARE(inSight(), "programs");
         window_->showView("charts");

@@ -33,6 +33,19 @@ Spec withSharedArguments(Spec system, const ScenarioFile& file) {
 
 }  // namespace
 
+Spec briefSystemChoice(const Spec& choice, const ScenarioFile& file) {
+    Spec brief = systemOfChoice(choice);
+    const System* system = findSystem(brief.name);
+    if (!file.system || system == nullptr) return choice;
+    const Spec& own = *file.system;
+    if (brief.name == own.name && brief.arguments.size() < own.arguments.size()) return choice;  // it differs by what it lacks
+    ranges::erase_if(brief.arguments, [&](const auto& argument) {
+        return ranges::count(own.arguments, argument) > 0 &&
+               (system->variedParameter == nullptr || argument.first != system->variedParameter);
+    });
+    return brief;
+}
+
 std::vector<Spec> comparedSystems(const ScenarioFile& file) {
     constexpr std::size_t kFewSystems = 2, kMaxVariants = 4;
     const char* const own = leadingSystemOf(file);

@@ -11,6 +11,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/scenario/workload/workload_sources.h"
 #include "core/schedule/own_schedulers.h"
 #include "sim/features/studies/study/rivals.h"
 
@@ -321,6 +322,8 @@ void Comparison::linkViews() {
 QString Comparison::nameOf(const CompareEntrant& side) const {
     if (!side.name.isEmpty()) return side.name;
     const RunEntry* entry = studio_->runs().bySerial(side.serial);
+    if (entry == nullptr && file_ && hasNoTasks(*file_)) return runTitle(*file_);
+    if (entry == nullptr && file_ && isSystemChoice(side.scheduler)) return schedulerPhrase(briefSystemChoice(side.scheduler, *file_).text());
     if (entry == nullptr) return schedulerPhrase(side.scheduler.text()).section('/', namesScript(side.scheduler) ? -1 : 0);
     // A run with a name or a file of its own goes without its letter.
     const bool named = !entry->name.isEmpty() || (entry->run && !entry->run->savedBy.empty());

@@ -14,6 +14,7 @@
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
+#include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "sim/features/studies/study/comparison_verdict.h"
 
@@ -70,6 +71,9 @@ double lowerBoundOf(const Comparison& comparison) {
 Headline comparisonHeadline(const Comparison& comparison, int better, int worse) {
     const auto& sides = comparison.sides();
     if (!comparison.scenario() || !comparison.idle()) return {ComparisonPhrases::tr("Simulating…")};
+    if (hasNoTasks(comparison.scenario()->file) && sides.size() == 1)
+        return {ComparisonPhrases::tr("This scenario has no tasks to schedule."),
+                ComparisonPhrases::tr("“Add…” sets another run beside it.")};
     std::vector<const CompareSide*> ranked;
     for (const std::size_t side : comparison.ranked()) ranked.push_back(sides[side].get());
     const QString detail = caveatsOf(comparison);
