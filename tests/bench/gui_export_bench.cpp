@@ -70,7 +70,7 @@ int main(int argc, char** argv) {
         qFatal("%s", qPrintable(error));
     for (const char* key : {"timeline", "graph"}) measure(window, key, folder);
     window.showView("compare");
-    window.studio().part<Comparison>().add();
-    window.studio().part<Comparison>().add();
+    window.studio().part<Comparison>().add({{"min-min", {}}});
+    window.studio().part<Comparison>().add({{"round-robin", {}}});
     measure(window, "compare", folder);
 }

@@ -78,7 +78,7 @@ def tournament(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], scheduler
     with watching(progress) as watcher:
         if isinstance(scenarios, (str, os.PathLike)) and studies.Tournament.is_file(path := os.path.expanduser(scenarios)):
             if (schedulers, platforms, repeat, seed, name, rank_by, changes) != (None, None, 20, 1, "", "", {}):
-                raise Error(path, "", "holds the whole question; it takes no schedulers, platforms, changes, metric, name or seeds")
+                raise Error(path, "", "holds the whole question; give no schedulers, platforms, changes, metric, name or seeds")
             held = studies.Tournament.read(path, asked.jobs, watcher)
         else:
             natives = [asked.scenario(each) for each in _listed(scenarios, "scenarios")]

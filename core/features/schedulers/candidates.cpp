@@ -76,7 +76,8 @@ StartingPlan bestListSchedule(const View& view) {
     Result<std::vector<NamedScheduler>> candidates = schedulersOf("all");
     for (NamedScheduler& candidate : *candidates) {
         if (view.cancelled()) break;
-        if (candidate.name == "heft" || !isAffordable(candidate, view.estimate)) continue;
+        // PETS rounds its ranks to seconds, which would make a search depend on the unit of time.
+        if (candidate.name == "heft" || candidate.name == "pets" || !isAffordable(candidate, view.estimate)) continue;
         Rehearsal plan = rehearse(*candidate.scheduler, view);
         // A plan must not win by leaving tasks out.
         if (plan.makespan < best.makespan && plan.placements.size() >= best.placements.size())

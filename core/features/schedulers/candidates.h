@@ -20,7 +20,7 @@ Result<std::vector<NamedScheduler>> schedulersOf(const std::string& text);
 struct StartingPlan : Rehearsal {
     NamedScheduler maker;
 };
-// The shortest plan of "all", or HEFT's on a tie. Large problems leave out the schedulers that would take longer than the search.
+// The shortest plan of "all" but PETS, or HEFT's on a tie. Large problems leave out those that would outlast the search.
 StartingPlan bestListSchedule(const View& view);
 
 }  // namespace loom

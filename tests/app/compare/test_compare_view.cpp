@@ -212,6 +212,7 @@ private slots:
         QVERIFY(test::waitUntil([&] { return child<QAction>("compareAdd")->text() != "Add…"; }));
         QVERIFY(child<CompareView>("compareView")->isVisible());
         QVERIFY(waitForRuns() && child<DrawnChart>("compareGap")->twinRowCount() > 0);
+        QTRY_VERIFY(child<QCheckBox>("compareCondition1")->isVisible());
         window_->parts().preferences.setDark(true);
         window_->parts().preferences.setDark(false);
         window_->setLanguage(QStringLiteral("en"));

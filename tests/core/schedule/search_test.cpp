@@ -28,7 +28,7 @@ RC_GTEST_PROP(PlanDecoder, GivesTheStartingPlanOrAShorterOne, ()) {
     const auto problem = randomProblem(seed, {.zeros = true, .wide = true, .particular = true});
     const View view{problem->estimate, Time::zero(), {}, {}, nullptr, 1};
     const PlanDecoder decoder(view, bestListSchedule(view));
-    RC_ASSERT(decoder.makespan(decoder.start()).seconds() <= planWith("portfolio", problem->estimate).makespan);
+    RC_ASSERT(decoder.makespan(decoder.start()).seconds() <= planWith("portfolio[of=heft+cpop+peft+min-min+fastest-node]", problem->estimate).makespan);
 }
 
 RC_GTEST_PROP(PlanDecoder, KeepsParentsBeforeChildrenAtEveryStep, ()) {
@@ -58,7 +58,7 @@ RC_GTEST_PROP(PlanDecoder, KeepsParentsBeforeChildrenAtEveryStep, ()) {
 RC_GTEST_PROP(Searches, AreNeverWorseThanTheirStartAndReportWhatTheyFound, ()) {
     const auto seed = *rc::gen::arbitrary<std::uint64_t>();
     const auto problem = randomProblem(seed, {.zeros = true, .wide = true});
-    const double start = planWith("portfolio", problem->estimate, seed).makespan;
+    const double start = planWith("portfolio[of=heft+cpop+peft+min-min+fastest-node]", problem->estimate, seed).makespan;
     for (const std::string& name : searches()) {
         const Searched found = search(name + "[budget=150]", problem->estimate, seed);
         RC_ASSERT(found.report.incumbents.front().evaluations == 1u);

@@ -37,7 +37,7 @@ RobustnessBox::RobustnessBox(Studio* studio)
     connect(&studio->part<Comparison>(), &Comparison::questionChanged, this, &RobustnessBox::reset);
     connect(&studio->part<Comparison>(), &Comparison::sidesChanged, this, &RobustnessBox::reset);
     connect(&studio->part<TournamentStudy>(), &TournamentStudy::changed, this, &RobustnessBox::showVerdict);
-    hide();
+    QMetaObject::invokeMethod(this, &RobustnessBox::reset, Qt::QueuedConnection);  // once it has a parent to be shown in
 }
 
 bool RobustnessBox::isAsked() const { return ranges::any_of(conditions_, &QCheckBox::isChecked); }
