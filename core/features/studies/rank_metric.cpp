@@ -35,6 +35,8 @@ RankMetric::RankMetric(const std::string& metric, const Scenario* scenario) : na
 }
 
 std::string RankMetric::text(double value) const {
+    constexpr double kLongestInSeconds = 300;  // so that 86 s and 122 s can be compared at a glance
+    if (unit == MeasureUnit::seconds && value >= 1 && value < kLongestInSeconds) return formatNumber(value, 3) + " s";
     if (unit == MeasureUnit::seconds && value >= 0) return briefDuration(value);
     if (unit == MeasureUnit::share) return formatNumber(100 * value, 3) + " %";
     if (unit == MeasureUnit::number) return value < 999 ? formatNumber(value, 3) : formatNumber(std::round(value));
