@@ -90,6 +90,7 @@ int listLessons(const std::string& name, const std::string& language, bool json)
     for (const CourseTrack& track : tracks) {
         for (const CourseWeek& week : track.weeks)
             for (const CourseEntry& entry : week.entries) {
+                if (lessons.contains(entry.number)) continue;
                 const Result<Lesson> lesson = readLesson(entry.path);
                 if (!lesson) return reportError(lesson.error());
                 lessons.emplace(entry.number, ListedLesson{*lesson, week.topic});

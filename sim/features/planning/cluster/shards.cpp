@@ -6,15 +6,14 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/model/record/record_scan.h"
+#include "core/results/trace/limiting_path.h"
 
 namespace loom {
 
 std::string longestTestFile(const Scenario& scenario) {
     if (!hasTests(scenario)) return {};
     const TaskGraph& graph = *scenario.graph;
-    TaskId longest(0);
-    for (std::uint32_t task = 1; task < graph.taskCount(); ++task)
-        if (graph.work(TaskId(task)) > graph.work(longest)) longest = TaskId(task);
+    const TaskId longest = stepsOfLongestChain(graph).at(0).longest;
     // The kind of a test is its file.
     return graph.name(longest) == graph.kindName(graph.kind(longest)) ? std::string(graph.name(longest)) : std::string();
 }

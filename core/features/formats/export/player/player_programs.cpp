@@ -46,10 +46,10 @@ void addRoles(PlayerData& data, const Population& population) {
     data.set("values", values);
 }
 
-PlayerList messageRow(PlayerData& data, const Population& population, const MessagePath& path, bool quiet) {
+PlayerList messageRow(PlayerData& data, const Population& population, const MessagePath& path, bool quiet, bool isUsers) {
     const ProgramLabel* word = messageWord(population, path.from, path.to, path.kind, data.run.messages.get());
     const Program& program = *population.programOf(path.from.valid() ? path.from : path.to).program;
-    const auto shown = program.json && hasUsersProgram(population) ? Message::verbatim : Message::ofRegistry;
+    const auto shown = program.json && isUsers ? Message::verbatim : Message::ofRegistry;
     PlayerList row;
     row.add(path.sent, path.ended, path.from, path.to, data.text(word != nullptr ? shown(word->name) : Message()),
             static_cast<int>(word != nullptr ? word->tone : Tone::active), quiet);
@@ -65,13 +65,15 @@ void addMessages(PlayerData& data, const Population& population) {
     while (paths.read() < data.records && !data.progress.cancelled()) paths.update(std::min(kSlice, data.records - paths.read()));
     PlayerList messages;
     std::size_t quietOnes = 0, others = 0;
+    const bool isUsers = hasUsersProgram(population);
     for (std::size_t i = 0; i < data.records && !data.progress.cancelled(); ++i) {
         const Record& record = (*data.run.trace)[i];
         MessagePath path;
         if (record.kind != RecordKind::messageSent || !paths.pathOf(record.subject, path)) continue;
         const ProgramLabel* word = messageWord(population, path.from, path.to, path.kind, data.run.messages.get());
         const bool quiet = word != nullptr && (word->tone == Tone::quiet || word->tone == Tone::answer);
-        if (++(quiet ? quietOnes : others) <= data.limits.messages) messages.add(messageRow(data, population, path, quiet));
+        if (++(quiet ? quietOnes : others) <= data.limits.messages)
+            messages.add(messageRow(data, population, path, quiet, isUsers));
     }
     data.leaveOut(data.limits.messages, others, Text("The first %1 of %2 messages are included."));
     data.leaveOut(data.limits.messages, quietOnes, Text("The first %1 of %2 heartbeats and answers are included."));
