@@ -5370,8 +5370,8 @@
   <translation>必须先通过测试“%1”。</translation></message>
 <message><source>The tests together took longer than %1.</source>
   <translation>所有测试合计用时超过了 %1。</translation></message>
-<message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.</source>
-  <translation>耗时来自 %1 处理 %2 张图像的实测，所用计算机为 %3。一个 %4 的核心代表它的一个线程。</translation></message>
+<message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. Ten test models ran 2 to 7 % slower than predicted.</source>
+  <translation>耗时来自 %1 处理 %2 张图像的实测，所用计算机为 %3。一个 %4 的核心代表它的一个线程。十个测试模型的实际运行比预测慢 2% 到 7%。</translation></message>
 <message><source>The times between failures are %1.</source>
   <translation>故障间隔服从 %1。</translation></message>
 <message><source>The true run times are known %select{only to|to all but}1 %2.</source>

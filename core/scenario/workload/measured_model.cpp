@@ -51,8 +51,10 @@ Message modelSentence(const ScenarioFile& file) {
     const bool isOfImages = workload != nullptr && workload->name == "image-recognition";
     const std::string* work = isOfImages ? workload->find("work") : nullptr;
     if (!measured.model.empty() && work != nullptr && *work == measured.work) {
+        // The range comes from tests/bench/inference.py, which predicts a run on two threads from a run on one.
         Message where(
-            "The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.",
+            "The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. "
+            "Ten test models ran 2 to 7 % slower than predicted.",
             {shown(measured.model), measured.images, measured.computer, formatQuantity(measured.speed, Dimension::speed)});
         if (const double bytes = bytesOfModel(file); model == measured.model && bytes > 0 && bytes != measured.modelBytes)
             return joinSentences({Message("The file %1 has changed since it was measured.", {shown(model)}), where});
