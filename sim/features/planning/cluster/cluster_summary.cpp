@@ -180,8 +180,7 @@ private:
         const bool shrinks = answer.enough && answer.nodes < today_->nodes;
         if (today_->enough) doNothing();
         if (shrinks) offer(Message("Shrink to %1", {nodesPhrase(answer.nodes)}), answer, result_.chosen, {});
-        if (shrinks && !today_->enough) doNothing();
-        if (today_->enough || shrinks) return;
+        if (today_->enough || shrinks) return doNothing();
         // A change of policy leads if it needs no nodes, or if nodes alone are not enough.
         const std::vector<PlanOption> options = optionsOf(result_);
         const auto offerPolicies = [&](bool leading) {
