@@ -104,7 +104,7 @@ set_tests_properties("library: installed" "library: fetched" "packaging: install
 # What earlier releases did and saved. The suites name what they leave out, which only a build with LOOM_GUI or LOOM_PYTHON off may.
 add_test(NAME "compat: d013941" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat/check.sh $<TARGET_FILE:clusterloom>)
 set(suites "compat: d013941")
-foreach(release 1.7 1.8 1.9)
+foreach(release 1.7 1.8 1.9 1.10)
   list(APPEND suites "compat: ${release}.0")
   add_test(NAME "compat: ${release}.0"
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/compat-${release}/check.sh --headers ${PROJECT_SOURCE_DIR}/core/include $<TARGET_FILE:clusterloom>)

@@ -27,7 +27,7 @@ from changes import LAST_CLEAN, ROOT, added_since, differing_from, git, has_comm
 from units import Unit, files_read, units_of
 
 STYLE_SINCE = "d013941"
-EXEMPT = ("tests/compat/", "tests/compat-1.7/", "tests/compat-1.8/", "tests/compat-1.9/")  # frozen copies of what was released
+EXEMPT = ("tests/compat/", "tests/compat-1.")  # frozen copies of what was released
 COMPILED_ALONE = 12  # so many of the sources and headers that changed last
 CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "clusterloom/lint")
 DIAGNOSTIC = re.compile(r"^(\S.*?):\d+:\d+: (warning|error|fatal error): .*$", re.MULTILINE)
