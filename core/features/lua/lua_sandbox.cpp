@@ -141,8 +141,6 @@ Result<std::unique_ptr<LuaSandbox>> LuaSandbox::load(const std::string& name, st
     if (sandbox->state_ == nullptr) return failure("no memory for a script interpreter");
     *static_cast<LuaSandbox**>(lua_getextraspace(sandbox->state_)) = sandbox.get();  // threads made of it copy this
     if (const Status opened = sandbox->run(openAll, kLoadInstructions); !opened) return opened.error();
-    if (prepare != nullptr)
-        if (const Status prepared = sandbox->run(prepare, kLoadInstructions); !prepared) return prepared.error();
     const std::string chunk = "@" + name;
     Result<std::string> plain = plainText(std::string(text));
     if (!plain) return plain.error().in(name);
@@ -152,6 +150,11 @@ Result<std::unique_ptr<LuaSandbox>> LuaSandbox::load(const std::string& name, st
     if (loadWithPortablePowers(sandbox->state_, *plain, chunk.c_str()) != LUA_OK) {
         const char* message = lua_tostring(sandbox->state_, -1);
         return errorOf(message != nullptr ? message : name + ": not a script");
+    }
+    if (prepare != nullptr) {
+        lua_pushcfunction(sandbox->state_, prepare);
+        lua_pushlightuserdata(sandbox->state_, &*plain);
+        if (const Status prepared = sandbox->call(1, kLoadInstructions); !prepared) return prepared.error();
     }
     if (const Status ran = sandbox->call(0, kLoadInstructions); !ran) return ran.error();
     return sandbox;

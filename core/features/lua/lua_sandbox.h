@@ -27,7 +27,7 @@ public:
     static constexpr std::uint64_t kInstructionsInAll = 4'000'000'000, kAllowanceOfCall = 1'000'000;
 
     // Compiles the script and runs its top level, after `prepare` (which may be null) has added functions. `name` stands in
-    // error messages; `context` is what contextOf() returns.
+    // error messages; `context` is what contextOf() returns. The argument of `prepare` points to the std::string that was compiled.
     static Result<std::unique_ptr<LuaSandbox>> load(const std::string& name, std::string_view text, void* context,
                                                     lua_CFunction prepare);
     ~LuaSandbox();

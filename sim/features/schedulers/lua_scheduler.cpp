@@ -10,6 +10,7 @@
 #include "core/features/lua/script_params.h"
 #include "core/io/archive/input_file.h"
 #include "core/features/lua/lua_sandbox.h"
+#include "sim/features/schedulers/later_globals.h"
 #include "sim/features/schedulers/script_advice.h"
 #include "sim/features/schedulers/script_values.h"
 
@@ -72,15 +73,6 @@ int declareScheduler(lua_State* state) {
     return 0;
 }
 
-// A script for release 1.9 may begin a global of its own as in `scheduler = scheduler or {}`, with a name that is ours by now.
-std::vector<const char*> globalsExpectedNil(std::string text) {
-    std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });
-    std::vector<const char*> names;
-    for (const char* name : {"scheduler", "enqueue", "preempt", "wake_at"})
-        if (text.find(std::string(name) + "=" + name + "or") != std::string::npos) names.push_back(name);
-    return names;
-}
-
 int prepare(lua_State* state) {
     lua_register(state, "scheduler", declareScheduler);
     if (script::contextOf(state).printer) {
@@ -91,10 +83,7 @@ int prepare(lua_State* state) {
     script::addIdList(state);
     script::addWorldFunctions(state);
     script::addPlacingFunctions(state);
-    for (const char* name : script::contextOf(state).ownGlobals) {
-        lua_pushnil(state);
-        lua_setglobal(state, name);
-    }
+    script::freeLaterGlobals(state, *static_cast<const std::string*>(lua_touserdata(state, 1)));
     return 0;
 }
 
@@ -166,7 +155,6 @@ public:
         text_ = text;
         context_.printer = printer_;
         context_.spec = spec_;
-        context_.ownGlobals = globalsExpectedNil(text_);
         Result<std::unique_ptr<LuaSandbox>> sandbox = LuaSandbox::load(name, text, &context_, prepare);
         if (!sandbox) return sandbox.error().in(name);
         sandbox_ = std::move(*sandbox);

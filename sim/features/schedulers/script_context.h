@@ -20,7 +20,6 @@ struct ScriptContext {
     PlacingRound* round = nullptr;        // while it reacts
     Spec spec;                            // as the scenario names it
     std::optional<Result<SchedulerDeclaration>> declared;
-    std::vector<const char*> ownGlobals;  // names of our functions that are left to the script
     DecisionLog* log = nullptr;
     ScriptPrinter printer;        // empty once it wants no more
     std::uint32_t tasks = 0;      // knownTaskCount() of the view

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "core/results/measures/measures.h"
 #include "core/results/trace/committed_spans.h"
@@ -216,6 +217,36 @@ TEST(OwnScheduler, KeepsGlobalsOfItsOwn) {
                         "place(ready[1], scheduler.node) end end",
                         kTwoJobs),
               "12");
+}
+
+const std::string kFirstFit = " function react(ready) for n in nodes.fitting(ready[1]) do place(ready[1], n) end end";
+
+TEST(OwnScheduler, FindsTheLaterGlobalsUndefinedUnlessItUsesThem) {
+    for (const std::string name : {"scheduler", "preempt", "enqueue", "wake_at"})
+        for (std::string script :
+             {"if not X then X = {n = 1} end print(X.n)", "if X == nil then X = 1 end print(X)", "print(X and 2 or 1)",
+              "if rawget(_G, 'X') == nil then X = 1 end print(X)", "local last = X X = 5 print(last or 1)",
+              "if type(X) ~= 'function' then function X() return 1 end end print(X())", "_G.X = _G.X or 1 print(X)",
+              "X = X or function() return 1 end print(X())", "if X then print(2) else print(1) end --[[ X(3) ]]"}) {
+            for (std::size_t at = 0; (at = script.find('X')) != std::string::npos;) script.replace(at, 1, name);
+            EXPECT_EQ(outcomeOf(script + kFirstFit, kTwoJobs), "1; 12") << script;
+        }
+    EXPECT_EQ(outcomeOf("if preempt then preempt(1) end" + kFirstFit, kTwoJobs), "12");
+    for (const std::string wait :
+         {"if wake_at then wake_at(30) end", "local wake_at = wake_at wake_at(30)", "pcall(wake_at, 30)"})
+        EXPECT_EQ(outcomeOf("function react(ready, now) if now < 30 then " + wait +
+                                " return end for n in nodes.fitting(ready[1]) do place(ready[1], n) end end",
+                            kTwoJobs),
+                  "42")
+            << wait;
+}
+
+// A further global could clash with a variable of somebody's script.
+TEST(OwnScheduler, GetsNoFurtherGlobals) {
+    std::set<std::string> globals;
+    for (const std::string& call : luaSchedulerCalls()) globals.insert(call.substr(0, call.find('.')));
+    EXPECT_EQ(globals, (std::set<std::string>{"can_place", "data", "enqueue", "estimate", "nodes", "place", "preempt", "schedule",
+                                              "scheduler", "tasks", "wake_at"}));
 }
 
 TEST(OwnScheduler, IsToldOfItsMistakes) {
