@@ -8,6 +8,7 @@
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
+#include "core/base/units.h"
 #include "core/results/faults/availability.h"
 #include "core/results/faults/outages.h"
 #include "core/results/faults/plan_messages.h"
@@ -133,7 +134,7 @@ Message laterFailuresNote(const Scenario& scenario, Time horizon) {
     look(plan.partitions);
     look(plan.restarts);
     if (first.isNever()) return {};
-    return Message("the plan's next stated time is later, after %1; --until lists more", {faultTime(first.seconds())});
+    return Message("the plan's next stated time is later, after %1; --until lists more", {formatStatedDuration(first.seconds())});
 }
 
 ReportSection plannedAvailabilitySection(const FailureOutlook& outlook, unsigned seeds) {

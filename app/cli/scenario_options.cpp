@@ -40,7 +40,8 @@ void addSheet(CLI::App& command, Overrides& overrides, const std::string& key, c
     command.add_option_function<std::string>("--" + key, set, help)->type_name("FILE")->check(notEmpty());
 }
 
-// Short for settings. A command that has an option of one of these names must declare it first.
+}  // namespace
+
 void addSizeAndSpeed(CLI::App& command, Overrides& overrides) {
     const auto addSetting = [&command, &overrides](const std::string& option, const std::string& setting) {
         if (command.count("--set") == 0) noteTypedAlias("--set", option);
@@ -79,8 +80,6 @@ void addSizeAndSpeed(CLI::App& command, Overrides& overrides) {
             "time that each worker needs before its first task")
         ->check(notEmpty());
 }
-
-}  // namespace
 
 void addInput(CLI::App& command, std::string& input) {
     command

@@ -13,6 +13,9 @@ namespace loom::cli {
 inline constexpr const char* kSystemHelp = "in place of a scheduler, e.g. spark[version=3.5]; see 'clusterloom systems'";
 
 void addInput(CLI::App& command, std::string& input);
+// --workers, --nodes, --cores, --speedup and --setup, which are short for settings. A command that has an option of one of these
+// names must declare it first, and so must --set.
+void addSizeAndSpeed(CLI::App& command, Overrides& overrides);
 // What every command that resolves a scenario can replace in it.
 void addConditions(CLI::App& command, Overrides& overrides);
 // addConditions(), --platform and --network.

@@ -8,6 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/results/trace/limiting_path.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 
 namespace loom {
@@ -45,6 +46,8 @@ QStringList differencePhrases(const Scenario& scenario, const Scenario& other) {
     const QString own = firstAnswer(viewExtensions(), &ViewExtensions::clusterDifference, *scenario.platform, *other.platform);
     if (!own.isEmpty())
         phrases << own;
+    else if (const Message kept = nodes < otherNodes ? keptNodesPhrase(*other.platform, a) : Message(); !kept.empty())
+        phrases << messageText(Message("only %1", {kept}));
     else if (nodes != otherNodes)
         phrases << RunPhrases::tr("%n node(s) instead of %1", nullptr, nodes).arg(otherNodes);
     else if (scenario.platform != other.platform && a.platform != b.platform &&

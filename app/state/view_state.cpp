@@ -81,7 +81,7 @@ std::shared_ptr<const LimitingPath> ViewState::path() const {
     if (!path_) {
         LimitingPath found = limitingPathOf(*run_);
         // The path of a stream of requests is only that of the last one.
-        if (2 * found.total.beforeRelease > run_->trace->end().seconds() && arrivesOverTime(*run_->scenario->graph) && !run_->scenario->report.isOfOneRun()) found = {};
+        if (2 * found.total.beforeRelease > run_->trace->end().seconds() && run_->scenario->work.arrives) found = {};
         path_ = std::make_shared<const LimitingPath>(std::move(found));
     }
     return path_->chain.empty() ? nullptr : path_;

@@ -8,6 +8,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
 
@@ -44,19 +45,21 @@ QString faultPhrase(const NodeCrash& crash) {
     const QString form = crash.scope == FaultScope::node   ? FaultPhrases::tr("%1 crashed at %2")
                          : crash.scope == FaultScope::disk ? FaultPhrases::tr("The disk of %1 failed at %2")
                                                            : FaultPhrases::tr("%1 failed as a whole at %2");
-    return form.arg(toQString(crash.node), beginOfFault(crash));
+    return form.arg(messageText(faultSubjectTitle(crash.scope, crash.node)), beginOfFault(crash));
 }
 
 QString faultPhrase(const Slowdown& slow) {
     const QString factor = toQString(formatNumber(slow.factor, 3));
     if (slow.every > 0) return FaultPhrases::tr("Nodes become %1 times slower every %2").arg(factor, briefSeconds(slow.every));
-    return FaultPhrases::tr("%1 became %3 times slower at %2").arg(toQString(slow.node), beginOfFault(slow), factor);
+    return FaultPhrases::tr("%1 became %3 times slower at %2")
+        .arg(messageText(faultSubjectTitle(slow.scope, slow.node)), beginOfFault(slow), factor);
 }
 
 QString faultPhrase(const NodePause& pause) {
     const QString length = briefSeconds(pause.duration.seconds());
     if (pause.every > 0) return FaultPhrases::tr("Nodes pause for %1 every %2").arg(length, briefSeconds(pause.every));
-    return FaultPhrases::tr("%1 paused at %2 for %3").arg(toQString(pause.node), beginOfFault(pause), length);
+    return FaultPhrases::tr("%1 paused at %2 for %3")
+        .arg(messageText(faultSubjectTitle(pause.scope, pause.node)), beginOfFault(pause), length);
 }
 
 QString faultPhrase(const CutsAtOnce& cuts) {

@@ -1,5 +1,6 @@
 #include "app/text/run_messages.h"
 
+#include <algorithm>
 #include <cmath>
 
 #include "app/text/text.h"
@@ -8,7 +9,8 @@ namespace loom {
 
 QString briefSeconds(double seconds, double other) {
     const bool areEqual = std::abs(other - seconds) < 0.5e-9;  // simulated time counts whole nanoseconds
-    if (other < 0 || areEqual || secondsText(seconds) != secondsText(other)) return secondsText(seconds);
+    if (other < 0 || areEqual || secondsText(seconds) != secondsText(other))
+        return secondsTextBeside(seconds, std::max(seconds, other));
     if (QString longer = quantityText(seconds, Dimension::time); longer != quantityText(other, Dimension::time)) return longer;
     int digits = 5;
     while (digits < 17 && formatNumber(seconds, digits) == formatNumber(other, digits)) ++digits;

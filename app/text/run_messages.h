@@ -8,7 +8,7 @@
 
 namespace loom {
 
-// Three digits, "57.6 s"; more where that is needed to tell it from `other`.
+// Three digits, "57.6 s"; more where that is needed to tell it from `other`. Both get the unit of the longer.
 QString briefSeconds(double seconds, double other = -1);
 // Joins sentences and leaves out empty ones.
 QString joinedSentences(const QStringList& sentences);

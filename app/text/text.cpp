@@ -7,29 +7,23 @@
 
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
+#include "core/base/units.h"
 
 namespace loom {
 
 namespace {
 
-bool isShownInMinutes(double seconds) {
-    constexpr double kLongestInSeconds = 600, kLongestInMinutes = 7200;
-    return std::abs(seconds) >= kLongestInSeconds && std::abs(seconds) < kLongestInMinutes;
+QString withWindowUnit(const std::string& quantity) {
+    QString text = toQString(quantity);
+    if (text.endsWith(" d")) return QCoreApplication::translate("Units", "%1 days").arg(text.chopped(2));
+    return text.replace(" us", " µs");
 }
-
-bool isMinutesOf(double seconds, double whole) { return isShownInMinutes(whole) && seconds >= 60 && seconds < whole; }
 
 }  // namespace
 
 Language windowLanguage() { return QLocale().language() == QLocale::Chinese ? Language::chinese : Language::english; }
 
-Locale windowLocale() {
-    const auto spell = [](double seconds, double whole) {
-        return isShownInMinutes(seconds) || isMinutesOf(seconds, whole) ? secondsTextWithin(seconds, whole).toStdString()
-                                                                        : formatQuantity(seconds, Dimension::time);
-    };
-    return {.language = windowLanguage(), .showsHints = false, .spellDuration = spell};
-}
+Locale windowLocale() { return {.language = windowLanguage(), .showsHints = false}; }
 
 QString messageText(const Message& message) { return toQString(message.render(windowLocale())); }
 
@@ -51,31 +45,15 @@ QString momentText(Time time) { return time.isNever() ? QStringLiteral("–") : 
 
 QString secondsText(double seconds) { return secondsTextBeside(seconds, seconds); }
 
-QString secondsTextWithin(double seconds, double whole) {
-    return secondsTextBeside(seconds, isMinutesOf(seconds, whole) ? whole : seconds);
-}
-
 QString secondsTextBeside(double seconds, double reference) {
-    if (const double ratio = seconds / reference; !(ratio > 0.01 && ratio < 100)) reference = seconds;
-    QStringList parts = quantityText(reference, Dimension::time).split(QLatin1Char(' '));
-    const double shown = std::abs(parts[0].toDouble());
-    // From the value itself: rounding the four digits again would turn 12.749 into 12.8.
-    for (const double unit : {1e-9, 1e-6, 1e-3, 1.0, 60.0, 3600.0, 86400.0}) {
-        if (std::abs(seconds) / unit >= 999 || !(std::abs(std::abs(reference) / unit - shown) < shown / 100)) continue;
-        parts[0] = toQString(formatNumber(seconds / unit, 3));
-        return parts.join(QLatin1Char(' '));
-    }
-    return quantityText(seconds, Dimension::time);
+    return std::isfinite(seconds) ? withWindowUnit(formatDuration(seconds, 3, reference)) : QStringLiteral("–");
 }
 
 QString quantityText(double value, Dimension dimension) {
     if (!std::isfinite(value)) return QStringLiteral("–");
-    if (dimension == Dimension::time && isShownInMinutes(value)) return toQString(formatNumber(value / 60, 4)) + " min";
-    QString text = toQString(formatQuantity(value, dimension));
+    QString text = withWindowUnit(formatQuantity(value, dimension));
     if (dimension == Dimension::bandwidth) return text.replace("bps", "bit/s");
-    if (dimension == Dimension::speed) return text + "lop/s";  // after "Gf"
-    if (text.endsWith(" d")) return QCoreApplication::translate("Units", "%1 days").arg(text.chopped(2));
-    return text.replace(" us", " µs");
+    return dimension == Dimension::speed ? text + "lop/s" : text;  // after "Gf"
 }
 
 QString changeText(double value, double reference) {

@@ -33,8 +33,6 @@ QString momentText(Time time);
 QString secondsText(double seconds);
 // In the unit that `reference` is written in, unless they differ a hundredfold: for the times of one row or column.
 QString secondsTextBeside(double seconds, double reference);
-// As secondsText, but a minute or more of a time that is shown in minutes is in minutes too: "7.72 min" of 18.4 min.
-QString secondsTextWithin(double seconds, double whole);
 // With a fitting prefix, "1.25 GB".
 QString quantityText(double value, Dimension dimension);
 // "-39.4 %", with its sign; the part of 1 that `value` is above `reference`.

@@ -20,6 +20,7 @@
 
 #include "app/common/desktop_options.h"
 #include "app/frame/feature.h"
+#include "app/session/engine/open_files.h"
 #include "app/session/studio/recovery.h"
 #include "app/style/theme.h"
 #include "app/text/language.h"
@@ -154,6 +155,7 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
     if (!languages().contains(language)) language = systemLanguage();
     Theme::instance().setDark(parser.isSet(QStringLiteral("dark")) || remembered("dark").toBool());
 
+    if (orderedOutput(parser) != nullptr) openWorkloadsAsRunDoes();
     MainWindow window(picture ? Remember::no : Remember::yes);
     window.setLanguage(language);
     // Left for later, the change would rebuild the page that is opened next.

@@ -55,7 +55,7 @@ Result<Measure> measureCalled(const loom::RunMeasures& measures, std::string_vie
     if (auto lacking = checkRecorded(run, needed, "the metric '" + std::string(name) + "'"); lacking && exists) return *lacking;
     if (!found) return Error{{}, {}, found.error().cause.render({.showsHints = false})};
     return Measure{std::string(name), found->value, loom::unitSymbol(found->unit, *run.scenario, name),
-                   found->unit == loom::MeasureUnit::count, loom::RankMetric(std::string(name)).prefersMore};
+                   found->unit == loom::MeasureUnit::count, loom::RankMetric(std::string(name), run.scenario.get()).prefersMore};
 }
 
 std::vector<std::string> namesOfMeasures(const loom::RunMeasures& measures, MeasureChoice choice) {

@@ -12,12 +12,14 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/named_platform.h"
+#include "core/scenario/input_kind.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/replace_key.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/setting_text.h"
 #include "core/scenario/variation.h"
+#include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/named_files.h"
 #include "core/schedule/own_schedulers.h"
 
@@ -28,6 +30,7 @@ struct Scenario::State {
     State(const State& other)
         : file(other.file), faults(other.faults), source(other.source), changes(other.changes), namedInText(other.namedInText) {
         const std::lock_guard lock(other.mutex);
+        imports = other.imports;
         resolved = other.resolved;
         isCurrent = other.isCurrent;
     }
@@ -52,7 +55,8 @@ struct Scenario::State {
         return std::ranges::any_of(changes, [&](const loom::Setting& each) { return loom::topKeyOf(each.path) == key; });
     }
     [[nodiscard]] loom::NamedKeys named() const {
-        return {namedInText.platform || changed("platform") || changed("cluster"), namedInText.scheduler || changed("scheduler")};
+        return {namedInText.platform || changed("platform") || changed("cluster"), namedInText.scheduler || changed("scheduler"),
+                namedInText.isScenario};
     }
     // Adds the file's name to the error, unless a later change may have caused it.
     [[nodiscard]] Error placed(const loom::Error& error) const {
@@ -61,7 +65,8 @@ struct Scenario::State {
         return errorOf(isOwn ? error : error.in(source));
     }
 
-    mutable std::mutex mutex;            // guards what follows
+    mutable std::mutex mutex;                            // guards what follows
+    mutable std::shared_ptr<loom::ImportCache> imports;  // what reading `source` has imported; null once it is resolved
     mutable loom::ScenarioPtr resolved;  // the last one built; its graph and platform are taken over where they stay the same
     mutable bool isCurrent = false;      // `resolved` matches `file`
 };
@@ -117,8 +122,10 @@ Scenario& Scenario::operator=(Scenario&& other) noexcept = default;
 Result<Scenario> Scenario::read(const std::string& path) {
     return guarded(path, [&]() -> Result<Scenario> {
         Scenario scenario;
-        loom::Result<loom::ScenarioFile> file = loom::loadScenarioFile(path, nullptr, &scenario.state_->namedInText);
+        loom::ImportCache& imports = *(scenario.state_->imports = std::make_shared<loom::ImportCache>());
+        loom::Result<loom::ScenarioFile> file = loom::loadScenarioFile(path, &imports, &scenario.state_->namedInText);
         if (!file) return errorOf(file.error().in(path));
+        if (!file->system && loom::isWorkloadAlone(*file, path)) loom::replayAsJobLog(*file, {}, imports);
         scenario.state_->file = std::move(*file);
         scenario.state_->source = path;
         return scenario;
@@ -296,8 +303,10 @@ Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {
     return guarded({}, [&]() -> Result<loom::ScenarioPtr> {
         const std::lock_guard lock(state.mutex);
         if (state.isCurrent) return state.resolved;
-        loom::Result<loom::ScenarioPtr> built =
-            state.resolved ? loom::resolveScenario(state.file, *state.resolved) : loom::resolveScenario(state.file);
+        const std::shared_ptr<loom::ImportCache> imports = std::exchange(state.imports, nullptr);
+        loom::Result<loom::ScenarioPtr> built = state.resolved ? loom::resolveScenario(state.file, *state.resolved)
+                                                : imports      ? loom::resolveScenario(state.file, nullptr, *imports)
+                                                               : loom::resolveScenario(state.file);
         if (!built) return state.placed(built.error());
         state.resolved = *built;
         state.isCurrent = true;

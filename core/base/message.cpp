@@ -13,14 +13,13 @@
 namespace loom {
 
 struct Message::Parts {
-    enum class Kind : std::uint8_t { pattern, verbatim, whole, stored, sequence, duration };
+    enum class Kind : std::uint8_t { pattern, verbatim, whole, stored, sequence };
     Kind kind = Kind::pattern;
     std::string text = {};
     const char* context = "";
     Messages arguments = {};              // of a sequence: its clauses
     std::vector<std::string> names = {};  // of the last arguments
     MessageTag tag = MessageTag::none;
-    double seconds = 0, wholeSeconds = 0;  // of a duration
 };
 
 class Message::Renderer {
@@ -41,8 +40,6 @@ public:
             append(chinese != nullptr ? *chinese : parts.text);
         } else if (parts.kind == Parts::Kind::stored && isChinese) {
             addStored(parts.text);
-        } else if (parts.kind == Parts::Kind::duration && locale_.spellDuration != nullptr) {
-            append(locale_.spellDuration(parts.seconds, parts.wholeSeconds));
         } else {
             append(parts.text);
         }
@@ -183,13 +180,6 @@ Message Message::ofList(const Text& pattern, Messages arguments) {
 Message Message::verbatim(std::string_view text) { return Message(Parts{Parts::Kind::verbatim, std::string(text)}); }
 Message Message::ofRegistry(std::string_view english) { return Message(Parts{Parts::Kind::whole, std::string(english)}); }
 Message Message::stored(std::string_view english) { return Message(Parts{Parts::Kind::stored, std::string(english)}); }
-
-Message Message::duration(double seconds, double whole) {
-    return Message(Parts{.kind = Parts::Kind::duration,
-                         .text = formatQuantity(seconds, Dimension::time),
-                         .seconds = seconds,
-                         .wholeSeconds = whole});
-}
 
 Message Message::with(std::string_view name, Argument value) const {
     if (empty()) return {};

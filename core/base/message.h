@@ -25,8 +25,6 @@ struct Locale {
     bool showsHints = true;
     // Spells a flag that a pattern names, such as "--fit-share", for a reader who uses no command line. Null leaves it as it is.
     std::string (*spellOption)(std::string_view flag) = nullptr;
-    // Spells a Message::duration(). Null leaves that to formatQuantity().
-    std::string (*spellDuration)(double seconds, double whole) = nullptr;
 };
 
 // A pattern in a table of constants. The context tells equal English texts with different translations apart.
@@ -88,8 +86,6 @@ public:
     static Message ofList(const Text& pattern, std::vector<Message> arguments);
     // Text that is never translated: a name, or what a user's script or another library says.
     static Message verbatim(std::string_view text);
-    // A time whose unit the reader chooses. `whole` is the time that it is read beside, such as the length of its run.
-    static Message duration(double seconds, double whole);
     // A text of a registry, such as the help of a parameter. It is translated as a whole and has no arguments.
     static Message ofRegistry(std::string_view english);
     // English that was rendered earlier and read from a file. It is translated by finding the pattern that it came from.

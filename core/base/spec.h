@@ -81,7 +81,12 @@ struct ParamDef {
     Referent referent = Referent::none;
     IfDeleted ifDeleted = IfDeleted::reset;
     std::vector<std::pair<std::string, std::uint32_t>> choiceFormats = {};  // `savedFormat` of the choices that came later
+    bool isFault = false;  // it injects a fault, which all rivals of a comparison must meet
 
+    [[nodiscard]] ParamDef injectsFault() && {
+        isFault = true;
+        return std::move(*this);
+    }
     [[nodiscard]] ParamDef since(std::uint32_t format) && {
         savedFormat = format;
         return std::move(*this);

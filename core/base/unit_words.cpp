@@ -11,12 +11,12 @@ namespace loom {
 
 namespace {
 
-struct TimeUnit {
+struct TimeWord {
     UnitScale scale;
     std::string_view words;  // in lower case, a blank around each
 };
 
-constexpr std::array<TimeUnit, 10> kTimeUnits{{{{-12, 1}, " ps psec picosecond picoseconds 皮秒 "},
+constexpr std::array<TimeWord, 10> kTimeUnits{{{{-12, 1}, " ps psec picosecond picoseconds 皮秒 "},
                                                {{-9, 1}, " ns nsec nanosecond nanoseconds nanos 纳秒 "},
                                                {{-6, 1}, " us usec microsecond microseconds micros 微秒 "},
                                                {{-3, 1}, " ms msec msecs millisecond milliseconds millis 毫秒 "},
@@ -65,7 +65,7 @@ Result<UnitScale> timeUnit(std::string_view written, const std::string& quantity
     if (word == "mo" || word == "month" || word == "months" || word == "月" || word == "个月")
         return failure("months in %1 differ in length; write days: 30 d", {quantity});
     const std::string listed = " " + word + " ";
-    for (const TimeUnit& unit : kTimeUnits)
+    for (const TimeWord& unit : kTimeUnits)
         if (word.find(' ') == std::string::npos && unit.words.find(listed) != std::string_view::npos) return unit.scale;
     return unknown(written, Dimension::time, quantity);
 }

@@ -178,16 +178,9 @@ double rounded(double value) {
     return out;
 }
 
-std::string formatTime(double seconds) {
-    const double size = std::fabs(rounded(seconds));
-    if (size == 0) return "0 s";
-    if (size < 1e-6) return withUnit(seconds * 1e9, "ns");
-    if (size < 1e-3) return withUnit(seconds * 1e6, "us");
-    if (size < 1) return withUnit(seconds * 1e3, "ms");
-    if (size < 7200) return withUnit(seconds, "s");
-    if (size < 172800) return withUnit(seconds / 3600, "h");
-    return withUnit(seconds / 86400, "d");
-}
+constexpr TimeUnit kSecondUnit{1, "s"}, kMinuteUnit{60, "min"}, kHourUnit{3600, "h"}, kDayUnit{86'400, "d"};
+
+bool isMultipleOf(double seconds, double step) { return std::abs(seconds - step * std::round(seconds / step)) < 1e-6; }
 
 }  // namespace
 
@@ -224,7 +217,7 @@ Result<double> parseQuantity(std::string_view text, Dimension dimension) {
 
 std::string formatQuantity(double value, Dimension dimension) {
     if (!std::isfinite(value)) return withUnit(value, baseUnit(dimension));
-    if (dimension == Dimension::time) return formatTime(value);
+    if (dimension == Dimension::time) return formatDuration(value, kShownDigits);
     static constexpr std::string_view kPrefixes[] = {"", "k", "M", "G", "T", "P", "E"};
     if (dimension == Dimension::bandwidth) value *= 8;
     std::size_t power = 0;
@@ -260,6 +253,42 @@ std::string exactNumber(double value) {
     char buffer[64];
     const auto [end, problem] = std::to_chars(buffer, buffer + sizeof buffer, value);
     return std::string(buffer, problem == std::errc{} ? end : buffer);
+}
+
+std::string TimeUnit::text(double duration, int digits) const { return formatNumber(duration / seconds, digits) + " " + symbol; }
+
+TimeUnit timeUnitFor(double seconds) {
+    const double size = std::abs(seconds);
+    if (size >= 600) return size >= 2 * kDayUnit.seconds ? kDayUnit : size >= 2 * kHourUnit.seconds ? kHourUnit : kMinuteUnit;
+    if (size == 0 || !(size < 1)) return kSecondUnit;
+    return size >= 1e-3 ? TimeUnit{1e-3, "ms"} : size >= 1e-6 ? TimeUnit{1e-6, "us"} : TimeUnit{1e-9, "ns"};
+}
+
+TimeUnit statedUnitFor(double seconds) {
+    const TimeUnit usual = timeUnitFor(seconds);
+    if (seconds < kMinuteUnit.seconds || isMultipleOf(seconds, kDayUnit.seconds)) return usual;
+    const bool takesQuarters = seconds > 2 * kHourUnit.seconds && seconds < 10 * kDayUnit.seconds;
+    if (isMultipleOf(seconds, kHourUnit.seconds / (takesQuarters ? 4 : 1))) return kHourUnit;
+    if (seconds < 10 * kHourUnit.seconds && isMultipleOf(seconds, kMinuteUnit.seconds)) return kMinuteUnit;
+    return seconds < 2 * kHourUnit.seconds && isMultipleOf(seconds, 1) ? kSecondUnit : usual;
+}
+
+std::string formatDuration(double seconds, int digits, double beside) {
+    // What is rounded up to 1000 ms is written as 1 s.
+    const auto unitOf = [digits](double value) {
+        return timeUnitFor(value / (1 - 0.5 * std::pow(10, -std::max(digits, std::abs(value) < 1 ? 3 : 4))));
+    };
+    const TimeUnit shared = unitOf(beside);
+    const double ratio = std::abs(seconds / beside), longest = shared.seconds == 1 ? 2 * kHourUnit.seconds : 1000 * shared.seconds;
+    const TimeUnit unit = ratio > 0.01 && ratio < 100 && std::abs(seconds) < longest ? shared : unitOf(seconds);
+    const bool isFewMinutes = unit.seconds == kMinuteUnit.seconds && std::abs(seconds) < 600;  // thousandths of one say nothing
+    return unit.text(seconds, isFewMinutes ? std::min(digits, 3) : digits);
+}
+
+std::string formatStatedDuration(double seconds) {
+    if (seconds < kMinuteUnit.seconds) return formatDuration(seconds, kShownDigits);
+    const TimeUnit unit = statedUnitFor(seconds);
+    return unit.text(seconds, isMultipleOf(seconds, unit.seconds / 4) ? 9 : kShownDigits);
 }
 
 }  // namespace loom

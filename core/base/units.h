@@ -34,6 +34,25 @@ std::string formatQuantity(double value, Dimension dimension);
 // between 1e-5 and 1e15, no trailing zeros, a decimal point in every locale.
 std::string formatNumber(double value, int digits = 6);
 
+struct TimeUnit {
+    double seconds;
+    const char* symbol;
+
+    // "12.7 min". The digits are those of formatNumber().
+    [[nodiscard]] std::string text(double duration, int digits) const;
+};
+// Seconds reach up to 10 minutes, minutes up to 2 hours, and hours up to 2 days.
+TimeUnit timeUnitFor(double seconds);
+// The unit in which somebody would state this value: minutes for 300 s, but seconds for 650 s.
+TimeUnit statedUnitFor(double seconds);
+
+// In the unit of `beside`, such as the length of the run, unless that is 0, they differ a hundredfold, or the number
+// would be long.
+std::string formatDuration(double seconds, int digits = 3, double beside = 0);
+inline std::string roughDuration(double seconds) { return formatDuration(seconds, 2); }
+// For a goal or a setting: "5 min", "130 s".
+std::string formatStatedDuration(double seconds);
+
 // The shortest text that reads back as the same double.
 std::string exactNumber(double value);
 

@@ -17,7 +17,6 @@ struct Features;
 class LawTable;
 struct MeasureDef;
 enum class RecordDetail : std::uint8_t;
-struct RelativeGoal;
 class RunMeasures;
 struct RunSection;
 struct Scenario;
@@ -32,8 +31,8 @@ struct ResultHooks {
     void (*addMetrics)(Listing<MeasureDef>&) = nullptr;
     // Metrics whose names begin with a word of the user, such as "api.burnRate".
     void (*addPartMetrics)(const RunMeasures&, const MetricVisitor&) = nullptr;
-    // The keys that may follow this word and a dot, in any variation of the scenario. Without an answer, every key passes.
-    std::optional<std::vector<std::string>> (*metricKeysOfPart)(const Scenario&, const std::string& part) = nullptr;
+    // The metrics that a program, an alert or another part of that name may have. A * in a metric's name stands for any letters.
+    std::optional<std::vector<MeasureDef>> (*metricsOfPart)(const Scenario&, const std::string& part) = nullptr;
     // The least detail of records for the metric. An answer takes the place of MeasureDef::detail.
     std::optional<RecordDetail> (*detailToMeasure)(const Scenario&, std::string_view metric) = nullptr;
     // The scenario without the feature's constraints. It is simulated first, so that metrics can tell what they cost.
@@ -47,8 +46,6 @@ struct ResultHooks {
     // The time in s from a crash until the scenario's failure detector suspects the node, by formula.
     std::optional<double> (*expectedDetectionTime)(const Scenario&) = nullptr;
 
-    // The goal of a plan for the feature's work that arrives over time. The planner measures RelativeGoal::today.
-    std::optional<RelativeGoal> (*defaultGoal)(const Scenario&) = nullptr;
     // Faults of a run that plans must report, listed by metric.
     void (*addShortcomings)(Listing<ShortcomingRule>&) = nullptr;
     // How formula, simulation and real run of the scenario are compared; null if it is not the feature's.

@@ -33,6 +33,8 @@
 #include "core/scenario/cluster/disk_model.h"
 #include "core/scenario/failures/failure_plan.h"
 #include "core/scenario/failures/checkpoint_policy.h"
+#include "core/scenario/scenario_words.h"
+#include "core/scenario/workload/work_kind.h"
 #include "core/schedule/batch/batch_rules.h"
 
 namespace loom {
@@ -177,22 +179,6 @@ struct RealSpec {
     std::string images;         // folder or list of images, relative to the scenario file; empty = generated
     bool shaped = false;        // transfers are delayed by the modelled network
     friend bool operator==(const RealSpec&, const RealSpec&) = default;
-};
-
-// What a scenario is called in another language; empty: as without one.
-struct ScenarioWords {
-    std::string name, description;
-    std::string question = {}, answer = {}, sources = {};  // the texts of its ScenarioQuestion
-    friend bool operator==(const ScenarioWords&, const ScenarioWords&) = default;
-};
-
-// What a scenario was written to find out, by varying one of its numbers. No run depends on it.
-struct ScenarioQuestion {
-    std::string text, answer, sources;
-    std::string slider;  // the path of the number
-    std::vector<std::string> values, metrics;
-    std::string goal = {};  // what the application needs, as the goals of a plan; may be empty
-    friend bool operator==(const ScenarioQuestion&, const ScenarioQuestion&) = default;
 };
 
 // Somebody outside the cluster asks a process for something.
@@ -343,6 +329,7 @@ struct Scenario {
     bool hasStore = false;                        // a file system or an object store keeps data
     std::shared_ptr<const StoredInputs> storedInputs;  // null unless the workflow's inputs lie in that store
     ImportReport report;                          // what the importer did with the workload's file
+    Work work;
     TypedValues features;
     // What a feature has made of its settings, by its type; null if the scenario does not use the feature.
     template <class Part>

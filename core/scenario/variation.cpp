@@ -11,6 +11,7 @@
 #include "core/base/nearest.h"
 #include "core/base/typed_text.h"
 #include "core/extension/core_feature.h"
+#include "core/import/importer.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/resolve/resolve_platform.h"
@@ -86,6 +87,30 @@ Result<ScenarioFile> withLimitFiles(ScenarioFile file, std::span<const Setting> 
     return ScenarioVariation(file).with(keyed);
 }
 
+bool isOnNodesOfItsLog(const ScenarioFile& file) {
+    const auto *nodes = std::get_if<FileReference>(&file.platform), *log = std::get_if<FileReference>(&file.workload);
+    return nodes != nullptr && log != nullptr &&
+           std::filesystem::path(nodes->path).filename() == std::filesystem::path(log->path).filename();
+}
+
+bool isParameterOfPlatform(const Setting& setting) { return setting.path.starts_with("platform.") && setting.path != "platform.file"; }
+
+// A log is its own platform if its nodes differ, and gets a builder otherwise. A parameter that "cluster" has too changes those
+// nodes. Any other needs the builder.
+Result<ScenarioFile> withParametersOnLog(const ScenarioVariation& variation, const ScenarioFile& base, std::span<const Setting> settings) {
+    std::vector<Setting> general(settings.begin(), settings.end());
+    for (Setting& each : general)
+        for (const std::string key : {"nodes", "cores", "speed", "memory", "bandwidth"})
+            if (each.path == "platform." + key) each.path = "cluster." + key;
+    if (ranges::none_of(general, isParameterOfPlatform)) return variation.with(general);
+    const Result<ImportedWorkload> log =
+        importWorkload((std::filesystem::path(base.baseFolder) / std::get<FileReference>(base.workload).path).string());
+    if (!log) return log.error();
+    ScenarioFile built = base;
+    built.platform = log->report.cluster ? PlatformSource(*log->report.cluster) : ScenarioFile{}.platform;
+    return ScenarioVariation(built).with(settings);
+}
+
 }  // namespace
 
 // The base as JSON, once as it is and once without what is written out in it at length, which few sweeps vary and
@@ -137,17 +162,9 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
         return failureAt(std::string(kFailPath) + "=" + ranges::find(settings, kFailPath, &Setting::path)->value,
                          "only the complete program reads failures in words; use that, or the key 'failures'");
     }
-    // A log is its own platform if its nodes differ, and gets a builder otherwise. These two paths serve both.
-    const auto *nodes = std::get_if<FileReference>(&base_.platform), *log = std::get_if<FileReference>(&base_.workload);
-    const auto isSize = [](const Setting& each) { return each.path == "platform.nodes" || each.path == "platform.cores"; };
-    if (nodes != nullptr && log != nullptr && ranges::any_of(settings, isSize) &&
-        ranges::count(settings, "platform", &Setting::path) == 0 &&
-        std::filesystem::path(nodes->path).filename() == std::filesystem::path(log->path).filename()) {
-        std::vector<Setting> general(settings.begin(), settings.end());
-        for (Setting& each : general)
-            if (isSize(each)) each.path.replace(0, each.path.find('.'), "cluster");
-        return with(general);
-    }
+    if (isOnNodesOfItsLog(base_) && ranges::any_of(settings, isParameterOfPlatform) &&
+        ranges::count(settings, "platform", &Setting::path) == 0)
+        return withParametersOnLog(*this, base_, settings);
     if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());
         ranges::erase_if(keyed, isClusterSetting);

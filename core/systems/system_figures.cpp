@@ -108,17 +108,20 @@ std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& to
     return figures;
 }
 
+std::optional<MeasureDef> findSystemMetric(const System& system, const std::string& name) {
+    if (const MeasureDef* metric = ownSystemMetric(system.words, name)) return *metric;
+    bool isTime = name == "makespan", isTraffic = false;
+    for (std::size_t phase = 0; phase < kSystemPhases; ++phase) isTime = isTime || name == secondsName(phase);
+    for (std::size_t purpose = 0; purpose < kFlowPurposes; ++purpose) isTraffic = isTraffic || name == bytesName(purpose);
+    if (!isTime && !isTraffic) return std::nullopt;
+    return MeasureDef{name.c_str(), {}, isTime ? MeasureUnit::seconds : MeasureUnit::bytes, Better::less};
+}
+
 MeasureDef systemMetric(const SystemPlan& plan, const Figure& figure) {
-    using enum MeasureUnit;
-    const char* name = figure.name.c_str();
-    if (const MeasureDef* metric = ownSystemMetric(plan.system->words, figure.name))
-        return metric->unit == money && plan.currency.empty() ? MeasureDef{name} : *metric;
-    for (std::size_t phase = 0; phase < kSystemPhases; ++phase)
-        if (figure.name == secondsName(phase)) return {name, {}, seconds};
-    for (std::size_t purpose = 0; purpose < kFlowPurposes; ++purpose)
-        if (figure.name == bytesName(purpose)) return {name, {}, bytes};
-    assert(figure.name == "makespan" && "a metric is computed but not declared");
-    return {name, {}, seconds};
+    const std::optional<MeasureDef> metric = findSystemMetric(*plan.system, figure.name);
+    assert(metric && "a metric is computed but not declared");
+    if (metric && (metric->unit != MeasureUnit::money || !plan.currency.empty())) return *metric;
+    return {figure.name.c_str(), {}, MeasureUnit::number, Better::less};
 }
 
 Message systemFigureTitle(const System& system, const std::string& name) {

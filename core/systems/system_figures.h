@@ -108,6 +108,8 @@ std::vector<Figure> systemFigures(const SystemPlan& plan, const SystemTotals& to
 // The declaration of a value of systemFigures() or of the plan's laws. Its name may refer to that of `figure`.
 MeasureDef systemMetric(const SystemPlan& plan, const Figure& figure);
 // The title of a metric of the system or its formulas; `name` itself if it has none.
+// The declaration may refer to `name`.
+std::optional<MeasureDef> findSystemMetric(const System& system, const std::string& name);
 Message systemFigureTitle(const System& system, const std::string& name);
 // The stages, the jobs if there are several, then the plan's own.
 std::vector<ReportTable> systemTables(const SystemPlan& plan, const SystemTotals& totals);

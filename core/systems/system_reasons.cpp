@@ -4,6 +4,8 @@
 #include <limits>
 #include <utility>
 
+#include "core/base/units.h"
+
 namespace loom {
 
 namespace {
@@ -25,7 +27,7 @@ Message ruleAmountText(const RuleText& rule, std::size_t which, double amount, T
     if (std::isinf(amount)) return Message::verbatim("∞");
     if (which < rule.meanings.size() && rule.meanings[which] != nullptr)
         return amount >= 0 && amount < 256 ? rule.meanings[which](static_cast<std::size_t>(amount)) : Message::verbatim("?");
-    if (rule.amounts[which] == Dimension::time) return Message::duration(amount, end.seconds());
+    if (rule.amounts[which] == Dimension::time) return Message::verbatim(formatDuration(amount, 4, end.seconds()));
     if (rule.amounts[which] != Dimension::number) return Message::verbatim(formatQuantity(amount, rule.amounts[which]));
     return Message::verbatim(formatNumber(amount, amount == std::floor(amount) ? 15 : 3));
 }

@@ -31,10 +31,10 @@ program {
   },
   pictures = {{name = "delivered", as = "list"}, {name = "clock", as = "stamp"}},
   metrics = {
-    {name = "broadcasts"},
+    {name = "broadcasts", better = "neither"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",
      formula = "n - 1", expect = function() return #nodes - 1 end},
-    {name = "messages_held_back", of = "mean", unit = "%"},
+    {name = "messages_held_back", better = "less", of = "mean", unit = "%"},
   },
   invariants = {
     ["causal order"] = causal_order,

@@ -16,9 +16,9 @@ program {
   },
   pictures = {{name = "hash values", as = "ring", keys = "stored"}},
   metrics = {
-    {name = "keys_moved", unit = "%", formula = "ring: 1 / n; modulo: 1 - 1 / n",
+    {name = "keys_moved", better = "less", unit = "%", formula = "ring: 1 / n; modulo: 1 - 1 / n",
      expect = function() return params.placement == "ring" and 1 / #nodes or 1 - 1 / #nodes end},
-    {name = "largest_load_over_mean", of = "max"}, -- before the join
+    {name = "largest_load_over_mean", better = "less", of = "max"}, -- before the join
   },
   invariants = {
     ["no key is lost"] = function(state, final)

@@ -15,7 +15,7 @@ program {
   },
   pictures = {{name = "plus", as = "list"}, {name = "minus", as = "list"}, {name = "value", as = "stamp"}},
   metrics = {
-    {name = "broadcasts"},
+    {name = "broadcasts", better = "neither"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",
      formula = "n - 1", expect = function() return #nodes - 1 end},
   },

@@ -13,7 +13,7 @@ program {
   },
   pictures = {{name = "elements", as = "list"}},
   metrics = {
-    {name = "broadcasts"},
+    {name = "broadcasts", better = "neither"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",
      formula = "n - 1", expect = function() return #nodes - 1 end},
   },

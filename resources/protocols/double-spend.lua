@@ -32,8 +32,8 @@ program {
   },
   pictures = {{name = "chain", as = "tree"}, {name = "lead", as = "stamp"}},
   metrics = {
-    {name = "attacks"},
-    {name = "double_spends", of = "mean", unit = "%",
+    {name = "attacks", better = "neither"},
+    {name = "double_spends", better = "less", of = "mean", unit = "%",
      formula = "1 - sum(k < z) P(k) (1 - (q / (1 - q))^(z - k))", expect = expected_success},
   },
 }

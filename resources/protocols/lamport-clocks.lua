@@ -15,8 +15,8 @@ program {
   },
   pictures = {{name = "clock", as = "stamp"}},
   metrics = {
-    {name = "received_before_sent", of = "mean", unit = "%"},
-    {name = "largest_timestamp", of = "max"},
+    {name = "received_before_sent", better = "less", of = "mean", unit = "%"},
+    {name = "largest_timestamp", better = "neither", of = "max"},
   },
   invariants = {
     ["clock condition"] = function(state)

@@ -22,7 +22,7 @@ program {
   pictures = {{name = "uid", as = "stamp"}},
   metrics = {
     {name = "messages_per_election", of = "messages", formula = "n (1 + 1/2 + ... + 1/n) + n", expect = expected_messages},
-    {name = "time_to_elect", of = "max", unit = "s"},
+    {name = "time_to_elect", better = "less", of = "max", unit = "s"},
   },
   invariants = {
     ["one leader"] = function(state, final)

@@ -13,7 +13,7 @@ program {
   },
   pictures = {{name = "timestamp", as = "stamp"}, {name = "permissions", as = "set"}},
   metrics = {
-    {name = "acquisitions"},
+    {name = "acquisitions", better = "more"},
     {name = "messages_per_acquisition", of = "messages", per = "acquisitions",
      formula = "2 (n - 1)", expect = function() return 2 * (#nodes - 1) end},
   },

@@ -18,11 +18,11 @@ program {
   },
   pictures = {{name = "slot", as = "list"}, {name = "promised", as = "stamp"}, {name = "quorum", as = "set"}},
   metrics = {
-    {name = "ballots"},
+    {name = "ballots", better = "less"},
     {name = "messages_per_ballot", of = "messages", per = "ballots", -- fewer if a higher ballot interrupts it
      formula = "5 (n - 1)", expect = function() return 5 * (#nodes - 1) end},
-    {name = "time_to_decide", of = "min", unit = "s"},
-    {name = "lowest_decision", of = "min"}, {name = "highest_decision", of = "max"}, -- of values that are numbers
+    {name = "time_to_decide", better = "less", of = "min", unit = "s"},
+    {name = "lowest_decision", better = "neither", of = "min"}, {name = "highest_decision", better = "neither", of = "max"}, -- of values that are numbers
   },
   invariants = {
     ["agreement"] = function(state)

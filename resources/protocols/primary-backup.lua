@@ -17,8 +17,8 @@ program {
   },
   pictures = {{name = "data", as = "list"}, {name = "view members", as = "set"}},
   metrics = {
-    {name = "failovers"},
-    {name = "replications"},
+    {name = "failovers", better = "less"},
+    {name = "replications", better = "neither"},
     {name = "messages_per_replication", of = "messages", types = {"replicate", "replicate_ok"}, per = "replications",
      formula = "2 (n - 2)", expect = function() return 2 * math.max(#nodes - 2, 0) end},
   },

@@ -33,7 +33,7 @@ program {
   },
   pictures = {{name = "replicas", as = "list"}, {name = "write quorum", as = "set"}, {name = "read quorum", as = "set"}},
   metrics = {
-    {name = "stale_reads", of = "mean", unit = "%", -- the clients measure this
+    {name = "stale_reads", better = "less", of = "mean", unit = "%", -- the clients measure this
      formula = "C(n - w, r) / C(n, r)", expect = expected_stale_reads,
      source = "Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, 2012"},
   },

@@ -15,7 +15,7 @@ program {
   },
   pictures = {{name = "delivered", as = "list"}},
   metrics = {
-    {name = "broadcasts"},
+    {name = "broadcasts", better = "neither"},
     {name = "messages_per_broadcast", of = "messages", per = "broadcasts",
      formula = "2 (n - 1)^2", expect = function() return 2 * (#nodes - 1) ^ 2 end},
   },

@@ -22,12 +22,12 @@ program {
   },
   pictures = {{name = "executed calls", as = "list"}, {name = "counter", as = "stamp"}},
   metrics = {
-    {name = "calls"},
+    {name = "calls", better = "neither"},
     {name = "requests_per_call", of = "messages", types = {"increment"}, per = "calls",
      formula = "(1 - (1 - s)^attempts) / s, s = (1 - loss)^2",
      expect = function() return message_loss and expected_requests() end},
-    {name = "executions_per_call", per = "calls"},
-    {name = "duplicates_per_call", per = "calls",
+    {name = "executions_per_call", better = "neither", per = "calls"},
+    {name = "duplicates_per_call", better = "less", per = "calls",
      formula = "(1 - loss) requests - (1 - loss^attempts)",
      expect = function()
        return message_loss and (1 - message_loss) * expected_requests() - (1 - message_loss ^ params.attempts)

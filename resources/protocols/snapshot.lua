@@ -20,8 +20,8 @@ program {
   metrics = {
     {name = "markers", of = "messages", types = {"marker"},
      formula = "n (n - 1)", expect = function() return #nodes * (#nodes - 1) end},
-    {name = "money_recorded", formula = "100 n", expect = function() return opening_balance * #nodes end},
-    {name = "money_in_transit"},
+    {name = "money_recorded", better = "neither", formula = "100 n", expect = function() return opening_balance * #nodes end},
+    {name = "money_in_transit", better = "neither"},
   },
   invariants = {
     ["money is conserved"] = function(state, final)

@@ -18,11 +18,11 @@ program {
   },
   pictures = {{name = "transactions", as = "list"}, {name = "yes votes", as = "set"}},
   metrics = {
-    {name = "transactions"},
-    {name = "commit_rate", of = "mean", unit = "%"},
+    {name = "transactions", better = "neither"},
+    {name = "commit_rate", better = "more", of = "mean", unit = "%"},
     {name = "messages_per_transaction", of = "messages", per = "transactions",
      formula = "3 (n - 1)", expect = function() return 3 * (#nodes - 1) end},
-    {name = "longest_time_in_doubt", of = "max", unit = "s"},
+    {name = "longest_time_in_doubt", better = "less", of = "max", unit = "s"},
   },
 }
 

@@ -21,7 +21,7 @@ program {
   },
   pictures = {{name = "clock", as = "stamp"}},
   metrics = {
-    {name = "concurrent_messages", of = "mean", unit = "%"}, -- sent concurrently with the receiver's last event
+    {name = "concurrent_messages", better = "neither", of = "mean", unit = "%"}, -- sent concurrently with the receiver's last event
   },
   invariants = {
     ["clock condition"] = function(state)

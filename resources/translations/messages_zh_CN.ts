@@ -118,12 +118,12 @@
   <translation>%1 %2：从 %3 到 %4</translation></message>
 <message><source>%1 %2 has no unit and counts as seconds; write %2s, %2min or %2h</source>
   <translation>%1 %2 没有单位，按秒计；请写 %2s、%2min 或 %2h</translation></message>
-<message><source>%1 %2 in %3 of %4 (%5%6), %7</source><comment>goals met</comment>
-  <translation>%1 在 %3 的 %4 可 %2（%5%6），费用 %7</translation></message>
+<message><source>%1 %2 in %3 of %4 (%5%6)%select{|, %7}8</source><comment>goals met</comment>
+  <translation>%1 在 %3 的 %4 可 %2（%5%6）%select{|，费用 %7}8</translation></message>
 <message><source>%1 %2 simulated</source><comment>plan</comment>
   <translation>已仿真的 %2：%1</translation></message>
-<message><source>%1 %2, for %3</source><comment>goals met</comment>
-  <translation>%1 可 %2，费用 %3</translation></message>
+<message><source>%1 %2%select{|, for %3}4</source><comment>goals met</comment>
+  <translation>%1 可 %2%select{|，费用 %3}4</translation></message>
 <message><source>%1 %2, for %3.</source><comment>not enough</comment>
   <translation>%1 %2，费用 %3。</translation></message>
 <message><source>%1 %2, for %3; %4 may cost less and do better.</source>
@@ -260,8 +260,8 @@
   <translation>%1 台主机的角色是主控或存储，不接任务（第一个：%2）</translation></message>
 <message><source>%1 %plural{image|images}1</source>
   <translation>%1 张图像</translation></message>
-<message><source>%1 %plural{is|are}3 enough too, for %2.</source>
-  <translation>%1 也够用，成本为 %2。</translation></message>
+<message><source>%1 %plural{is|are}3 enough too%select{|, for %2}4.</source>
+  <translation>%1 也够用%select{|，成本为 %2}4。</translation></message>
 <message><source>%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they are}1 spread over more nodes</source>
   <translation>%1 个作业在单个节点上申请的 GPU、核或内存放不下，改为分散到更多节点上</translation></message>
 <message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than fit</source>
@@ -430,6 +430,8 @@
   <translation>%1 个%select{按需|竞价|预留}2节点</translation></message>
 <message><source>%1 %plural{node|nodes}1, after %2 of silence</source>
   <translation>%1 个节点，失联 %2 后判定</translation></message>
+<message><source>%1 %plural{node|nodes}1: %2.</source>
+  <translation>%1 个节点：%2。</translation></message>
 <message><source>%1 %plural{pause|pauses}1</source>
   <translation>%1 次暂停</translation></message>
 <message><source>%1 %plural{pod fits|pods fit}1 on no type of node</source>
@@ -648,6 +650,8 @@
   <translation>%1（%2 到 %3）</translation></message>
 <message><source>%1 (%2)</source>
   <translation>%1（%2）</translation></message>
+<message><source>%1 (%2)</source><comment>kept nodes</comment>
+  <translation>%1（%2）</translation></message>
 <message><source>%1 (%2)</source><comment>site</comment>
   <translation>%1（%2）</translation></message>
 <message><source>%1 (a change is written PATH = VALUE)</source>
@@ -716,8 +720,8 @@
   <translation>%1 和 %2</translation></message>
 <message><source>%1 and %2</source><comment>actions</comment>
   <translation>%1 并 %2</translation></message>
-<message><source>%1 and %2 are equal in %3: %4.</source>
-  <translation>%1 和 %2 的 %3 相同：%4。</translation></message>
+<message><source>%1 and %2 are equal in %3: %4%5.</source>
+  <translation>%1 和 %2 的 %3 相同：%4%5。</translation></message>
 <message><source>%1 and %2 are nearly equal in %3: %4.</source>
   <translation>%1 和 %2 的 %3 几乎相同：%4。</translation></message>
 <message><source>%1 and '%2' has %3; only a shuffle changes their number</source>
@@ -824,8 +828,8 @@
   <translation>%1 排空该节点</translation></message>
 <message><source>%1 dyndep %plural{file is|files are}1 missing, so some commands may start too early</source>
   <translation>缺少 %1 个 dyndep 文件，因此有些命令可能过早开始</translation></message>
-<message><source>%1 ends after %3%select{|, and no scheduler can be faster}4. %2 needs %5 more.</source>
-  <translation>%1 用时 %3%select{|，没有调度器能更快}4。%2 要多用 %5。</translation></message>
+<message><source>%1 ends after %3%4. %2 needs %5 more.</source>
+  <translation>%1 用时 %3%4。%2 要多用 %5。</translation></message>
 <message><source>%1 ends at %2 instead of %3.</source>
   <translation>%1 在 %2 结束，原来是 %3。</translation></message>
 <message><source>%1 ends at %2; the baseline did not finish.</source>
@@ -1130,6 +1134,8 @@
   <translation>%1 永远不会结束 %2</translation></message>
 <message><source>%1 node-hours</source><comment>plan</comment>
   <translation>%1 节点·小时</translation></message>
+<message><source>%1 node-seconds</source>
+  <translation>%1 节点·秒</translation></message>
 <message><source>%1 nodes do not fill %2 racks</source>
   <translation>%1 个节点不够分到 %2 个机架</translation></message>
 <message><source>%1 nodes that never compute have no row.</source><comment>player</comment>
@@ -1144,6 +1150,8 @@
   <translation>%1 / %2</translation></message>
 <message><source>%1 of %2</source><comment>date</comment>
   <translation>%1（%2）</translation></message>
+<message><source>%1 of %2</source><comment>part of the nodes</comment>
+  <translation>%2 中的 %1</translation></message>
 <message><source>%1 of %2</source><comment>player</comment>
   <translation>%1 / %2</translation></message>
 <message><source>%1 of %2 %3 do not finish: %4.</source>
@@ -1352,6 +1360,8 @@
   <translation>%2 万亿</translation></message>
 <message><source>%1 types</source>
   <translation>%1 种机型</translation></message>
+<message><source>%1 under %2</source>
+  <translation>%1（%2）</translation></message>
 <message><source>%1 wait for space in the store of %node, of whose %2 there are %3 taken.</source>
   <translation>%1 在等待 %node 的对象存储腾出空间：容量 %2，已占 %3。</translation></message>
 <message><source>%1 waiting %plural{task fits|tasks or parts fit}1 on no node</source>
@@ -1608,6 +1618,8 @@
   <translation>%1：受限</translation></message>
 <message><source>%1: the log is taken to have run with %2</source>
   <translation>%1：日志被视为是在 %2 的设置下运行的</translation></message>
+<message><source>%1: the nodes differ, and this size keeps %2</source>
+  <translation>%1：节点各不相同，此规模保留 %2</translation></message>
 <message><source>%1: the ranks take %2 servers and `spares` asks for %3 more, but the cluster has %4</source>
   <translation>%1：各进程占用 %2 台服务器，`spares` 还要 %3 台，但集群只有 %4 台</translation></message>
 <message><source>%1: there are too many supersteps</source>
@@ -1646,6 +1658,8 @@
   <translation>%1；或者 %2</translation></message>
 <message><source>%1; or name a time on the clock, such as tomorrow 9:00</source>
   <translation>%1；也可以写一个钟点，例如 tomorrow 9:00</translation></message>
+<message><source>%1; p counts a slower core as a fraction of the fastest</source>
+  <translation>%1；p 把较慢的核按其与最快核的速度之比折算</translation></message>
 <message><source>%1; the answers to this lesson are left out</source>
   <translation>%1；这一课的答案已略去</translation></message>
 <message><source>%1; the deadline takes %2 %select{to %3 GPUs|GPUs at both ends}4.</source>
@@ -1834,6 +1848,8 @@
   <translation>%select{多数投票|加权投票|Dawid–Skene}1</translation></message>
 <message><source>%select{More nodes are unlikely to help much|More nodes would help in part|More nodes would help|The log does not show whether more nodes would help}1: of the recorded waiting%2, %3</source>
   <translation>%select{增加节点多半帮助不大|增加节点有部分帮助|增加节点会有帮助|从日志看不出增加节点是否有帮助}1：在记录的等待中，%3%2</translation></message>
+<message><source>%select{More nodes are unlikely to help much|More nodes would help in part|More nodes would help}1: they remove %2 of the simulated waiting.</source>
+  <translation>%select{增加节点帮助不大|增加节点有部分帮助|增加节点会有帮助}1：可消除仿真中 %2 的等待。</translation></message>
 <message><source>%select{Nothing that was tried|No size up to %2}1 %select{can|was seen to|is predicted to}3 %4%5; at best, %6 %7.</source>
   <translation>%select{试过的方案|不超过 %2 的规模}1%select{都无法|都未见能|预计都不能}3 %5%4；最好的情况是 %6 %7。</translation></message>
 <message><source>%select{Nothing that was tried|No size up to %2}1 is enough to %3.</source>
@@ -2728,6 +2744,8 @@
   <translation>，主要是 '%2' 的 %1，带宽为 %3</translation></message>
 <message><source>, all shrunk to %1 % so that the run stays short.</source>
   <translation>，全部缩短到 %1%，以免运行太久。</translation></message>
+<message><source>, and no scheduler can be faster%select{| without preemption}1</source>
+  <translation>，%select{|不抢占时}1没有调度器能更快</translation></message>
 <message><source>, and rank %1 does not</source>
   <translation>，而进程 %1 没有参与</translation></message>
 <message><source>, and today's will do</source>
@@ -3056,8 +3074,8 @@
   <translation>告警</translation></message>
 <message><source>Alerts that fired: %1 (%2).</source>
   <translation>触发的告警：%1（%2）。</translation></message>
-<message><source>All %1 are equal in %2: %3.</source>
-  <translation>全部 %1 个的 %2 相同：%3。</translation></message>
+<message><source>All %1 are equal in %2: %3%4.</source>
+  <translation>全部 %1 个的 %2 相同：%3%4。</translation></message>
 <message><source>All %1 map outputs on %node count as missing, since %task could not fetch from there.</source>
   <translation>%node 上的全部 %1 份 map 输出记为缺失，因为 %task 无法从那里拉取。</translation></message>
 <message><source>All disks</source>
@@ -3732,6 +3750,8 @@
   <translation>它预留了 %2，在 %1 开始；再早就会耽误别的作业。</translation></message>
 <message><source>It has no reservation yet: only %1 jobs get one.</source>
   <translation>它还没有预留：只有 %1 个作业能得到预留。</translation></message>
+<message><source>It is assumed that %select{less|more}2 of %1 is better. A protocol states that with the key 'better' of its metric.</source>
+  <translation>假定 %1 %select{越小|越大}2越好。协议可用其指标的键“better”来说明。</translation></message>
 <message><source>It is first in the queue and does not fit (cores needed: %1, free: %2) until %3 should end at %4.</source>
   <translation>它排在队首，但空位不够（需要 %1 个核心，空闲 %2 个），要等 %3 结束，预计在 %4。</translation></message>
 <message><source>It is first in the queue and does not fit (cores needed: %1, free: %2) until %3 should end at %4. Reserved for it: %5.</source>
@@ -4054,6 +4074,8 @@
   <translation>姓名：</translation></message>
 <message><source>Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone or together.</source>
   <translation>四倍节点、十倍带宽、两倍速度和消除随机故障，无论单独还是一起都不够。</translation></message>
+<message><source>Neither more nor less of %1 is better; the least is ranked first.</source>
+  <translation>%1 无所谓越大或越小越好；最小的排在最前。</translation></message>
 <message><source>Network</source>
   <translation>网络</translation></message>
 <message><source>Next</source><comment>player</comment>
@@ -4124,6 +4146,8 @@
   <translation>场景中的随机故障都不会毁掉节点上的数据。</translation></message>
 <message><source>No request was completed.</source>
   <translation>没有任何请求完成。</translation></message>
+<message><source>No rival meets the scenario's %1, so that all meet the same failures.</source>
+  <translation>为使各方遇到相同的故障，场景中的 %1 不用于任何一方。</translation></message>
 <message><source>No run gets to its end: %1.</source>
   <translation>没有一次运行能够结束：%1。</translation></message>
 <message><source>No scheduler can finish this workload on this platform in less than %1; this run took %2.</source>
@@ -4230,6 +4254,8 @@
   <translation>在 %1 上，运行需要 %2；瓶颈是任务之外的时间，计算中%3。</translation></message>
 <message><source>On %1, the run takes %2; waiting for data limits it, and its work is %3.</source>
   <translation>在 %1 上，运行需要 %2；瓶颈是等待数据，计算中%3。</translation></message>
+<message><source>On %1, the simulated mean wait is %2 and the p95 wait %3.</source>
+  <translation>在 %1 上，仿真的平均等待为 %2，p95 等待为 %3。</translation></message>
 <message><source>On average, %1 requests are then in progress%hint{; --concurrency asks for the most users}.</source>
   <translation>此时平均有 %1 个请求正在处理%hint{；可用 --concurrency 求最大用户数}。</translation></message>
 <message><source>On one thread, an image takes %1 to read, %2 to decode and %3 in the model.</source>
@@ -4248,8 +4274,8 @@
   <translation>一种解法</translation></message>
 <message><source>Only %1 finished every run that counts.</source>
   <translation>只有 %1 跑完了所有计入的运行。</translation></message>
-<message><source>Only %1 has the scenario's parameters, with any faults among them.</source>
-  <translation>只有 %1 使用场景中的参数，包括其中的故障。</translation></message>
+<message><source>Only %1 has the scenario's parameters.</source>
+  <translation>只有 %1 使用场景中的参数。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the checkpoint of superstep %2; the others send them logged messages.</source>
   <translation>只有丢失的 %3 个分区从超步 %1 回到超步 %2 的检查点；其余分区向它们发送日志中的消息。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the input and superstep %2; the others send them logged messages.</source>
@@ -4268,6 +4294,8 @@
   <translation>另有一些 Pod 因其他原因在任何机型上都放不下。</translation></message>
 <message><source>Other sizes%hint{ (--csv has all)}:</source>
   <translation>其他规模%hint{（--csv 给出全部）}：</translation></message>
+<message><source>Other tasks can run beside the critical path, so it is no serial part.</source>
+  <translation>其他任务可与关键路径同时运行，因此它不是串行部分。</translation></message>
 <message><source>OutOfMemoryError: the memory monitor killed %1</source>
   <translation>OutOfMemoryError：内存监视器终止了 %1</translation></message>
 <message><source>Outcome</source>
@@ -5062,6 +5090,8 @@
   <translation>日志经常超出限额（%1），可见记录日志时的限额与给定的不同。</translation></message>
 <message><source>The log records %1.</source>
   <translation>日志记录的值为 %1。</translation></message>
+<message><source>The log records a mean wait of %1 and a p95 wait of %2. %3</source>
+  <translation>日志记录的平均等待为 %1，p95 等待为 %2。%3</translation></message>
 <message><source>The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.</source>
   <translation>日志使用的核心多于此集群所有，因此其记录只会延长预测的等待时间。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
@@ -5246,6 +5276,8 @@
   <translation>请求到达的速度超过了回答的速度；如果这样的负载持续下去，就无法达到目标。</translation></message>
 <message><source>The requests arrive for only %1. The replicas keep up with their rate, but latencies may be higher if it lasts; the workload's `minCount` simulates more.</source>
   <translation>请求只持续到达 %1。副本跟得上该速率，但负载持续时延迟可能更高；可用工作负载的 `minCount` 仿真更多请求。</translation></message>
+<message><source>The rivals do not meet the same failures.</source>
+  <translation>各方遇到的故障并不相同。</translation></message>
 <message><source>The router sends request %other to the replica on %node, which has %1 already.</source>
   <translation>路由器把请求 %other 发给 %node 上的副本，那里已有 %1 个请求。</translation></message>
 <message><source>The rule '%1' broke at %2 s: %3.</source>
@@ -5372,6 +5404,8 @@
   <translation>所有测试合计用时超过了 %1。</translation></message>
 <message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. Ten test models ran 2 to 7 % slower than predicted.</source>
   <translation>耗时来自 %1 处理 %2 张图像的实测，所用计算机为 %3。一个 %4 的核心代表它的一个线程。十个测试模型的实际运行比预测慢 2% 到 7%。</translation></message>
+<message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>
+  <translation>下面的时间来自仿真%hint{；“clusterloom plan”以记录的等待为起点}。</translation></message>
 <message><source>The times between failures are %1.</source>
   <translation>故障间隔服从 %1。</translation></message>
 <message><source>The true run times are known %select{only to|to all but}1 %2.</source>
@@ -6756,6 +6790,8 @@
   <translation>假定所有梯度的陈旧程度相同</translation></message>
 <message><source>all jobs</source>
   <translation>全部作业</translation></message>
+<message><source>all of %1</source>
+  <translation>全部%1</translation></message>
 <message><source>all ranks of a communicator must split it</source>
   <translation>通信域中的所有进程都必须参与划分</translation></message>
 <message><source>all ranks: %1</source>
@@ -10318,6 +10354,8 @@
   <translation>日志中没有任何输出属于“%1”</translation></message>
 <message><source>no placement was found for all %1 on the idle nodes</source>
   <translation>即使节点全部空闲，也没能同时放下这 %1 个任务</translation></message>
+<message><source>no plan is shorter than the last, but the run departs from it</source>
+  <translation>没有比最后一个更短的调度方案，但运行偏离了它</translation></message>
 <message><source>no platform: this is %1</source>
   <translation>不是平台：这是 %1</translation></message>
 <message><source>no platform: this is a label set; 'clusterloom labels FILE --table people' writes a table of its workers</source>
@@ -10342,6 +10380,8 @@
   <translation>没有提交“%1”这样的程序</translation></message>
 <message><source>no program such as '%1' was handed in; '%2' must be %select{unpacked|saved without the ending .txt}3</source>
   <translation>没有提交“%1”这样的程序；“%2”必须%select{先解压|去掉扩展名 .txt}3</translation></message>
+<message><source>no proof for the run, because %1</source>
+  <translation>对运行不构成证明，因为%1</translation></message>
 <message><source>no registry</source>
   <translation>没有对应的注册表</translation></message>
 <message><source>no replica can answer the remaining requests (%1)</source>
@@ -10778,6 +10818,8 @@
   <translation>任务间隔</translation></message>
 <message><source>one-sided communication counts as computing, for as long as it took</source>
   <translation>单边通信按计算处理，用时与记录相同</translation></message>
+<message><source>only %1</source>
+  <translation>仅 %1</translation></message>
 <message><source>only %1 of the first %2 commands are in the log</source>
   <translation>前 %2 条命令中只有 %1 条在日志里</translation></message>
 <message><source>only 'shown' has %1</source>
@@ -10982,8 +11024,8 @@
   <translation>项目</translation></message>
 <message><source>part %1 of the rolled log is missing, and with it the jobs and tasks that it recorded</source>
   <translation>滚动日志缺少第 %1 部分，其中记录的作业和任务也随之缺失</translation></message>
-<message><source>part of an optimal schedule, proved after %1</source>
-  <translation>属于已证明最短的调度方案，查看了 %1</translation></message>
+<message><source>part of a schedule that is optimal by the estimates, proved after %1</source>
+  <translation>属于按估计值已证明最短的调度方案，查看了 %1</translation></message>
 <message><source>part of plan %1 of %2 on the Pareto front, from the fastest to the cheapest</source>
   <translation>属于帕累托前沿上 %2 个方案中的第 %1 个（从最快排到最便宜）</translation></message>
 <message><source>part of the best heuristic schedule, as the graph is too large to search</source>
@@ -12624,6 +12666,8 @@
   <translation>%1 个训练样本不够分给 %2 个站点；不设置 `learn` 时可以有更多站点</translation></message>
 <message><source>the %1 “%2” tasks</source>
   <translation>这 %1 个“%2”任务</translation></message>
+<message><source>the %select{nodes|disks|racks|regions|domains|zones}1</source>
+  <translation>%select{节点|磁盘|机架|区域|故障域|可用区}1</translation></message>
 <message><source>the %select{truth|model-labelled truth}1</source>
   <translation>%select{真值|模型标注的真值}1</translation></message>
 <message><source>the (n/2)-th shortest round trip to a follower + sync</source>
@@ -13378,6 +13422,10 @@
   <translation>节点自己的双端队列底部的任务</translation></message>
 <message><source>the node with the most argument bytes has enough free resources, and no node has a lower score</source>
   <translation>持有参数字节最多的 raylet 有空位，且没有节点得分更低</translation></message>
+<message><source>the nodes differ, and a smaller size keeps the first. %1</source>
+  <translation>节点各不相同，较小的规模保留靠前的节点。%1</translation></message>
+<message><source>the nodes differ, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest}2</source>
+  <translation>节点各不相同，此规模保留 %1%select{|；%3 cluster.add=-slowest 保留最快的节点}2</translation></message>
 <message><source>the nodes differ; the formula takes their mean</source>
   <translation>节点各不相同，公式取其平均值</translation></message>
 <message><source>the nodes have taints that are not tolerated</source>
@@ -13842,6 +13890,18 @@
   <translation>脚本中没有 mpi.const("%1", ...)</translation></message>
 <message><source>the script raised an error</source>
   <translation>脚本抛出了错误</translation></message>
+<message><source>the search does not know the true run times</source>
+  <translation>搜索不知道真实的运行时间</translation></message>
+<message><source>the search ignores changes of speed</source>
+  <translation>搜索忽略了速度的变化</translation></message>
+<message><source>the search ignores that tasks share cores</source>
+  <translation>搜索忽略了任务共享核</translation></message>
+<message><source>the search only estimates the contention for links</source>
+  <translation>搜索只是估计了链路的争用</translation></message>
+<message><source>the search only estimates the reads from storage</source>
+  <translation>搜索只是估计了对存储的读取</translation></message>
+<message><source>the search sees only part of the work</source>
+  <translation>搜索只看到部分工作</translation></message>
 <message><source>the seeds change nothing for %1 of %2 schedulers</source>
   <translation>%2 个调度器中有 %1 个的结果不随种子变化</translation></message>
 <message><source>the seeds change nothing in %1 of %2 cases</source>

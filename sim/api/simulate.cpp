@@ -9,6 +9,7 @@
 #include "sim/api/watched_threads.h"
 #include "sim/features/programs/external/external_run.h"
 #include "sim/session/logged_run.h"
+#include "sim/session/overrides.h"
 
 namespace clusterloom {
 
@@ -26,6 +27,17 @@ loom::ScenarioPtr underSchedulerObject(const loom::Scenario& scenario) {
     return renamed;
 }
 
+// A log of jobs gets the policy that the commands give it.
+loom::ScenarioPtr underPolicyOfLog(const loom::ScenarioPtr& scenario, const ScenarioHistory& history) {
+    if (!scenario->recorded || !scenario->report.cluster || scenario->graph->taskCount() > loom::kMaxJobsToFitPolicy)
+        return scenario;
+    loom::ScenarioInput log{history.source, {}, history.file, history.named};
+    if (!log.leavesSchedulerOpen({}) || !log.followJobLog({})) return scenario;
+    const auto fitted = std::make_shared<loom::Scenario>(*scenario);
+    fitted->file.scheduler = log.file->scheduler;
+    return fitted;
+}
+
 // Resolves the scenario and lets `run` simulate it. What is thrown inside, for want of memory say, is an Error outside.
 template <class Simulate>
 Result<Run> answer(const Scenario& scenario, const RunOptions& options, Simulate&& run) {
@@ -34,7 +46,8 @@ Result<Run> answer(const Scenario& scenario, const RunOptions& options, Simulate
         if (!resolved) return resolved.error();
         loom::RunControl control;
         watchHere(control.progress, options.watcher, "simulating");
-        const loom::Result<loom::RunPtr> made = run(*resolved, control, detailOf(options.recording));
+        const loom::Result<loom::RunPtr> made =
+            run(underPolicyOfLog(*resolved, *ScenarioAccess::history(scenario)), control, detailOf(options.recording));
         if (control.progress.cancelled()) return stoppedError();
         if (!made) return errorOf(made.error());
         return RunAccess::made(*made, {ScenarioAccess::history(scenario)->source});

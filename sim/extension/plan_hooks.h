@@ -12,6 +12,7 @@
 
 namespace loom {
 
+class Progress;
 struct Scenario;
 struct ScenarioFile;
 struct Setting;
@@ -28,6 +29,9 @@ struct PlanHooks {
     void (*addSweptMetrics)(const Scenario&, Listing<SweptMetrics>&) = nullptr;
     // Schedulers that a comparison tries beside the usual ones, if the user names none.
     void (*addComparedSchedulers)(const Scenario&, std::vector<std::string>&) = nullptr;
+
+    // The scenario of a log under the usual policy that reproduces its record best. The progress may be null.
+    std::shared_ptr<const Scenario> (*underPolicyOfLog)(const std::shared_ptr<const Scenario>&, const Progress*) = nullptr;
 
     // Whether what the key "plan" assumes holds for any goal, so that new goals keep it.
     bool (*keepsPlanAssumptions)(const ScenarioFile&) = nullptr;

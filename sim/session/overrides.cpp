@@ -5,9 +5,12 @@
 
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
+#include "core/io/text/shell_text.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/fold_cores.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/cluster/named_platform.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/json_paths.h"
@@ -20,6 +23,7 @@
 #include "core/scenario/workload/named_files.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/session/open_scheduler.h"
 
 namespace loom {
@@ -246,10 +250,26 @@ bool ScenarioInput::leavesSchedulerOpen(const Overrides& overrides) const {
     return !overrides.sets("scheduler") && !overrides.sets("system") && !file->system && file->workloads.empty();
 }
 
-void ScenarioInput::followJobLog(const Overrides& overrides) {
-    if (!imports) imports = overrides.imports ? overrides.imports : std::make_shared<ImportCache>();
-    if (file && !file->system && isWorkloadAlone(*file, path))
-        replayAsJobLog(*file, {named.platform || !overrides.platform.empty(), named.scheduler}, *imports);
+bool ScenarioInput::letsStudyChoose(const Overrides& overrides) const {
+    return leavesSchedulerOpen(overrides) && !named.isScenario;
+}
+
+bool ScenarioInput::followJobLog(const Overrides& overrides, const Progress* progress) {
+    if (overrides.imports) imports = overrides.imports;
+    if (!imports) imports = std::make_shared<ImportCache>();
+    if (!file || file->system || !overrides.system.empty() || !isWorkloadAlone(*file, path)) return false;
+    const bool isOpen = !named.scheduler && overrides.scheduler.empty();
+    const std::size_t jobs = replayAsJobLog(*file, {named.platform || !overrides.platform.empty(), !isOpen}, *imports);
+    const auto fit = findHook(simFeatures(), &SimFeature::underPolicyOfLog);
+    if (jobs == 0 || jobs > kMaxJobsToFitPolicy || !isOpen || fit == nullptr) return jobs > 0;
+    // The policy is a fact of the log, so settings such as another size do not count.
+    ScenarioFile past = *file;
+    if (named.platform) replayAsJobLog(past, {}, *imports);
+    if (const Result<PlatformSource> platform = platformSource(overrides.platform); platform && !overrides.platform.empty())
+        past.platform = *platform;
+    if (const Result<ScenarioPtr> scenario = resolveScenario(std::move(past), nullptr, *imports))
+        file->scheduler = fit(*scenario, progress)->file.scheduler;
+    return true;
 }
 
 bool Overrides::sets(std::string_view key) const {
@@ -282,11 +302,22 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
                                                    {setting->path, caller.isCommandLine}));
         settings.push_back(std::move(*setting));
     }
-    Result<ScenarioFile> changed = ScenarioVariation(file).with(settings);
+    const ScenarioVariation variation(file);
+    const auto size = ranges::find_if(settings, isSizeSetting);
+    const bool resizes = size != settings.end() && !overrides.sets(kClusterAdd) && !overrides.sets("platform") &&
+                         variation.cluster(overrides.imports.get());
+    if (resizes && overrides.keepsFastestNodes)
+        if (const std::vector<Setting> sized = settingsOfSize(file, *variation.cluster(nullptr), *size); sized.size() > 1)
+            settings.push_back(sized.back());
+    Result<ScenarioFile> changed = variation.with(settings);
     if (const std::string typed = std::string(kFailPath) + "="; !changed && changed.error().place.starts_with(typed))
         return caller.blame("fail", Message("'%1': %2", {changed.error().place.substr(typed.size()), changed.error().cause}));
     if (!changed && overrides.sets(kLimitsPath) && !changed.error().file.empty()) return changed.error();
     if (!changed) return caller.blame("set", changed.error().message());
+    if (const Message kept = resizes ? keptNodesPhrase(variation.cluster(nullptr)->platform, *changed) : Message(); !kept.empty())
+        caller.warn(Message(
+            "the nodes differ, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest}2",
+            {kept, !overrides.keepsFastestNodes && keepsFastestNodes(file, *variation.cluster(nullptr)), caller.option("set")}));
     file = std::move(*changed);
     return Done{};
 }
@@ -294,9 +325,16 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
 Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides, std::vector<Spec>& schedulers,
                                  const Caller& caller) {
     if (!input.file) return input.file.error();
-    const std::shared_ptr<ImportCache> imports = overrides.imports ? overrides.imports
-                                                 : input.imports   ? input.imports
-                                                                   : std::make_shared<ImportCache>();
+    const auto builderOf = [](const ScenarioFile& file) {
+        return std::holds_alternative<Spec>(file.platform) ? std::get<Spec>(file.platform).text() : std::string();
+    };
+    // Pools and named nodes get their warnings from the log's reader.
+    const std::string usual = builderOf(*input.file);
+    if (input.followJobLog(overrides) && !builderOf(*input.file).empty() && builderOf(*input.file) != usual &&
+        ranges::none_of(overrides.settings, [](const std::string& word) { return word.starts_with("platform="); }))
+        caller.warn(Message("%1: the log is taken to have run with %2",
+                            {input.label, Message("--platform %1", {shellLine({builderOf(*input.file)})})}));
+    const std::shared_ptr<ImportCache> imports = input.imports;
     const NamedKeys given{input.named.platform || !overrides.platform.empty(), !input.leavesSchedulerOpen(overrides)};
     ScenarioFile file = std::move(*input.file);
     // The user knows the files that the options name, so only those of the scenario count.

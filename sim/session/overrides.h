@@ -16,10 +16,14 @@
 namespace loom {
 
 class ImportCache;
+class Progress;
 struct System;
 
 // The setting that --anonymise stands for.
 inline constexpr const char* kAnonymise = "anonymise=true";
+
+// The policy of a longer log is not sought by simulation.
+inline constexpr std::size_t kMaxJobsToFitPolicy = 10'000;
 
 // Words that replace what stands in a scenario file.
 struct Overrides {
@@ -32,7 +36,8 @@ struct Overrides {
     std::vector<std::string> settings{};  // PATH=VALUE, applied in order after the others
     bool variesCores = false;             // the caller warns of tasks that are wider than its nodes
     std::string system{};
-    bool besideSystems = false;  // a run without a system gets the network and platform that one would have by default
+    bool besideSystems = false;      // a run without a system gets the network and platform that one would have by default
+    bool keepsFastestNodes = false;  // a smaller size that is set is that of settingsOfSize()
     std::shared_ptr<ImportCache> imports{};  // files that the command has read already; may be null
 
     // Whether some setting's path is this one, or begins with this key of the scenario file.
@@ -55,15 +60,18 @@ struct ScenarioInput {
     NamedKeys named = {};
     std::shared_ptr<ImportCache> imports = {};  // files that were read to open it; may be null
 
-    // Whether nobody has named a scheduler, so that a study may choose one that suits the work.
+    // Whether nobody has named a scheduler.
     [[nodiscard]] bool leavesSchedulerOpen(const Overrides& overrides) const;
-    // Gives a log of jobs that stands alone its own cluster and a batch policy, unless others are named. It sets `imports`.
-    void followJobLog(const Overrides& overrides);
+    // Whether a study may choose a scheduler that suits its question. A scenario file that names none means the default.
+    [[nodiscard]] bool letsStudyChoose(const Overrides& overrides) const;
+    // Gives a log of jobs that stands alone its own cluster, and the batch policy that explains its starts best, unless others
+    // are named. False for any other input. It sets `imports`.
+    bool followJobLog(const Overrides& overrides, const Progress* progress = nullptr);
 };
 
-// Applies the overrides and resolves the scenario, which is to run under each of `schedulers`, if there are any. A script is
-// looked for from the current folder first, then from the scenario's; its name in `schedulers` becomes such that the scenario
-// finds it.
+// Follows a log of jobs, applies the overrides and resolves the scenario, which is to run under each of `schedulers`, if there
+// are any. A script is looked for from the current folder first, then from the scenario's; its name in `schedulers` becomes such
+// that the scenario finds it.
 Result<ScenarioPtr> resolveInput(ScenarioInput input, const Overrides& overrides, std::vector<Spec>& schedulers,
                                  const Caller& caller);
 

@@ -41,10 +41,31 @@ TEST_F(FailCli, RunAndPlanSayWhatTheyUnderstood) {
                 .output,
             testing::HasSubstr(answer + "The failures, as they were understood:\n"
                                         "  node n0 fails at 4 s for 3 s\n"
-                                        "  node n0 stands still every 2 d (mean, exponential) for 60 s (mean, exponential)\n"
+                                        "  node n0 stands still every 2 d (mean, exponential) for 1 min (mean, exponential)\n"
                                         "  the network splits into n0 | the others at Tue 09:00 permanently\n"
                                         "  a task has at most 3 attempts\n\n"))
             << command;
+}
+
+TEST_F(FailCli, SharesAndZonesFollowTheSizeOfTheCluster) {
+    const std::string zones = R"(failures chain --set 'platform={"links": {"star": {"bandwidth": "1Gbps"}}, "nodes": [
+        {"id": "a1", "group": "zone-a"}, {"id": "a2", "group": "zone-a"}, {"id": "b1", "group": "zone-b"}, {"id": "b2", "group": "zone-b"}]}')";
+    const auto outputOf = [&](const std::string& words) {
+        return call(zones + " --set cluster.nodes=12 --until 10s --fail '" + words + "'").output;
+    };
+    EXPECT_THAT(outputOf("a zone fails at 5 s"), testing::HasSubstr("region zone-a fails permanently, with 6 nodes"));
+    EXPECT_THAT(outputOf("half of the nodes fail at 5 s"), testing::ContainsRegex("failures of nodes +6\n"));
+    EXPECT_THAT(outputOf("all nodes fail at 5 s"), testing::ContainsRegex("failures of nodes +12\n"));
+}
+
+TEST_F(FailCli, RivalsWithOtherFailuresAreNamedFirst) {
+    const auto firstLineOf = [&](const std::string& systems) {
+        const std::string output = call("compare word-count --systems '" + systems + "'").output;
+        return output.substr(0, output.find('\n'));
+    };
+    EXPECT_THAT(firstLineOf("spark[killExecutor=n1,killAt=5s],mapreduce"), testing::HasSubstr("same failures"));
+    EXPECT_THAT(firstLineOf("spark,mapreduce"),
+                testing::AllOf(testing::HasSubstr("spark"), testing::Not(testing::HasSubstr("failures"))));
 }
 
 TEST_F(FailCli, ASweepVariesWhatWasSaid) {

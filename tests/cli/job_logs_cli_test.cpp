@@ -31,7 +31,7 @@ TEST(JobLogsCli, TheFieldFilesRun) {
 TEST(JobLogsCli, ALogNamesItsCluster) {
     const std::string run = "run jobLog/sacct-jobs.txt --scheduler easy-count";
     EXPECT_THAT(besideCorpus(run).errors,
-                ::testing::HasSubstr("--platform 'star[nodes=9,cores=8]' has the size of the log's cluster"));
+                ::testing::HasSubstr("the log is taken to have run with --platform 'star[nodes=9,cores=8]'"));
     // The two wide jobs one after the other, from the submission of the first.
     EXPECT_EQ(answerBesideCorpus(run + " --platform jobLog/sacct-jobs.txt")["makespan"], 10 + 7200 + 3600);
 }

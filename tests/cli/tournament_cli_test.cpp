@@ -40,9 +40,20 @@ TEST(TournamentCommand, ASettingChangesTheOwnClusterOfALog) {
     folder.write("log.swf", "; MaxProcs: 8\n1" + job + "2" + job);
     const std::string options = " log.swf --schedulers fcfs,sjf --rank-by makespan --set platform.latency=0";
     EXPECT_THAT(clusterloom("compare" + options, folder.path()).output,
-                testing::StartsWith("All 2 are equal in makespan: 100 s."));
+                testing::StartsWith("All 2 are equal in makespan: 100 s, and no scheduler can be faster."));
     EXPECT_THAT(clusterloom("tournament" + options + " --csv", folder.path()).output,
                 testing::HasSubstr("log,own,fcfs,1,100.0,"));
+}
+
+TEST(TournamentCommand, WorkersKeepTheFirstNodesAndNameThem) {
+    const ScratchFolder folder;
+    folder.write("s.json", R"({"clusterloom": 1, "workload": {"tasks": [{"id": "a", "work": 10e9}]},
+        "platform": {"nodes": [{"id": "slow"}, {"id": "fast", "speed": 2e9}], "links": {"star": {"bandwidth": 1e9}}}})");
+    const std::string command = "tournament s.json --schedulers heft,fifo --csv --workers 1";
+    const CommandResult first = clusterloom(command, folder.path());
+    EXPECT_THAT(first.output, testing::HasSubstr(",heft,1,10.0,"));
+    EXPECT_THAT(first.errors, testing::HasSubstr("keeps slow"));
+    EXPECT_THAT(clusterloom(command + " --set cluster.add=-slowest", folder.path()).output, testing::HasSubstr(",heft,1,5.0,"));
 }
 
 TEST(CompareCommand, SaysWhichClusterALogGetsAndThatNobodyWaitsThere) {

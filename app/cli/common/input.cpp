@@ -10,6 +10,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/unused_options.h"
 #include "app/cli/usage.h"
+#include "core/base/units.h"
 #include "core/io/archive/input_file.h"
 #include "core/import/importer.h"
 #include "core/files/runfile/load_scenario.h"
@@ -120,9 +121,9 @@ ReportSection understoodFailuresSection(const Overrides& overrides, const Scenar
     if (const RetryPolicy& retry = file.retry; retry != RetryPolicy() || sentences.empty())
         sentences.push_back("a task has at most " + std::to_string(retry.maxAttempts) +
                             (retry.maxAttempts == 1 ? " attempt" : " attempts") +
-                            (retry.backoff > 0 ? ", with a backoff of " + faultTime(retry.backoff) : ""));
+                            (retry.backoff > 0 ? ", with a backoff of " + formatStatedDuration(retry.backoff) : ""));
     if (file.failures.stallTimeout != FailurePlan().stallTimeout)
-        sentences.push_back("a stalled transfer fails after " + faultTime(file.failures.stallTimeout));
+        sentences.push_back("a stalled transfer fails after " + formatStatedDuration(file.failures.stallTimeout));
     ReportSection section;
     section.line(Text("The failures, as they were understood:"));
     section.details(verbatim(sentences));

@@ -234,7 +234,8 @@ int schedule(const RunOptions& options) {
         reportWarning(Message("%1: each workload is planned as if it had all nodes to itself; 'run' shows how they share them",
                               {options.input}));
     Report report{placementsSection(**scenario, plan->placements)};
-    if (const std::optional<SearchReport>& search = plan->search) report.push_back(searchSection(*search));
+    if (const std::optional<SearchReport>& search = plan->search)
+        report.push_back(searchSection(*search, **scenario, search->makespan().seconds()));
     printReport(report, options.json);
     return kDone;
 }

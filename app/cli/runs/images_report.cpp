@@ -2,8 +2,8 @@
 
 #include "app/cli/common/output.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/io/text/shell_text.h"
-#include "core/results/measures/rough_duration.h"
 #include "sim/real/collector.h"
 #include "sim/real/image_job.h"
 

@@ -1,5 +1,6 @@
 #include "app/cli/runs/run_answer.h"
 
+#include "core/base/units.h"
 #include "core/io/report/number_formats.h"
 #include "core/systems/system.h"
 #include "sim/session/session.h"
@@ -17,13 +18,13 @@ Message answerOfRun(const RunMeasures& measures) {
     const std::uint32_t cores = scenario.platform->totalCores();
     Message text("The run takes %1 on %2 %plural{core|cores}2", {seconds(metrics.makespan), cores});
     if (const double recorded = scenario.recordedMakespan.value_or(0); recorded > 0)
-        text += Message(" (recorded: %1)", {seconds(recorded)});
-    if (const Result<MeasureValue> wait = measures.value("meanWait"); wait && arrivesOverTime(*scenario.graph))
+        text += Message(" (recorded: %1)", {formatDuration(recorded, 4, metrics.makespan)});
+    if (const Result<MeasureValue> wait = measures.value("meanWait"); wait && scenario.work.arrives)
         text += Message(", and its tasks wait %1 on average", {seconds(wait->value)});
     else if (const ScenarioPtr independent = withoutAssumedDependencies(scenario)) {
         RunControl control;
         if (const Result<double> time = makespanOf(independent, control))
-            text += Message(", or %1 if its tasks are independent", {seconds(*time)});
+            text += Message(", or %1 if its tasks are independent", {formatDuration(*time, 4, metrics.makespan)});
     }
     if (const Result<MeasureValue> missed = measures.value("missedDeadlines"))
         text += Message("; %1 of the deadlines are missed", {percentOf(missed->value)});

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "app/common/picture/short_names.h"
-#include "core/results/measures/rough_duration.h"
+#include "core/base/units.h"
 #include "sim/features/analysis/analysis_report.h"
 
 namespace loom {
@@ -22,7 +22,7 @@ void drawChange(picture::Drawing& out, const picture::Rect& row, const Improveme
     const double line = out.lineHeight();
     out.box(row, {picture::Ink::panel}, {picture::Ink::border}, 0.3 * line);
     picture::Rect room = row.inset(0.45 * line, 0);
-    const std::string gain = "−" + briefDuration(now - change.time);
+    const std::string gain = "−" + formatDuration(now - change.time, 3, now);
     out.text(room.takeRight(out.widthOf(gain, true) + 0.4 * line), gain, {picture::Ink::done, 1, true});
     drawChangeText(out, room, change);
 }
@@ -80,7 +80,7 @@ private:
 
     // The curve falls, so the room above a point is to its right.
     void drawTime(picture::Point place, double time, const picture::TextStyle& style) {
-        const std::string text = briefDuration(time);
+        const std::string text = analysis_.timeText(time);
         drawCentred(place.x + 0.45 * out_.widthOf(text), place.y - 0.85 * line_, text, style);
     }
 
@@ -102,8 +102,8 @@ private:
 
     void drawRecordedLine(picture::Rect room) {
         drawDiamond(room.takeLeft(1.3 * line_).centre());
-        out_.text(room,
-                  Message("recorded: %1%select{| on %3}2", {briefDuration(recorded_.time), recorded_.cores > 0, recorded_.size}));
+        out_.text(room, Message("recorded: %1%select{| on %3}2",
+                                {analysis_.timeText(recorded_.time), recorded_.cores > 0, recorded_.size}));
     }
 
     // The mark is left out if it lies beyond the axes.
@@ -126,11 +126,8 @@ private:
 
 std::vector<Improvement> changesToTry(const RunAnalysis& analysis) {
     std::vector<Improvement> changes = analysis.changes;
-    for (const WorkerPoint& point : analysis.curve) {
-        if (point.workers == analysis.own.workers) continue;
-        changes.push_back(changeOfWorkers(point.workers, analysis.unit));
-        changes.back().time = point.time;
-    }
+    for (const WorkerPoint& point : analysis.curve)
+        if (point.workers != analysis.own.workers) changes.push_back(changeOfWorkers(point, analysis.unit));
     return changes;
 }
 
@@ -145,6 +142,8 @@ std::vector<picture::Rect> drawAdvice(picture::Drawing& out, const RunAnalysis& 
         places.push_back(rows.takeTop(pitch).inset(0, 0.1 * line));
         drawChange(out, places.back(), change, analysis.own.time);
     }
+    if (const Message kept = keptNodesSentence(analysis); !kept.empty())
+        out.text(room.takeBottom(std::min(room.h, 1.2 * line)), kept, {picture::Ink::muted});
     for (const picture::Rect& place : WorkerChart(out, analysis, room).draw()) places.push_back(place);
     places.resize(analysis.changes.size() + analysis.curve.size() - 1);
     return places;

@@ -14,7 +14,6 @@
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
 #include "core/base/ranges.h"
-#include "core/results/measures/rough_duration.h"
 #include "sim/features/analysis/analysis_report.h"
 
 namespace loom {
@@ -124,7 +123,7 @@ QList<TwinColumn> AdviceView::twinColumns() const { return {{tr("Change")}, {tr(
 
 TwinCell AdviceView::twinCell(int row, int column) const {
     const Improvement& change = changes_[static_cast<std::size_t>(row)];
-    return column == 0 ? TwinCell{messageText(change.what)} : TwinCell{toQString(briefDuration(change.time)), change.time};
+    return column == 0 ? TwinCell{messageText(change.what)} : TwinCell{toQString(analysis_->timeText(change.time)), change.time};
 }
 
 QRectF AdviceView::twinRect(int row) const {

@@ -70,7 +70,6 @@ Feature planningFeature() {
                       QT_TRANSLATE_NOOP("Views", "Find out how many nodes you need, and what they cost."), drawPlanningDoor}};
     feature.questions = {
         {.key = "plan", .english = QT_TRANSLATE_NOOP("Views", "Size a cluster"), .door = "plan", .after = kAtFront}};
-    feature.fitToRecord = [](const ScenarioPtr& scenario) { return underPolicyOfLog(scenario); };
     feature.compareWithRecord = describeRecordedWaits;
     return feature;
 }

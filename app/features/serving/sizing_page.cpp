@@ -17,6 +17,7 @@
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/features/serving/workload/quantization.h"
 #include "core/io/report/write_html.h"
@@ -186,9 +187,9 @@ void SizingPage::moveGoal(double limit) {
     const std::size_t first = study_->value("plan.deadline").isEmpty() ? 0 : 1;
     const auto* usual = ranges::find(kLatencyGoals, goal.measure.name, &LatencyGoal::metric);
     if (index < first)
-        study_->type("plan.deadline", toQString(durationPhrase(limit)));
+        study_->type("plan.deadline", toQString(formatStatedDuration(limit)));
     else if (goals.isEmpty() && first == 0 && usual != std::end(kLatencyGoals))
-        study_->type(usual->key, toQString(durationPhrase(limit)));
+        study_->type(usual->key, toQString(formatStatedDuration(limit)));
     else
         study_->type("plan.goals", toQString(withGoalAt(goals.toStdString(), index - first, goalText(goal, limit))));
 }

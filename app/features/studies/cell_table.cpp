@@ -65,8 +65,8 @@ TwinColumn twinOfReportColumn(const ReportColumn& column) {
 }
 
 TwinCell twinOfReportCell(const ReportCell& cell, const ReportColumn& column) {
-    const Locale locale{windowLanguage(), false};
-    const std::string text = cell.text(column, windowLocale());
+    const Locale locale = windowLocale();
+    const std::string text = cell.text(column, locale);
     TwinCell twin{text == kNoFigure ? QStringLiteral("–") : toQString(text)};
     const ReportValue& value = cell.value();
     if (value.kind() == ReportValue::Kind::text) {
@@ -76,8 +76,7 @@ TwinCell twinOfReportCell(const ReportCell& cell, const ReportColumn& column) {
         if (twin.text != name && twin.text == withSchedulerTitles(value.text(locale))) twin.bare = name;
         if (name == kNoFigure && column.unit.empty()) twin.bare = name;
     } else if (value.kind() == ReportValue::Kind::message) {
-        // An export has the units of the command line.
-        if (const std::string exported = cell.text(column, locale); exported != text) twin.bare = toQString(exported);
+        if (const std::string exported = value.text(locale); exported != text) twin.bare = toQString(exported);
     } else if (value.kind() != ReportValue::Kind::boolean && std::isfinite(value.number())) {
         twin.bare = value.number();
         // Digits are grouped, except those of a date.

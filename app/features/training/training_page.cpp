@@ -18,6 +18,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "core/base/units.h"
 #include "core/model/platform/gpu_catalogue.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/training/plan/training_summary.h"
@@ -155,7 +156,7 @@ CellTable TrainingPage::table() const {
 
 void TrainingPage::watch(std::size_t source, bool /*worst*/) { study_->watch(chartedSizes(*study_->plan())[source]); }
 
-void TrainingPage::moveGoal(double goal) { study_->type("deadline", toQString(durationPhrase(goal))); }
+void TrainingPage::moveGoal(double goal) { study_->type("deadline", toQString(formatStatedDuration(goal))); }
 
 Report TrainingPage::report() const {
     ReportSection head = describeTraining(*study_->plan(), option());

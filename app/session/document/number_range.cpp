@@ -7,6 +7,7 @@
 
 #include "app/text/text.h"
 #include "core/base/typed_text.h"
+#include "core/base/units.h"
 
 namespace loom {
 
@@ -47,8 +48,7 @@ QString fieldText(double value, const NumberRange& range) {
         if (std::fmod(value, kYear) == 0) return FieldPhrases::tr("%n year(s)", nullptr, static_cast<int>(value / kYear));
         if (std::fmod(value, 86400) == 0) return FieldPhrases::tr("%n day(s)", nullptr, static_cast<int>(value / 86400));
         if (value > 2 * kYear) return toQString(formatNumber(value / kYear, 4)) + " y";
-        if (std::fmod(value, value > 7200 && value < 1e6 ? 900 : 3600) == 0) return toQString(formatNumber(value / 3600)) + " h";
-        if (std::fmod(value, 60) == 0 && value < 36'000) return toQString(formatNumber(value / 60)) + " min";
+        if (value < 2 * 86400 || statedUnitFor(value).seconds < 86400) return toQString(formatStatedDuration(value));
     }
     return quantityText(value, range.dimension);
 }

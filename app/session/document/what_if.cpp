@@ -8,6 +8,8 @@
 #include "core/model/platform/location.h"
 #include "core/scenario/cluster/adjustable_platform.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/sites/sites.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -66,10 +68,10 @@ std::uint32_t mostOfferedNodes(std::uint32_t nodes) { return std::max(nodes, std
 // A builder's `count` is its parameter: the nodes of one rack. The run reports a platform that cannot be built.
 void applyNodes(ScenarioFile& file, std::uint64_t count) {
     if (!std::holds_alternative<InlinePlatform>(file.platform) && !hasParameter(file.platform, "nodes")) return;
-    if (std::holds_alternative<Spec>(file.platform))
-        if (const Result<ClusterMeasures> cluster = measureCluster(file)) count *= cluster->nodeStep;
-    const Setting size{kClusterNodes, std::to_string(count)};
-    static_cast<void>(applyClusterSettings(file, {&size, 1}));
+    const Result<MeasuredCluster> cluster = MeasuredCluster::of(file, resolvePlatform(file.platform, file.baseFolder, file.seed));
+    if (!cluster) return;
+    const Setting size{kClusterNodes, std::to_string(count * cluster->measures.nodeStep)};
+    static_cast<void>(applyClusterSettings(file, settingsOfSize(file, *cluster, size), &*cluster));
 }
 
 void applyBandwidth(ScenarioFile& file, double factor) {

@@ -39,6 +39,7 @@ DigestPtr makeDigest(const Run& run, WithFormulas withFormulas) {
     std::future<void> curves = std::async(run.trace->size() > kFewRecords ? std::launch::async : std::launch::deferred,
                                           [&] { addCurvesAndFormulas(run, withFormulas, digest.get()); });
     digest->metrics = computeMetrics(run, digest->responses);
+    digest->least = leastMakespanOf(run, digest->metrics);
     digest->planned = plannedSeconds(run);
     digest->workloads = workloadFigures(run);
     if (isBilled(*run.scenario)) digest->bill = billOf(run, &digest->curves);

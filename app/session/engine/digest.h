@@ -11,6 +11,7 @@
 #include "app/session/engine/work_rate.h"
 #include "core/results/bill/bill.h"
 #include "core/results/prediction/scenario_laws.h"
+#include "core/results/trace/metrics/least_makespan.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/metrics/response_times.h"
 #include "core/results/trace/run.h"
@@ -59,6 +60,7 @@ struct Digest {
     BillCurves curves{};
     std::shared_ptr<const Tariff> tariff{};
     std::string currency{};
+    LeastMakespan least{};
     std::shared_ptr<const JobLedger> jobs{};          // where the scenario isOfJobs()
     std::shared_ptr<const FailureLedger> failures{};  // where anything failed or was given up
     std::shared_ptr<const SystemTotals> system{};     // of a run under a system

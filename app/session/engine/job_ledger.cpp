@@ -59,12 +59,8 @@ void sumUpJobWaits(JobLedger& ledger) {
 bool isWorkflow(const Scenario& scenario) { return scenario.graph->taskCount() > 0 && !scenario.system && !isOfJobs(scenario); }
 
 bool isOfJobs(const Scenario& scenario) {
-    const TaskGraph& graph = *scenario.graph;
-    if (graph.taskCount() == 0 || scenario.system) return false;
-    // One run of a pipeline is a workflow, although its tasks name the pipeline as their user.
-    const bool hasOwners = graph.userCount() > 0 || graph.queueCount() > 0 || graph.estimate(TaskId(0)) > 0;
-    if (hasOwners && !scenario.report.isOfOneRun()) return true;
-    return isBatchPolicy(schedulerOf(scenario, TaskId(0)));
+    if (scenario.graph->taskCount() == 0 || scenario.system) return false;
+    return scenario.work.kind == WorkKind::jobs || scenario.work.hasOwners || isBatchPolicy(schedulerOf(scenario, TaskId(0)));
 }
 
 std::shared_ptr<const JobLedger> jobLedgerOf(const Run& run) {

@@ -12,7 +12,7 @@
 
 namespace loom {
 
-// Whether the tasks are batch jobs: a batch policy schedules them, or they have users, queues or estimates.
+// Whether the window shows the tasks as batch jobs. It also does so for a graph under a batch policy, which then has a queue.
 bool isOfJobs(const Scenario& scenario);
 // Whether it is a task graph or a recorded run, under a scheduler.
 bool isWorkflow(const Scenario& scenario);

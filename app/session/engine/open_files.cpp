@@ -1,6 +1,7 @@
 #include "app/session/engine/open_files.h"
 
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 #include <optional>
 
@@ -17,6 +18,7 @@
 #include "core/import/importer.h"
 #include "core/import/log_importer.h"
 #include "core/io/archive/run_file_open.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/editing/unfinished.h"
 #include "core/scenario/input_kind.h"
@@ -27,10 +29,13 @@
 #include "core/systems/system.h"
 #include "sim/real/image_job.h"
 #include "sim/real/kernels/image_set.h"
+#include "sim/session/overrides.h"
 
 namespace loom {
 
 namespace {
+
+std::atomic<bool> opensAsRunDoes = false;
 
 // What cannot be read here at all, its own reader refuses in better words.
 bool isPlatform(const std::string& path) {
@@ -68,22 +73,25 @@ Result<ScenarioFile> loadForEditing(const std::string& path, ImportCache& import
 // A workload that cannot be resolved is refused. A scenario opens, for it can be corrected in the window.
 Status openScenario(const std::string& path, const QString& platform, OpenedFiles& opened) {
     const QDateTime modified = QFileInfo(opened.path).lastModified();
-    ImportCache imports;
+    const auto cache = std::make_shared<ImportCache>();
+    ImportCache& imports = *cache;
     NamedKeys named;
     Result<ScenarioFile> read = loadForEditing(path, imports, named);
     if (!read) return read.error().in(path);
     opened.workload = isWorkloadAlone(*read, path);
     if (!opened.workload) opened.mark = contentMark(opened.path);
     if (QFileInfo(opened.path).lastModified() != modified) opened.mark.clear();  // what changed meanwhile is seen as changed
-    // The file names no network: one in which transfers share links leaves out least.
-    if (opened.workload && !read->system) read->network = Spec{"max-min", {}};
+    Overrides overrides;
     if (opened.workload && !platform.isEmpty()) {
-        read->platform = FileReference{QFileInfo(platform).absoluteFilePath().toStdString()};
+        overrides.platform = QFileInfo(platform).absoluteFilePath().toStdString();
+        usePlatform(*read, FileReference{overrides.platform});
         opened.platform = platform;
     }
     if (const System* system = opened.workload ? systemOfLog(path) : nullptr) useSystem(*read, {system->entry.name, {}});
-    const bool isLog = opened.workload && replayAsJobLog(*read, {.platform = !platform.isEmpty()}, imports);
-    if (!named.scheduler) scheduleAsTasksCome(*read);
+    ScenarioInput input{path, path, std::move(read), named, cache};
+    const bool isLog = input.followJobLog(overrides), isForWindow = opened.workload && !isLog && !opensAsRunDoes;
+    read = std::move(input.file);
+    if (isForWindow) scheduleAsTasksCome(*read);
     Result<ScenarioPtr> scenario = resolveScenario(*read, nullptr, imports);
     if (!opened.workload)
         for (const std::string& file : filesOutside(path, scenario ? namedFiles(**scenario) : namedFiles(*read)))
@@ -94,11 +102,7 @@ Status openScenario(const std::string& path, const QString& platform, OpenedFile
             scenario = std::move(other);
         }
     }
-    if (scenario && isLog) {
-        if (ScenarioPtr fitted = firstAnswer(sessionHooks(), &SessionHooks::fitToRecord, *scenario)) scenario = std::move(fitted);
-        read->scheduler = (*scenario)->file.scheduler;
-    } else if (scenario && opened.workload && platform.isEmpty() &&
-               ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
+    if (scenario && isForWindow && platform.isEmpty() && ranges::any_of((*scenario)->warnings, tellsOfNarrowNodes)) {
         // The assumed nodes fit the widest task; else the first edit would write tasks of one core into the scenario.
         const Result<ImportedWorkload> tasks = imports.read(path, {});
         if (!tasks) return tasks.error();
@@ -152,6 +156,8 @@ PlatformSource assumedPlatform(const TaskGraph& tasks) {
     if (widest > 1) std::get<Spec>(platform).set("cores", std::to_string(widest));
     return platform;
 }
+
+void openWorkloadsAsRunDoes() { opensAsRunDoes = true; }
 
 bool isOnnxFile(const QString& path) { return path.endsWith(".onnx", Qt::CaseInsensitive); }
 

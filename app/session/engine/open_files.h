@@ -39,6 +39,9 @@ using OpenedFilesPtr = std::shared_ptr<const OpenedFiles>;
 // For a workload that names none: the default one, with the cores of the widest task.
 PlatformSource assumedPlatform(const TaskGraph& tasks);
 
+// From now on, a workload gets the scheduler and the nodes of 'clusterloom run', instead of fifo and assumedPlatform().
+void openWorkloadsAsRunDoes();
+
 bool isOnnxFile(const QString& path);
 
 // Any thread; at least one path. A model is opened with a folder of images, and perhaps a file of labels.

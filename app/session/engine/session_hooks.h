@@ -23,8 +23,6 @@ struct SessionHooks {
     std::optional<Status> (*readOwnFile)(const std::string& path, OpenedFiles&) = nullptr;
     // Another reading of a workload's file that no importer accepts.
     std::shared_ptr<const Scenario> (*resolveOtherWorkload)(const ScenarioFile&, const std::string& path) = nullptr;
-    // The scenario of an opened log, under the scheduler that reproduces its record best.
-    std::shared_ptr<const Scenario> (*fitToRecord)(const std::shared_ptr<const Scenario>&) = nullptr;
     // A sentence that sets a simulation beside what its workload's file has recorded.
     QString (*compareWithRecord)(const Run&) = nullptr;
 };

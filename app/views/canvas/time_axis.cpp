@@ -15,48 +15,16 @@ namespace loom {
 
 namespace {
 
-struct Unit {
-    double nanoseconds;
-    const char* name;
-double least = 1;  // where secondsText begins to use it
-};
-constexpr Unit kUnits[] = {{1, "ns"}, {1e3, "\u00b5s"}, {1e6, "ms"}, {1e9, "s"}, {60e9, "min", 10}, {3600e9, "h", 2},
-                           {86400e9, QT_TRANSLATE_NOOP("TimeUnit", "d"), 2}};
-
-const Unit& unitFor(double ns) {
-    const Unit* best = &kUnits[0];
-    for (const Unit& unit : kUnits) {
-        if (ns >= unit.least * unit.nanoseconds) best = &unit;
-    }
-    return *best;
-}
-
-QString unitName(const Unit& unit) { return QCoreApplication::translate("TimeUnit", unit.name); }
-
-// 1, 2 or 5 times a power of ten; for minutes and hours what divides sixty.
-double roundStep(double raw, const Unit& unit) {
-    if (unit.nanoseconds >= 60e9 && raw > 0.5) {
-        for (const double step : {1.0, 2.0, 5.0, 10.0, 15.0, 30.0}) {
-            if (step >= raw) return step;
-        }
-    }
-    return roundTickStep(raw);
+QString unitName(TimeUnit unit) {
+    return unit.seconds > 3600 ? QCoreApplication::translate("TimeUnit", "d") : QString(unit.symbol).replace(u'u', u'\u00b5');
 }
 
 }  // namespace
 
-double roundTickStep(double least) {
-    const double power = std::pow(10, std::floor(std::log10(least)));
-    for (const double factor : {1.0, 2.0, 5.0}) {
-        if (factor * power >= least * 0.999) return factor * power;
-    }
-    return 10 * power;
-}
-
 QString momentOnAxis(Time time, Time visible) {
 const double zoom = time.seconds() / std::max(visible.seconds(), 1e-9) / 3;
     if (time.isNever()) return momentText(time);
-    if (zoom <= 1) return secondsTextWithin(time.seconds(), visible.seconds());
+    if (zoom <= 1) return secondsTextBeside(time.seconds(), visible.seconds());
     if (zoom <= 10) return quantityText(time.seconds(), Dimension::time);
     return toQString(formatNumber(time.seconds(), 3 + static_cast<int>(std::ceil(std::log10(zoom)))) + " s");
 }
@@ -70,13 +38,14 @@ std::vector<TimeTick> timeTicks(Time begin, Time end, int most) {
     std::vector<TimeTick> ticks;
     const double span = static_cast<double>((end - begin).nanoseconds());
     if (span <= 0 || most < 1) return ticks;
-    const Unit& unit = unitFor(std::max(span, static_cast<double>(end.nanoseconds()) / 1000));
-    const double step = std::max(1.0 / unit.nanoseconds, roundStep(span / unit.nanoseconds / most, unit));
+    const TimeUnit unit = timeUnitFor(std::max(span / 1e9, end.seconds() / 1000));
+    const double nanoseconds = std::round(unit.seconds * 1e9);
+    const double step = std::max(1.0 / nanoseconds, roundTickStep(span / nanoseconds / most, unit));
     const int decimals = std::clamp(static_cast<int>(-std::floor(std::log10(step) + 1e-9)), 0, 6);
-    const double first = std::ceil(static_cast<double>(begin.nanoseconds()) / unit.nanoseconds / step - 1e-9);
+    const double first = std::ceil(static_cast<double>(begin.nanoseconds()) / nanoseconds / step - 1e-9);
     for (int i = 0; i <= most + 1; ++i) {
         const double value = (first + i) * step;
-        const Time at = Time::fromNanoseconds(static_cast<std::int64_t>(std::round(value * unit.nanoseconds)));
+        const Time at = Time::fromNanoseconds(static_cast<std::int64_t>(std::round(value * nanoseconds)));
         if (at > end) break;
         ticks.push_back({at, QLocale().toString(value, 'f', decimals) + QLatin1Char(' ') + unitName(unit)});
     }

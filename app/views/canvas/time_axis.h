@@ -6,6 +6,7 @@
 #include <QString>
 
 #include "core/base/time.h"
+#include "core/io/report/number_formats.h"
 
 class QPainter;
 class QRect;
@@ -16,9 +17,6 @@ namespace loom {
 QString momentOnAxis(Time time, Time visible);
 // "12 s to 25 s (13 s)", with the digits that tell the two apart.
 QString intervalText(Time begin, Time end);
-
-// The first of 1, 2 or 5 times a power of ten that reaches `least`, which is positive.
-double roundTickStep(double least);
 
 struct TimeTick {
     Time at;

@@ -377,7 +377,7 @@ void InspectorPanel::showRun() {
             facts.add(tr("Mean response time"), briefSeconds(digest->responses->mean));
             facts.add(tr("p99 response time"), briefSeconds(digest->responses->p99));
         }
-        if (!digest->system) facts.add(tr("Lower bound"), briefSeconds(std::max(m.criticalPathSeconds, m.areaBound)));
+        if (!digest->system && digest->least.seconds > 0) facts.add(tr("Lower bound"), briefSeconds(digest->least.seconds));
         if (traits.hasThroughput) facts.add(tr("Utilisation"), tr("%1 %").arg(m.utilisation * 100, 0, 'f', 1));
         facts.add(tr("Data moved"), quantityText(m.bytesMoved, Dimension::bytes));
         const std::size_t preempted = digest->jobs ? digest->jobs->counts.preemptions : 0;

@@ -77,7 +77,7 @@ void RuleSection::showDecisions() {
         html += QStringLiteral(
                     "<p style='margin:5px 0 0 0;color:%1'><a href='%2' style='color:%3;text-decoration:none'>%4</a>&nbsp; %5</p>")
                     .arg((i < passed ? colors.text : colors.mutedText).name(), QString::number(timeOf(all[i]).nanoseconds()),
-                         colors.accent.name(), secondsTextWithin(timeOf(all[i]).seconds(), run.trace->end().seconds()),
+                         colors.accent.name(), secondsTextBeside(timeOf(all[i]).seconds(), run.trace->end().seconds()),
                          ruleText(run, all[i]).toHtmlEscaped());
     setText(html);
 }

@@ -49,7 +49,7 @@ TaskStory::TaskStory(const ViewState& view, const TaskReasons& reasons)
 QString TaskStory::nodeName(NodeId node) const { return RecordText::node(node, *scenario_.platform, view_.aliases()); }
 
 QString TaskStory::timeText(Time time) const {
-    return isOfJobs(scenario_) ? clockText(time, scenario_.begins()) : secondsTextWithin(time.seconds(), view_.end().seconds());
+    return isOfJobs(scenario_) ? clockText(time, scenario_.begins()) : secondsTextBeside(time.seconds(), view_.end().seconds());
 }
 
 QString TaskStory::title() const {
@@ -79,7 +79,7 @@ QString TaskStory::lostResult(const TaskMoment& moment) const {
     }
     return (moment.nodeDown ? tr("Its result was stored only on %1, which went down at %2, and %3 still needed it.")
                             : tr("The last replica of its result was lost with %1, and at %2 %3 needed it again."))
-        .arg(nodeName(moment.node), secondsTextWithin(moment.at.seconds(), view_.end().seconds()), who);
+        .arg(nodeName(moment.node), secondsTextBeside(moment.at.seconds(), view_.end().seconds()), who);
 }
 
 TaskStory::Paragraph TaskStory::isItRight() const {
@@ -102,7 +102,7 @@ TaskStory::Paragraph TaskStory::whyAgain() const {
     if (secondAttempt())
         return {tr("Why again?"),
                 tr("The first attempt exceeded the scenario's straggler threshold, so a speculative attempt began at %1.")
-                    .arg(secondsTextWithin(move_->at.seconds(), view_.end().seconds()))};
+                    .arg(secondsTextBeside(move_->at.seconds(), view_.end().seconds()))};
     if (loss == nullptr) return {};
     const QString question = move_ == nullptr || move_->attempt == 0 ? tr("What happened?") : tr("Why again?");
     for (const TaskMoment& moment : reasons_.way)
@@ -138,7 +138,7 @@ QString TaskStory::comparedWith(const std::string& node) const {
             return isOfNode(crash, id, *scenario_.platform) && crash.at <= at && at - crash.at < crash.repair;
         });
         return (down ? tr("Here %1 was down at %2.") : tr("Here %1 was not among the possible nodes at %2."))
-            .arg(name, secondsTextWithin(at.seconds(), view_.end().seconds()));
+            .arg(name, secondsTextBeside(at.seconds(), view_.end().seconds()));
     }
     const Candidate* chosen = chosenOf(decision);
     if (chosen == nullptr || runnerUp(decision) == nullptr) return tr("This rule does not compare nodes.");
@@ -154,7 +154,7 @@ TaskStory::Paragraph TaskStory::whyNotAsBefore() const {
     const std::string& node = view_.ghost()->scenario->platform->node(there->node).name;
     if (node == scenario_.platform->node(move_->node).name) return {};
     const QString before = tr("In the baseline it began on %1, at %2.")
-                               .arg(view_.nameOf(node), secondsTextWithin(there->at.seconds(), view_.end().seconds()));
+                               .arg(view_.nameOf(node), secondsTextBeside(there->at.seconds(), view_.end().seconds()));
     return {tr("Why not %1?").arg(view_.nameOf(node)), joinedSentences({before, comparedWith(node)})};
 }
 

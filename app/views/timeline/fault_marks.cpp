@@ -12,6 +12,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/scenario/failures/failures_file.h"
+#include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
 
@@ -94,7 +95,8 @@ void addPlan(const Run& run, const picture::Aliases& aliases, const TimeScale& r
         if (!crashTimes.insert(at).second) return TimeMark{at};
         QStringList names;
         for (const NodeCrash& each : plan.crashes)
-            if (each.scope != FaultScope::disk && plannedTime(each, run) == at) names << toQString(aliases.nameOf(each.node));
+            if (each.scope != FaultScope::disk && plannedTime(each, run) == at)
+                names << messageText(faultSubjectTitle(each.scope, std::string(aliases.nameOf(each.node))));
         TimeMark mark = failureMark(crashForm(crash.scope), names, at, run);
         mark.handle = index;
         return mark;

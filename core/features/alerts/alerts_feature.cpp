@@ -102,6 +102,7 @@ CoreFeature alertsCoreFeature() {
     feature.addResolveSteps = addAlertsResolveSteps;
     feature.addCheckerRules = addAlertCheckerRules;
     feature.addMetrics = [](Listing<MeasureDef>& metrics) { metrics.add(kAtEnd, alertMeasures()); };
+    feature.metricsOfPart = metricsOfRuleOrGoal;
     feature.addPartMetrics = addRuleAndGoalMetrics;
     feature.detailToMeasure = detailForAlertMetric;
     feature.addSections = addMonitoringSection;

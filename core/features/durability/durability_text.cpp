@@ -27,13 +27,11 @@ std::string chanceTextBelow(double chance, double greater) {
 std::string ninesText(double chance) { return chance > 0 ? digitsText(ninesOf(chance), std::chars_format::fixed, 1) : "-"; }
 
 std::string longTimeText(double seconds) {
-    constexpr double kDay = 86400, kYear = 365.25 * kDay;
+    constexpr double kYear = 365.25 * 86400;
     if (!std::isfinite(seconds)) return "never";
     if (seconds >= 1e6 * kYear) return digitsText(seconds / kYear, std::chars_format::scientific, 2) + " y";
     if (seconds >= kYear) return formatNumber(seconds / kYear, 3) + " y";
-    if (seconds >= 2 * kDay) return formatNumber(seconds / kDay, 3) + " d";
-    if (seconds >= 7200) return formatNumber(seconds / 3600, 3) + " h";
-    return seconds >= 120 ? formatNumber(seconds / 60, 3) + " min" : formatNumber(seconds, 3) + " s";
+    return formatDuration(seconds);
 }
 
 }  // namespace loom

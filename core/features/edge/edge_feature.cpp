@@ -22,16 +22,20 @@ void addEdgeScenarioKeys(Listing<KeyGroup<ScenarioFile>>& keys) {
     keys.add("deployment", {{"edgeDevices", describeSettings<EdgeDeviceSpecs, describeEdgeDevices>}});
 }
 
-void addEdgeResolveSteps(Listing<ResolveStep>& steps) { steps.add("savePoints", {{"edgeDevices", resolveEdgeDevices}}); }
+void classifyRequests(Scenario& scenario) {
+    if (scenario.work.kind == WorkKind::system || !hasDeviceRequests(scenario)) return;
+    scenario.work.kind = WorkKind::requests;
+    scenario.work.requestTime = "p99RequestTime";
+    if (scenario.work.metric != "missedDeadlines") scenario.work.metric = scenario.work.requestTime;
+}
+
+void addEdgeResolveSteps(Listing<ResolveStep>& steps) {
+    steps.add("savePoints", {{"edgeDevices", resolveEdgeDevices}, {"requests", warningStep<classifyRequests>}});
+}
 
 void addEdgeSection(Listing<RunSection>& sections) {
     sections.add("fates",
                  {{"edge", [](const RunSectionInput& in) { return measuredEdge(in.measures) != nullptr; }, edgeSection}});
-}
-
-std::optional<RelativeGoal> goalOfRequests(const Scenario& scenario) {
-    if (!hasDeviceRequests(scenario)) return std::nullopt;
-    return RelativeGoal{"p99RequestTime", "p99RequestTime <= "};
 }
 
 }  // namespace
@@ -62,7 +66,6 @@ CoreFeature edgeCoreFeature() {
     feature.addMetrics = addEdgeMetrics;
     feature.addSections = addEdgeSection;
     feature.addLaws = addOffloadLaw;
-    feature.defaultGoal = goalOfRequests;
     feature.addClients = [](const ScenarioFile& file, std::vector<std::string>& selections) {
         for (const EdgeDeviceSpec& spec : file.of<EdgeDeviceSpecs>()) selections.push_back(spec.on);
     };

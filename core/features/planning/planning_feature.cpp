@@ -6,9 +6,9 @@ namespace loom {
 namespace {
 
 void addPlanningMetrics(Listing<MeasureDef>& metrics) {
-    metrics.add("cost", {{"monthlyCost", Text(), MeasureUnit::money, "the bill for 730 hours of the same load", monthlyCostOf,
-                          MeasureListing::onRequest, Text("prices and a steady load, such as requests, a stream or a job queue"),
-                          detailForMonthlyCost}});
+    metrics.add("cost", {{"monthlyCost", Text(), MeasureUnit::money, Better::less, "the bill for 730 hours of the same load",
+                          monthlyCostOf, MeasureListing::onRequest,
+                          Text("prices and a steady load, such as requests, a stream or a job queue"), detailForMonthlyCost}});
 }
 
 }  // namespace

@@ -68,18 +68,15 @@ std::optional<RelativeGoal> goalOfJobQueue(const RunMeasures& today) {
                         std::min(60.0, today.metrics().makespan / 100)};
 }
 
-bool hasArrivingWork(const Scenario& scenario) {
-    return firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario) || isJobQueue(*scenario.graph);
-}
+bool hasArrivingWork(const Scenario& scenario) { return scenario.work.kind == WorkKind::requests || isPlannedByWaits(scenario); }
 
 std::optional<RelativeGoal> goalOfArrivingWork(const RunMeasures& today) {
     const Scenario& scenario = *today.run().scenario;
-    std::optional<RelativeGoal> goal = firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario);
-    if (!goal) return isJobQueue(*scenario.graph) ? goalOfJobQueue(today) : std::nullopt;
-    const Result<MeasureValue> time = today.value(goal->metric);
+    if (scenario.work.kind != WorkKind::requests) return isPlannedByWaits(scenario) ? goalOfJobQueue(today) : std::nullopt;
+    const char* metric = scenario.work.requestTime;
+    const Result<MeasureValue> time = today.value(metric);
     if (!time) return std::nullopt;
-    goal->today = time->value;
-    return goal;
+    return RelativeGoal{metric, metric + std::string(" <= "), time->value};
 }
 
 Message missedDeadlinesIn(const RunMeasures& of) {
@@ -147,7 +144,9 @@ DefaultGoals defaultGoalsOf(const RunMeasures& today) {
     return goals;
 }
 
-bool isJobQueue(const TaskGraph& graph) { return arrivesAsJobs(graph) && graph.taskCount() >= kLeastArrivingJobs; }
+bool isPlannedByWaits(const Scenario& scenario) {
+    return scenario.work.kind == WorkKind::jobs && scenario.graph->taskCount() >= kLeastArrivingJobs;
+}
 
 std::optional<double> loadPeriodOf(const RunMeasures& measures) {
     const Scenario& scenario = *measures.run().scenario;

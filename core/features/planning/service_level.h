@@ -13,6 +13,15 @@ namespace loom {
 
 inline constexpr const char* kQueueWait = "p95(wait)";
 
+// A limit on a time that follows from its value on today's cluster.
+struct RelativeGoal {
+    const char* metric = "makespan";
+    std::string wording = "end within ";  // the goal's text up to its limit
+    double today = 0;                     // s
+    double factor = 1.05;                 // the limit over `today`
+    double least = 0;                     // s, the lowest limit
+};
+
 // The goals of a plan for which the user gives none. At least one of `stated` and `relative` is set.
 struct DefaultGoals {
     std::string stated{};  // separated by semicolons
@@ -22,8 +31,8 @@ struct DefaultGoals {
 // The run must have the records of its tasks.
 DefaultGoals defaultGoalsOf(const RunMeasures& today);
 
-// Whether the tasks are jobs that arrive over time and mostly do not depend on each other.
-bool isJobQueue(const TaskGraph& graph);
+// Whether the work is jobs, and enough of them for a percentile of their waits.
+bool isPlannedByWaits(const Scenario& scenario);
 // Of a steady load, the time in s whose work the run contains. None for work that is done once.
 std::optional<double> loadPeriodOf(const RunMeasures& measures);
 

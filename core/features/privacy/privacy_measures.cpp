@@ -42,22 +42,24 @@ constexpr Text kNeedsBaseline =
 constexpr Text kNeedsPricedBaseline = Text("prices, and all that privacyDelay needs");
 
 constexpr MeasureDef kPrivacyMeasures[] = {
-    {"residencyViolations", Text(), MeasureUnit::count, "attempts, transfers, replicas and checkpoints that broke a privacy rule",
-     ofPrivacyAudit<&PrivacyAudit::violations>, MeasureListing::always, kNeedsPrivacyRecords, withAllRecords},
-    {"restrictedBytes", Text(), MeasureUnit::bytes, "data under a privacy rule that moved between nodes",
+    {"residencyViolations", Text(), MeasureUnit::count, Better::less,
+     "attempts, transfers, replicas and checkpoints that broke a privacy rule", ofPrivacyAudit<&PrivacyAudit::violations>,
+     MeasureListing::always, kNeedsPrivacyRecords, withAllRecords},
+    {"restrictedBytes", Text(), MeasureUnit::bytes, Better::neither, "data under a privacy rule that moved between nodes",
      ofPrivacyAudit<&PrivacyAudit::restrictedBytes>, MeasureListing::always, kNeedsPrivacyRecords, withAllRecords},
-    {"residencyBound", Text(), MeasureUnit::seconds, "lower bound: restricted work spread over the cores that may do it",
-     readResidencyBound, MeasureListing::always, Text("privacy rules that are enforced")},
+    {"residencyBound", Text(), MeasureUnit::seconds, Better::neither,
+     "lower bound: restricted work spread over the cores that may do it", readResidencyBound, MeasureListing::always,
+     Text("privacy rules that are enforced")},
 };
 
 constexpr MeasureDef kBaselineMeasures[] = {
-    {"baselineMakespan", Text(), MeasureUnit::seconds, "makespan of the same scenario without its privacy rules",
+    {"baselineMakespan", Text(), MeasureUnit::seconds, Better::less, "makespan of the same scenario without its privacy rules",
      [](const RunMeasures& of) { return of.run().baselineMakespan; }, MeasureListing::always, kNeedsBaseline},
-    {"privacyDelay", Text(), MeasureUnit::seconds, "makespan - baselineMakespan", readPrivacyDelay, MeasureListing::always,
-     kNeedsBaseline},
-    {"baselineCost", Text(), MeasureUnit::money, "the bill of the same scenario without its privacy rules",
+    {"privacyDelay", Text(), MeasureUnit::seconds, Better::less, "makespan - baselineMakespan", readPrivacyDelay,
+     MeasureListing::always, kNeedsBaseline},
+    {"baselineCost", Text(), MeasureUnit::money, Better::less, "the bill of the same scenario without its privacy rules",
      [](const RunMeasures& of) { return of.run().baselineCost; }, MeasureListing::forBills, kNeedsPricedBaseline, detailForBill},
-    {"privacyCost", Text(), MeasureUnit::money, "cost - baselineCost", readPrivacyCost, MeasureListing::forBills,
+    {"privacyCost", Text(), MeasureUnit::money, Better::less, "cost - baselineCost", readPrivacyCost, MeasureListing::forBills,
      kNeedsPricedBaseline, detailForBill},
 };
 

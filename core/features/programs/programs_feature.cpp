@@ -83,14 +83,15 @@ void addProgramSections(Listing<RunSection>& sections) {
 }
 
 // A variation may run another built-in program under the same name.
-std::optional<std::vector<std::string>> metricKeysOfProgram(const Scenario& scenario, const std::string& name) {
+std::optional<std::vector<MeasureDef>> metricsOfProgram(const Scenario& scenario, const std::string& name) {
     const ProgramInstance* instance = scenario.population != nullptr ? scenario.population->find(name) : nullptr;
     if (instance == nullptr) return std::nullopt;
     const Program& own = *instance->program;
-    std::vector<std::string> keys;
-    for (const Program& program : own.script != nullptr ? std::span(&own, 1) : std::span<const Program>(programRegistry()))
-        for (const MeasureDef& metric : program.words.figures) keys.push_back(figureKey(metric.name));
-    return keys;
+    std::vector<MeasureDef> metrics = own.words.figures;
+    for (const Program& program :
+         own.script != nullptr ? std::span<const Program>() : std::span<const Program>(programRegistry()))
+        metrics.insert(metrics.end(), program.words.figures.begin(), program.words.figures.end());
+    return metrics;
 }
 
 std::optional<double> typicalDetectionOf(const Scenario& scenario) {
@@ -118,7 +119,7 @@ CoreFeature programsCoreFeature() {
     feature.addFileChecks = addProgramsFileChecks;
     feature.addResolveSteps = addProgramsResolveSteps;
     feature.addCheckerRules = addProgramRules;
-    feature.metricKeysOfPart = metricKeysOfProgram;
+    feature.metricsOfPart = metricsOfProgram;
     feature.addSections = addProgramSections;
     feature.expectedDetectionTime = typicalDetectionOf;
     feature.addShortcomings = [](Listing<ShortcomingRule>& rules) {

@@ -6,6 +6,7 @@
 
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/quantum/quantum_figures.h"
 #include "core/features/quantum/quantum_job.h"
 #include "core/features/quantum/quantum_laws.h"
@@ -138,9 +139,10 @@ std::shared_ptr<RecordSink> QuantumPlan::tally() const { return std::make_shared
 Message QuantumPlan::summary(std::span<const Figure> all, double makespan) const {
     const auto valueOf = [&](const char* name) { return figureValue(all, name).value_or(0); };
     if (valueOf("iterations") < loop.iterations) return {};
-    return Message("The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.",
-                   {Message::duration(makespan, makespan), Message::duration(valueOf("queueWait"), makespan),
-                    formatMoney(valueOf("cost"), currency)});
+    return Message(
+        "The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.",
+        {Message::verbatim(formatDuration(makespan, 3, makespan)),
+         Message::verbatim(formatDuration(valueOf("queueWait"), 3, makespan)), formatMoney(valueOf("cost"), currency)});
 }
 
 System quantumSystem() {

@@ -37,10 +37,10 @@ std::optional<double> readSpotReclaims(const RunMeasures& of) {
 }
 
 void addScalingMetrics(Listing<MeasureDef>& metrics) {
-    metrics.add("preemptions", {{"scaleSteps", Text(), MeasureUnit::count, "steps of the autoscaler", readScaleSteps,
-                                 MeasureListing::ifAny, Text("the records of nodes")},
-                                {"spotReclaims", Text(), MeasureUnit::count, "times a spot node was taken back", readSpotReclaims,
-                                 MeasureListing::ifAny, Text("the records of nodes")}});
+    metrics.add("preemptions", {{"scaleSteps", Text(), MeasureUnit::count, Better::less, "steps of the autoscaler",
+                                 readScaleSteps, MeasureListing::ifAny, Text("the records of nodes")},
+                                {"spotReclaims", Text(), MeasureUnit::count, Better::less, "times a spot node was taken back",
+                                 readSpotReclaims, MeasureListing::ifAny, Text("the records of nodes")}});
 }
 
 void addScalingSection(Listing<RunSection>& sections) {

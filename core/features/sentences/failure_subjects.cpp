@@ -1,14 +1,15 @@
 #include "core/features/sentences/failure_subjects.h"
 
 #include <algorithm>
-#include <cmath>
 #include <optional>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
+#include "core/base/units.h"
 #include "core/features/sentences/typed_phrases.h"
 #include "core/model/cost/places.h"
+#include "core/model/platform/location.h"
 #include "core/scenario/failures/fault_targets.h"
 
 namespace loom {
@@ -43,6 +44,14 @@ std::optional<FaultScope> scopeOfNoun(const SentenceParts& said) {
 void acceptNouns(SentenceParts& said, FaultScope wanted) {
     for (const auto& [scope, nouns] : kNounsOfScopes)
         if (scope == wanted || (wanted == FaultScope::disk && scope == FaultScope::node)) said.accept(nouns);
+}
+
+// Otherwise "zone" is only another word for a region.
+bool hasZonesWithinRegions(const Scenario& scenario) {
+    for (std::size_t n = 0; scenario.platform && n < scenario.platform->nodeCount(); ++n)
+        if (const NodeLocation at = locationOf(scenario.platform->node(NodeId(n))); !at.zone.empty() && at.zone != at.region)
+            return true;
+    return false;
 }
 
 // By vertex of the topology: the one of that name, or else the nodes of that label or group and the switches next to them.
@@ -86,7 +95,8 @@ std::vector<FailureSubject> saidSubjects(SentenceParts& said, const Scenario& sc
         all.push_back({scope, name.meaning});
     }
     if (all.empty() && !noun) said.complain(Message("Say which node, by its name."));
-    if (all.empty()) all.push_back({noun.value_or(FaultScope::node), "*"});
+    const bool ofZones = noun == FaultScope::region && said.about("zone*|site*|可用区|站点") && hasZonesWithinRegions(scenario);
+    if (all.empty()) all.push_back({noun.value_or(FaultScope::node), ofZones ? kEveryZone : "*"});
     if (all.front().scope == FaultScope::domain && scenario.file.failures.domains.empty())
         said.complain(Message("Say first which nodes form a failure domain: “n0 and n1 share a power feed”."));
     for (const FailureSubject& subject : all) {
@@ -105,21 +115,27 @@ std::vector<FailureSubject> chosenSubjects(SentenceParts& said, const Scenario& 
     const bool counted = several || share;
     std::vector<FailureSubject> all;
     for (const FailureSubject& subject : saidSubjects(said, scenario)) {
-        const bool whole = !counted && (said.about(kAllOfThem) || (subject.name != "*" && !said.about(kOneOfThem)));
+        const bool ofZones = subject.scope == FaultScope::region && subject.name == kEveryZone,
+                   ofAll = ofZones || subject.name == "*";
+        const bool whole = !counted && (said.about(kAllOfThem) || (!ofAll && !said.about(kOneOfThem)));
         if (!whole && !counted &&
             said.about("nodes|machines|servers|computers|hosts|workers|disks|drives|racks|regions|zones|sites"))
             said.complain(Message("Say how many, such as “2 nodes” or “all nodes”."));
         const bool single =
             !scenario.platform || (subject.scope == FaultScope::node && scenario.platform->find(subject.name).valid());
         if (single && counted) said.complain(Message("Say either how many or which."));
-        if (single || (whole && !oneByOne)) {
+        if (single || (whole && (!oneByOne || subject.name.find("..") == std::string::npos))) {
             all.push_back(subject);
             continue;
         }
         const std::vector<FaultTarget> found = saidTargets(said, scenario, subject.scope, subject.name);
-        const double part = std::max(1.0, std::round(share.value_or(0) * static_cast<double>(found.size())));
-        const std::size_t wanted = whole ? found.size() : static_cast<std::size_t>(several.value_or(part));
+        const std::size_t wanted = whole ? found.size() : static_cast<std::size_t>(several.value_or(1));
         if (wanted > found.size()) said.complain(Message("There are only %1 of them.", {found.size()}));
+        if (share || ofZones) {
+            const std::string amount = share ? formatNumber(100 * *share, 9) + "%" : std::to_string(wanted);
+            all.push_back({subject.scope, partOfTargets(amount, subject.scope, subject.name)});
+            continue;
+        }
         for (std::size_t i = 0; i < std::min(wanted, found.size()); ++i) all.push_back({subject.scope, found[i].name});
     }
     return all;

@@ -24,7 +24,8 @@ struct FailureSubject {
 // The named subjects, or else * for the noun's scope. "The nodes of rack1" fail independently, and "rack1" as a whole.
 std::vector<FailureSubject> saidSubjects(SentenceParts& said, const Scenario& scenario);
 // The subjects of a failure at a stated time. "A node" is the first and "2 nodes" the first two, unless the sentence speaks of
-// all. With `oneByOne` every subject has a single name.
+// all. A share, all of them and zones are not named, so that they mean the same at another size. `oneByOne` splits a range of
+// nodes.
 std::vector<FailureSubject> chosenSubjects(SentenceParts& said, const Scenario& scenario, bool oneByOne);
 // Names with blanks between them, or * for all nodes. "A node" stands for all only in what `recurs` again and again.
 std::string selectedNodes(SentenceParts& said, bool recurs = false);

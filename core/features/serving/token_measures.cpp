@@ -17,16 +17,16 @@ std::optional<double> billedPerMillionTokens(const RunMeasures& of) {
 }  // namespace
 
 void addTokenMetrics(Listing<MeasureDef>& metrics) {
-    metrics.add("costPerTask", {{"costPerMillionTokens", Text(), MeasureUnit::money,
+    metrics.add("costPerTask", {{"costPerMillionTokens", Text(), MeasureUnit::money, Better::less,
                                  "cost / millions of prompt and output tokens", billedPerMillionTokens<&Bill::cost, true>,
                                  MeasureListing::forBills, Text("prices and a served language model"), detailForBill},
-                                {"costPerMillionOutputTokens", Text(), MeasureUnit::money, "cost / millions of output tokens",
-                                 billedPerMillionTokens<&Bill::cost, false>, MeasureListing::forBills,
-                                 Text("prices and a served language model"), detailForBill}});
-    metrics.add("energyPerTask", {{"energyPerMillionTokens", Text(), MeasureUnit::joules,
+                                {"costPerMillionOutputTokens", Text(), MeasureUnit::money, Better::less,
+                                 "cost / millions of output tokens", billedPerMillionTokens<&Bill::cost, false>,
+                                 MeasureListing::forBills, Text("prices and a served language model"), detailForBill}});
+    metrics.add("energyPerTask", {{"energyPerMillionTokens", Text(), MeasureUnit::joules, Better::less,
                                    "energy / millions of prompt and output tokens", billedPerMillionTokens<&Bill::energy, true>,
                                    MeasureListing::forBills, Text("power data and a served language model"), detailForBill},
-                                  {"energyPerMillionOutputTokens", Text(), MeasureUnit::joules,
+                                  {"energyPerMillionOutputTokens", Text(), MeasureUnit::joules, Better::less,
                                    "energy / millions of output tokens", billedPerMillionTokens<&Bill::energy, false>,
                                    MeasureListing::forBills, Text("power data and a served language model"), detailForBill}});
 }

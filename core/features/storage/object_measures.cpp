@@ -17,10 +17,11 @@ std::optional<double> ofObjectStore(const RunMeasures& of) {
 }
 
 template <auto figure>
-constexpr MeasureDef objectMeasure(const char* name, MeasureUnit unit, const char* description) {
+constexpr MeasureDef objectMeasure(const char* name, MeasureUnit unit, Better better, const char* description) {
     return {name,
             Text(),
             unit,
+            better,
             description,
             ofObjectStore<figure>,
             MeasureListing::always,
@@ -28,15 +29,20 @@ constexpr MeasureDef objectMeasure(const char* name, MeasureUnit unit, const cha
 }
 
 constexpr MeasureDef kObjectMeasures[] = {
-    objectMeasure<&ObjectTraffic::gets>("objectGets", MeasureUnit::count, "requests that read from the object store"),
-    objectMeasure<&ObjectTraffic::puts>("objectPuts", MeasureUnit::count, "requests that write to the object store"),
-    objectMeasure<&ObjectTraffic::throttled>("objectsThrottled", MeasureUnit::count,
+    objectMeasure<&ObjectTraffic::gets>("objectGets", MeasureUnit::count, Better::neither,
+                                        "requests that read from the object store"),
+    objectMeasure<&ObjectTraffic::puts>("objectPuts", MeasureUnit::count, Better::neither,
+                                        "requests that write to the object store"),
+    objectMeasure<&ObjectTraffic::throttled>("objectsThrottled", MeasureUnit::count, Better::less,
                                              "reads and writes that waited for the object store's limit of requests"),
-    objectMeasure<&ObjectTraffic::storedBytes>("objectBytes", MeasureUnit::bytes, "data in the object store, at the end"),
-    objectMeasure<&ObjectTraffic::hitRate>("cacheHitRate", MeasureUnit::share,
+    objectMeasure<&ObjectTraffic::storedBytes>("objectBytes", MeasureUnit::bytes, Better::less,
+                                               "data in the object store, at the end"),
+    objectMeasure<&ObjectTraffic::hitRate>("cacheHitRate", MeasureUnit::share, Better::more,
                                            "of the files that nodes read, those from their own cache"),
-    objectMeasure<&ObjectTraffic::hitBytes>("cacheHitBytes", MeasureUnit::bytes, "data that nodes read from their own cache"),
-    objectMeasure<&ObjectTraffic::evictions>("cacheEvictions", MeasureUnit::count, "files that left a cache to free space"),
+    objectMeasure<&ObjectTraffic::hitBytes>("cacheHitBytes", MeasureUnit::bytes, Better::more,
+                                            "data that nodes read from their own cache"),
+    objectMeasure<&ObjectTraffic::evictions>("cacheEvictions", MeasureUnit::count, Better::less,
+                                             "files that left a cache to free space"),
 };
 
 }  // namespace

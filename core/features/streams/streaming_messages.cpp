@@ -16,12 +16,15 @@ constexpr RuleText kStreamingRuleTexts[] = {
     {Text("A checkpoint of the first %1 events is complete after %2."),
      {kAsNumber, kAsTime},
      Noun::number,
-     {"checkpoints", Text("checkpoints")}},
-    {Text("The whole job restarts, because %task has failed on %node."), {}, Noun::number, {"restarts", Text("restarts")}},
+     {"checkpoints", Text("checkpoints"), MeasureUnit::number, Better::neither}},
+    {Text("The whole job restarts, because %task has failed on %node."),
+     {},
+     Noun::number,
+     {"restarts", Text("restarts"), MeasureUnit::number, Better::less}},
     {Text("The job restarts to change its subtasks: it had %1 and gets %2."),
      {kAsNumber, kAsNumber},
      Noun::number,
-     {"rescalings", Text("rescalings")}},
+     {"rescalings", Text("rescalings"), MeasureUnit::number, Better::less}},
     {Text("The sources rewind to the checkpoint after event %1, so %2 events are replayed."), {kAsNumber, kAsNumber}},
     {Text("The job resumes with a lag of %1 events. It can process %2 a second, and %3 arrive."),
      {kAsNumber, kAsNumber, kAsNumber}},
@@ -35,11 +38,11 @@ constexpr RuleText kStreamingRuleTexts[] = {
     {Text("A checkpoint expires, because it is not complete after %1."),
      {kAsTime},
      Noun::number,
-     {"expiredCheckpoints", Text("checkpoints expired")}},
+     {"expiredCheckpoints", Text("checkpoints expired"), MeasureUnit::number, Better::less}},
     {Text("The whole job restarts, because more checkpoints have expired in a row than it tolerates."),
      {},
      Noun::number,
-     {"restarts", Text("restarts")}},
+     {"restarts", Text("restarts"), MeasureUnit::number, Better::less}},
 };
 static_assert(std::size(kStreamingRuleTexts) == static_cast<std::size_t>(StreamingRule::failedByCheckpoints) + 1);
 
@@ -49,7 +52,7 @@ constexpr GaugeText kStreamingGaugeTexts[kStreamingGauges] = {
     {{"inputRate", Text("events arriving per second")}},
     {{"readRate", Text("events read per second")}},
     {{"latency", Text("end-to-end latency")}, kAsTime},
-    {{"subtasks", Text("subtasks")}, kAsNumber, false, {"maxSubtasks", Text("most subtasks")}},
+    {{"subtasks", Text("subtasks")}, kAsNumber, false, {"maxSubtasks", Text("most subtasks"), MeasureUnit::number, Better::less}},
     {{"events", Text("events arrived")}},
     {{"eventsRead", Text("events read")}},
     {{"maxLag", Text("largest lag")}},
@@ -64,15 +67,15 @@ constexpr GaugeText kStreamingGaugeTexts[kStreamingGauges] = {
 };
 
 constexpr MeasureDef kStreamingFigureTexts[] = {
-    {"throughput", Text("throughput"), MeasureUnit::perSecond},
-    {"capacity", Text("bottleneck rate"), MeasureUnit::perSecond},
-    {"backpressure", Text("time under backpressure"), MeasureUnit::share},
-    {"meanSubtasks", Text("mean subtasks")},
-    {"checkpointTime", Text("longest checkpoint"), MeasureUnit::seconds},
-    {"replayedEvents", Text("events replayed")},
-    {"downtime", Text("time spent restarting"), MeasureUnit::seconds},
-    {"catchUpTime", Text("longest time to catch up"), MeasureUnit::seconds},
-    {"crashCatchUpTime", Text("time to catch up after a typical crash"), MeasureUnit::seconds},
+    {"throughput", Text("throughput"), MeasureUnit::perSecond, Better::more},
+    {"capacity", Text("bottleneck rate"), MeasureUnit::perSecond, Better::more},
+    {"backpressure", Text("time under backpressure"), MeasureUnit::share, Better::less},
+    {"meanSubtasks", Text("mean subtasks"), MeasureUnit::number, Better::less},
+    {"checkpointTime", Text("longest checkpoint"), MeasureUnit::seconds, Better::less},
+    {"replayedEvents", Text("events replayed"), MeasureUnit::number, Better::less},
+    {"downtime", Text("time spent restarting"), MeasureUnit::seconds, Better::less},
+    {"catchUpTime", Text("longest time to catch up"), MeasureUnit::seconds, Better::less},
+    {"crashCatchUpTime", Text("time to catch up after a typical crash"), MeasureUnit::seconds, Better::less},
 };
 
 }  // namespace
@@ -82,9 +85,15 @@ SystemTexts streamingTexts() {
                       {std::begin(kStreamingRuleTexts), std::end(kStreamingRuleTexts)},
                       {std::begin(kStreamingGaugeTexts), std::end(kStreamingGaugeTexts)},
                       {std::begin(kStreamingFigureTexts), std::end(kStreamingFigureTexts)}};
-    for (const GaugeText& gauge : kStreamingGaugeTexts)
-        texts.figures.push_back(
-            {gauge.words.name, gauge.words.title, gauge.dimension == kAsTime ? MeasureUnit::seconds : MeasureUnit::number});
+    for (const GaugeText& gauge : kStreamingGaugeTexts) {
+        // All other gauges measure lag, latency or resources.
+        const std::string_view name = gauge.words.name;
+        const Better better = name == "events" || name == "inputRate"      ? Better::neither
+                              : name == "eventsRead" || name == "readRate" ? Better::more
+                                                                           : Better::less;
+        texts.figures.push_back({gauge.words.name, gauge.words.title,
+                                 gauge.dimension == kAsTime ? MeasureUnit::seconds : MeasureUnit::number, better});
+    }
     return texts;
 }
 

@@ -9,69 +9,44 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
-#include "core/extension/core_feature.h"
-#include "core/model/graph/graph_measures.h"
 #include "core/results/measures/metric_title.h"
-#include "core/results/measures/rough_duration.h"
-#include "core/results/measures/service_needs.h"
-#include "core/results/measures/task_statistic.h"
 #include "core/scenario/operations/saved_questions.h"
 
 namespace loom {
 
-RankMetric::RankMetric(const std::string& metric, const Scenario* scenario) : name(metric) {
-    // Words instead of declarations, because programs and systems name metrics of their own.
+namespace {
+
+// A guess for a user's own metric that states no direction.
+bool soundsLikeGain(const std::string& name) {
     constexpr std::string_view kGains[]{"utilisation",    "throughput",  "goodput",   "speedup",  "efficiency",
                                         "availability",   "successrate", "locality",  "cachehit", "batterylife",
                                         "effectiveshare", "accuracy",    "committed", "mtbf"};
-    if (const MeasureDef* declared = findMeasure(metric)) {
-        name = declared->name;
-        unit = declared->unit;
-    } else if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(metric)) {
-        if (statistic->quantity <= TaskQuantity::response) unit = MeasureUnit::seconds;
-    }
+    const std::string key = lowerCase(name.substr(name.rfind('.') + 1));
+    return ranges::any_of(kGains, [&](std::string_view word) { return key.find(word) != std::string::npos; });
+}
+
+}  // namespace
+
+RankMetric::RankMetric(const std::string& metric, const Scenario* scenario) : name(metric) {
+    if (const MeasureDef* listed = findMeasure(metric)) name = listed->name;
+    const MeasureDef declared = declaredMetric(name, scenario);
+    unit = declared.unit;
     title = scenario != nullptr ? metricTitle(*scenario, name) : metricTitle(name);
     if (scenario != nullptr) currency = currencyOfMeasure(*scenario, name);
-    const std::string key = lowerCase(name.substr(name.rfind('.') + 1));
-    prefersMore = ranges::any_of(kGains, [&](std::string_view word) { return key.find(word) != std::string::npos; });
+    prefersMore = declared.better == Better::more || (declared.better == Better::unstated && soundsLikeGain(name));
+    if (declared.better == Better::neither)
+        assumption = Message("Neither more nor less of %1 is better; the least is ranked first.", {name});
+    if (declared.better == Better::unstated)
+        assumption = Message(
+            "It is assumed that %select{less|more}2 of %1 is better. A protocol states that with the key 'better' of its metric.",
+            {name, prefersMore});
 }
 
 std::string RankMetric::text(double value) const {
-    constexpr double kLongestInSeconds = 300;  // so that 86 s and 122 s can be compared at a glance
-    if (unit == MeasureUnit::seconds && value >= 1 && value < kLongestInSeconds) return formatNumber(value, 3) + " s";
-    if (unit == MeasureUnit::seconds && value >= 0) return briefDuration(value);
+    if (unit == MeasureUnit::seconds) return formatDuration(value, 3, typical);
     if (unit == MeasureUnit::share) return formatNumber(100 * value, 3) + " %";
     if (unit == MeasureUnit::number) return value < 999 ? formatNumber(value, 3) : formatNumber(std::round(value));
     return formatMeasure({value, unit}, currency);
-}
-
-bool isQueueOfWork(const Scenario& scenario) {
-    if (scenario.system != nullptr) return false;
-    return (arrivesAsJobs(*scenario.graph) && !scenario.report.isOfOneRun()) ||
-           firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario).has_value();
-}
-
-std::string metricOfWork(const Scenario& scenario) {
-    constexpr double kShortJob = 10;  // s; the bounded slowdown of shorter jobs hides their waits
-    for (const std::string& name : keyMeasures(scenario))
-        if (name.starts_with("system.p99")) return name;
-    const TaskGraph& graph = *scenario.graph;
-    std::size_t ends = 0, deadlines = 0;
-    for (std::size_t task = 0; graph.hasDeadlines() && task < graph.taskCount(); ++task) {
-        ends += graph.successors(TaskId(task)).empty() ? 1 : 0;
-        deadlines += graph.deadline(TaskId(task)) > 0 ? 1 : 0;
-    }
-    if (deadlines > 1 && 2 * deadlines >= ends) return "missedDeadlines";
-    if (const std::optional<RelativeGoal> goal = firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario))
-        return goal->metric;
-    if (!isQueueOfWork(scenario)) return kMakespanMetric;
-    double seconds = 0, speed = 0;
-    for (std::size_t node = 0; node < scenario.platform->nodeCount(); ++node)
-        speed = std::max(speed, scenario.platform->node(NodeId(node)).speed);
-    for (std::size_t task = 0; task < graph.taskCount(); ++task)
-        seconds +=
-            graph.runtimes(TaskId(task)).empty() ? graph.work(TaskId(task)) / speed : referenceSeconds(graph, TaskId(task));
-    return seconds > kShortJob * static_cast<double>(graph.taskCount()) ? "meanBoundedSlowdown" : "meanResponse";
 }
 
 std::pair<std::string, std::string> splitRankBy(const std::string& text) {
@@ -81,7 +56,7 @@ std::pair<std::string, std::string> splitRankBy(const std::string& text) {
 
 std::string defaultRankMetric(const Scenario& scenario) {
     const std::string saved = splitRankBy(scenario.file.of<ComparisonChoices>().rankBy).first;
-    return saved.empty() ? metricOfWork(scenario) : saved;
+    return saved.empty() ? scenario.work.metric : saved;
 }
 
 std::vector<std::size_t> paretoFront(const RankMetric& first, const RankMetric& second,
@@ -120,18 +95,25 @@ Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntr
                    {formatNumber(most.value), most.name, formatNumber(fewest.value), fewest.name});
 }
 
-Message comparisonVerdict(const RankMetric& metric, const RankedEntrant& better, const RankedEntrant& worse, double lowerBound) {
+Message optimalityClause(const RankMetric& metric, double value, const LeastMakespan& least) {
+    if (!metric.isMakespan() || !least.isReachedBy(value)) return {};
+    return Message(", and no scheduler can be faster%select{| without preemption}1", {least.isOfSearch});
+}
+
+Message comparisonVerdict(RankMetric metric, const RankedEntrant& better, const RankedEntrant& worse,
+                          const LeastMakespan& least) {
+    metric.typical = better.value;
+    const Message optimal = optimalityClause(metric, better.value, least);
     const std::string value = metric.text(better.value);
     if (better.value == worse.value)
-        return Message("%1 and %2 are equal in %3: %4.", {better.name, worse.name, metric.title, value});
+        return Message("%1 and %2 are equal in %3: %4%5.", {better.name, worse.name, metric.title, value, optimal});
     if (!metric.isMakespan() && value == metric.text(worse.value))
         return Message("%1 and %2 are nearly equal in %3: %4.", {better.name, worse.name, metric.title, value});
     if (!metric.isMakespan())
         return Message("%1 leads in %3: %4, against %5 under %2.",
                        {better.name, worse.name, metric.title, value, metric.text(worse.value)});
-    return Message(
-        "%1 ends after %3%select{|, and no scheduler can be faster}4. %2 needs %5 more.",
-        {better.name, worse.name, value, better.value <= lowerBound * (1 + 1e-6), metric.text(worse.value - better.value)});
+    return Message("%1 ends after %3%4. %2 needs %5 more.",
+                   {better.name, worse.name, value, optimal, metric.text(worse.value - better.value)});
 }
 
 }  // namespace loom

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/results/measures/measures.h"
+#include "core/results/trace/metrics/least_makespan.h"
 
 namespace loom {
 
@@ -15,7 +16,7 @@ inline constexpr Text kMixedWork(
     "the inputs are work of different kinds, so they are ranked by makespan, and default schedulers suit only the first");
 
 struct RankMetric {
-    // `name` is as RunMeasures::value() takes it. Without a scenario, money has no currency.
+    // `name` is as RunMeasures::value() takes it. Without a scenario, money has no currency, and see declaredMetric().
     explicit RankMetric(const std::string& metric = kMakespanMetric, const Scenario* scenario = nullptr);
 
     [[nodiscard]] bool isMakespan() const { return name == kMakespanMetric; }
@@ -25,15 +26,13 @@ struct RankMetric {
 
     std::string name;
     Message title;
-    MeasureUnit unit = MeasureUnit::number;  // only a run knows that of a system's metric
+    MeasureUnit unit = MeasureUnit::number;
     std::string currency;
     bool prefersMore = false;
+    Message assumption;  // a sentence that says which direction is taken; empty if the metric declares one
+    double typical = 0;  // text() writes durations in the unit of this value, such as the best; 0: each in its own
 };
 
-// Whether the tasks are jobs or requests that arrive over time, so that the makespan says little.
-bool isQueueOfWork(const Scenario& scenario);
-// A service's tail latency, missed deadlines, the slowdown or response time of arriving jobs, or else the makespan.
-std::string metricOfWork(const Scenario& scenario);
 // "makespan,cost" ranks by the first metric, and asks for the Pareto front of both. The second is empty without a comma.
 std::pair<std::string, std::string> splitRankBy(const std::string& text);
 // That of the key "comparison", or else that of the work.
@@ -62,7 +61,9 @@ struct RankedEntrant {
 };
 // The values are the numbers of tasks that did not run to their end. Empty if those do not distort the ranking.
 Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntrant> unfinished);
-// The headline of a comparison. `lowerBound` is that of the makespan in s, or 0.
-Message comparisonVerdict(const RankMetric& metric, const RankedEntrant& better, const RankedEntrant& worse, double lowerBound);
+// The clause that calls a value optimal, with its comma. Empty unless it is a makespan that reaches the bound.
+Message optimalityClause(const RankMetric& metric, double value, const LeastMakespan& least);
+// The headline of a comparison.
+Message comparisonVerdict(RankMetric metric, const RankedEntrant& better, const RankedEntrant& worse, const LeastMakespan& least);
 
 }  // namespace loom

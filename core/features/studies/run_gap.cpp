@@ -13,7 +13,6 @@
 #include "core/features/studies/task_schedule.h"
 #include "core/model/graph/job_cores.h"
 #include "core/results/bill/bill_report.h"
-#include "core/results/measures/rough_duration.h"
 #include "core/results/trace/limiting_path.h"
 
 namespace loom {
@@ -163,7 +162,15 @@ bool isLimitedByLoad(const Run& run) {
     const Scenario& scenario = *run.scenario;
     if (scenario.system != nullptr || !scenario.file.failures.empty()) return false;
     const RunMeasures measures(run);
-    return measures.metrics().committed > 0 && measures.metrics().areaBound > measures.metrics().criticalPathSeconds * (1 + 1e-6);
+    // The split treats all cores alike, so the load must be the limit even if all were as fast as the fastest.
+    double capacity = 0, fastest = 0;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        if (const NodeInfo& node = scenario.platform->node(NodeId(n)); node.cores > 0) {
+            capacity += node.speed * node.cores;
+            fastest = std::max(fastest, node.speed);
+        }
+    const double load = measures.metrics().areaBound * capacity / (fastest * scenario.platform->totalCores());
+    return measures.metrics().committed > 0 && load > measures.metrics().criticalPathSeconds * (1 + 1e-6);
 }
 
 // A request ends with a small task that takes its result home, and is decided by the task before it.
@@ -206,7 +213,7 @@ public:
     [[nodiscard]] Message nameOf(std::size_t group) const {
         if (group-- == 0) return Text("unfinished jobs");
         if (areAlike_) return Message("jobs that run on %1", {run_.scenario->platform->node(NodeId(group)).name});
-        const Message length("jobs %select{up to|over}1 %2", {group % 2, briefDuration(length_)});
+        const Message length("jobs %select{up to|over}1 %2", {group % 2, formatDuration(length_)});
         return hasWider_ ? Message("%1, cores %select{≤|>}2 %3", {length, group / 2, formatNumber(width_)}) : length;
     }
 
@@ -283,6 +290,7 @@ RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric
     } else {
         splitCriticalPaths(worse, better, ledger);
     }
+    if (const Result<MeasureValue> value = RunMeasures(better).value(gap.metric.name)) gap.metric.typical = value->value;
     gap.parts = ledger.parts();
     for (const GapPart& part : gap.parts) gap.total += part.amount;
     return gap;
@@ -313,10 +321,10 @@ ExplainedWait explainWait(const Run& run, TaskId task, const TaskReasons& reason
     };
     const std::string& node = scenario.platform->node(own.node).name;
     Messages said{Message("%1 is ready at %2, and starts on %3 %select{at once|%5 later}4.",
-                          {nameOf(task.index()), briefDuration(own.ready.seconds()), node, own.start > own.ready,
-                           briefDuration((own.start - own.ready).seconds())})};
+                          {nameOf(task.index()), formatDuration(own.ready.seconds()), node, own.start > own.ready,
+                           formatDuration((own.start - own.ready).seconds())})};
     if (const double fetching = (own.fetchEnd - own.fetchBegin).seconds(); fetching > 0.1 * (own.start - own.ready).seconds())
-        said.push_back(Message("Its data moves for %1.", {briefDuration(fetching)}));
+        said.push_back(Message("Its data moves for %1.", {formatDuration(fetching)}));
     // A job of a batch queue waits for the whole cluster.
     const bool isQueued = !reasons.holds.empty();
     std::vector<std::pair<Time, std::size_t>> instead;

@@ -63,6 +63,13 @@ TournamentCell TournamentQuestion::cellOf(std::size_t run) const {
     return {trial % cases(), run % schedulers.size(), trial / cases()};
 }
 
+RankMetric TournamentQuestion::metric() const {
+    if (declaredMetric(rankBy, nullptr).better != Better::unstated || rankBy.empty()) return RankMetric(rankBy);
+    Result<ScenarioFile> file = scenarioOf({});
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file)) : file.error();
+    return RankMetric(rankBy, scenario ? scenario->get() : nullptr);
+}
+
 Result<ScenarioFile> TournamentQuestion::scenarioOf(const TournamentCell& cell) const {
     ScenarioFile file = workflowOf(cell.caseIndex);
     const TournamentCluster& cluster = clusterOf(cell.caseIndex);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/features/studies/rank_metric.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/workload/named_files.h"
 
@@ -52,6 +53,8 @@ struct TournamentQuestion {
     // Runs are numbered seed by seed, so that an unfinished tournament has whole seeds to compare.
     [[nodiscard]] std::size_t runOf(const TournamentCell& cell) const;
     [[nodiscard]] TournamentCell cellOf(std::size_t run) const;
+    // `rankBy` with its direction. The first case is resolved if only a scenario can declare that metric.
+    [[nodiscard]] RankMetric metric() const;
     [[nodiscard]] Result<ScenarioFile> scenarioOf(const TournamentCell& cell) const;
 
     // A script is named without its folder.

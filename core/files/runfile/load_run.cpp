@@ -159,6 +159,7 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
                            {former.error().message()});
         run = std::move(*former);
         restored = std::move(run.scenario->warnings);
+        classifyWork(*run.scenario);
     }
     run.scenario->warnings = parts.warnings;
     for (Message& warning : restored)  // a restored run that was saved again has it already

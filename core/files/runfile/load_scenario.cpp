@@ -55,7 +55,9 @@ ScenarioFile aroundWorkload(const std::string& path, ImportCache* imports) {
 
 }  // namespace
 
-NamedKeys keysNamedIn(std::string_view text) { return {hasTopLevelKey(text, "platform"), hasTopLevelKey(text, "scheduler")}; }
+NamedKeys keysNamedIn(std::string_view text) {
+    return {hasTopLevelKey(text, "platform"), hasTopLevelKey(text, "scheduler"), true};
+}
 
 std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys named, ImportCache* imports) {
     const auto* workload = std::get_if<FileReference>(&file.workload);
@@ -71,15 +73,15 @@ std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys na
     return replay;
 }
 
-bool replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports) {
+std::size_t replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports) {
     const auto* workload = std::get_if<FileReference>(&file.workload);
-    if (workload == nullptr) return false;
+    if (workload == nullptr) return 0;
     const Result<ImportedWorkload> log = imports.read(pathOf(*workload, file), {});
     const std::optional<Spec> cluster = log && !log->report.isOfOneRun() ? log->report.cluster : std::nullopt;
-    if (!cluster) return false;
+    if (!cluster) return 0;
     if (!named.platform) file.platform = loggedPlatform(*workload, log->report, *cluster);
     if (!named.scheduler && !log->report.replay) file.scheduler = Spec{"easy-count", {}};
-    return true;
+    return log->graph->taskCount();
 }
 
 void scheduleAsTasksCome(ScenarioFile& file) {

@@ -15,6 +15,7 @@ class ImportCache;
 // The keys that a scenario states itself, and that no default of its workload or of a study may replace.
 struct NamedKeys {
     bool platform = false, scheduler = false;
+    bool isScenario = false;  // the input is the text of a scenario, whose absent keys mean their defaults
 };
 NamedKeys keysNamedIn(std::string_view text);
 
@@ -26,9 +27,10 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* impo
 void followWorkloadFile(ScenarioFile& file, std::string_view text, ImportCache* imports = nullptr);
 // Gives a recorded run the workers and the order of its record. Returns nothing for other workloads, and if both keys are named.
 std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys named, ImportCache* imports);
-// Replays a log of jobs as most batch systems would, on a cluster of its own size. False if the workload is no such log.
-bool replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports);
-// Replaces the default scheduler of a file that names none by fifo, because few tools plan ahead as the default does.
+// Replays a log of jobs as most batch systems would, on a cluster of its own size. Returns the number of its jobs, or 0 if
+// the workload is no such log.
+std::size_t replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports);
+// Replaces the default scheduler of a workload that stands alone by fifo, because few tools plan ahead as the default does.
 void scheduleAsTasksCome(ScenarioFile& file);
 
 }  // namespace loom

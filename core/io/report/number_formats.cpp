@@ -1,6 +1,5 @@
 #include "core/io/report/number_formats.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include "core/base/time.h"
@@ -17,10 +16,7 @@ std::string bytesText(double value) { return std::isfinite(value) ? formatQuanti
 std::string percentOf(double share) { return std::isfinite(share) ? formatNumber(100 * share, 3) + " %" : kNoFigure; }
 
 std::string secondsBeside(double value, double mean, int digits) {
-    const std::string beside = seconds(mean);
-    const std::string unit = beside.substr(std::min(beside.find(' '), beside.size()));
-    const Result<double> scale = parseQuantity("1" + unit, Dimension::time);
-    return scale && std::isfinite(value) ? formatNumber(value / *scale, digits) + unit : kNoFigure;
+    return std::isfinite(value) && mean < Time::never().seconds() ? timeUnitFor(mean).text(value, digits) : kNoFigure;
 }
 
 std::string percentDifference(double value, double base) {
@@ -28,6 +24,17 @@ std::string percentDifference(double value, double base) {
     if (!std::isfinite(percent)) return kNoFigure;
     if (std::fabs(percent) < 5e-4) percent = 0;  // treat rounding noise as zero
     return (percent >= 0 ? "+" : "") + formatNumber(percent, 3) + " %";
+}
+
+double roundTickStep(double least) {
+    const double power = std::pow(10, std::floor(std::log10(least)));
+    for (const double factor : {1.0, 2.0, 5.0})
+        if (factor * power >= least * 0.999) return factor * power;
+    return 10 * power;
+}
+
+double roundTickStep(double least, TimeUnit unit) {
+    return unit.seconds >= 60 && least > 10 && least <= 30 ? (least <= 15 ? 15 : 30) : roundTickStep(least);
 }
 
 }  // namespace loom

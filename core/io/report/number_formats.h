@@ -3,6 +3,8 @@
 
 #include <string>
 
+#include "core/base/units.h"
+
 namespace loom {
 
 using NumberFormat = std::string (*)(double value);
@@ -18,5 +20,10 @@ std::string percentOf(double share);           // "12.3 %" of 0.123
 std::string secondsBeside(double value, double mean, int digits = 3);
 // "+12.3 %" of `value` against `base`.
 std::string percentDifference(double value, double base);
+
+// The step between the ticks of an axis: the first of 1, 2 or 5 times a power of ten that reaches `least`, which is positive.
+double roundTickStep(double least);
+// The same in this unit. Steps of minutes and longer units may also be 15 or 30 of them.
+double roundTickStep(double least, TimeUnit unit);
 
 }  // namespace loom

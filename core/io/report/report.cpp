@@ -158,11 +158,21 @@ std::vector<std::vector<std::string>> ReportTable::texts(std::size_t maxRows, co
     for (const ReportColumn& column : columns)
         if (column.title) lines.back().push_back(column.title->render(locale));
     const std::size_t shown = std::min(size(), maxRows), first = keepsLastRows ? size() - shown : 0;
+    // The durations of a column, from a second on, take the unit of the shortest.
+    std::vector<std::vector<std::pair<double, std::size_t>>> durations(lines.front().size());  // with their lines
     for (std::size_t r = first; r < first + shown; ++r) {
         const ReportRow cells = row(r);
-        lines.emplace_back();
-        for (std::size_t c = 0; c < columns.size(); ++c)
-            if (columns[c].title) lines.back().push_back(cells[c].text(columns[c], locale));
+        std::vector<std::string>& line = lines.emplace_back();
+        for (std::size_t c = 0; c < columns.size(); ++c) {
+            if (!columns[c].title) continue;
+            line.push_back(cells[c].text(columns[c], locale));
+            if (const double value = cells[c].value().number(); value >= 1 && line.back() == formatDuration(value, 4))
+                durations[line.size() - 1].emplace_back(value, lines.size() - 1);
+        }
+    }
+    for (std::size_t c = 0; c < durations.size(); ++c) {
+        const double shortest = durations[c].empty() ? 0 : std::ranges::min(durations[c]).first;
+        for (const auto& [value, line] : durations[c]) lines[line][c] = formatDuration(value, 4, shortest);
     }
     return lines;
 }

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "core/model/record/figure.h"
+
 namespace loom {
 
 // The shown variable that records what a script prints.
@@ -15,6 +17,7 @@ struct ScriptMetric {
     enum class Of : std::uint8_t { sum, mean, min, max, last, messages };
     std::string name, unit;
     Of of = Of::sum;
+    Better better = Better::unstated;
     std::vector<std::string> types;  // the message types that count; empty: all
     std::string per;                 // the metric that divides this one; may be empty
     std::string formula, source;

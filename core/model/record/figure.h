@@ -33,6 +33,10 @@ enum class MeasureUnit : std::uint8_t {
 // "s", "core s", "B"; empty for pure numbers.
 const char* unitSymbol(MeasureUnit unit);
 
+// Which values of a metric rank first. One that only describes the work has `neither`. Only a user's own metric may be
+// `unstated`.
+enum class Better : std::uint8_t { unstated, less, more, neither };
+
 // Whether a metric is among the `metrics` of JSON output and of saved runs.
 enum class MeasureListing : std::uint8_t {
     always,
@@ -50,6 +54,7 @@ struct MeasureDef {
     const char* name = "";
     Text title = {};  // what people call it; only a system's metric needs one
     MeasureUnit unit = MeasureUnit::number;
+    Better better = Better::unstated;
     const char* description = "";                                 // for `clusterloom metrics`
     std::optional<double> (*read)(const RunMeasures&) = nullptr;  // of a row of measureTable(); a run may have no value
     MeasureListing listing = MeasureListing::always;

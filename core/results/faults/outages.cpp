@@ -93,7 +93,8 @@ const char* outageWord(Outage::Kind kind) {
 }
 
 std::string outageSentence(const Outage& outage) {
-    const std::string length = outage.end.isNever() ? " permanently" : " for " + faultTime((outage.end - outage.begin).seconds());
+    const std::string length =
+        outage.end.isNever() ? " permanently" : " for " + formatStatedDuration((outage.end - outage.begin).seconds());
     const std::string who = std::string(scopeWord(outage.scope)) + " " + outage.name;
     switch (outage.kind) {
         case Outage::Kind::disk:

@@ -12,8 +12,15 @@ std::string faultSubject(const char* noun, const std::string& names) {
     return names == "*" ? std::string("each ") + noun : noun + (" " + names);
 }
 
+std::string faultSubject(FaultScope scope, const std::string& names) {
+    const Message title = faultSubjectTitle(scope, names);
+    if (title == Message::verbatim(names) || names == "*") return faultSubject(scopeWord(scope), names);
+    if (names == kEveryZone) return "each zone";
+    return (names.starts_with("1 of ") ? "" : "each of ") + title.english();
+}
+
 std::string faultMean(double seconds, const Spec& shape) {
-    return faultTime(seconds) + (shape.name == "fixed" ? "" : " (mean, " + shape.text() + ")");
+    return formatStatedDuration(seconds) + (shape.name == "fixed" ? "" : " (mean, " + shape.text() + ")");
 }
 
 template <class Random>
@@ -24,13 +31,15 @@ std::string meansInWords(const Random& random) {
 }
 
 std::string startInWords(Time at, const FaultMoment& moment) {
-    return " at " + (moment.clock.empty() ? faultTime(at.seconds()) : moment.clock);
+    return " at " + (moment.clock.empty() ? formatStatedDuration(at.seconds()) : moment.clock);
 }
 
-std::string repeatInWords(const FaultMoment& moment) { return moment.repeat > 0 ? ", every " + faultTime(moment.repeat) : ""; }
+std::string repeatInWords(const FaultMoment& moment) {
+    return moment.repeat > 0 ? ", every " + formatStatedDuration(moment.repeat) : "";
+}
 
 std::string periodInWords(Time at, const FaultMoment& moment, Time length) {
-    return startInWords(at, moment) + (length.isNever() ? " permanently" : " for " + faultTime(length.seconds())) +
+    return startInWords(at, moment) + (length.isNever() ? " permanently" : " for " + formatStatedDuration(length.seconds())) +
            repeatInWords(moment);
 }
 
@@ -54,23 +63,21 @@ void addOutagesInWords(const FailurePlan& plan, bool besideAList, std::vector<st
         if (spell.at > Time::zero() || !spell.moment.clock.empty())
             out.back() += ", starting" + startInWords(spell.at, spell.moment);
     };
-    for (const NodeCrash& crash : plan.crashes)
-        add(faultSubject(scopeWord(crash.scope), crash.node) + " fails", crash, crash.repair);
+    for (const NodeCrash& crash : plan.crashes) add(faultSubject(crash.scope, crash.node) + " fails", crash, crash.repair);
     for (const LinkCut& cut : plan.cuts) add(faultSubject("link", cut.link) + " is cut", cut, cut.repair);
     for (const Slowdown& slow : plan.slowdowns)
-        addSpell(faultSubject(scopeWord(slow.scope), slow.node) + " is " + formatNumber(slow.factor, 4) + " times slower", slow);
-    for (const NodePause& pause : plan.pauses)
-        addSpell(faultSubject(scopeWord(pause.scope), pause.node) + " stands still", pause);
+        addSpell(faultSubject(slow.scope, slow.node) + " is " + formatNumber(slow.factor, 4) + " times slower", slow);
+    for (const NodePause& pause : plan.pauses) addSpell(faultSubject(pause.scope, pause.node) + " stands still", pause);
     for (const Partition& partition : plan.partitions) addSpell("the network splits into" + sidesInWords(partition), partition);
 }
 
 std::string spotInWords(const SpotReclaims& spot) {
     std::string text = faultSubject("node", spot.nodes) + " is taken back";
-    if (spot.every > 0) text += " every " + faultTime(spot.every) + " (mean)";
+    if (spot.every > 0) text += " every " + formatStatedDuration(spot.every) + " (mean)";
     for (std::size_t i = 0; i < spot.at.size(); ++i)
-        text += (i > 0 || spot.every > 0 ? " and at " : " at ") + faultTime(spot.at[i]);
-    return text + ", with a notice of " + faultTime(spot.notice) +
-           (spot.back.isNever() ? ", permanently" : ", for " + faultTime(spot.back.seconds()));
+        text += (i > 0 || spot.every > 0 ? " and at " : " at ") + formatStatedDuration(spot.at[i]);
+    return text + ", with a notice of " + formatStatedDuration(spot.notice) +
+           (spot.back.isNever() ? ", permanently" : ", for " + formatStatedDuration(spot.back.seconds()));
 }
 
 std::string messagesInWords(const MessageFault& fault) {
@@ -79,8 +86,8 @@ std::string messagesInWords(const MessageFault& fault) {
     if (fault.to != "*") text += " to " + fault.to;
     if (fault.loss > 0 || fault.duplicate + fault.delay + fault.jitter == 0) text += ", " + faultChance(fault.loss) + " are lost";
     if (fault.duplicate > 0) text += ", " + faultChance(fault.duplicate) + " arrive twice";
-    if (fault.delay + fault.jitter > 0) text += ", all are " + faultTime(fault.delay) + " late";
-    if (fault.jitter > 0) text += " plus up to " + faultTime(fault.jitter);
+    if (fault.delay + fault.jitter > 0) text += ", all are " + formatStatedDuration(fault.delay) + " late";
+    if (fault.jitter > 0) text += " plus up to " + formatStatedDuration(fault.jitter);
     if (fault.inOrder) text += " but stay in order";
     if (fault.at > Time::zero() || !fault.duration.isNever()) text += ", starting" + periodInWords(fault.at, {}, fault.duration);
     return text + (fault.most > 0 ? "; this hits at most " + std::to_string(fault.most) : "");
@@ -90,9 +97,9 @@ std::string choiceInWords(const AttemptChoice& choice) {
     std::string text = choice.tasks == "*" ? "" : " of " + choice.tasks;
     if (choice.nodes != "*") text += " on " + choice.nodes;
     if (!choice.moment.clock.empty() || choice.at > Time::zero())
-        text += " from " + (choice.moment.clock.empty() ? faultTime(choice.at.seconds()) : choice.moment.clock);
-    if (!choice.duration.isNever()) text += " for " + faultTime(choice.duration.seconds());
-    if (choice.moment.repeat > 0) text += " in every " + faultTime(choice.moment.repeat);
+        text += " from " + (choice.moment.clock.empty() ? formatStatedDuration(choice.at.seconds()) : choice.moment.clock);
+    if (!choice.duration.isNever()) text += " for " + formatStatedDuration(choice.duration.seconds());
+    if (choice.moment.repeat > 0) text += " in every " + formatStatedDuration(choice.moment.repeat);
     return text;
 }
 
@@ -113,7 +120,7 @@ void addAttemptsInWords(const FailurePlan& plan, std::vector<std::string>& out) 
     for (const Corruption& corruption : plan.corruption) {
         if (corruption.what == Corruption::Of::disks)
             out.push_back("something on each disk" + choiceInWords(corruption.of) + " becomes corrupt every " +
-                          faultTime(corruption.every));
+                          formatStatedDuration(corruption.every));
         else
             out.push_back(faultChance(corruption.chance) +
                           (corruption.what == Corruption::Of::results ? " of the results" : " of the transfers") +
@@ -123,27 +130,21 @@ void addAttemptsInWords(const FailurePlan& plan, std::vector<std::string>& out) 
 
 }  // namespace
 
-std::string faultTime(double seconds) {
-    constexpr double kMinute = 60, kHour = 3600;
-    if (seconds < 2 * kMinute || seconds >= 2 * kHour) return formatQuantity(seconds, Dimension::time);
-    return seconds < kHour ? formatNumber(seconds / kMinute, 4) + " min" : formatNumber(seconds / kHour, 4) + " h";
-}
-
 std::vector<std::string> failurePlanSentences(const FailurePlan& plan, bool besideAList) {
     std::vector<std::string> out;
     for (const RandomFailures& random : plan.random) {
-        std::string& text = out.emplace_back(faultSubject(scopeWord(random.scope), random.nodes) + meansInWords(random));
+        std::string& text = out.emplace_back(faultSubject(random.scope, random.nodes) + meansInWords(random));
         if (random.failsWhileDown) text += "; it can fail again meanwhile";
         if (random.burst.chance > 0)
             text += "; it draws " + faultChance(random.burst.chance) + " of the others along, within " +
-                    faultTime(random.burst.within);
+                    formatStatedDuration(random.burst.within);
     }
     for (const RandomCuts& random : plan.randomCuts) out.push_back(faultSubject("link", random.links) + meansInWords(random));
     addOutagesInWords(plan, besideAList, out);
     for (const RollingRestart& restart : plan.restarts)
         out.push_back("a rolling restart of " + (restart.nodes == "*" ? "the nodes" : restart.nodes) + ", " +
-                      std::to_string(restart.batch) + " at a time for " + faultTime(restart.down) + " each" +
-                      (restart.gap > 0 ? ", " + faultTime(restart.gap) + " apart" : "") + ", starting" +
+                      std::to_string(restart.batch) + " at a time for " + formatStatedDuration(restart.down) + " each" +
+                      (restart.gap > 0 ? ", " + formatStatedDuration(restart.gap) + " apart" : "") + ", starting" +
                       startInWords(restart.at, restart.moment) + repeatInWords(restart.moment));
     addAttemptsInWords(plan, out);
     for (const SpotReclaims& spot : plan.spot) out.push_back(spotInWords(spot));

@@ -8,9 +8,6 @@
 
 namespace loom {
 
-// "30 min" and "1 h" rather than thousands of seconds.
-std::string faultTime(double seconds);
-
 // A sentence for every entry. `besideAList` of outages, which shows those that happen once at a stated time, they are left out.
 std::vector<std::string> failurePlanSentences(const FailurePlan& plan, bool besideAList);
 

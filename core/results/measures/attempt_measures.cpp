@@ -41,11 +41,12 @@ RecordDetail detailForAttempts(const Scenario& scenario) {
     return scenario.file.failures.corruption.empty() ? RecordDetail::tasks : RecordDetail::full;
 }
 
-constexpr MeasureDef attemptMeasure(const char* name, MeasureUnit unit, const char* description,
+constexpr MeasureDef attemptMeasure(const char* name, MeasureUnit unit, Better better, const char* description,
                                     std::optional<double> (*read)(const RunMeasures&)) {
     return {name,
             Text(),
             unit,
+            better,
             description,
             read,
             MeasureListing::forTries,
@@ -54,26 +55,31 @@ constexpr MeasureDef attemptMeasure(const char* name, MeasureUnit unit, const ch
 }
 
 constexpr MeasureDef kAttemptMeasures[] = {
-    attemptMeasure("retries", MeasureUnit::count, "attempts that followed a counted failure", ofFates<&TaskFates::retries>),
-    attemptMeasure("amplification", MeasureUnit::number, "attempts that reached the cluster / tasks that were tried",
-                   readAmplification),
-    attemptMeasure("timeouts", MeasureUnit::count, "attempts that timed out", ofFates<&TaskFates::timeouts>),
-    attemptMeasure("goodput", MeasureUnit::perSecond, "right results in time / length of the run", readGoodput),
-    attemptMeasure("successRate", MeasureUnit::share, "right results in time / tasks", readSuccessRate),
-    attemptMeasure("dropped", MeasureUnit::count, "tasks that left the run without a result", ofDrops<&TaskFates::dropped>),
-    attemptMeasure("shed", MeasureUnit::count, "attempts that were shed from the queue", ofFates<&TaskFates::shed>),
-    attemptMeasure("givenUp", MeasureUnit::count, "tasks dropped for their deadline", ofDrops<&TaskFates::givenUp>),
-    attemptMeasure("failedForGood", MeasureUnit::count, "tasks dropped after their last attempt",
+    attemptMeasure("retries", MeasureUnit::count, Better::less, "attempts that followed a counted failure",
+                   ofFates<&TaskFates::retries>),
+    attemptMeasure("amplification", MeasureUnit::number, Better::less,
+                   "attempts that reached the cluster / tasks that were tried", readAmplification),
+    attemptMeasure("timeouts", MeasureUnit::count, Better::less, "attempts that timed out", ofFates<&TaskFates::timeouts>),
+    attemptMeasure("goodput", MeasureUnit::perSecond, Better::more, "right results in time / length of the run", readGoodput),
+    attemptMeasure("successRate", MeasureUnit::share, Better::more, "right results in time / tasks", readSuccessRate),
+    attemptMeasure("dropped", MeasureUnit::count, Better::less, "tasks that left the run without a result",
+                   ofDrops<&TaskFates::dropped>),
+    attemptMeasure("shed", MeasureUnit::count, Better::less, "attempts that were shed from the queue", ofFates<&TaskFates::shed>),
+    attemptMeasure("givenUp", MeasureUnit::count, Better::less, "tasks dropped for their deadline", ofDrops<&TaskFates::givenUp>),
+    attemptMeasure("failedForGood", MeasureUnit::count, Better::less, "tasks dropped after their last attempt",
                    ofDrops<&TaskFates::failedForGood>),
-    attemptMeasure("breakerOpenings", MeasureUnit::count, "times a circuit breaker opened", ofFates<&TaskFates::breakerOpenings>),
-    attemptMeasure("breakerRefusals", MeasureUnit::count, "attempts that a circuit breaker refused or held back",
+    attemptMeasure("breakerOpenings", MeasureUnit::count, Better::less, "times a circuit breaker opened",
+                   ofFates<&TaskFates::breakerOpenings>),
+    attemptMeasure("breakerRefusals", MeasureUnit::count, Better::less, "attempts that a circuit breaker refused or held back",
                    ofFates<&TaskFates::refused>),
-    attemptMeasure("wrongResults", MeasureUnit::count, "finished tasks whose result is wrong, unnoticed", readWrongResults),
-    attemptMeasure("caughtResults", MeasureUnit::count, "corrupt results that a checksum or a vote kept out",
+    attemptMeasure("wrongResults", MeasureUnit::count, Better::less, "finished tasks whose result is wrong, unnoticed",
+                   readWrongResults),
+    attemptMeasure("caughtResults", MeasureUnit::count, Better::neither, "corrupt results that a checksum or a vote kept out",
                    ofFates<&TaskFates::caught>),
-    attemptMeasure("abandonedSeconds", MeasureUnit::coreSeconds, "core time of attempts after their timeout",
+    attemptMeasure("abandonedSeconds", MeasureUnit::coreSeconds, Better::less, "core time of attempts after their timeout",
                    ofFates<&TaskFates::abandonedSeconds>),
-    attemptMeasure("duplicateWork", MeasureUnit::number, "(stoppedSeconds + abandonedSeconds) / busySeconds", readDuplicateWork),
+    attemptMeasure("duplicateWork", MeasureUnit::number, Better::less, "(stoppedSeconds + abandonedSeconds) / busySeconds",
+                   readDuplicateWork),
 };
 
 }  // namespace

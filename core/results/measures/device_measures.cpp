@@ -18,21 +18,28 @@ std::optional<double> readDeviceWait(const RunMeasures& of) {
     return of.devices() != nullptr ? std::optional(of.devices()->waiting) : std::nullopt;
 }
 
-constexpr MeasureDef deviceMeasure(const char* name, MeasureUnit unit, const char* description, decltype(MeasureDef::read) read) {
-    return {name, Text(), unit, description, read, MeasureListing::always, Text("the recorded phases of tasks on devices")};
+constexpr MeasureDef deviceMeasure(const char* name, MeasureUnit unit, Better better, const char* description,
+                                   decltype(MeasureDef::read) read) {
+    return {
+        name, Text(), unit, better, description, read, MeasureListing::always, Text("the recorded phases of tasks on devices")};
 }
 
 constexpr MeasureDef kDeviceMeasures[] = {
-    deviceMeasure("deviceAttempts", MeasureUnit::count, "attempts that ran on a device", ofAllDevices<&DeviceTimes::attempts>),
-    deviceMeasure("deviceSetups", MeasureUnit::count, "times a device was set up", ofAllDevices<&DeviceTimes::setups>),
-    deviceMeasure("deviceBusySeconds", MeasureUnit::seconds, "time devices ran kernels", ofAllDevices<&DeviceTimes::busy>),
-    deviceMeasure("deviceSetupSeconds", MeasureUnit::seconds, "time devices were being set up",
+    deviceMeasure("deviceAttempts", MeasureUnit::count, Better::neither, "attempts that ran on a device",
+                  ofAllDevices<&DeviceTimes::attempts>),
+    deviceMeasure("deviceSetups", MeasureUnit::count, Better::less, "times a device was set up",
+                  ofAllDevices<&DeviceTimes::setups>),
+    deviceMeasure("deviceBusySeconds", MeasureUnit::seconds, Better::neither, "time devices ran kernels",
+                  ofAllDevices<&DeviceTimes::busy>),
+    deviceMeasure("deviceSetupSeconds", MeasureUnit::seconds, Better::less, "time devices were being set up",
                   ofAllDevices<&DeviceTimes::setup>),
-    deviceMeasure("deviceCopySeconds", MeasureUnit::seconds, "time of copies to and from devices",
+    deviceMeasure("deviceCopySeconds", MeasureUnit::seconds, Better::less, "time of copies to and from devices",
                   ofAllDevices<&DeviceTimes::copy>),
-    deviceMeasure("deviceIdleSeconds", MeasureUnit::seconds, "time devices had no task", ofAllDevices<&DeviceTimes::idle>),
-    deviceMeasure("deviceWaitSeconds", MeasureUnit::seconds, "time running attempts waited for a device", readDeviceWait),
-    deviceMeasure("deviceUtilisation", MeasureUnit::share, "share of the devices' time in kernels",
+    deviceMeasure("deviceIdleSeconds", MeasureUnit::seconds, Better::less, "time devices had no task",
+                  ofAllDevices<&DeviceTimes::idle>),
+    deviceMeasure("deviceWaitSeconds", MeasureUnit::seconds, Better::less, "time running attempts waited for a device",
+                  readDeviceWait),
+    deviceMeasure("deviceUtilisation", MeasureUnit::share, Better::more, "share of the devices' time in kernels",
                   ofAllDevices<&DeviceTimes::utilisation>),
 };
 

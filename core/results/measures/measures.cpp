@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "core/base/nearest.h"
+#include "core/base/pattern.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
@@ -19,6 +20,12 @@
 namespace loom {
 namespace {
 
+constexpr MeasureDef kWorkloadMetrics[]{{"firstStart", Text(), MeasureUnit::seconds, Better::less},
+                                        {"end", Text(), MeasureUnit::seconds, Better::less},
+                                        {"response", Text(), MeasureUnit::seconds, Better::less},
+                                        {"coreSeconds", Text(), MeasureUnit::coreSeconds, Better::less},
+                                        {"share", Text(), MeasureUnit::share, Better::neither}};
+
 // The metrics of the system, the programs and the workloads. Those that cannot be `wanted` may be left out, unless it is empty.
 void visitPartMetrics(const Run& run, std::string_view wanted, const MetricVisitor& visit) {
     const auto ofSystem = [&](const char* part, const Figure& figure) {
@@ -32,18 +39,16 @@ void visitPartMetrics(const Run& run, std::string_view wanted, const MetricVisit
         run.scenario->population != nullptr ? std::span(run.scenario->population->programs) : std::span<const ProgramInstance>();
     for (std::size_t p = 0; p < std::min(programs.size(), run.figures.size()); ++p)
         for (const Figure& each : run.figures[p]) {
-            const MeasureUnit unit = declarationOf(programs[p].program->words.figures, each.name).unit;
-            visit(programs[p].name, {figureKey(each.name).c_str(), {}, unit}, each.value);
+            const MeasureDef metric = declarationOf(programs[p].program->words.figures, each.name);
+            visit(programs[p].name, {figureKey(each.name).c_str(), {}, metric.unit, metric.better}, each.value);
         }
     for (const WorkloadFigures& each : workloadFigures(run)) {
-        const auto add = [&](const char* name, MeasureUnit unit, std::optional<double> value) {
-            visit(each.name, {.name = name, .unit = unit, .needs = Text("a workload that got so far")}, value);
-        };
-        add("firstStart", MeasureUnit::seconds, each.firstStart);
-        add("end", MeasureUnit::seconds, each.end);
-        add("response", MeasureUnit::seconds, each.response);
-        add("coreSeconds", MeasureUnit::coreSeconds, each.coreSeconds);
-        add("share", MeasureUnit::share, each.share);
+        const std::optional<double> values[]{each.firstStart, each.end, each.response, each.coreSeconds, each.share};
+        for (std::size_t i = 0; i < std::size(kWorkloadMetrics); ++i) {
+            MeasureDef metric = kWorkloadMetrics[i];
+            metric.needs = Text("a workload that got so far");
+            visit(each.name, metric, values[i]);
+        }
     }
 }
 
@@ -94,9 +99,8 @@ Result<MeasureValue> RunMeasures::value(std::string_view name) const {
         const bool ofResponse = statistic->quantity == TaskQuantity::response;
         if (ofResponse && !statistic->share) return value("meanResponse");
         if (ofResponse && statistic->share == 0.99) return value("p99Response");
-        const MeasureUnit unit =
-            ofResponse || statistic->quantity == TaskQuantity::wait ? MeasureUnit::seconds : MeasureUnit::number;
-        return answer(statisticOf(jobs(), *statistic), unit, Text("the records of a finished task"));
+        return answer(statisticOf(jobs(), *statistic), declaredMetric(std::string(name), nullptr).unit,
+                      Text("the records of a finished task"));
     }
     std::optional<Result<MeasureValue>> ofPart;
     const MetricVisitor keep = [&](const std::string& part, const MeasureDef& metric, std::optional<double> found) {
@@ -215,6 +219,35 @@ const MeasureDef* findMeasure(std::string_view nameOrAlias) {
     return nullptr;
 }
 
+const MeasureDef* findPartMetric(std::span<const MeasureDef> metrics, const std::string& key) {
+    for (const MeasureDef& metric : metrics)
+        if (key == figureKey(metric.name) || fitsPattern(metric.name, key)) return &metric;
+    return nullptr;
+}
+
+MeasureDef declaredMetric(const std::string& name, const Scenario* scenario) {
+    const auto unnamed = [](const MeasureDef* metric) {
+        return metric != nullptr ? MeasureDef{"", {}, metric->unit, metric->better} : MeasureDef();
+    };
+    if (const MeasureDef* metric = findMeasure(name)) return unnamed(metric);
+    if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(name))
+        return {"", {}, statistic->quantity <= TaskQuantity::response ? MeasureUnit::seconds : MeasureUnit::number, Better::less};
+    const std::size_t dot = name.rfind('.');
+    if (dot == std::string::npos) return {};
+    const std::string part = name.substr(0, dot), key = name.substr(dot + 1);
+    if (part == "system" || part == "formula") {
+        // A rival may have a metric that the scenario's own system lacks.
+        std::optional<MeasureDef> metric =
+            scenario != nullptr && scenario->system ? findSystemMetric(*scenario->system->system, key) : std::nullopt;
+        for (const System& system : systemRegistry())
+            if (!metric) metric = findSystemMetric(system, key);
+        if (metric) return unnamed(&*metric);
+    }
+    if (scenario == nullptr) return {};
+    const auto metrics = firstAnswer(coreFeatures(), &CoreFeature::metricsOfPart, *scenario, part);
+    return unnamed(metrics ? findPartMetric(*metrics, key) : findPartMetric(kWorkloadMetrics, key));
+}
+
 std::vector<std::string> measureNames() {
     std::vector<std::string> all;
     for (const MeasureDef& measure : measureTable()) {
@@ -228,10 +261,10 @@ Status checkMeasureName(const Scenario& scenario, const std::string& name) {
     if (parseTaskStatistic(name)) return Done{};
     std::vector<std::string> known = measureNames();
     if (const std::size_t dot = name.rfind('.'); dot != std::string::npos) {
-        const auto keys = firstAnswer(coreFeatures(), &CoreFeature::metricKeysOfPart, scenario, name.substr(0, dot));
-        if (!keys) return Done{};
+        const auto metrics = firstAnswer(coreFeatures(), &CoreFeature::metricsOfPart, scenario, name.substr(0, dot));
+        if (!metrics || findPartMetric(*metrics, name.substr(dot + 1)) != nullptr) return Done{};
         known.clear();
-        for (const std::string& key : *keys) known.push_back(name.substr(0, dot + 1) + key);
+        for (const MeasureDef& metric : *metrics) known.push_back(name.substr(0, dot + 1) + figureKey(metric.name));
     }
     return ranges::find(known, name) != known.end() ? Status(Done{}) : failure(unknownWord(Message("metric"), name, known));
 }

@@ -39,6 +39,11 @@ inline RecordDetail withAllRecords(const Scenario&) { return RecordDetail::full;
 
 std::span<const MeasureDef> measureTable();
 const MeasureDef* findMeasure(std::string_view nameOrAlias);  // null if the table has none
+// The metric of a program or another part that has this key; null if there is none.
+const MeasureDef* findPartMetric(std::span<const MeasureDef> metrics, const std::string& key);
+// The unit and the direction of any metric that RunMeasures::value() takes, without a run; its name is not set. The direction is
+// unstated for an unknown name. Without a scenario, the metrics of its programs, workloads and alerts are unknown.
+MeasureDef declaredMetric(const std::string& name, const Scenario* scenario);
 // The names and aliases of measureTable().
 std::vector<std::string> measureNames();
 // Refuses a name that no run of the scenario or of a variation of it can have. Figures of systems, workloads and alerts pass.

@@ -112,7 +112,10 @@ void addBounds(const ScenarioFacts& f, const Features& has, LawTable& table) {
         longest{Message("Tinf"), secondsOf(f.criticalPath), "s"};
     const Message bound = boundNote(has);
     table.add("critical-path", longest.value, {longest}, {}, bound);
-    table.add("area", secondsOf(f.area), {work, cores}, {}, bound);
+    const bool countsSpeeds = f.heterogeneous && secondsOf(f.area) > f.leastWork / f.cores * (1 + 1e-6);
+    table.add("area", secondsOf(f.area),
+              {work, countsSpeeds ? LawInput{Message("p"), f.leastWork / secondsOf(f.area), "-"} : cores}, {},
+              countsSpeeds ? Message("%1; p counts a slower core as a fraction of the fastest", {bound}) : bound);
     table.add("communication-total", secondsOf(f.transferTotal + f.staging),
               {{Message("sum c_i"), secondsOf(f.transferTotal), "s"},
                {Message("staging of inputs"), secondsOf(f.staging), "s"},
@@ -130,8 +133,11 @@ void addSpeedups(const ScenarioFacts& f, const Features& has, LawTable& table) {
     const std::vector<LawInput> inputs{
         {Message("f"), fraction, "-"}, {Message("p"), f.cores, "-"}, {Message("S(inf)"), laws::amdahlLimit(fraction), "-"}};
     const Message note = Message("f = critical path / work: the share no hardware can divide");
+    // Both laws take f as a part beside which nothing runs. A run that overlaps it with other tasks beats them.
+    const Message beside =
+        f.cores > 1 && fraction < 1 - 1e-9 ? Message("Other tasks can run beside the critical path, so it is no serial part.") : Message();
     const LawTable::Sentences violated{&has.transfers, &has.heterogeneous, &has.failures, &has.stragglers, &has.speeds, &has.releases,
-                                    &has.saves,     &has.hosted,        &has.processes};
+                                    &has.saves,     &has.hosted,        &has.processes, &beside};
     table.add("amdahl", laws::amdahl(fraction, f.cores), inputs, violated, note);
     table.add("gustafson", laws::gustafson(fraction, f.cores), {{Message("s"), fraction, "-"}, {Message("p"), f.cores, "-"}},
               violated, note);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/results/prediction/scenario_facts.h"
 #include "core/results/prediction/scenario_laws.h"
@@ -18,9 +19,8 @@ ShownScale shownScaleFor(double shortest, double longest) {
     constexpr int kMaxDecimals = 6;
     ShownScale scale;
     if (longest <= 0) return scale;
-    if (longest < 0.5) scale = {"ms", 0, 1e-3};
-    if (shortest >= 600) scale = {"min", 0, 60};
-    if (shortest >= 3 * 3600) scale = {"h", 0, 3600};
+    const TimeUnit unit = timeUnitFor(shortest >= 1 ? shortest : std::clamp(longest, 1e-3, 1.0));
+    scale = {unit.symbol, 0, unit.seconds};
     while (scale.decimals < kMaxDecimals && scale.round(shortest > 0 ? shortest : longest) < 100) {
         ++scale.decimals;
         scale.lastDigit /= 10;

@@ -80,7 +80,9 @@ constexpr RunSection kRunSections[]{
     {"sites", [](const RunSectionInput& in) { return in.hasRecords() && isAboutSites(in.scenario()); }, sitesSection},
     {"bill", [](const RunSectionInput& in) { return isBilled(in.scenario()); }, billOfRun},
     {"search", [](const RunSectionInput& in) { return in.run().search.has_value(); },
-     [](const RunSectionInput& in) { return searchSection(in.run().search.value_or(SearchReport())); }},
+     [](const RunSectionInput& in) {
+         return searchSection(in.run().search.value_or(SearchReport()), in.scenario(), in.measures.metrics().makespan);
+     }},
     {"recorded",
      [](const RunSectionInput& in) { return !in.isBrief && (in.scenario().recordedMakespan || in.scenario().recorded); },
      [](const RunSectionInput& in) {

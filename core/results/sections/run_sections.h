@@ -55,7 +55,8 @@ ReportSection formulasSection(const RunSectionInput& input);
 // It has no laws where the scenario has key metrics, because the tasks then have neither work nor edges.
 ReportSection scenarioLawsSection(const Scenario& scenario);
 // How a searching scheduler came to its plan.
-ReportSection searchSection(const SearchReport& search);
+// `makespan` is that of the run in s, or that of the plan if nothing was run.
+ReportSection searchSection(const SearchReport& search, const Scenario& scenario, double makespan);
 
 // --- workload_sections.cpp
 // `run` is of the scenario, or null. Each is empty where the scenario has no such thing.

@@ -9,6 +9,7 @@
 #include "core/results/measures/measures.h"
 #include "core/results/prediction/prediction_report.h"
 #include "core/results/sections/run_sections.h"
+#include "core/results/trace/metrics/least_makespan.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -100,7 +101,7 @@ void addBoundMetrics(MetricTable& table, const RunSectionInput& input) {
 
 void addQueueMetrics(MetricTable& table, const RunSectionInput& input) {
     const RunMeasures& measures = input.measures;
-    const bool hasQueue = arrivesOverTime(*input.scenario().graph);
+    const bool hasQueue = input.scenario().work.arrives;
     if (const std::optional<ResponseTimes>& responses = measures.responses()) {
         table.addDetail(input.run().complete() ? Text("mean response time") : Text("mean response time of finished tasks"),
                         seconds(responses->mean), hasQueue);
@@ -203,16 +204,21 @@ ReportSection scenarioLawsSection(const Scenario& scenario) {
     return lawsSection(hasKeyMeasures(scenario) ? std::vector<LawValue>() : scenarioLaws(scenario));
 }
 
-ReportSection searchSection(const SearchReport& search) {
+ReportSection searchSection(const SearchReport& search, const Scenario& scenario, double makespan) {
     constexpr std::size_t kMaxPrintedIncumbents = 12;
-    ReportTable table(
-        {{"evaluations", Text("evaluations")}, {"makespan", Text("shortest plan"), seconds}, {"", Text("above the bound")}});
+    const Message doubt = whySearchProvesNothing(scenario);
+    ReportTable table({{"evaluations", Text("evaluations")},
+                       {"makespan", Text("shortest plan"), seconds},
+                       {"", titleIf(doubt.empty(), Text("above the bound"))}});
     for (const SearchReport::Incumbent& found : search.incumbents)
         table.add(
             {found.evaluations, found.makespan.seconds(), percentDifference(found.makespan.seconds(), search.bound.seconds())});
     table.maxPrintedRows = kMaxPrintedIncumbents;
     table.keepsLastRows = true;
-    const Message quality = search.isOptimal()             ? Message("the last one proved optimal")
+    const bool isOptimal = search.isOptimal() && doubt.empty() && LeastMakespan{search.bound.seconds()}.isReachedBy(makespan);
+    const Message quality = !doubt.empty()       ? Message("no proof for the run, because %1", {doubt})
+                            : isOptimal          ? Message("the last one proved optimal")
+                            : search.isOptimal() ? Message("no plan is shorter than the last, but the run departs from it")
                             : !std::isfinite(search.gap()) ? Message("no bound known")
                                                            : Message("lower bound %1: at most %2 above the optimum",
                                                                      {seconds(search.bound.seconds()), percentOf(search.gap())});
@@ -224,7 +230,7 @@ ReportSection searchSection(const SearchReport& search) {
                                                   {"makespan", search.makespan().seconds()},
                                                   {"bound", search.bound.seconds()},
                                                   {"gap", search.gap()},
-                                                  {"optimal", search.isOptimal()},
+                                                  {"optimal", isOptimal},
                                                   {"incumbents", table.data()}});
     return section;
 }

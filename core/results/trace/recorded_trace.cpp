@@ -193,6 +193,7 @@ Result<RunPtr> runOfRecord(const Scenario& scenario) {
     recorded->file.name = scenario.file.name;
     recorded->graph = scenario.graph;
     recorded->platform = std::make_shared<const Platform>(*std::move(platform));
+    recorded->work = scenario.work;
     run->scenario = std::move(recorded);
     run->world = WorldKind::real;
     run->outcome = Outcome::finished;

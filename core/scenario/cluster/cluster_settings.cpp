@@ -16,6 +16,7 @@
 #include "core/model/platform/link_names.h"
 #include "core/model/platform/topologies.h"
 #include "core/scenario/cluster/adjustable_platform.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/cluster/resize_listed.h"
@@ -133,8 +134,21 @@ void scaleSpeeds(PlatformSource& source, double factor) {
     }
 }
 
-// A server keeps its stated runtimes. A new one, number i, takes those of former server i modulo the former count.
-void repeatRuntimes(ScenarioFile& file, const std::vector<std::string>& old, const std::vector<std::string>& now,
+// For each server of `now`, the former one that it is or repeats. A copy of a listed node is called like it, with "_2" or the
+// like behind, and a builder repeats its nodes in turn.
+std::vector<std::string> originalsOf(const std::vector<std::string>& old, const std::vector<std::string>& now) {
+    const std::set<std::string> known(old.begin(), old.end());
+    std::vector<std::string> originals = now;
+    for (std::size_t i = 0; i < now.size(); ++i) {
+        std::string& name = originals[i];
+        while (!known.contains(name) && name.find('_') != std::string::npos) name.erase(name.rfind('_'));
+        if (!known.contains(name)) name = old[i % old.size()];
+    }
+    return originals;
+}
+
+// A server keeps its stated runtimes, and a new one takes those of its original.
+void repeatRuntimes(ScenarioFile& file, const std::vector<std::string>& originals, const std::vector<std::string>& now,
                     const ClientNames& clients) {
     forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
         auto* workload = std::get_if<InlineWorkload>(&source);
@@ -144,21 +158,21 @@ void repeatRuntimes(ScenarioFile& file, const std::vector<std::string>& old, con
             const std::map<std::string, double> stated(task.runtimes.begin(), task.runtimes.end());
             ranges::erase_if(task.runtimes, [&](const auto& each) { return !clients.contains(each.first); });
             for (std::size_t i = 0; i < now.size(); ++i)
-                if (const auto found = stated.find(stated.contains(now[i]) ? now[i] : old[i % old.size()]); found != stated.end())
+                if (const auto found = stated.find(originals[i]); found != stated.end())
                     task.runtimes.emplace_back(now[i], found->second);
         }
     });
 }
 
 // An added node fails at random like the node it repeats. A crash at a stated time is one event, and stays one.
-void repeatFailureRates(std::vector<RandomFailures>& rules, const std::vector<std::string>& old,
+void repeatFailureRates(std::vector<RandomFailures>& rules, const std::vector<std::string>& originals,
                         const std::vector<std::string>& now) {
     std::multimap<std::string, RandomFailures> byNode;
     for (const RandomFailures& rule : rules)
         if (rule.nodes != "*" && rule.scope == FaultScope::node) byNode.emplace(rule.nodes, rule);
     if (byNode.empty()) return;
-    for (std::size_t i = old.size(); i < now.size(); ++i)
-        for (auto [rule, last] = byNode.equal_range(old[i % old.size()]); rule != last && !byNode.contains(now[i]); ++rule)
+    for (std::size_t i = 0; i < now.size(); ++i)
+        for (auto [rule, last] = byNode.equal_range(originals[i]); rule != last && !byNode.contains(now[i]); ++rule)
             rules.emplace_back(rule->second).nodes = now[i];
 }
 
@@ -172,9 +186,10 @@ Status fitToPlatform(ScenarioFile& file, const MeasuredCluster& before) {
     std::vector<std::string> old = computingNames(before.platform), now = computingNames(*after);
     for (auto* names : {&old, &now})
         ranges::erase_if(*names, [&](const std::string& name) { return before.clients.contains(name); });
-    repeatRuntimes(file, old, now, before.clients);
+    const std::vector<std::string> originals = originalsOf(old, now);
+    repeatRuntimes(file, originals, now, before.clients);
     FailurePlan& plan = file.failures;
-    repeatFailureRates(plan.random, old, now);
+    repeatFailureRates(plan.random, originals, now);
     std::set<std::string> gone(old.begin(), old.end());
     for (const std::string& name : now) gone.erase(name);
     if (!gone.empty()) moveFailures(plan, before.platform, gone, now);
@@ -202,6 +217,11 @@ std::set<std::string> leavingNodes(const std::vector<AddedNodes>& list, const Me
                  name != kind.names.rend() && left > 0 && count + leaving.size() < before.measures.nodes; ++name)
                 if (!before.clients.contains(*name) && leaving.insert(*name).second) --left;
         }
+    const std::string slowest = kSlowestNodes + 1;
+    if (ranges::count(list, slowest, &AddedNodes::like) == 0 || before.platform.find(slowest).valid()) return leaving;
+    const std::vector<std::string> names = nodesFastestFirst(before.platform);
+    for (auto name = names.rbegin(); name != names.rend() && count + leaving.size() < before.measures.nodes; ++name)
+        if (!before.clients.contains(*name)) leaving.insert(*name);
     return leaving;
 }
 

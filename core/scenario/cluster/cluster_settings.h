@@ -11,13 +11,16 @@ namespace loom {
 struct MeasuredCluster;
 
 // The number of computing nodes, without edge devices. A builder gets the parameter; listed nodes are cut off at the end or
-// repeated, with their links, runtimes and failure rates. Failures of nodes that are gone move to others; see moveFailures().
+// repeated evenly over the zones, with their links, runtimes and failure rates. Failures of nodes that are gone move to others;
+// see moveFailures().
 inline constexpr const char* kClusterNodes = "cluster.nodes";
 // The cores of a cluster that is one node with several cores, and the nodes of any other.
 inline constexpr const char* kClusterWorkers = "cluster.workers";
 // Beside cluster.nodes: the listed nodes that added ones copy, or that go first, as parseAddedNodes reads them. Without it, all
 // in turn.
 inline constexpr const char* kClusterAdd = "cluster.add";
+// As an entry of that list: whatever else must go, goes in the reverse order of nodesFastestFirst().
+inline constexpr const char* kSlowestNodes = "-slowest";
 // The bandwidth of the first node's link; all other links change in proportion.
 inline constexpr const char* kClusterBandwidth = "cluster.bandwidth";
 // Mean times to failure and to repair of every node; 0 is never.
@@ -46,6 +49,7 @@ struct ClusterMeasures {
 Result<ClusterMeasures> measureCluster(ScenarioFile file);
 
 bool isClusterSetting(const Setting& setting);
+inline bool isSizeSetting(const Setting& setting) { return setting.path == kClusterNodes || setting.path == kClusterWorkers; }
 // Ignores settings of other paths. `given` is the cluster of the file; if it is null, the platform is read.
 Status applyClusterSettings(ScenarioFile& file, std::span<const Setting> settings, const MeasuredCluster* given = nullptr);
 

@@ -7,10 +7,12 @@
 
 #include "core/base/join.h"
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/base/spec.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/io/text/lines.h"
+#include "core/model/platform/location.h"
 #include "core/model/platform/topologies.h"
 #include "core/scenario/scenario.h"
 
@@ -34,7 +36,7 @@ Result<InstanceType> parseInstanceType(std::string_view text) {
 
 }  // namespace
 
-std::vector<KindOfNode> nodeKindsOf(const Platform& platform) {
+std::vector<KindOfNode> nodeKindsOf(const Platform& platform, bool spansZones) {
     using Traits = std::tuple<std::uint32_t, double, double, std::uint32_t, std::string, std::vector<std::string>>;
     std::map<Traits, std::size_t> places;
     std::vector<KindOfNode> kinds;
@@ -43,8 +45,14 @@ std::vector<KindOfNode> nodeKindsOf(const Platform& platform) {
         if (!platform.computes(NodeId(n))) continue;
         std::uint32_t gpus = 0;
         for (const AcceleratorInfo& devices : node.accelerators) gpus += devices.count;
-        const auto [place, isNew] =
-            places.try_emplace({node.cores, node.speed, node.memory, gpus, node.group, node.labels}, kinds.size());
+        const NodeLocation at = spansZones ? locationOf(node) : NodeLocation();
+        const auto isZone = [&](const std::string& word) {
+            return at.tier == NodeTier::cloud && !word.starts_with("region=") && placeOfLabel(word) == at.zone;
+        };
+        std::vector<std::string> labels = node.labels;
+        ranges::erase_if(labels, isZone);
+        const auto [place, isNew] = places.try_emplace(
+            {node.cores, node.speed, node.memory, gpus, isZone(node.group) ? "" : node.group, labels}, kinds.size());
         if (isNew) kinds.push_back({node.name, 0, node.cores, gpus, node.group});
         for (const std::string& label : node.labels)
             if (isNew && label.starts_with(kGpuTypeLabel)) kinds.back().gpuType = label.substr(kGpuTypeLabel.size());

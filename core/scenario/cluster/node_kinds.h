@@ -21,7 +21,8 @@ struct KindOfNode {
     std::vector<std::string> names = {};  // of all, in the order of the platform
 };
 // The kinds of the nodes that compute. Those with GPUs come first, then those with most cores in all.
-std::vector<KindOfNode> nodeKindsOf(const Platform& platform);
+// With `spansZones`, the zones of one region of a cloud make no difference.
+std::vector<KindOfNode> nodeKindsOf(const Platform& platform, bool spansZones = false);
 
 struct AddedNodes {
     std::string like;  // the name of the node to copy
@@ -31,7 +32,7 @@ struct AddedNodes {
 };
 std::vector<InstanceType> instanceTypesOf(const Scenario& scenario);
 // "g01*2 c01[type=large,cores=64]": two nodes like g01, then a larger one in the partitions of c01. The list repeats.
-// "-c01*3": three nodes like c01 are the next to go.
+// "-c01*3": three nodes like c01 are the next to go. See also kSlowestNodes.
 Result<std::vector<AddedNodes>> parseAddedNodes(std::string_view text);
 std::string addedNodesText(const std::vector<AddedNodes>& list);
 // The list entry for each added node; none if the list adds none.

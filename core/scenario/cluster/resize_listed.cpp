@@ -4,6 +4,8 @@
 #include <map>
 
 #include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/model/platform/location.h"
 #include "core/model/platform/topologies.h"
 #include "core/scenario/cluster/cluster_settings.h"
 
@@ -55,6 +57,20 @@ void cableCopies(InlineLinkGraph& graph, const std::multimap<std::string, std::s
             }
 }
 
+// Orders the places of the nodes so that any first part of them has each zone in proportion to its size.
+void alternateZones(std::vector<std::size_t>& places, const std::vector<InlineNode>& nodes) {
+    std::map<std::string, std::vector<std::size_t>> zones;
+    for (const std::size_t place : places) {
+        const NodeInfo node{.name = {}, .group = nodes[place].group, .labels = nodes[place].labels};
+        zones[std::string(locationOf(node).zone)].push_back(place);
+    }
+    std::vector<double> shares(nodes.size());
+    for (const auto& [zone, members] : zones)
+        for (std::size_t i = 0; i < members.size(); ++i)
+            shares[members[i]] = (static_cast<double>(i) + 0.5) / static_cast<double>(members.size());
+    stableSort(places, {}, [&](std::size_t place) { return shares[place]; });
+}
+
 void takeInstanceType(InlineNode& node, const InstanceType& type) {
     if (type.cores == 0) return;
     node.cores = type.cores;
@@ -86,11 +102,13 @@ Status resizeListed(InlinePlatform& platform, std::size_t count, const std::vect
     std::map<std::string, std::size_t> placeOf;
     for (const AddedNodes& each : added) {
         const auto found = ranges::find(computing, each.like, [&](std::size_t i) { return platform.nodes[i].id; });
+        if (found == computing.end() && each.isRemoved && "-" + each.like == kSlowestNodes) continue;
         if (found == computing.end()) return failure("%1: no computing node is called '%2'", {kClusterAdd, each.like});
         placeOf[each.like] = *found;
     }
     const std::vector<const AddedNodes*> originals = originalsOfAdded(added, count - std::min(count, computing.size()));
     std::map<std::size_t, std::size_t> copiesOf;
+    if (count > computing.size()) alternateZones(computing, platform.nodes);
     for (std::size_t i = computing.size(); i < count; ++i) {
         origins.push_back(originals.empty() ? computing[i % computing.size()] : placeOf[originals[i - computing.size()]->like]);
         const InlineNode& original = platform.nodes[origins.back()];

@@ -10,8 +10,8 @@
 
 namespace loom {
 
-// Removes the servers in `leaving` and then from the end, or copies those of `added`, or else all in turn. The nodes named in
-// `clients` stay as they are.
+// Removes the servers in `leaving` and then from the end, or copies those of `added`, or else all in turn, evenly over the
+// zones. The nodes named in `clients` stay as they are.
 Status resizeListed(InlinePlatform& platform, std::size_t count, const std::vector<AddedNodes>& added,
                     const std::set<std::string>& clients, const std::set<std::string>& leaving);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <set>
 #include <sstream>
 #include <utility>
@@ -10,6 +11,7 @@
 #include "core/base/nearest.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/base/units.h"
 #include "core/io/text/lines.h"
 #include "core/model/platform/location.h"
 #include "core/scenario/check_scenario.h"
@@ -41,6 +43,22 @@ Result<std::vector<NodeId>> faultNodes(const std::string& names, const Platform&
     return nodes;
 }
 
+struct PartOfTargets {
+    double amount = 0;  // a share or a count
+    bool isShare = false;
+    std::string names;
+};
+
+std::optional<PartOfTargets> parsePartOfTargets(FaultScope scope, const std::string& text) {
+    const std::size_t of = text.find(" of ");
+    if (of == std::string::npos || of == 0) return std::nullopt;
+    const Result<double> amount = parseQuantity(text.substr(0, of), Dimension::number);
+    const bool isShare = text[of - 1] == '%';
+    if (!amount || !(*amount > 0) || (isShare ? *amount > 1 : *amount != std::floor(*amount))) return std::nullopt;
+    const std::string names = text.substr(of + 4);
+    return PartOfTargets{*amount, isShare, names == scopeWord(scope) + std::string("s") ? "*" : names};
+}
+
 FaultTarget diskTarget(const Platform& platform, NodeId node, std::size_t disk) {
     const NodeInfo& info = platform.node(node);
     const std::string own =
@@ -62,7 +80,32 @@ std::string rackOf(const Platform& platform, NodeId node) {
 
 std::string regionOf(const Platform& platform, NodeId node) { return std::string(locationOf(platform.node(node)).region); }
 
+std::string partOfTargets(const std::string& amount, FaultScope scope, const std::string& names) {
+    return amount + " of " + (names == "*" ? scopeWord(scope) + std::string("s") : names);
+}
+
+Message faultSubjectTitle(FaultScope scope, const std::string& names) {
+    const std::optional<PartOfTargets> part = parsePartOfTargets(scope, names);
+    const std::string& all = part ? part->names : names;
+    const bool ofZones = scope == FaultScope::region && all == kEveryZone;
+    if (!part && all != "*" && !ofZones) return Message::verbatim(names);
+    const Message noun = all != "*" && !ofZones ? Message::verbatim(all)
+                                                : Message("the %select{nodes|disks|racks|regions|domains|zones}1",
+                                                          {ofZones ? 5 : static_cast<int>(scope)});
+    if (!part) return Message("all of %1", {noun});
+    return Message(Text("%1 of %2", "part of the nodes"),
+                   {part->isShare ? formatNumber(100 * part->amount, 4) + " %" : formatNumber(part->amount), noun});
+}
+
 Result<std::vector<FaultTarget>> FaultTargets::find(FaultScope scope, const std::string& names) {
+    if (const std::optional<PartOfTargets> part = parsePartOfTargets(scope, names); part && !platform_->find(names).valid()) {
+        Result<std::vector<FaultTarget>> all = find(scope, part->names);
+        if (!all) return all;
+        const auto count = static_cast<double>(all->size());
+        all->resize(static_cast<std::size_t>(
+            std::min(count, part->isShare ? std::max(1.0, std::round(part->amount * count)) : part->amount)));
+        return all;
+    }
     if (scope == FaultScope::node) return nodes(names);
     return scope == FaultScope::disk ? disks(names) : places(scope, names);
 }
@@ -112,14 +155,17 @@ void FaultTargets::index() {
 }
 
 // Places are in the order of their first nodes.
-std::vector<std::string> FaultTargets::allPlaces(FaultScope scope) const {
+std::vector<std::string> FaultTargets::allPlaces(FaultScope scope, bool ofZones) const {
     std::vector<std::string> names;
     std::set<std::string> known{""};
     const auto add = [&](const std::string& name) {
         if (known.insert(name).second) names.push_back(name);
     };
     for (std::size_t n = 0; n < platform_->nodeCount() && scope != FaultScope::domain; ++n)
-        add(scope == FaultScope::rack ? rackOf(*platform_, NodeId(n)) : regionOf(*platform_, NodeId(n)));
+        add(ofZones                     ? std::string(locationOf(platform_->node(NodeId(n))).zone)
+            : scope == FaultScope::rack ? rackOf(*platform_, NodeId(n))
+                                        : regionOf(*platform_, NodeId(n)));
+    if (ofZones) return names;
     for (const FaultDomain& domain : plan_->domains)
         if (scope == FaultScope::domain || lowerCase(domain.name).starts_with(scopeWord(scope))) add(domain.name);
     return names;
@@ -129,7 +175,10 @@ Result<std::vector<FaultTarget>> FaultTargets::places(FaultScope scope, const st
     index();
     std::vector<FaultTarget> targets;
     const bool one = !members_.of(names).empty() || ranges::count(plan_->domains, names, &FaultDomain::name) > 0;
-    for (const std::string& name : one ? std::vector{names} : names == "*" ? allPlaces(scope) : faultWords(names)) {
+    const bool ofZones = scope == FaultScope::region && names == kEveryZone;
+    for (const std::string& name : one                       ? std::vector{names}
+                                   : names == "*" || ofZones ? allPlaces(scope, ofZones)
+                                                             : faultWords(names)) {
         Result<FaultTarget> target = place(scope, name);
         if (!target) return target.error();
         targets.push_back(std::move(*target));

@@ -37,12 +37,19 @@ std::string rackOf(const Platform& platform, NodeId node);
 // Its label or group that begins with "region", or else with "zone"; empty: none.
 std::string regionOf(const Platform& platform, NodeId node);
 
+// A selection that means the same at every size of the cluster: "50% of nodes", "25% of rack1", "1 of zones". It takes the first
+// of the targets, and a share takes at least one. Behind "of" stand names, "zones", or the plural of the scope's word for all.
+std::string partOfTargets(const std::string& amount, FaultScope scope, const std::string& names);
+inline constexpr const char* kEveryZone = "zones";
+// How people call such a selection, or *: "50 % of the nodes", "all racks". Any other name stays as it is.
+Message faultSubjectTitle(FaultScope scope, const std::string& names);
+
 // Refers to plan and platform, which must outlive it. Not thread-safe: it remembers what it has looked up.
 class FaultTargets {
 public:
     FaultTargets(const FailurePlan& plan, const Platform& platform) : plan_(&plan), platform_(&platform) {}
 
-    // Resolves one name, several with blanks between them, or *. Refuses a name that stands for nothing.
+    // Resolves one name, several with blanks between them, *, or partOfTargets(). Refuses a name that stands for nothing.
     Result<std::vector<FaultTarget>> find(FaultScope scope, const std::string& names);
     // Resolves a link; or all links of a cable ("a-b" of "a-b.up" and "a-b.down"), a switch or a node, as one; or with *, each
     // link.
@@ -52,7 +59,7 @@ private:
     Result<std::vector<FaultTarget>> nodes(const std::string& names) const;
     Result<std::vector<FaultTarget>> disks(const std::string& names) const;
     Result<std::vector<FaultTarget>> places(FaultScope scope, const std::string& names);
-    [[nodiscard]] std::vector<std::string> allPlaces(FaultScope scope) const;
+    [[nodiscard]] std::vector<std::string> allPlaces(FaultScope scope, bool ofZones = false) const;
     Result<FaultTarget> place(FaultScope scope, const std::string& name);
     void index();
     void addSwitches(FaultTarget& target) const;

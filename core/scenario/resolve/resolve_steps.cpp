@@ -77,7 +77,8 @@ Status refuseKeysWithoutStep(Scenario& scenario) {
 const std::vector<ResolveStep>& resolveSteps() {
     static const auto steps =
         collectItems(coreFeatures(), &CoreFeature::addResolveSteps,
-                     {{"failures", resolveFailures},
+                     {{"work", warningStep<classifyWork>},
+                      {"failures", resolveFailures},
                       {"workloads", [](Scenario& scenario) { return checkWorkloads(scenario); }},
                       {"unknownKeys", refuseKeysWithoutStep},
                       {"prices", resolveBilling},

@@ -27,7 +27,7 @@ double inTwoDigits(double value) {
     return rounded ? *rounded : value;
 }
 
-std::string roundedDuration(double seconds) { return formatQuantity(inTwoDigits(seconds), Dimension::time); }
+std::string roundedDuration(double seconds) { return formatStatedDuration(inTwoDigits(seconds)); }
 
 class RemedyCandidates {
 public:

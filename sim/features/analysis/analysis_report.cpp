@@ -6,10 +6,11 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "core/results/measures/rough_duration.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
+#include "sim/features/planning/waits/wait_report.h"
 
 namespace loom {
 
@@ -31,26 +32,28 @@ Message recordedClause(const RunAnalysis& analysis) {
     if (!(recorded.time > 0)) return {};
     const Scenario& scenario = *analysis.run->scenario;
     if (recorded.cores == 0 || (recorded.cores == scenario.platform->totalCores() && scenario.report.replay))
-        return Message(" (recorded: %1)", {briefDuration(recorded.time)});
-    return Message(" (recorded: %1 on %2)", {briefDuration(recorded.time), recorded.size});
+        return Message(" (recorded: %1)", {analysis.timeText(recorded.time)});
+    return Message(" (recorded: %1 on %2)", {analysis.timeText(recorded.time), recorded.size});
 }
 
 ReportValue workerPointData(const WorkerPoint& point) {
     ReportValue data = ReportValue::object({{"workers", point.workers}, {"time", point.time}});
     if (point.cost) data["cost"] = point.cost;
     if (point.timeIfIndependent) data["timeIfIndependent"] = point.timeIfIndependent;
+    if (!point.keptNodes.empty()) data["keptNodes"] = point.keptNodes;
     return data;
 }
 
 // The numbers of workers stand side by side, which saves lines.
 ReportSection workersSection(const RunAnalysis& analysis) {
     ReportTable table({{"", Message("%select{workers|nodes|cores}1", {static_cast<int>(analysis.unit)})}});
-    ReportRow times{Text("time")}, independent{Text("if independent")}, costs{Message("cost (%1)", {analysis.currency})};
+    ReportRow times{analysis.limit == Bottleneck::arrivals ? Text("mean response time") : Text("time")},
+        independent{Text("if independent")}, costs{Message("cost (%1)", {analysis.currency})};
     ReportSection section;
     for (const WorkerPoint& point : analysis.curve) {
         table.columns.push_back({"", Message("%1%select{| (now)}2", {point.workers, point.workers == analysis.own.workers})});
-        times.emplace_back(briefDuration(point.time));
-        independent.emplace_back(point.timeIfIndependent ? briefDuration(*point.timeIfIndependent) : kNoFigure);
+        times.emplace_back(analysis.timeText(point.time));
+        independent.emplace_back(point.timeIfIndependent ? analysis.timeText(*point.timeIfIndependent) : kNoFigure);
         costs.emplace_back(point.cost ? moneyDigits(*point.cost) : kNoFigure);
         section.data["curve"].add(workerPointData(point));
     }
@@ -58,6 +61,7 @@ ReportSection workersSection(const RunAnalysis& analysis) {
     if (analysis.own.timeIfIndependent) table.add(std::move(independent));
     if (analysis.own.cost) table.add(std::move(costs));
     section.table(std::move(table));
+    section.line(keptNodesSentence(analysis));
     section.line(enoughWorkersSentence(analysis));
     section.data["enoughWorkers"] = analysis.enough ? analysis.enough->workers : ReportValue();
     section.data["leastTime"] = analysis.leastTime;
@@ -104,25 +108,28 @@ ReportSection limitSection(const RunAnalysis& analysis) {
     const std::span<const StepTotal> steps = analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps;
     const std::size_t shown = steps.size() <= kShownSteps + 1 ? steps.size() : kShownSteps;
     const double all = sumOfSteps(steps);
+    const auto workText = [&](double time) {
+        return formatDuration(time, 3, analysis.isOfLoad() ? steps.front().seconds : analysis.own.time);
+    };
     const auto isOneTask = [&](const StepTotal& step) {
         return step.tasks == 1 && graph.name(step.longest).find(step.name) != std::string_view::npos;
     };
     const bool hasKinds = !ranges::all_of(steps.first(shown), isOneTask);
     ReportTable table({{"", Text("step")},
                        {"", Text("tasks")},
-                       {"", Text("work"), briefDuration},
+                       {"", Text("work")},
                        {"", Text("share")},
                        {"", titleIf(hasKinds, Text("longest task"))}});
     const auto share = [&](double time) { return all > 0 ? formatNumber(std::round(100 * time / all)) + " %" : kNoFigure; };
     for (const StepTotal& step : steps.first(shown))
-        table.add({shortStepName(step.name), step.tasks, step.seconds, share(step.seconds),
+        table.add({shortStepName(step.name), step.tasks, workText(step.seconds), share(step.seconds),
                    isOneTask(step)
                        ? ReportCell::absent()
-                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), briefDuration(step.longestSeconds)})});
+                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), workText(step.longestSeconds)})});
     std::size_t otherTasks = 0;
     for (const StepTotal& step : steps.subspan(shown)) otherTasks += step.tasks;
     if (const double time = sumOfSteps(steps.subspan(shown)); shown < steps.size())
-        table.add({Message("%1 others", {steps.size() - shown}), otherTasks, time, share(time)});
+        table.add({Message("%1 others", {steps.size() - shown}), otherTasks, workText(time), share(time)});
     table.caption = limitCaption(analysis);
     ReportSection section;
     section.table(std::move(table));
@@ -162,14 +169,13 @@ Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
 }
 
 ReportSection changesSection(const RunAnalysis& analysis) {
-    ReportTable table({{"change", Text("what would help")},
-                       {"time", Text("time"), briefDuration},
-                       {"gain", Text("gain"), briefDuration},
-                       {"set"}});
+    ReportTable table({{"change", Text("what would help")}, {"time", Text("time")}, {"gain", Text("gain")}, {"set"}});
     for (const Improvement& change : analysis.changes) {
         ReportValue settings;
         for (const Setting& setting : change.settings) settings[setting.path] = setting.value;
-        table.add({change.what, change.time, analysis.own.time - change.time, settings});
+        const double gain = analysis.own.time - change.time;
+        table.add({change.what, ReportCell(change.time, analysis.timeText(change.time)),
+                   ReportCell(gain, analysis.timeText(gain)), settings});
     }
     const Scenario& scenario = *analysis.run->scenario;
     Messages assumptions = assumptionsOfAnalysis(analysis);
@@ -186,16 +192,34 @@ ReportSection changesSection(const RunAnalysis& analysis) {
     return section;
 }
 
+// Whether more nodes would shorten the waits of jobs, by the record if there is one. Empty if no job waits.
+Message causesOfWaitsSentence(const RunAnalysis& analysis) {
+    if (analysis.recordedWaits) return Message("%1.", {waitVerdict(analysis.recordedWaits->all)});
+    const double wait = analysis.waits ? analysis.waits->first : 0;
+    if (!(wait > 0)) return {};
+    const double ofSize = std::clamp((analysis.own.time - analysis.leastTime) / wait, 0.0, 1.0);
+    return Message(
+        "%select{More nodes are unlikely to help much|More nodes would help in part|More nodes would help}1: they remove %2 of "
+        "the simulated waiting.",
+        {std::min(2, static_cast<int>(3 * ofSize)), Message(kInPercent, {std::lround(100 * ofSize)})});
+}
+
 }  // namespace
+
+Message keptNodesSentence(const RunAnalysis& analysis) {
+    std::vector<std::pair<std::uint32_t, Message>> sizes;
+    for (const WorkerPoint& point : analysis.curve) sizes.emplace_back(point.workers, point.keptNodes);
+    return keptNodesSentence(sizes);
+}
 
 Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (!analysis.enough)
         return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
     const Message size = workersPhrase(analysis.enough->workers, analysis.unit);
     if (analysis.limit != Bottleneck::load)
-        return Message("Beyond %1, more hardly help: the best is %2.", {size, briefDuration(analysis.leastTime)});
+        return Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)});
     return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
-                   {size, briefDuration(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
+                   {size, analysis.timeText(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
 }
 
 Message limitCaption(const RunAnalysis& analysis) {
@@ -203,16 +227,16 @@ Message limitCaption(const RunAnalysis& analysis) {
     Messages parts;
     if (analysis.isOfLoad()) {
         const double work = sumOfSteps(analysis.loadSteps), share = work / analysis.run->scenario->platform->totalCores();
-        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {briefDuration(work)});
+        if (analysis.limit == Bottleneck::arrivals) return Message("The load: %1 of work.", {analysis.timeText(work)});
         const double idle = analysis.own.time - share - path.beforeRelease;
-        parts.push_back(Message("%1 of work", {briefDuration(share)}));
-        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {briefDuration(idle)}));
-        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {briefDuration(path.beforeRelease)}));
+        parts.push_back(Message("%1 of work", {analysis.timeText(share)}));
+        if (idle > 1e-4 * share) parts.push_back(Message("%1 idle or waiting", {analysis.timeText(idle)}));
+        if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {analysis.timeText(path.beforeRelease)}));
         return Message("The load on the average core: %1.", {joinMessages(parts, Text("%1 + %2"))});
     }
     for (const PathTimeRow& row : kPathTimeRows)
         if (path.*row.time > 0 || parts.empty())
-            parts.emplace_back(row.phrase, Message::Arguments{briefDuration(path.*row.time)});
+            parts.emplace_back(row.phrase, Message::Arguments{analysis.timeText(path.*row.time)});
     return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
 }
 
@@ -224,13 +248,19 @@ RecordedPoint recordedPointOf(const RunAnalysis& analysis) {
 }
 
 Message analysisHeadline(const RunAnalysis& analysis) {
-    const Message workers = workersPhrase(analysis.own.workers, analysis.unit);
+    const Scenario& scenario = *analysis.run->scenario;
+    Message workers = workersPhrase(analysis.own.workers, analysis.unit);
+    if (!scenario.report.isOfOneRun() || scenario.file.scheduler != scenario.report.replay->scheduler())
+        workers = Message("%1 under %2", {workers, schedulersText(scenario.file)});
+    if (const auto& waits = analysis.waits)
+        return Message("On %1, the simulated mean wait is %2 and the p95 wait %3.",
+                       {workers, formatDuration(waits->first), formatDuration(waits->second)});
     const Message steps = mainSteps(analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps);
-    Message time = Message::verbatim(briefDuration(analysis.own.time));
+    Message time = Message::verbatim(analysis.timeText(analysis.own.time));
     time += recordedClause(analysis);
     if (const std::optional<double> other = analysis.own.timeIfIndependent;
-        other && briefDuration(*other) != briefDuration(analysis.own.time))
-        time += Message(", or %1 if the tasks are independent", {briefDuration(*other)});
+        other && analysis.timeText(*other) != analysis.timeText(analysis.own.time))
+        time += Message(", or %1 if the tasks are independent", {analysis.timeText(*other)});
     // In the order of Bottleneck.
     constexpr Text kHeadlines[]{Text("On %1, the run takes %2; its critical path limits it, %3."),
                                 Text("On %1, the run takes %2; the load limits it, %3."),
@@ -245,17 +275,33 @@ Report analysisReport(const RunAnalysis& analysis) {
     constexpr std::array kUnits{"workers", "nodes", "cores"};
     const Scenario& scenario = *analysis.run->scenario;
     ReportSection head;
+    if (const WaitSplitPtr& recorded = analysis.recordedWaits)
+        head.line(Message("The log records a mean wait of %1 and a p95 wait of %2. %3",
+                          {roughDuration(recorded->all.total() / static_cast<double>(recorded->all.jobs)),
+                           roughDuration(recorded->all.p95), causesOfWaitsSentence(analysis)}));
     head.line(analysisHeadline(analysis));
     head.data = ReportValue::object({{"sentence", analysisHeadline(analysis)},
                                      {"limit", kLimits[static_cast<std::size_t>(analysis.limit)]},
-                                     {"metric", analysis.limit == Bottleneck::arrivals ? "meanResponse" : "makespan"},
+                                     {"metric", scenario.work.timeMetric()},
                                      {"tasks", scenario.graph->taskCount()},
                                      {"scheduler", schedulersText(scenario.file)},
                                      {"unit", kUnits[static_cast<std::size_t>(analysis.unit)]}});
     head.data.merge(workerPointData(analysis.own));
+    if (analysis.waits) {
+        head.line(analysis.recordedWaits
+                      ? Message("The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.")
+                      : causesOfWaitsSentence(analysis));
+        head.data.merge(ReportValue::object({{"meanWait", analysis.waits->first}, {"p95Wait", analysis.waits->second}}));
+    }
     if (scenario.recordedMakespan.value_or(0) > 0) head.data["recordedMakespan"] = scenario.recordedMakespan;
     if (const std::uint32_t cores = recordedCores(scenario); cores > 0) head.data["recordedCores"] = cores;
     Report report{head, workersSection(analysis), limitSection(analysis), changesSection(analysis)};
+    if (analysis.recordedWaits) {  // they say more than the largest jobs do
+        const ReportSection causes = waitCausesSection(*analysis.recordedWaits);
+        report[2].blocks.clear();
+        report[2].table(waitCausesTable(*analysis.recordedWaits, ReportMedium::window));
+        report[2].data.merge(causes.data);
+    }
     report.back().data["warnings"] = scenario.warnings;
     return report;
 }

@@ -17,6 +17,8 @@ RecordedPoint recordedPointOf(const RunAnalysis& analysis);
 Message analysisHeadline(const RunAnalysis& analysis);
 // The parts of the critical path or of the load, which add up to the time.
 Message limitCaption(const RunAnalysis& analysis);
+// Which nodes the smaller sizes of the curve have. Empty where the nodes are alike.
+Message keptNodesSentence(const RunAnalysis& analysis);
 // The number of workers beyond which more hardly help.
 Message enoughWorkersSentence(const RunAnalysis& analysis);
 

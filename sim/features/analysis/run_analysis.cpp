@@ -8,11 +8,13 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/planning/service_level.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/text/text_escape.h"
 #include "core/model/graph/job_cores.h"
 #include "core/results/trace/committed_spans.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/input_kind.h"
 #include "sim/features/analysis/variants.h"
@@ -45,7 +47,8 @@ void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
                              (spans[task].finish - spans[task].start).seconds() * exactJobCores(graph, TaskId(task)));
     analysis.pathSteps = timesBySteps(graph, onPath);
     analysis.loadSteps = timesBySteps(graph, all);
-    analysis.limit = arrivesOverTime(graph) ? Bottleneck::arrivals : limitOf(analysis.path.total, measures.metrics());
+    analysis.limit =
+        analysis.run->scenario->work.arrives ? Bottleneck::arrivals : limitOf(analysis.path.total, measures.metrics());
 }
 
 Setting workersSetting(std::uint32_t count) { return {kClusterWorkers, std::to_string(count)}; }
@@ -57,7 +60,8 @@ public:
         : analysis_(analysis), variants_(variants), step_(step), price_(price) {}
 
     [[nodiscard]] WorkerPoint pointOf(std::uint32_t workers, const AnalysisVariants::Outcome& outcome) const {
-        return {workers, outcome.time, price_ ? std::optional(*price_ * workers * outcome.makespan / 3600) : outcome.cost};
+        const std::optional<double> cost = price_ ? std::optional(*price_ * workers * outcome.makespan / 3600) : outcome.cost;
+        return {workers, outcome.time, cost, {}, settingsOf(workers), outcome.keptNodes};
     }
 
     Status trace() {
@@ -87,13 +91,16 @@ public:
     }
 
 private:
+    [[nodiscard]] std::vector<Setting> settingsOf(std::uint32_t count) const {
+        return settingsOfSize(analysis_.run->scenario->file, *variants_.variation().cluster(nullptr), workersSetting(count));
+    }
     [[nodiscard]] std::uint32_t rounded(std::uint32_t count) const { return (count + step_ - 1) / step_ * step_; }
 
     Status simulate(std::set<std::uint32_t> counts) {
         std::erase_if(counts, [&](std::uint32_t count) { return tried_.contains(count); });
         std::vector<AnalysisVariants::Variant> all;
         all.reserve(counts.size());
-        for (const std::uint32_t count : counts) all.push_back({{workersSetting(count)}});
+        for (const std::uint32_t count : counts) all.push_back({settingsOf(count)});
         const auto outcomes = variants_.simulate(all);
         if (!outcomes) return outcomes.error();
         auto outcome = outcomes->begin();
@@ -132,7 +139,7 @@ private:
         const std::optional<RecordedReplay>& replay = analysis_.run->scenario->report.replay;
         if (!replay || replay->missingDependencies.empty()) return Done{};
         std::vector<AnalysisVariants::Variant> all;
-        for (const WorkerPoint& point : analysis_.curve) all.push_back({{workersSetting(point.workers)}, true});
+        for (const WorkerPoint& point : analysis_.curve) all.push_back({point.settings, true});
         const auto outcomes = variants_.simulate(all);
         if (!outcomes) return outcomes.error();
         for (std::size_t i = 0; i < all.size(); ++i) {
@@ -155,8 +162,9 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     std::vector<Improvement> changes;
     const std::uint32_t own = analysis.own.workers, enough = analysis.enough ? analysis.enough->workers : UINT32_MAX;
-    if (const std::uint32_t more = std::min(2 * own, enough); more > own) changes.push_back(changeOfWorkers(more, analysis.unit));
-    if (scenario.system != nullptr) return changes;
+    if (const std::uint32_t more = std::min(2 * own, enough); more > own)
+        changes.push_back(changeOfWorkers({.workers = more, .settings = {workersSetting(more)}}, analysis.unit));
+    if (scenario.system != nullptr || analysis.recordedWaits) return changes;
     // The step that has most work may help even if it is not on the path, whose tasks wait for it to free a core.
     std::vector<std::string> names;
     for (const auto& [steps, most] : {std::pair(&analysis.pathSteps, analysis.isOfLoad() ? 1 : kTriedSteps),
@@ -208,8 +216,12 @@ Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit) {
                    {count, static_cast<int>(unit)});
 }
 
-Improvement changeOfWorkers(std::uint32_t count, RunAnalysis::Unit unit) {
-    return {Message("Use %1", {workersPhrase(count, unit)}), {workersSetting(count)}};
+Improvement changeOfWorkers(const WorkerPoint& point, RunAnalysis::Unit unit) {
+    const Message size = workersPhrase(point.workers, unit);
+    return {Message("Use %1", {point.keptNodes.empty() ? size : Message("%1 (%2)", {size, point.keptNodes})}),
+            point.settings,
+            {},
+            point.time};
 }
 
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,
@@ -229,8 +241,7 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     }
     const std::shared_ptr<ImportCache> imports =
         request.overrides.imports ? request.overrides.imports : std::make_shared<ImportCache>();
-    const AnalysisVariants variants(*scenario, arrivesOverTime(*scenario->graph) ? "meanResponse" : "makespan", *imports,
-                                    request.threads, progress);
+    const AnalysisVariants variants(*scenario, scenario->work.timeMetric(), *imports, request.threads, progress);
     const Result<MeasuredCluster>& cluster = variants.variation().cluster(imports.get());
     if (!cluster) return cluster.error();
     const ClusterMeasures& size = cluster->measures;
@@ -248,6 +259,10 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     if (!outcome) return failure("the run does not finish%select{: %2|}1", {run->run->failure.empty(), run->run->failure});
     analysis.run = run->run;
     findLimit(analysis, run->measures);
+    if (const Result<MeasureValue> mean = scenario->work.kind == WorkKind::jobs ? run->measures.value("meanWait") : Error{}) {
+        analysis.waits = {mean->value, run->measures.value(kQueueWait)->value};
+        analysis.recordedWaits = waitSplitOf(scenario, *imports);
+    }
     WorkerCurve curve(analysis, variants, size.workersAreCores() ? 1 : size.nodeStep, price);
     analysis.own = curve.pointOf(size.workers(), *outcome);
     if (const Status traced = curve.trace(); !traced) return traced.error();
@@ -257,9 +272,9 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
 
 Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, const Caller& caller, const Progress& progress) {
     Overrides& overrides = request.overrides;
-    input.followJobLog(overrides);
-    overrides.imports = input.imports;
-    if (input.leavesSchedulerOpen(overrides)) scheduleAsTasksCome(*input.file);
+    if (!overrides.imports) overrides.imports = input.imports ? input.imports : std::make_shared<ImportCache>();
+    overrides.keepsFastestNodes = true;
+    if (input.letsStudyChoose(overrides)) scheduleAsTasksCome(*input.file);
     const std::string path = input.path;
     std::vector<Spec> none;
     const Result<ScenarioPtr> scenario = resolveInput(std::move(input), overrides, none, caller);

@@ -4,11 +4,14 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/progress.h"
+#include "core/base/units.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/scenario/variation.h"
+#include "sim/features/planning/waits/wait_causes.h"
 #include "sim/session/overrides.h"
 
 namespace loom {
@@ -26,6 +29,8 @@ struct WorkerPoint {
     double time = 0;
     std::optional<double> cost = {};
     std::optional<double> timeIfIndependent = {};  // where the dependencies are assumed
+    std::vector<Setting> settings = {};            // give the analyzed scenario this size
+    Message keptNodes = {};                        // see keptNodesPhrase()
 };
 
 struct Improvement {
@@ -52,19 +57,24 @@ struct RunAnalysis {
     std::optional<WorkerPoint> enough = {};
     double leastTime = 0;
     std::vector<Improvement> changes = {};  // at most three, with the best first
+    // Only of jobs: the mean and the 95th percentile of the simulated waits in s, and why the recorded jobs waited, if they did.
+    std::optional<std::pair<double, double>> waits = {};
+    WaitSplitPtr recordedWaits = {};
 
+    // In the unit of the run's own time.
+    [[nodiscard]] std::string timeText(double seconds) const { return formatDuration(seconds, 3, own.time); }
     [[nodiscard]] bool isOfLoad() const { return limit == Bottleneck::load || limit == Bottleneck::arrivals; }
 };
 
 // "8 workers".
 Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit);
-// "Use 8 workers", without its time.
-Improvement changeOfWorkers(std::uint32_t count, RunAnalysis::Unit unit);
+// "Use 8 workers".
+Improvement changeOfWorkers(const WorkerPoint& point, RunAnalysis::Unit unit);
 
 // Simulates the scenario about twenty times. The overrides are not applied, but the files that they have read are used.
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,
                                     const Progress& progress);
-// The same after the overrides. An input that names no scheduler gets fifo, and a log of jobs also its cluster.
+// The same after the overrides. A workload that stands alone gets fifo, unless it has an order of its own.
 Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, const Caller& caller, const Progress& progress);
 
 }  // namespace loom

@@ -2,6 +2,8 @@
 
 #include "core/base/ranges.h"
 #include "core/scenario/cluster/fold_cores.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "sim/features/planning/run_cache.h"
 #include "sim/parallel/threads.h"
 
 namespace loom {
@@ -22,13 +24,16 @@ std::optional<AnalysisVariants::Outcome> AnalysisVariants::simulateOne(const Var
     // An imported task that is too wide would run on fewer cores in the same time.
     if (ranges::any_of((*scenario)->warnings, tellsOfMissingCores) && ranges::none_of(base_.warnings, tellsOfMissingCores))
         return std::nullopt;
+    if (!lostPartitionOf(**scenario, *base_.platform).empty()) return std::nullopt;
     if (variant.dropsAssumedDependencies) *scenario = withoutAssumedDependencies(**scenario);
     if (*scenario == nullptr) return std::nullopt;
     RunControl control;
     control.progress.isPartOf(progress_);
     const RecordDetail detail = base_.file.billing.prices.empty() ? RecordDetail::none : detailToMeasure(**scenario, "cost");
     const Result<MeasuredRun> run = simulateMeasured(*scenario, control, detail, Baseline::skipped);
-    return run ? outcomeOf(run->measures) : std::nullopt;
+    std::optional<Outcome> outcome = run ? outcomeOf(run->measures) : std::nullopt;
+    if (outcome) outcome->keptNodes = keptNodesPhrase(*base_.platform, (*scenario)->file);
+    return outcome;
 }
 
 Result<std::vector<std::optional<AnalysisVariants::Outcome>>> AnalysisVariants::simulate(

@@ -23,6 +23,7 @@ public:
     struct Outcome {
         double time = 0, makespan = 0;  // s
         std::optional<double> cost;     // if the scenario has prices
+        Message keptNodes = {};         // see keptNodesPhrase()
     };
 
     [[nodiscard]] const ScenarioVariation& variation() const { return variation_; }

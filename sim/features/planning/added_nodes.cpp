@@ -5,12 +5,14 @@
 #include <cctype>
 #include <cmath>
 #include <map>
-#include <set>
 #include <span>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/model/platform/location.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/operations/billing_tariff.h"
@@ -44,9 +46,9 @@ std::string gpuTypeNamedBy(const InstanceType& type, const std::vector<KindOfNod
     return longest;
 }
 
-std::vector<KindOfNode> kindsOfServers(const PlanSubject& subject) {
+std::vector<KindOfNode> kindsOfServers(const PlanSubject& subject, bool spansZones) {
     const Platform& platform = *subject.scenario->platform;
-    std::vector<KindOfNode> kinds = nodeKindsOf(platform);
+    std::vector<KindOfNode> kinds = nodeKindsOf(platform, spansZones);
     const std::vector<bool> isClient = clientNodes(*subject.scenario);
     ranges::erase_if(kinds,
                      [&](const KindOfNode& kind) { return subject.hasClients && isClient[platform.find(kind.first).index()]; });
@@ -67,7 +69,7 @@ double strainOf(const PlanQuestion& question, const PlanOutcome& cell) {
 // takes the GPU type of that kind, so one that names a type joins no other.
 std::vector<AddedNodes> stepsOnOffer(const PlanSubject& subject) {
     const Scenario& scenario = *subject.scenario;
-    const std::vector<KindOfNode> all = kindsOfServers(subject);
+    const std::vector<KindOfNode> all = kindsOfServers(subject, true);
     const auto kinds = std::span(all).first(std::min(all.size(), kMaxTriedKinds));
     const std::vector<InstanceType> types = subject.isJobQueue ? instanceTypesOf(scenario) : std::vector<InstanceType>();
     const auto stepOf = [](const KindOfNode& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
@@ -94,20 +96,23 @@ std::vector<AddedNodes> addedNodesOf(const PlanOutcome& cell) {
     return list && !list->front().isRemoved ? *list : std::vector<AddedNodes>();
 }
 
-Messages removedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell) {
-    const Result<ScenarioFile> file = scenarioOfRun(subject, cell.point, 0);
-    const auto* listed = file ? std::get_if<InlinePlatform>(&file->platform) : nullptr;
-    if (listed == nullptr) return {};
-    std::set<std::string> kept;
-    for (const InlineNode& node : listed->nodes)
-        if (node.cores > 0) kept.insert(node.id);
-    Messages parts;
-    for (const KindOfNode& kind : kindsOfServers(subject))
-        parts.push_back(Message("%1 of the %2 like '%3'",
-                                {ranges::count_if(kind.names, [&](const std::string& name) { return kept.contains(name); }),
-                                 kind.count, kind.first}));
-    if (parts.size() > kMaxTriedKinds) return {};
-    return {Message("Keep %1.", {joinAsList(parts)})};
+// Appends the offer to the list. A kind that several zones have is added to each in turn.
+void addEvenly(const AddedNodes& offer, const PlanSubject& subject, std::vector<AddedNodes>& list) {
+    const Platform& platform = *subject.scenario->platform;
+    const std::vector<KindOfNode> kinds = kindsOfServers(subject, true);
+    std::map<std::string_view, std::string> firstOfZone;
+    for (const std::string& name : ranges::find(kinds, offer.like, &KindOfNode::first)->names)
+        firstOfZone.try_emplace(locationOf(platform.node(platform.find(name))).zone, name);
+    const auto zones = static_cast<std::uint32_t>(firstOfZone.size());
+    const std::uint32_t perZone = (offer.count + zones - 1) / zones, rounds = zones > 1 ? std::min(perZone, kStepsToDouble) : 1;
+    for (std::uint32_t round = 0; round < rounds; ++round)
+        for (const auto& [zone, name] : firstOfZone) list.push_back({name, (perZone + rounds - 1) / rounds, offer.type});
+}
+
+std::uint32_t countOfNodes(const std::vector<AddedNodes>& list) {
+    std::uint32_t count = 0;
+    for (const AddedNodes& each : list) count += each.count;
+    return count;
 }
 
 }  // namespace
@@ -118,7 +123,8 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
     if (!question.choosesKinds()) return std::nullopt;
     std::vector<AddedNodes> offers = stepsOnOffer(subject);
     std::vector<AddedNodes> added;
-    std::uint32_t nodes = subject.cluster.nodes, doublings = 0;
+    const std::uint32_t nodes = subject.cluster.nodes;
+    std::uint32_t doublings = 0;
     const PlanPoint last = question.pointWith(question.varied(question.cellCount() - 1));  // with the most demand, if that varies
     const auto isSafe = [&](const PlanOutcome& cell) {
         for (std::size_t i = 0; i < question.goals.size() && cell.enough && !subject.isLongLog(); ++i)
@@ -134,8 +140,8 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
         std::vector<RunRequest> requests;
         for (const AddedNodes& offer : offers) {
             std::vector<AddedNodes>& list = lists.emplace_back(added);
-            list.push_back(offer);
-            requests.push_back({changedPoint(last, {{kClusterNodes, settingText(nodes + list.back().count)},
+            addEvenly(offer, subject, list);
+            requests.push_back({changedPoint(last, {{kClusterNodes, settingText(nodes + countOfNodes(list))},
                                                     {kClusterAdd, addedNodesText(list)}}),
                                 0, 1});
         }
@@ -151,7 +157,6 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
             continue;
         }
         added = lists[static_cast<std::size_t>(best - tried.begin())];
-        nodes += added.back().count;
         for (std::size_t i = offers.size(); i-- > 0 && subject.isLongLog();)
             if (gain(tried[i]) < kLeastGainOfLongLog * gain(*best)) offers.erase(offers.begin() + static_cast<std::ptrdiff_t>(i));
         present = *best;
@@ -160,22 +165,20 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
     return Setting{kClusterAdd, addedNodesText(added)};
 }
 
-// Each step removes nodes of the kind that saves most while the goals hold. A kind's step halves when it is too large.
-std::optional<Setting> chooseNodes(PlanRunner& runner) {
+namespace {
+
+// The value of cluster.add for a cluster that is enough today. Each step removes nodes of the kind that saves most while the
+// goals hold, and a kind's step halves when it is too large. None if keeping the fastest nodes does as well.
+std::optional<Setting> chooseRemovedNodes(PlanRunner& runner) {
     const PlanQuestion& question = runner.question();
     const PlanSubject& subject = *question.subject;
-    if (!question.choosesKinds() || !question.variesOnlyNodes()) return chooseAddedNodes(runner);
     std::uint32_t nodes = subject.cluster.nodes;
-    const double fewest = question.growsSizes && !subject.isJobQueue
-                              ? 1
-                              : settingNumber(std::ranges::min(question.axes.front().values, {}, settingNumber));
     const auto request = [&](std::uint32_t size, const std::vector<AddedNodes>& list) {
         PlanPoint point = question.pointWith({{kClusterNodes, settingText(size)}});
         if (!list.empty()) point.push_back({kClusterAdd, addedNodesText(list)});
         return RunRequest{std::move(point), 0, 1};
     };
-    if (fewest >= nodes || !runner.outcome(request(nodes, {})).value_or(PlanOutcome{}).enough) return chooseAddedNodes(runner);
-    std::vector<KindOfNode> kinds = kindsOfServers(subject);
+    std::vector<KindOfNode> kinds = kindsOfServers(subject, false);
     kinds.resize(std::min(kinds.size(), kMaxTriedKinds));
     std::vector<std::uint32_t> steps(kinds.size());
     std::ranges::transform(kinds, steps.begin(), &KindOfNode::count);
@@ -200,7 +203,35 @@ std::optional<Setting> chooseNodes(PlanRunner& runner) {
         kinds[*best].count -= steps[*best];
     }
     if (removed.empty() || runner.stopped()) return std::nullopt;
+    const PlanOutcome found = runner.outcome(request(nodes, removed)).value_or(PlanOutcome{}),
+                      fastest = runner.outcome(request(nodes, *parseAddedNodes(kSlowestNodes))).value_or(PlanOutcome{});
+    if (fastest.enough && (!subject.priced || fastest.comparedCost <= found.comparedCost)) return std::nullopt;
     return Setting{kClusterAdd, addedNodesText(removed)};
+}
+
+}  // namespace
+
+std::optional<Setting> chooseNodes(PlanRunner& runner) {
+    const PlanQuestion& question = runner.question();
+    const PlanSubject& subject = *question.subject;
+    const auto sizes = ranges::find(question.axes, kClusterNodes, &Axis::path);
+    if (sizes == question.axes.end() || ranges::count(question.axes, kClusterAdd, &Axis::path) > 0) return std::nullopt;
+    const std::uint32_t nodes = subject.cluster.nodes;
+    const double fewest =
+        question.growsSizes && !subject.isJobQueue ? 1 : settingNumber(std::ranges::min(sizes->values, {}, settingNumber));
+    const RunRequest today{question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1};
+    const bool shrinks = question.choosesKinds() && question.variesOnlyNodes() && fewest < nodes &&
+                         runner.outcome(today).value_or(PlanOutcome{}).enough;
+    const std::optional<Setting> chosen = shrinks ? chooseRemovedNodes(runner) : chooseAddedNodes(runner);
+    const Result<MeasuredCluster>& cluster = subject.variation->cluster(nullptr);
+    if (fewest >= nodes || !cluster || !keepsFastestNodes(*subject.file, *cluster)) return chosen;
+    return Setting{kClusterAdd, (chosen ? chosen->value + " " : "") + kSlowestNodes};
+}
+
+Message keptNodesOf(const PlanSubject& subject, const PlanOutcome& cell) {
+    if (cell.nodes == 0 || cell.nodes >= subject.cluster.nodes) return {};
+    const Result<ScenarioFile> file = scenarioOfRun(subject, cell.point, 0);
+    return file ? keptNodesPhrase(*subject.scenario->platform, *file) : Message();
 }
 
 Message purchasePhrase(const PlanSubject& subject, const PlanOutcome& cell) {
@@ -239,7 +270,7 @@ bool addsUnpricedNodes(const PlanSubject& subject, const PlanOutcome& cell) {
 
 Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell) {
     const std::vector<AddedNodes> list = addedNodesOf(cell);
-    if (subject.isMixed && cell.nodes < subject.cluster.nodes) return removedNodesSentences(subject, cell);
+    if (const Message kept = keptNodesOf(subject, cell); !kept.empty()) return {Message("Keep %1.", {kept})};
     if (cell.nodes <= subject.cluster.nodes) return {};
     if (list.empty() && subject.isMixed && !subject.isJobQueue && ranges::count(cell.point, kClusterNodes, &Setting::path) > 0)
         return {

@@ -13,8 +13,10 @@ namespace loom {
 // until the goals are met. None where the question has nothing to choose, where no kind helps, and once the runner has stopped.
 std::optional<Setting> chooseAddedNodes(PlanRunner& runner);
 
-// The same; or, if today's cluster is enough and smaller ones are tried, the kinds that it can best do without.
+// The same, and which nodes smaller sizes lose: the slowest, unless the goals or the prices are better met without other kinds.
 std::optional<Setting> chooseNodes(PlanRunner& runner);
+// The nodes of today's that a smaller configuration keeps. Empty where they are alike.
+Message keptNodesOf(const PlanSubject& subject, const PlanOutcome& cell);
 
 // "add 2 a100 nodes", of a configuration that is larger than today's cluster.
 Message purchasePhrase(const PlanSubject& subject, const PlanOutcome& cell);

@@ -114,7 +114,7 @@ private:
         const std::optional<PlanOutcome> outcome = runner.outcome({point, 0, runs_});
         // An answer that buys nothing has not chosen which nodes to add.
         if (outcome && !outcome->enough && !sizes_.empty() && question.variesOnlyNodes() &&
-            ranges::count(point, kClusterAdd, &Setting::path) == 0) {
+            ranges::none_of(point, [](const Setting& each) { return each.path == kClusterAdd && each.value != kSlowestNodes; })) {
             question.settings = point;
             if (const std::optional<Setting> added = chooseAddedNodes(runner)) point = changedPoint(point, {*added});
         }

@@ -4,6 +4,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
+#include "core/base/units.h"
 #include "core/io/text/lines.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/systems/system.h"
@@ -26,7 +27,7 @@ std::string usualGoal(const PlanSubject& subject) {
     const double ofAll = mayBeForGroup && subject.waits->cancelledJobs > 0 ? subject.waits->all.p95 : goal->today;
     return stated + (stated.empty() ? "" : "; ") +
            (worst != nullptr ? GroupMetric{kQueueWait, worst->group}.name() + " < " : goal->wording) +
-           durationPhrase(roundedUpTime(std::max((worst != nullptr ? worst->p95 : ofAll) * goal->factor, goal->least)));
+           formatStatedDuration(roundedUpTime(std::max((worst != nullptr ? worst->p95 : ofAll) * goal->factor, goal->least)));
 }
 
 std::optional<Axis> usualSystemAxis(const PlanSubject& subject) {
@@ -60,7 +61,8 @@ Message assumedClusterSentence(const PlanSubject& subject) {
         return Message(
             "The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any "
             "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
-            {durationPhrase(recorded), subject.cores, durationPhrase(subject.makespan), subject.cluster.workersAreCores()});
+            {formatDuration(recorded), subject.cores, formatDuration(subject.makespan, 3, recorded),
+             subject.cluster.workersAreCores()});
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});
 }

@@ -228,7 +228,7 @@ bool PlanGoal::isMetBy(double value) const {
 }
 
 std::string goalText(const PlanGoal& goal, double limit) {
-    const std::string value = goal.measure.isTime()                     ? durationPhrase(limit)
+    const std::string value = goal.measure.isTime()                     ? formatStatedDuration(limit)
                               : goal.measure.unit == MeasureUnit::share ? formatNumber(100 * limit) + " %"
                                                                         : formatNumber(limit);
     return goal.measure.name + " " + goal.sign() + " " + value;

@@ -7,9 +7,9 @@
 
 #include "core/base/draw_count.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/jobs/schedule/job_limits.h"
 #include "core/model/platform/computing_nodes.h"
-#include "core/results/measures/rough_duration.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/planning/calibrate/log_limits.h"

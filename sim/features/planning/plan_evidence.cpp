@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
-#include "core/results/measures/rough_duration.h"
+#include "core/base/units.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/added_nodes.h"
 #include "sim/features/planning/round_values.h"

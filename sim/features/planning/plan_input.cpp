@@ -5,31 +5,14 @@
 
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/import/logged_cluster.h"
 #include "core/io/text/shell_text.h"
-#include "core/results/trace/metrics/job_times.h"
-#include "core/scenario/input_kind.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
-#include "sim/features/planning/calibrate/past_replay.h"
 #include "sim/features/planning/cluster/shards.h"
 
 namespace loom {
-
-namespace {
-
-constexpr const char* kUsualPolicy = "easy-count";
-
-std::string likelyPolicyOn(const std::string& cluster, ScenarioFile log, ImportCache& imports, const Progress& progress) {
-    log.scheduler = Spec{kUsualPolicy, {}};
-    if (const Result<PlatformSource> platform = platformSource(cluster)) log.platform = *platform;
-    const Result<ScenarioPtr> scenario = resolveScenario(std::move(log), nullptr, imports);
-    return scenario ? underPolicyOfLog(*scenario, &progress)->file.scheduler.text() : kUsualPolicy;
-}
-
-}  // namespace
 
 std::vector<std::string> PlanInput::runWords() const { return {"clusterloom", "run", name.empty() ? "SCENARIO" : name}; }
 
@@ -48,8 +31,9 @@ std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
 }
 
 Result<ScenarioPtr> underSchedulerOfPlan(const ScenarioPtr& scenario, const ScenarioInput& input, Overrides& overrides) {
-    const bool knowsFuture = scenario->file.scheduler == ScenarioFile{}.scheduler && arrivesOverTime(*scenario->graph);
-    if (!input.leavesSchedulerOpen(overrides) || !(hasTests(*scenario) || knowsFuture)) return scenario;
+    const bool knowsFuture = scenario->file.scheduler == ScenarioFile{}.scheduler && scenario->work.arrives;
+    if (!(knowsFuture ? input.letsStudyChoose(overrides) : hasTests(*scenario) && input.leavesSchedulerOpen(overrides)))
+        return scenario;
     overrides.scheduler = knowsFuture ? "fifo" : "priority-queue";
     ScenarioFile file = scenario->file;
     useScheduler(file, Spec{overrides.scheduler, {}});
@@ -66,16 +50,11 @@ Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> v
     const bool needsScheduler = overrides.scheduler.empty() && !overrides.sets("scheduler");
     if (!needsPlatform && !needsScheduler) return {};
     if (!overrides.imports) overrides.imports = std::make_shared<ImportCache>();
-    ImportCache& imports = *overrides.imports;
-    const Result<ScenarioFile> file = loadScenarioFile(input.name, &imports);
-    if (!file || !isWorkloadAlone(*file, input.name)) return {};
-    const Result<ImportedWorkload> log = imports.read(input.name, {});
-    if (!log || !(log->spansNodes || log->cluster) || log->report.isOfOneRun()) return {};
-    if (needsPlatform && log->report.cluster) overrides.platform = log->report.cluster->text();
-    if (needsPlatform && log->report.hasMixedNodes) overrides.platform = input.name;
-    const bool isLong = log->graph->taskCount() > kMaxJobsOfShortLog;  // its policy is left to the fit
-    if (needsScheduler)
-        overrides.scheduler = isLong ? kUsualPolicy : likelyPolicyOn(overrides.platform, *file, imports, progress);
+    ScenarioInput log{input.name, input.name, loadScenarioFile(input.name, overrides.imports.get())};
+    if (!log.followJobLog(overrides, &progress)) return {};
+    const auto* builder = std::get_if<Spec>(&log.file->platform);
+    if (needsPlatform) overrides.platform = builder != nullptr ? builder->text() : input.name;
+    if (needsScheduler) overrides.scheduler = log.file->scheduler.text();
     Messages assumed;
     if (needsPlatform && !overrides.platform.empty())
         assumed.push_back(Message("--platform %1", {shellLine({overrides.platform})}));

@@ -20,13 +20,12 @@ struct PlanInput {
     [[nodiscard]] std::vector<std::string> optionWords(const PlanPoint& point = {}) const;
 };
 
-// Where `input` names no scheduler, tests are dealt to shards with the longest first, and jobs that arrive are not known in
-// advance. Returns its resolved `scenario` under such a scheduler, which is also put into `overrides`.
+// Where `input` names no scheduler, tests are dealt to shards with the longest first. Unless it is a scenario file, jobs that
+// arrive are not known in advance. Returns its resolved `scenario` under such a scheduler, which is also put into `overrides`.
 Result<ScenarioPtr> underSchedulerOfPlan(const ScenarioPtr& scenario, const ScenarioInput& input, Overrides& overrides);
 
-// A log of jobs without a scenario would meet four nodes and a scheduler that knows the future. Where the input names none, it
-// gets the cluster that the log names or fits on, and the usual policy that explains its starts best. Gives the warning that says
-// so, or else the empty text. A Spark log gets its system.
+// Puts the cluster and the policy of a log into the overrides, so that the plan's commands state them. Gives the warning that
+// says so, or else the empty text. A Spark log gets its system.
 Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress);
 
 }  // namespace loom

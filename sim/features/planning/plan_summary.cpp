@@ -17,15 +17,10 @@ namespace {
 
 constexpr std::size_t kMaxSummaryRows = 5, kMaxSummaryWarnings = 4;
 
-struct TimeUnit {
-    double seconds;
-    const char* symbol;
-};
-
-TimeUnit timeUnitFor(double seconds) {
-    for (const TimeUnit unit : {TimeUnit{kSecondsInDay, " d"}, {3600, " h"}, {60, " min"}})
-        if (seconds >= 2 * unit.seconds || seconds == unit.seconds) return unit;
-    return seconds >= 1 || seconds == 0 ? TimeUnit{1, " s"} : TimeUnit{1e-3, " ms"};
+// A value near its goal has the unit in which the goal was stated.
+TimeUnit unitBesideGoal(double seconds, double goal) {
+    const TimeUnit stated = statedUnitFor(goal);
+    return goal > 0 && seconds >= std::min(stated.seconds, goal / 2) && seconds < 5 * goal ? stated : timeUnitFor(seconds);
 }
 
 std::string significantDigits(double value, int digits) { return formatNumber(withDigits(value, digits), digits); }
@@ -46,9 +41,9 @@ std::string columnText(const PlanSummary& summary, double value) {
     const double usual = std::isfinite(own.value) && own.value > 0 ? own.value : summary.goal.value_or(0);
     if (summary.unit != MeasureUnit::seconds || summary.clock || !std::isfinite(value) || !(usual > 0))
         return summary.valueText(value, digits);
-    const TimeUnit unit = timeUnitFor(usual);
+    const TimeUnit unit = unitBesideGoal(usual, summary.goal.value_or(0));
     const double step = std::pow(10, std::floor(std::log10(usual / unit.seconds)) - digits);
-    return significantDigits(std::round(value / unit.seconds / step) * step, digits) + unit.symbol;
+    return significantDigits(std::round(value / unit.seconds / step) * step, digits) + " " + unit.symbol;
 }
 
 ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, const std::vector<SummaryOption>& rows) {
@@ -129,9 +124,7 @@ std::string PlanSummary::valueText(double value, int digits) const {
     if (clock)
         return value <= kSecondsInDay ? clockFace(clock->plus(value)) : formatWallTime(clock->plus(std::ceil(value / 60) * 60));
     if (unit != MeasureUnit::seconds) return formatMeasure({value, unit}, currency);
-    const bool isNearGoal = goal && value >= timeUnitFor(*goal).seconds && value < 5 * *goal;
-    const TimeUnit shown = timeUnitFor(isNearGoal ? *goal : value);
-    return significantDigits(value / shown.seconds, digits) + shown.symbol;
+    return durationBesideGoal(value, goal.value_or(0), digits);
 }
 
 std::string PlanSummary::valueText(const Prediction& value) const { return valueText(value.value, digitsOf(*this)); }
@@ -151,7 +144,11 @@ double withDigits(double value, int digits) {
     return step > 0 ? std::round(value / step) * step : value;
 }
 
-double secondsOfUnitFor(double seconds) { return timeUnitFor(seconds).seconds; }
+std::string durationBesideGoal(double seconds, double goal, int digits) {
+    if (seconds == goal) return formatStatedDuration(goal);
+    const TimeUnit unit = unitBesideGoal(seconds, goal);
+    return significantDigits(seconds / unit.seconds, digits) + " " + unit.symbol;
+}
 
 Message briefest(const Messages& wordings) {
     assert(!wordings.empty());

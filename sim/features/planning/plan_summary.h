@@ -64,8 +64,8 @@ struct PlanSummary {
 
 // Rounds the whole part of a number from a thousand on, which formatNumber() keeps.
 double withDigits(double value, int digits);
-// The unit in which a summary shows this time, in s.
-double secondsOfUnitFor(double seconds);
+// In the unit of the goal if it is near that. The goal may be 0 for none.
+std::string durationBesideGoal(double seconds, double goal, int digits);
 
 // The first wording that has at most PlanSummary::kMaxWords words in English, or else the last.
 Message briefest(const Messages& wordings);

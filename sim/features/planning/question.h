@@ -66,6 +66,12 @@ struct PlanQuestion {
     // The size of a mixed cluster is varied. If jobs wait in it, the last of `observed` is the mean wait of those that the goals
     // are for.
     [[nodiscard]] bool choosesKinds() const;
+    // 0 if no goal is about the metric.
+    [[nodiscard]] double limitOn(const PlanMeasure& measure) const {
+        for (const PlanGoal& goal : goals)
+            if (goal.measure == measure) return goal.limit;
+        return 0;
+    }
     [[nodiscard]] bool variesOnlyNodes() const { return axes.size() == 1 && axes[0].path == kClusterNodes; }
     // Its one axis is the demand on a log, and the answer is the most that the cluster bears.
     [[nodiscard]] bool variesOnlyDemand() const;

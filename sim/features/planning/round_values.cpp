@@ -58,11 +58,6 @@ double settingNumber(const std::string& text) {
     return number ? *number : std::nan("");
 }
 
-std::string durationPhrase(double seconds) {
-    if ((seconds < 120 && seconds != 60) || seconds >= 7200) return formatQuantity(seconds, Dimension::time);
-    return seconds == 3600 ? "1 h" : formatNumber(seconds / 60, 4) + " min";
-}
-
 std::vector<std::string> valuesOver(const ValueRange& range, std::size_t most) {
     const auto [from, to] = std::minmax(range.from, range.to);
     const double step = range.step;

@@ -17,8 +17,6 @@ std::string settingText(double value);
 double settingNumber(const std::string& text);
 // The next time that people would name: 25 s, 4 min, 3 days.
 double roundedUpTime(double seconds);
-// "50.5 s", "10 min", "3 h": minutes where formatQuantity has hundreds of seconds.
-std::string durationPhrase(double seconds);
 
 struct ValueRange {
     double from = 0, to = 0;

@@ -85,23 +85,6 @@ bool hasNodeOfPartition(const Platform& platform, std::string_view partition) {
     return false;
 }
 
-// The jobs of a partition or GPU type without nodes may run anywhere, so removing its last node would seem to shorten their
-// waits.
-Message lostPartitionIn(const Scenario& scenario, const PlanSubject& subject) {
-    if (!subject.isMixed || scenario.platform->nodeCount() >= subject.scenario->platform->nodeCount()) return {};
-    const auto isLost = [&](std::string_view label) {
-        return !hasNodeOfPartition(*scenario.platform, label) && hasNodeOfPartition(*subject.scenario->platform, label);
-    };
-    for (std::uint32_t queue = 1; queue <= scenario.graph->queueCount(); ++queue)
-        if (const std::string_view name = scenario.graph->queueName(queue); isLost(name))
-            return Message("the partition '%1' has jobs but no node", {name});
-    for (std::uint32_t type = 1; type <= scenario.graph->tagCount(JobTag::gpuType); ++type) {
-        const std::string_view name = scenario.graph->tagName(JobTag::gpuType, type);
-        if (isLost(std::string(kGpuTypeLabel).append(name))) return Message("the GPU type '%1' has jobs but no node", {name});
-    }
-    return {};
-}
-
 // Costs in two currencies, or with and without prices, cannot be compared. Empty where the configuration's can.
 Message otherCurrencyIn(const Scenario& scenario, const PlanSubject& subject) {
     const std::string currency = currencyOf(scenario);
@@ -225,7 +208,7 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
                 RunControl& control) {
     const ScenarioPtr& scenario = resolved.scenario;
     if (Message cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
-    if (Message cause = lostPartitionIn(*scenario, subject); !cause.empty())
+    if (Message cause = (subject.isMixed ? lostPartitionOf(*scenario, *subject.scenario->platform) : Message()); !cause.empty())
         return {.tooSmall = true, .failure = std::move(cause)};
     if (Message cause = otherCurrencyIn(*scenario, subject); !cause.empty()) return {.failure = std::move(cause)};
     const bool scales = rentsNodes(*scenario);
@@ -265,6 +248,21 @@ bool haveSameResult(const RunSample& a, const RunSample& b) {
 }
 
 }  // namespace
+
+Message lostPartitionOf(const Scenario& scenario, const Platform& before) {
+    if (scenario.platform->nodeCount() >= before.nodeCount()) return {};
+    const auto isLost = [&](std::string_view label) {
+        return !hasNodeOfPartition(*scenario.platform, label) && hasNodeOfPartition(before, label);
+    };
+    for (std::uint32_t queue = 1; queue <= scenario.graph->queueCount(); ++queue)
+        if (const std::string_view name = scenario.graph->queueName(queue); isLost(name))
+            return Message("the partition '%1' has jobs but no node", {name});
+    for (std::uint32_t type = 1; type <= scenario.graph->tagCount(JobTag::gpuType); ++type) {
+        const std::string_view name = scenario.graph->tagName(JobTag::gpuType, type);
+        if (isLost(std::string(kGpuTypeLabel).append(name))) return Message("the GPU type '%1' has jobs but no node", {name});
+    }
+    return {};
+}
 
 bool drawsOnlyPlacements(const Scenario& scenario) {
     return scenario.system != nullptr && scenario.population == nullptr && scenario.recordedMakespan &&

@@ -94,4 +94,8 @@ private:
     std::size_t simulated_ = 0;
 };
 
+// Names a partition or GPU type that has jobs, and whose last node a smaller cluster has lost. Its jobs could then run anywhere,
+// so their waits would seem shorter.
+Message lostPartitionOf(const Scenario& scenario, const Platform& before);
+
 }  // namespace loom

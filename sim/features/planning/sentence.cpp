@@ -15,6 +15,7 @@
 #include "sim/features/planning/cluster/shards.h"
 #include "sim/features/planning/deployment_choice.h"
 #include "sim/features/planning/plan_evidence.h"
+#include "sim/features/planning/plan_summary.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/waits/advice.h"
 
@@ -63,10 +64,13 @@ Message goalsMetClause(const PlanQuestion& question, const Message& name, const 
         if (cell.fixed && !goal.measure.isCost() && i != advised)
             goals.back() += Message(Text(" (%1)", "plan"), {planValueText(cell.goals[i].median(), goal.measure, question)});
     }
-    if (cell.fixed) return {Text("%1 %2, for %3", "goals met"), {name, joinAsList(goals), costWithPeriod(question, cell)}};
-    return {Text("%1 %2 in %3 of %4 (%5%6), %7", "goals met"),
+    const bool hasCost = hasUsefulCost(question, cell);
+    if (cell.fixed)
+        return {Text("%1 %2%select{|, for %3}4", "goals met"),
+                {name, joinAsList(goals), costWithPeriod(question, cell), hasCost}};
+    return {Text("%1 %2 in %3 of %4 (%5%6)%select{|, %7}8", "goals met"),
             {name, joinAsList(goals), percentPhrase(cell.share()), runNoun(question, true), intervalPhrase(cell.interval),
-             doubtPhrase(question, cell), costWithPeriod(question, cell)}};
+             doubtPhrase(question, cell), costWithPeriod(question, cell), hasCost}};
 }
 
 Message rivalPhrase(const PlanResult& result, const SettingNames& names) {
@@ -185,7 +189,14 @@ Text runNoun(const PlanQuestion& question, bool plural) { return runNoun(runWord
 
 Message planCostText(double cost, const PlanQuestion& question) {
     if (!std::isfinite(cost)) return Message::verbatim(kNoFigure);
+    if (question.currency.empty() && cost > 0 && cost < 0.01) return Message("%1 node-seconds", {formatNumber(3600 * cost, 3)});
     return costInUnit(planCostDigits(cost, question), question);
+}
+
+bool hasUsefulCost(const PlanQuestion& question, const PlanOutcome& cell) {
+    constexpr double kLeastNodeHours = 0.1;
+    const auto isOnCost = [](const PlanGoal& goal) { return goal.measure.isCost(); };
+    return !question.currency.empty() || !(cell.comparedCost < kLeastNodeHours) || ranges::any_of(question.goals, isOnCost);
 }
 
 // The cost of a stream of jobs means nothing without its period.
@@ -205,7 +216,7 @@ Message planValueText(double value, const PlanMeasure& measure, const PlanQuesti
                                                         : formatWallTime(question.begins->plus(std::ceil(value / 60) * 60)));
     switch (measure.unit) {
         case MeasureUnit::seconds:
-            return Message::verbatim(durationPhrase(value));
+            return Message::verbatim(durationBesideGoal(value, question.limitOn(measure), 3));
         case MeasureUnit::coreSeconds:
             return {Text("%1 core-hours", "plan"), {formatNumber(value / 3600, 4)}};
         case MeasureUnit::nodeSeconds:
@@ -290,8 +301,9 @@ Message fewerNodesSentence(const PlanResult& result) {
         if (cell.enough && cell.nodes < fewest->nodes && cell.fixed) fewest = &cell;
     const std::optional<PlanMeasure>& objective = result.question.objective;
     if (fewest == &result.answer() || !result.question.variesOnlyNodes() || !objective || !objective->isCost()) return {};
-    return Message("%1 %plural{is|are}3 enough too, for %2.",
-                   {nodesPhrase(fewest->nodes), costWithPeriod(result.question, *fewest), fewest->nodes});
+    return Message("%1 %plural{is|are}3 enough too%select{|, for %2}4.",
+                   {nodesPhrase(fewest->nodes), costWithPeriod(result.question, *fewest), fewest->nodes,
+                    hasUsefulCost(result.question, *fewest)});
 }
 
 Message planSentence(const PlanResult& result, const SettingNames& names) {
@@ -312,7 +324,7 @@ Message sizingSentence(const PlanResult& result, const SettingNames& names) {
 Message cellSentence(const PlanQuestion& question, const Message& name, const PlanOutcome& cell) {
     if (cell.enough || (!cell.fixed && cell.met > 0)) return Message("%1.", {goalsMetClause(question, name, cell)});
     const Message shortfall = shortOfGoalsPhrase(question, cell, cell.nodes == 1);
-    if (cell.unfinished == cell.runs) return {Text("%1 %2.", "not enough"), {name, shortfall}};
+    if (cell.unfinished == cell.runs || !hasUsefulCost(question, cell)) return {Text("%1 %2.", "not enough"), {name, shortfall}};
     return {Text("%1 %2, for %3.", "not enough"), {name, shortfall, costWithPeriod(question, cell)}};
 }
 
@@ -325,18 +337,18 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         case LimitKind::cannotRun:
             return tooLittleMemorySentence(result);
         case LimitKind::chain:
-            if (arrivesOverTime(*question.subject->scenario->graph) && question.subject->scenario->graph->edgeCount() == 0)
+            if (question.subject->scenario->work.arrives && question.subject->scenario->graph->edgeCount() == 0)
                 return Message(
                     "The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from "
                     "the start. If they waited for each other, state those dependencies instead.",
-                    {durationPhrase(question.subject->longestChain)});
+                    {formatDuration(question.subject->longestChain)});
             if (const std::string file = longestTestFile(*question.subject->scenario); !file.empty())
                 return Message(
                     "The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.",
                     {file});
             return Message(
                 "The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.",
-                {durationPhrase(question.subject->longestChain),
+                {formatDuration(question.subject->longestChain),
                  mainSteps(stepsOfLongestChain(*question.subject->scenario->graph))});
         case LimitKind::conflict:
             return Message("The goals exclude each other: each is met by some configuration, but none meets all.");

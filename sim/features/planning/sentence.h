@@ -29,6 +29,8 @@ Message planValueText(double value, const PlanMeasure& measure, const PlanQuesti
 Message planCostText(double cost, const PlanQuestion& question);
 // "42 EUR a night", "310 USD a month".
 Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell);
+// False for a few minutes of nodes without a price, unless a goal is about the cost. Sentences leave such a cost out.
+bool hasUsefulCost(const PlanQuestion& question, const PlanOutcome& cell);
 // "finish by 6:00", "keep p95(wait) below 10 min"; and all goals as a list of these.
 Message goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool singular = false);
 Message goalsPhrase(const PlanQuestion& question);

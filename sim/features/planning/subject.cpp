@@ -95,7 +95,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
-    subject.isJobQueue = isJobQueue(*subject.scenario->graph);
+    subject.isJobQueue = isPlannedByWaits(*subject.scenario);
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)
             if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;
@@ -148,7 +148,7 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
     for (std::size_t n = 0; n < isClient.size() && !cluster->clients.empty(); ++n)
         if (isClient[n]) subject.cores -= scenario.platform->node(NodeId(n)).cores;
     subject.isMixed = !std::holds_alternative<Spec>(file->platform) &&
-                      (nodeKindsOf(*scenario.platform).size() > 1 || !instanceTypesOf(scenario).empty());
+                      (nodeKindsOf(*scenario.platform, true).size() > 1 || !instanceTypesOf(scenario).empty());
     readDemandsOfTasks(subject, *scenario.graph);
     readFiguresOfRun(subject, RunMeasures(*run));
     subject.statedAxis = statedAxisOf(subject);

@@ -72,7 +72,7 @@ private slots:
         zoomed->zoom(Time::fromSeconds(1000), Time::fromSeconds(2000));
         Drawing out({0, 0, 900, 420}, svgTypeface(Language::english));
         zoomed->draw(out, Time::zero());
-        QVERIFY(std::ranges::count(out.shapes(), "1400 s", &Shape::text) == 1);
+        QVERIFY(std::ranges::count(out.shapes(), "24 min", &Shape::text) == 1);
     }
 
     void aPauseHasALength() {

@@ -118,10 +118,10 @@ private slots:
         type("planDeadline", "90 min");
         QVERIFY(said().startsWith("12 nodes"));  // the usual sizes grow, and stated ones do not
         studio_->part<Planner>().edit([](PlanInputs& inputs) { inputs.axis.to = 7; });
-        QCOMPARE(said(), "No size up to 7 nodes can finish within 90 min; at best, 6 nodes are done after 2 h.");
+        QCOMPARE(said(), "No size up to 7 nodes can finish within 90 min; at best, 6 nodes are done after 120 min.");
         press("planAdvice");
         type("planPrice", "2");
-        QCOMPARE(said(), "12 nodes finish within 90 min (1 h), for 24 EUR; 11 are done after 2 h.");
+        QCOMPARE(said(), "12 nodes finish within 90 min (60 min), for 24 EUR; 11 are done after 120 min.");
         const FigureOptions options = canvas("plan-report")->figureOptions();
         const QImage report = figureOf(canvas("plan-report"));
         open<PlanPage>(twelveHours());

@@ -44,7 +44,7 @@ private slots:
     void aWorkflowOpensWithTheAnswerOfAnalyze() {
         QCOMPARE(window_->page().viewsInSight().join(' '), "timeline graph cluster advice");
         QCOMPARE(document().effective()->scheduler.name, "fifo");
-        QCOMPARE(window_->page().sentence().text, "On 4 nodes, the run takes 23 s; the load limits it, mostly align.");
+        QCOMPARE(window_->page().sentence().text, "On 4 nodes under fifo, the run takes 23 s; the load limits it, mostly align.");
         QCOMPARE(colorBy(), ColorBy::kind);
         QCOMPARE(child<QComboBox>("sceneCombo")->currentText(), "Overview");
         QVERIFY(child<QComboBox>("sceneCombo")->findText("Throughput") >= 0);
@@ -73,12 +73,12 @@ private slots:
         }
     }
 
-    void aScenarioWithoutASchedulerOpensAsAnalyzeShowsIt() {
+    void aScenarioWithoutASchedulerMeansHeft() {
         QSignalSpy opened(&studio(), &Studio::opened);
         window_->openPaths({write("wide.json", R"({"clusterloom": 1, "workload": "fork-join[width=400]"})")});
         QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
         QCOMPARE(window_->page().viewsInSight().join(' '), "timeline graph cluster advice");
-        QCOMPARE(document().effective()->scheduler.name, "fifo");
+        QCOMPARE(document().effective()->scheduler.name, "heft");
         QVERIFY(!document().modified() && window_->page().sentence().text.endsWith("the load limits it, mostly branch."));
     }
 
@@ -128,7 +128,7 @@ private slots:
             child<QAction>("undo")->trigger();
             QVERIFY(waitForRun());
             QCOMPARE(makespan(), 23);
-            QVERIFY(window_->page().sentence().text.startsWith("On 4 nodes, the run takes 23 s"));
+            QVERIFY(window_->page().sentence().text.startsWith("On 4 nodes under fifo, the run takes 23 s"));
         }
     }
 };

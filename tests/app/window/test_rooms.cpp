@@ -95,7 +95,7 @@ private slots:
         QTest::keyClicks(QApplication::focusWidget(), "250 ms\r");
         press("B, End, Shift+J");
         QCOMPARE(studio().view().cursor(), Time::fromSeconds(0.25));
-        QCOMPARE(child<QLineEdit>("timeField")->text(), "250 ms");
+        QCOMPARE(child<QLineEdit>("timeField")->text(), "0.25 s");
         press("B");
         QVERIFY(studio().view().bookmarks().empty());
     }

@@ -122,7 +122,7 @@ private slots:
         QTRY_VERIFY(window_->page().sentence().text.startsWith("The loop takes 18.4 min. Its jobs queue for 9 min in all"));
         QVERIFY(waitForRun());
         const TwinCell makespan = systemFigureCells(*studio().simulated()->run, *studio().simulated()->digest).table.cell(0, 1);
-        QCOMPARE(makespan.text, "18.4 min");
+        QCOMPARE(makespan.text, "18.36 min");
         QCOMPARE(makespan.bare.toString(), "1101 s");
         QCOMPARE(momentOnAxis(Time::fromSeconds(463), Time::fromSeconds(1101)), "7.72 min");
         QCOMPARE(momentOnAxis(Time::fromSeconds(463), Time::fromSeconds(500)), "463 s");

@@ -176,6 +176,21 @@ TEST(FormatQuantity, ReadsBackWithinItsDigits) {
     }));
 }
 
+TEST(FormatDuration, TakesTheUnitOfItsRunWhereThatReadsWell) {
+    EXPECT_EQ(formatDuration(141'000), "39.2 h");
+    EXPECT_EQ(formatDuration(0.99996), "1 s");
+    EXPECT_EQ(formatDuration(130, 4), "130 s");
+    EXPECT_EQ(formatDuration(130, 4, 1101), "2.17 min");
+    EXPECT_EQ(formatDuration(1570, 4, 279), "1570 s");
+    EXPECT_EQ(formatDuration(1800, 3, 7200), "0.5 h");
+    EXPECT_EQ(formatDuration(5, 3, 7200), "5 s");
+}
+
+TEST(FormatDuration, AStatedValueStaysAsSomebodyWouldTypeIt) {
+    for (const char* typed : {"130 s", "5 min", "650 s", "90 min", "1 h", "2.5 h", "36 h", "3 d", "250 ms"})
+        EXPECT_EQ(formatStatedDuration(parseQuantity(typed, Dimension::time).value()), typed);
+}
+
 TEST(FormatNumber, DigitsAndZeros) {
     EXPECT_EQ(formatNumber(0), "0");
     EXPECT_EQ(formatNumber(-0.0), "0");

@@ -80,7 +80,7 @@ inline constexpr std::pair<const char*, const char*> kSaidFailures[]{
     {"竞价节点每 6 小时被收回，提前 30 秒通知", R"("spot": [{"every": 21600, "notice": 30}])"},
     {"5% 的任务掉队，用时 10 倍", R"("stragglers": [{"chance": 0.05, "factor": "fixed[factor=10]"}])"},
     {"n0 和 n2 共用电源", R"("domains": [{"name": "domain1", "nodes": "n0 n2"}])"},
-    {"half of the nodes crash at 4 s", R"("crashes": [{"node": "n0", "at": 4}, {"node": "n1", "at": 4}])"},
+    {"half of the nodes crash at 4 s", R"("crashes": [{"node": "50% of nodes", "at": 4}])"},
     {"half of the messages are lost", R"("messages": [{"loss": 0.5}])"},
     {"a node fails twice a day", R"("random": [{"mttf": 43200}])"},
     {"one in a hundred tasks fails", R"("taskErrors": [{"chance": 0.01}])"},

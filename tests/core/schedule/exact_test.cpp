@@ -138,7 +138,7 @@ TEST(BranchAndBound, SaysInEveryDecisionWhatItProved) {
     const auto problem = related({2, 2, 2}, {1, 1}, {});
     const Plan plan = planWith("branch-and-bound", problem->estimate);
     EXPECT_EQ(plan.makespan, 4);
-    EXPECT_EQ(plan.decisions[0].rule, "part of an optimal schedule, proved after 0 states");
+    EXPECT_EQ(plan.decisions[0].rule, "part of a schedule that is optimal by the estimates, proved after 0 states");
 }
 
 TEST(SearchReport, IsGivenBySchedulersThatSearchOnly) {

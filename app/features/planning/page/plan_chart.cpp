@@ -8,6 +8,7 @@
 #include "app/text/text.h"
 #include "app/views/study/figure_text.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 
 namespace loom {
 
@@ -84,7 +85,7 @@ bool PlanChart::isOnGoal(QPointF position) const {
 // A goal moves in steps of about a hundredth of the scale that are round in the unit in which it is read.
 void PlanChart::dragMoved(const CanvasPointer& pointer) {
     const double value = plot_.valueAt(pointer.position.y()), least = (plot_.values.most - plot_.values.least) / 100;
-    const double unit = summary_.unit == MeasureUnit::seconds ? secondsOfUnitFor(value) : 1;
+    const double unit = summary_.unit == MeasureUnit::seconds ? timeUnitFor(value).seconds : 1;
     const double step =
         summary_.clock ? 60 * std::ceil(least / 300) * 5 : unit * std::pow(10, std::round(std::log10(least / unit)));
     const double rounded = std::max(1.0, std::round(value / step)) * step;

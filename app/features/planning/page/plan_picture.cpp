@@ -9,6 +9,7 @@
 #include "app/views/study/figure_text.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/io/report/number_formats.h"
 
 namespace loom {
 
@@ -24,7 +25,7 @@ std::vector<double> roundValuesOf(const ChartScale& scale, double most, double l
     const double power = std::pow(10, std::floor(std::log10(smallest)));
     for (int i = 0; i < 60 && scale.isLogarithmic; ++i)
         values.push_back(std::array{1, 2, 5}[i % 3] * power * std::pow(10, i / 3));
-    const double step = power * (smallest <= power ? 1 : smallest <= 2 * power ? 2 : smallest <= 5 * power ? 5 : 10);
+    const double step = roundTickStep(smallest);
     for (int i = 0; i <= most && !scale.isLogarithmic; ++i) values.push_back((std::ceil(scale.least / step) + i) * step);
     ranges::erase_if(values, [&](double value) { return value < scale.least || value > scale.most; });
     return values;

@@ -8,6 +8,7 @@
 #include "app/features/programs/course/message_shapes.h"
 #include "app/features/programs/course/program_words.h"
 #include "core/base/ranges.h"
+#include "core/io/report/number_formats.h"
 
 namespace loom::picture {
 
@@ -128,13 +129,13 @@ private:
 
     static void drawAxis(Drawing& out, const MessageDiagram& diagram, const Rect& axis) {
         const double least = (diagram.end - diagram.begin).seconds() * 5 * out.lineHeight() / diagram.plot.w;
-        const double decade = std::pow(10, std::ceil(std::log10(least)));
-        const double step = decade / (decade / 5 >= least ? 5 : decade / 2 >= least ? 2 : 1);
+        const TimeUnit unit = timeUnitFor(std::max(1.0, diagram.end.seconds()));
+        const double step = unit.seconds * roundTickStep(least / unit.seconds, unit);
         for (auto tick = std::llround(std::ceil(diagram.begin.seconds() / step));; ++tick) {
             const double seconds = static_cast<double>(tick) * step, x = diagram.x(Time::fromSeconds(seconds));
             if (x > diagram.plot.right() + 0.5) return;
             out.box({x, diagram.plot.y, 1, diagram.plot.h}, {Ink::border, 0.5});
-            out.text(Rect::around({x, axis.centre().y}, axis.w, axis.h), formatNumber(seconds, 9) + " s", {Ink::muted, 0.5});
+            out.text(Rect::around({x, axis.centre().y}, axis.w, axis.h), unit.text(seconds, 9), {Ink::muted, 0.5});
         }
     }
 

@@ -21,7 +21,9 @@ Status prepareCurves(const SweepOptions& options, SweepPlan& plan) {
                                                          : defaultRankMetric(*plan.base);
     if (const Status known = checkMeasureName(*plan.base, name); !known)
         return kCommandLine.blame(options.rankBy.empty() ? "metric" : "rank-by", known.error().cause);
-    plan.rankBy = RankMetric(name).name;
+    const RankMetric metric(name, plan.base.get());
+    if (!metric.assumption.empty()) kCommandLine.warn(metric.assumption);
+    plan.rankBy = metric.name;
     // Kept results are told apart by their measures.
     if (plan.rankBy != kMakespanMetric && ranges::count(plan.measures, plan.rankBy) == 0) plan.measures.push_back(plan.rankBy);
     std::vector<NamedFile> read = filesRead(options.input, *plan.base);

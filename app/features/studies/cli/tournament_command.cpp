@@ -260,6 +260,7 @@ CommandAction declareTournament(CLI::App& command) {
         ->check(notEmpty());
     command.add_option("--compute", options.compute, "compute model of all inputs; see 'clusterloom compute'")->check(notEmpty());
     addSettings(command, options.overrides);
+    addSizeAndSpeed(command, options.overrides);
     addAssume(command, options.overrides.assume);
     command.add_option("--seed", options.seed, "the first seed (default: 1)")->transform(wholeNumber(0, UINT64_MAX));
     command.add_option("--repeat,--seeds", options.repeat, "seeds per case (default: 20)")->transform(wholeNumber(1, 100'000));

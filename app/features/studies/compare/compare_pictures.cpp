@@ -172,7 +172,11 @@ std::vector<picture::Rect> drawGap(picture::Drawing& out, const Message& title, 
 void drawCurves(picture::Drawing& out, const Message& title, const SchedulerCurves& chart) {
     picture::Rect room = roomBelowTitle(out, title);
     if (!title.empty()) drawLineLegend(out, room, chart);  // on the page, the ranking is the legend
-    drawLineChart(out, room, chart, [&](double value) { return chart.metric.text(value); });
+    if (!chart.note.empty())
+        drawShortened(out, room.takeBottom(1.2 * out.lineHeight()), out.say(chart.note), {picture::Ink::muted});
+    LineChart lines = chart;
+    if (chart.metric.unit == MeasureUnit::seconds) lines.typicalTime = chart.metric.typical;
+    drawLineChart(out, room, lines, [&](double value) { return chart.metric.text(value); });
 }
 
 std::vector<picture::Rect> drawParetoFront(picture::Drawing& out, const Message& title, const ParetoChart& chart) {

@@ -4,6 +4,7 @@
 
 #include "app/text/scheduler_text.h"
 #include "core/base/ranges.h"
+#include "core/features/studies/rival_faults.h"
 #include "core/scenario/own_system.h"
 #include "core/systems/system.h"
 
@@ -64,6 +65,10 @@ std::vector<Spec> comparedSystems(const ScenarioFile& file) {
             choices.push_back(choiceOfSystem(spec));
         }
     }
+    if (!file.system) return choices;
+    for (Spec& choice : choices) choice = systemOfChoice(choice);
+    removeUnequalFaults(choices);
+    for (Spec& choice : choices) choice = choiceOfSystem(choice);
     return choices;
 }
 

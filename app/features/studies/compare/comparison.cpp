@@ -109,7 +109,7 @@ void Comparison::followDocument() {
     if (isOtherQuestion) {
         const auto [name, second] = splitRankBy(choices_.rankBy);
         second_ = second.empty() ? std::nullopt : std::optional(RankMetric(second, scenario_.get()));
-        metric_ = RankMetric(name.empty() ? metricOfWork(*scenario_) : name, scenario_.get());
+        metric_ = RankMetric(name.empty() ? scenario_->work.metric : name, scenario_.get());
     }
 
     if (isOtherWork) removeIf([](const CompareSide& side) { return side.isManual; });
@@ -300,6 +300,7 @@ void Comparison::measure() {
                 sides_[side]->isClairvoyant = found.isClairvoyant;
                 sides_[side]->percentiles = found.percentiles;
             }
+            if (const std::vector<std::size_t> best = ranked(); !best.empty()) metric_.typical = sides_[best.front()]->value.value_or(0);
             emit measured();
         };
     });

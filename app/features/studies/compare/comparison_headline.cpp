@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <QCoreApplication>
+#include <cmath>
 #include <optional>
 
 #include "app/features/studies/compare/comparison.h"
@@ -14,6 +15,7 @@
 #include "app/text/text.h"
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
+#include "core/features/studies/rival_faults.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
@@ -40,6 +42,13 @@ QString bestByAccuracyAndCost(const Comparison& comparison, const std::vector<co
                             say(ComparisonPhrases::tr("Cheapest: %1, %2 for %3."), std::ranges::min(sides, {}, costOf))});
 }
 
+std::vector<const ScenarioFile*> filesOfSides(const Comparison& comparison) {
+    std::vector<const ScenarioFile*> files;
+    for (const auto& side : comparison.sides())
+        if (side->run && side->run->world == WorldKind::simulated) files.push_back(&side->run->scenario->file);
+    return files;
+}
+
 // What keeps the sides from being equal in all but their scheduler, or sets them beside reality.
 QString caveatsOf(const Comparison& comparison) {
     QStringList said, networks;
@@ -55,18 +64,27 @@ QString caveatsOf(const Comparison& comparison) {
     if (networks.size() > 1)
         said << ComparisonPhrases::tr("Systems share the links, so the networks differ: %1.").arg(listed(networks));
     said << messageText(unequalWorkSentence(comparison.metric(), unfinished))
+         << messageText(omittedFaultsSentence(comparison.scenario()->file, filesOfSides(comparison)))
          << messageText(ownParametersSentence(comparison.scenario()->file));
+    said << messageText(comparison.metric().assumption);
+    if (comparison.secondMetric()) said << messageText(comparison.secondMetric()->assumption);
     if (comparison.scenario()->file.workloads.size() > 1) said << ComparisonPhrases::tr("Each scheduler places all workloads.");
     return joinedSentences(said << comparison.lack());
 }
 
 }  // namespace
 
-double lowerBoundOf(const Comparison& comparison) {
-    for (const auto& side : comparison.sides())
-        if (comparison.metric().isMakespan() && side->serial < 0 && side->seconds() > 0 && !side->run->scenario->system)
-            return std::max(side->digest->metrics.criticalPathSeconds, side->digest->metrics.areaBound);
-    return 0;
+LeastMakespan lowerBoundOf(const Comparison& comparison) {
+    LeastMakespan least;
+    double shortest = HUGE_VAL;
+    for (const auto& side : comparison.sides()) {
+        if (!comparison.metric().isMakespan() || side->serial >= 0 || !(side->seconds() > 0) || side->run->scenario->system)
+            continue;
+        if (side->digest->least.seconds > least.seconds) least = side->digest->least;
+        shortest = std::min(shortest, side->seconds());
+    }
+    // A script that preempts may beat the bound of a search.
+    return shortest > least.seconds || least.isReachedBy(shortest) ? least : LeastMakespan();
 }
 
 Headline comparisonHeadline(const Comparison& comparison, int better, int worse) {
@@ -87,10 +105,12 @@ Headline comparisonHeadline(const Comparison& comparison, int better, int worse)
     };
     // A saved run may be of another cluster, and a system has other tasks.
     const CompareSide& best = *sides[static_cast<std::size_t>(better)];
-    const double bound = best.serial < 0 && !isSystemChoice(best.scheduler) ? lowerBoundOf(comparison) : 0;
+    const LeastMakespan bound = best.serial < 0 && !isSystemChoice(best.scheduler) ? lowerBoundOf(comparison) : LeastMakespan();
     const QString verdict = messageText(comparisonVerdict(comparison.metric(), entrant(better), entrant(worse), bound));
     const QString tradeOff = bestByAccuracyAndCost(comparison, ranked);
-    return tradeOff.isEmpty() ? Headline{verdict, detail} : Headline{tradeOff, joinedSentences({verdict, detail})};
+    const QString caveat = messageText(unequalFailuresSentence(filesOfSides(comparison)));
+    return tradeOff.isEmpty() ? Headline{joinedSentences({caveat, verdict}), detail}
+                              : Headline{joinedSentences({caveat, tradeOff}), joinedSentences({verdict, detail})};
 }
 
 }  // namespace loom

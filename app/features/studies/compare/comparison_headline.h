@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/text/headline.h"
+#include "core/results/trace/metrics/least_makespan.h"
 
 namespace loom {
 
@@ -9,7 +10,7 @@ class Comparison;
 
 // `better` and `worse` are places among its sides, or -1. The detail has only what qualifies the result.
 Headline comparisonHeadline(const Comparison& comparison, int better, int worse);
-// Of the makespan on the document's cluster, in s; 0 under another metric or a system.
-double lowerBoundOf(const Comparison& comparison);
+// Of the makespan on the document's cluster; none under another metric or a system.
+LeastMakespan lowerBoundOf(const Comparison& comparison);
 
 }  // namespace loom

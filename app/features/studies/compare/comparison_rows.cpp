@@ -123,7 +123,7 @@ void addComparisonRows(Feature& feature) {
                       .kind = ViewKind::figure,
                       .isRelevant =
                           [](Studio&, const Scenario& scenario) {
-                              return isQueueOfWork(scenario) || (scenario.system && !scenario.system->replicas.empty());
+                              return scenario.work.isQueue() || (scenario.system && !scenario.system->replicas.empty());
                           }},
                      figureRow("compare-curves", QT_TRANSLATE_NOOP("Views", "Curves or Pareto front")),
                      panelRow("compare-table", QT_TRANSLATE_NOOP("Views", "Table of the runs"))});

@@ -18,6 +18,8 @@
 #include "core/base/units.h"
 #include "core/model/graph/job_cores.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/cluster/measured_cluster.h"
 
 namespace loom {
 
@@ -33,12 +35,18 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
     for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task)
         widest = std::max(widest, exactJobCores(*scenario.graph, TaskId(task)) / scenario.platform->totalCores());
     std::map<double, ScenarioFile> variants;
-    const Result<ClusterMeasures> cluster = measureCluster(file);
-    if (!cluster) return variants;
+    const Result<MeasuredCluster> measured =
+        MeasuredCluster::of(file, resolvePlatform(file.platform, file.baseFolder, file.seed));
+    if (!measured) return variants;
+    const ClusterMeasures* cluster = &measured->measures;
+    std::vector<std::pair<std::uint32_t, Message>> kept;
     const auto add = [&](double x, const std::string& tick, const Setting& setting) {
         ScenarioFile varied =
             axis == CurveAxis::load && !hasScalableArrivals(scenario) ? applyWhatIf(file, {.costFactor = x}) : file;
-        if (isClusterSetting(setting) && x != chart.now && !applyClusterSettings(varied, {&setting, 1})) return;
+        const std::vector<Setting> settings =
+            isSizeSetting(setting) ? settingsOfSize(file, *measured, setting) : std::vector{setting};
+        if (isClusterSetting(setting) && x != chart.now && !applyClusterSettings(varied, settings, &*measured)) return;
+        if (isSizeSetting(setting)) kept.emplace_back(static_cast<std::uint32_t>(x), keptNodesPhrase(measured->platform, varied));
         variants.emplace(x, std::move(varied));
         chart.ticks.emplace_back(x, tick);
     };
@@ -54,6 +62,7 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
         if (axis == CurveAxis::load && (hasScalableArrivals(scenario) || whatIfLimits(file).costWhy == WhatIfLimits::Why::works))
             add(1 + place / 4.0, "×" + formatNumber(1 + place / 4.0), {});
     }
+    chart.note = keptNodesSentence(kept);
     return variants;
 }
 
@@ -74,7 +83,7 @@ void showCurves(DrawnChart& chart, const QString& title, const QString& axis, co
                    {{{CurvePanel::tr("Scheduler")}, {axis}, values},
                     static_cast<int>(cells.size()),
                     [cells](int row) { return cells[row]; }},
-                   6.6);
+                   curves.note.empty() ? 6.6 : 7.8);
 }
 
 }  // namespace

@@ -215,7 +215,7 @@ void RankingPanel::showRows() {
     more_->setVisible(showsAll_ || shown_.size() < all.size());
     const int count = static_cast<int>(cells.size());
     chart_->setChart(
-        [bars, metric, bound = lowerBoundOf(*comparison_)](picture::Drawing& out, bool isFigure) {
+        [bars, metric, bound = lowerBoundOf(*comparison_).seconds](picture::Drawing& out, bool isFigure) {
             return drawRanking(out, isFigure ? metric.title : Message(), bars, metric, bound);
         },
         {{{tr("Scheduler")}, {messageText(metric.title), unitSymbol(metric.unit)}},

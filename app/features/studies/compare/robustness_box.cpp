@@ -62,7 +62,7 @@ void RobustnessBox::reset() {
     const ScenarioPtr& scenario = studio_->part<Comparison>().scenario();
     for (QCheckBox* condition : conditions_) condition->setChecked(false);
     study_.stop();
-    const bool isGraph = scenario && metricOfWork(*scenario) == kMakespanMetric;
+    const bool isGraph = scenario && scenario->work.metric == kMakespanMetric;
     for (const Condition each : {wrongEstimates, otherWorkflows}) conditions_[each]->setVisible(isGraph);
     setVisible(scenario && !scenario->system && scenario->graph->taskCount() > 0);
     showVerdict();

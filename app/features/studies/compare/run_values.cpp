@@ -9,7 +9,6 @@
 #include "core/features/studies/task_schedule.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/results/bill/bill.h"
-#include "core/results/measures/service_needs.h"
 #include "sim/features/studies/study/rivals.h"
 #include "sim/session/measured_run.h"
 
@@ -43,7 +42,7 @@ Result<ScenarioPtr> withFasterArrivals(const Scenario& scenario, double factor) 
 
 // Sets `spread` to their quantity.
 std::vector<double> valuesOfJobs(const Run& run, const std::string& metric, RankMetric& spread) {
-    if (!isQueueOfWork(*run.scenario)) {
+    if (!run.scenario->work.isQueue()) {
         RequestLatencies requests = requestLatenciesOf(run, metric);
         spread.title = Message("%1 by percentile", {requests.quantity});
         return std::move(requests.values);
@@ -64,8 +63,8 @@ std::vector<double> valuesOfJobs(const Run& run, const std::string& metric, Rank
 }  // namespace
 
 std::vector<std::string> offeredMetrics(const Scenario& scenario) {
-    std::vector<std::string> names = keyMeasures(scenario), distinct{metricOfWork(scenario)};
-    if (isQueueOfWork(scenario)) names.insert(names.end(), {"meanWait", "p95(wait)", "meanResponse", "p99Response"});
+    std::vector<std::string> names = keyMeasures(scenario), distinct{scenario.work.metric};
+    if (scenario.work.isQueue()) names.insert(names.end(), {"meanWait", "p95(wait)", "meanResponse", "p99Response"});
     if (isBilled(scenario)) names.insert(names.end(), {"cost", "energy"});
     names.insert(names.end(), {kMakespanMetric, "utilisation", "bytesMoved"});
     for (const std::string& name : names)
@@ -87,11 +86,8 @@ RunValues runValuesOf(const Run& run, const std::vector<std::string>& metrics) {
     return found;
 }
 
-// A feature that has a goal of its own for the requests has also planned with their times.
-bool hasScalableArrivals(const Scenario& scenario) {
-    return isQueueOfWork(scenario) && scenario.members.empty() &&
-           !firstAnswer(coreFeatures(), &CoreFeature::defaultGoal, scenario).has_value();
-}
+// The feature that makes requests has also planned with their times.
+bool hasScalableArrivals(const Scenario& scenario) { return scenario.work.kind == WorkKind::jobs && scenario.members.empty(); }
 
 MetricValues simulatedValues(ScenarioFile file, const Scenario& like, const std::vector<std::string>& metrics,
                              RunControl& control, double arrivalFactor) {

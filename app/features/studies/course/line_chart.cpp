@@ -4,6 +4,7 @@
 #include <cassert>
 
 #include "app/common/picture/short_names.h"
+#include "core/io/report/number_formats.h"
 
 namespace loom {
 
@@ -20,17 +21,19 @@ struct ChartLevels {
                 most = std::max(most, curve.points[i].y + error);
             }
         if (least > most) least = most = 0;
+        if (chart.typicalTime) unit = timeUnitFor(*chart.typicalTime > most / 100 ? *chart.typicalTime : most);
+        least /= unit.seconds;
+        most /= unit.seconds;
         const bool isLogarithmic = least > 0 && most > 100 * least;
         if (chart.showsZero && !isLogarithmic) least = std::min(least, 0.0);
         const double low = isLogarithmic ? std::log10(least) : least, high = isLogarithmic ? std::log10(most) : most;
         const double smallest = std::max({(high - low) / steps, std::abs(high) / 1000, high == low ? 0.1 : 0.0});
-        double step = std::pow(10, std::floor(std::log10(smallest)));
-        step *= smallest <= 2 * step ? 2 : smallest <= 5 * step ? 5 : 10;
-        if (isLogarithmic) step = std::ceil(smallest);
+        const double step = isLogarithmic ? std::ceil(smallest) : roundTickStep(smallest, unit);
         for (double level = std::floor(low / step); values.size() < 2 || (level - 1) * step < high; ++level)
-            values.push_back(isLogarithmic ? std::pow(10, level * step) : level * step);
+            values.push_back(unit.seconds * (isLogarithmic ? std::pow(10, level * step) : level * step));
         scale = {values.front(), values.back(), isLogarithmic};
     }
+    TimeUnit unit{1, ""};  // in which the values are round
     std::vector<double> values;
     ChartScale scale;
 };
@@ -72,8 +75,9 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
     assert(!chart.ticks.empty());
     const double line = out.lineHeight();
     const ChartLevels levels(chart, std::clamp(room.h / (2.5 * line), 2.0, 6.0));
+    const auto levelText = [&](double level) { return chart.typicalTime ? levels.unit.text(level, 5) : valueText(level); };
     double gutter = 0;
-    for (const double level : levels.values) gutter = std::max(gutter, out.widthOf(valueText(level)) + 1);
+    for (const double level : levels.values) gutter = std::max(gutter, out.widthOf(levelText(level)) + 1);
     const picture::Rect foot = room.takeBottom(1.1 * line), labels = room.takeLeft(gutter + 0.3 * line);
     const picture::Rect plot = room.inset(0.6 * line, 0.5 * line);
     const ChartScale across{chart.ticks.front().first, chart.ticks.back().first};
@@ -84,7 +88,7 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
     for (const double level : levels.values) {
         const double y = placeOf(0, level).y;
         out.line({{room.x, y}, {room.right(), y}}, {picture::Ink::border});
-        out.text({labels.x, y - line / 2, gutter, line}, valueText(level), {picture::Ink::muted, 1});
+        out.text({labels.x, y - line / 2, gutter, line}, levelText(level), {picture::Ink::muted, 1});
     }
     for (const auto& [x, text] : chart.ticks) {
         const picture::Point base = placeOf(x, levels.scale.least);

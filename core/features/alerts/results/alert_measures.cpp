@@ -57,6 +57,19 @@ std::optional<double> readWorstBurn(const RunMeasures& of) {
     return worst;
 }
 
+constexpr MeasureDef kRuleMetrics[]{
+    {"fired", Text(), MeasureUnit::count, Better::less},          {"incidents", Text(), MeasureUnit::count, Better::less},
+    {"missed", Text(), MeasureUnit::count, Better::less},         {"late", Text(), MeasureUnit::count, Better::less},
+    {"falseAlarms", Text(), MeasureUnit::count, Better::less},    {"flaps", Text(), MeasureUnit::count, Better::less},
+    {"notifications", Text(), MeasureUnit::count, Better::less},  {"firstFired", Text(), MeasureUnit::seconds, Better::less},
+    {"timeToDetect", Text(), MeasureUnit::seconds, Better::less}, {"timeToResolve", Text(), MeasureUnit::seconds, Better::less},
+    {"precision", Text(), MeasureUnit::share, Better::more},      {"recall", Text(), MeasureUnit::share, Better::more}};
+constexpr MeasureDef kGoalMetrics[]{{"reached", Text(), MeasureUnit::share, Better::more},
+                                    {"badEvents", Text(), MeasureUnit::count, Better::less},
+                                    {"burnRate", Text(), MeasureUnit::number, Better::less},
+                                    {"budgetSpent", Text(), MeasureUnit::share, Better::less},
+                                    {"largestBurn*", Text(), MeasureUnit::number, Better::less}};
+
 }  // namespace
 
 const AlertAnalysis* measuredAlerts(const RunMeasures& measures) {
@@ -72,37 +85,52 @@ std::vector<MeasureDef> alertMeasures() {
     using enum MeasureUnit;
     constexpr MeasureListing kAsked = MeasureListing::onRequest;
     return {
-        {"alertsFired", Text(), count, "alerts that fired", sumOverRules<&RuleQuality::fired>, kAsked, kNeedsMonitoring},
-        {"firstAlert", Text(), seconds, "when the first alert fired", readFirstAlert, kAsked,
+        {"alertsFired", Text(), count, Better::less, "alerts that fired", sumOverRules<&RuleQuality::fired>, kAsked,
+         kNeedsMonitoring},
+        {"firstAlert", Text(), seconds, Better::less, "when the first alert fired", readFirstAlert, kAsked,
          Text("monitoring, and an alert that fired")},
-        {"alertTimeToDetect", Text(), seconds, "mean time from the start of an incident until an alert fires for it",
-         meanOverRules<&RuleQuality::timeToDetect>, kAsked, kNeedsDetection},
-        {"alertTimeToResolve", Text(), seconds, "mean time from the end of an incident until its alert is resolved",
+        {"alertTimeToDetect", Text(), seconds, Better::less,
+         "mean time from the start of an incident until an alert fires for it", meanOverRules<&RuleQuality::timeToDetect>, kAsked,
+         kNeedsDetection},
+        {"alertTimeToResolve", Text(), seconds, Better::less, "mean time from the end of an incident until its alert is resolved",
          meanOverRules<&RuleQuality::timeToResolve>, kAsked,
          Text("monitoring, and an alert that was resolved after its incident")},
-        {"missedIncidents", Text(), count, "incidents for which the rule that should have caught them did not fire",
+        {"missedIncidents", Text(), count, Better::less, "incidents for which the rule that should have caught them did not fire",
          sumOverRules<&RuleQuality::missed>, kAsked, kNeedsMonitoring},
-        {"falseAlerts", Text(), count, "alerts that fired without an incident", sumOverRules<&RuleQuality::falseAlarms>, kAsked,
-         kNeedsMonitoring},
-        {"alertFlaps", Text(), count, "alerts that fired again for the same incident, or within five minutes",
+        {"falseAlerts", Text(), count, Better::less, "alerts that fired without an incident",
+         sumOverRules<&RuleQuality::falseAlarms>, kAsked, kNeedsMonitoring},
+        {"alertFlaps", Text(), count, Better::less, "alerts that fired again for the same incident, or within five minutes",
          sumOverRules<&RuleQuality::flaps>, kAsked, kNeedsMonitoring},
-        {"notifications", Text(), count, "notifications of firing alerts", sumOverRules<&RuleQuality::notifications>, kAsked,
+        {"notifications", Text(), count, Better::less, "notifications of firing alerts",
+         sumOverRules<&RuleQuality::notifications>, kAsked, kNeedsMonitoring},
+        {"pagesPerWeek", Text(), number, Better::less,
+         "notifications of the severity page or critical, if the run went on so for a week", readPagesPerWeek, kAsked,
          kNeedsMonitoring},
-        {"pagesPerWeek", Text(), number, "notifications of the severity page or critical, if the run went on so for a week",
-         readPagesPerWeek, kAsked, kNeedsMonitoring},
-        {"burnRate", Text(), number, "bad events over those that a service goal allows; of several goals the greatest",
-         readWorstBurn, kAsked, kNeedsGoal},
+        {"burnRate", Text(), number, Better::less,
+         "bad events over those that a service goal allows; of several goals the greatest", readWorstBurn, kAsked, kNeedsGoal},
     };
+}
+
+std::optional<std::vector<MeasureDef>> metricsOfRuleOrGoal(const Scenario& scenario, const std::string& name) {
+    const AlertPlan* plan = scenario.part<AlertPlan>().get();
+    const auto isCalled = [&](const auto& each) { return each.spec.name == name; };
+    std::vector<MeasureDef> metrics;
+    if (plan != nullptr && ranges::any_of(plan->rules, isCalled))
+        metrics.assign(std::begin(kRuleMetrics), std::end(kRuleMetrics));
+    if (plan != nullptr && ranges::any_of(plan->goals, isCalled))
+        metrics.insert(metrics.end(), std::begin(kGoalMetrics), std::end(kGoalMetrics));
+    return metrics.empty() ? std::nullopt : std::optional(metrics);
 }
 
 void addRuleAndGoalMetrics(const RunMeasures& measures, const MetricVisitor& visit) {
     const AlertAnalysis* alerts = measuredAlerts(measures);
     if (alerts == nullptr) return;
     constexpr Text kNeeds("an alert that fired for an incident, or an event of the goal");
-    const auto add = [&](const std::string& part, const std::string& key, MeasureUnit unit, std::optional<double> value) {
-        visit(part, {.name = key.c_str(), .unit = unit, .needs = kNeeds}, value);
+    const auto add = [&](const std::string& part, const std::string& key, std::optional<double> value) {
+        const MeasureDef* declared = findPartMetric(kRuleMetrics, key);
+        if (declared == nullptr) declared = findPartMetric(kGoalMetrics, key);
+        visit(part, {.name = key.c_str(), .unit = declared->unit, .better = declared->better, .needs = kNeeds}, value);
     };
-    using enum MeasureUnit;
     for (std::size_t r = 0; r < alerts->rules.size(); ++r) {
         const RuleQuality& rule = alerts->rules[r];
         const std::string& name = alerts->plan->rules[r].spec.name;
@@ -113,22 +141,21 @@ void addRuleAndGoalMetrics(const RunMeasures& measures, const MetricVisitor& vis
                                          {"falseAlarms", rule.falseAlarms},
                                          {"flaps", rule.flaps},
                                          {"notifications", rule.notifications}})
-            add(name, key, count, static_cast<double>(value));
-        add(name, "firstFired", seconds, firstFiring(alerts, r));
-        add(name, "timeToDetect", seconds, rule.timeToDetect);
-        add(name, "timeToResolve", seconds, rule.timeToResolve);
-        add(name, "precision", share, rule.precision());
-        add(name, "recall", share, rule.recall());
+            add(name, key, static_cast<double>(value));
+        add(name, "firstFired", firstFiring(alerts, r));
+        add(name, "timeToDetect", rule.timeToDetect);
+        add(name, "timeToResolve", rule.timeToResolve);
+        add(name, "precision", rule.precision());
+        add(name, "recall", rule.recall());
     }
     for (std::size_t g = 0; g < alerts->goals.size(); ++g) {
         const ServiceOutcome& goal = alerts->goals[g];
         const std::string& name = alerts->plan->goals[g].spec.name;
-        add(name, "reached", share, goal.reached);
-        add(name, "badEvents", count, goal.bad);
-        add(name, "burnRate", number, goal.burn);
-        add(name, "budgetSpent", share, goal.spent);
-        for (const auto& [window, burn] : goal.largestBurns)
-            add(name, "largestBurn" + promql::durationText(window), number, burn);
+        add(name, "reached", goal.reached);
+        add(name, "badEvents", goal.bad);
+        add(name, "burnRate", goal.burn);
+        add(name, "budgetSpent", goal.spent);
+        for (const auto& [window, burn] : goal.largestBurns) add(name, "largestBurn" + promql::durationText(window), burn);
     }
 }
 

@@ -18,6 +18,7 @@ const AlertAnalysis* measuredAlerts(const RunMeasures& measures);
 std::vector<MeasureDef> alertMeasures();
 
 // "NodeDown.timeToDetect", "api.burnRate"
+std::optional<std::vector<MeasureDef>> metricsOfRuleOrGoal(const Scenario& scenario, const std::string& name);
 void addRuleAndGoalMetrics(const RunMeasures& measures, const MetricVisitor& visit);
 
 // None unless the name is that of an alert metric in this scenario.

@@ -5,6 +5,7 @@
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/features/formats/export/report_parts.h"
+#include "core/results/trace/metrics/least_makespan.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 #include "core/io/text/text_escape.h"
@@ -61,7 +62,7 @@ std::string keyTile(const std::string& value, const std::string& what) {
 std::string overviewHtml(const ReportView& view) {
     const Metrics& m = view.metrics;
     if (m.committed == 0) return harmParagraphs(view) + paragraph(view.say(Text("Nothing ran.")));
-    const double least = std::max(m.criticalPathSeconds, m.areaBound);
+    const double least = leastMakespanOf(view.run, m).seconds;
     std::string out = "<div class=\"key\">\n" + keyTile(secondsText(m.makespan), view.say(Text("Makespan"))) +
                       keyTile(std::to_string(m.committed) + " / " + std::to_string(m.tasks), view.say(Text("Tasks committed"))) +
                       keyTile(view.percent(m.utilisation), view.say(Text("Utilisation")));

@@ -5,6 +5,7 @@
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/features/formats/export/kind_colors.h"
+#include "core/io/report/number_formats.h"
 #include "core/io/report/write_html.h"
 #include "core/io/text/text_escape.h"
 
@@ -12,26 +13,7 @@ namespace loom {
 
 namespace {
 
-// 1, 2 or 5 times a power of ten, so that about ten of them make `length`.
-double stepOf(double length) {
-    const double raw = length / 10, power = std::pow(10.0, std::floor(std::log10(raw)));
-    for (const double factor : {1.0, 2.0, 5.0})
-        if (raw <= factor * power) return factor * power;
-    return 10 * power;
-}
-
-struct TimeUnit {
-    double seconds;
-    const char* name;
-};
-
-// The unit an axis of this length is read in; below two minutes seconds and their fractions do.
-TimeUnit unitOf(double length) {
-    constexpr TimeUnit kUnits[] = {{86400, " d"}, {3600, " h"}, {60, " min"}};
-    for (const TimeUnit& unit : kUnits)
-        if (length >= 2 * unit.seconds) return unit;
-    return {1, ""};
-}
+constexpr double kTicksOfAxis = 10;  // at most
 
 template <class Label>
 std::string axis(double length, double step, double top, double height, Label label) {
@@ -108,18 +90,13 @@ std::string legendSwatch(const std::string& color, const std::string& text) {
 
 std::string timeAxis(double seconds, double top, double height) {
     if (!(seconds > 0)) return "";
-    const TimeUnit unit = unitOf(seconds);
+    const TimeUnit unit = timeUnitFor(seconds);
     const double length = seconds / unit.seconds;
-    // Sixty and twenty-four have other round parts than ten.
-    double step = stepOf(length);
-    if (unit.seconds == 3600 && length > 12) step = length > 24 ? 6 : 3;
-    if (unit.seconds == 60 && length > 50) step = 15;
-    return axis(length, step, top, height,
-                [&](double value) { return unit.seconds == 1 ? secondsText(value) : formatNumber(value, 4) + unit.name; });
+    return axis(length, roundTickStep(length / kTicksOfAxis, unit), top, height, [&](double value) { return unit.text(value * unit.seconds, 4); });
 }
 
 std::string countAxis(double count, double top, double height) {
-    return count > 0 ? axis(count, stepOf(count), top, height, [](double value) { return formatNumber(value, 6); }) : "";
+    return count > 0 ? axis(count, roundTickStep(count / kTicksOfAxis), top, height, [](double value) { return formatNumber(value, 6); }) : "";
 }
 
 std::string belowTimelineSvg(const ReportView& view) {

@@ -4,7 +4,7 @@ namespace loom {
 
 namespace {
 
-constexpr MeasureDef kPregelRecoveries{"recoveries", Text("recoveries")};
+constexpr MeasureDef kPregelRecoveries{"recoveries", Text("recoveries"), MeasureUnit::number, Better::less};
 
 // In the order of PregelRule.
 constexpr RuleText kPregelRuleTexts[] = {
@@ -37,7 +37,7 @@ constexpr RuleText kPregelRuleTexts[] = {
     {Text("The checkpoint of superstep %1 is complete: %2 took %3, and %task on %node was the last to finish."),
      {kAsNumber, kAsBytes, kAsTime},
      Noun::number,
-     {"checkpoints", Text("checkpoints")}},
+     {"checkpoints", Text("checkpoints"), MeasureUnit::number, Better::neither}},
     {Text("Worker %other has ended with an error in %task on %node, and its partitions are lost.")},
     {Text("%node is declared dead in superstep %1, and its workers (%2) are lost with their partitions."),
      {kAsNumber, kAsNumber}},
@@ -73,7 +73,7 @@ constexpr RuleText kPregelRuleTexts[] = {
 };
 
 GaugeText pregelSum(const char* name, Text soFar, Text title, const char* released = "") {
-    return {{name, soFar, released}, kAsTime, false, {name, title, MeasureUnit::seconds}};
+    return {{name, soFar, released}, kAsTime, false, {name, title, MeasureUnit::seconds, Better::less}};
 }
 
 }  // namespace
@@ -88,21 +88,21 @@ SystemTexts pregelTexts() {
                     pregelSum("loadTime", Text("time loading so far"), Text("time loading")),
                     pregelSum("checkpointTime", Text("checkpoint time so far"), Text("checkpoint time"), "time saving so far"),
                     pregelSum("recoveryTime", Text("recovery time so far"), Text("recovery time"))};
-    texts.figures = {{"supersteps", Text("supersteps")},
-                     {"vertices", Text("vertices", "pregel")},
-                     {"edges", Text("edges")},
-                     {"workers", Text("workers")},
-                     {"partitions", Text("partitions")},
-                     {"messages", Text("messages before combining")},
-                     {"combinedMessages", Text("messages after combining")},
-                     {"remoteMessages", Text("messages between workers")},
-                     {"cutEdges", Text("cut edges")},
-                     {"imbalance", Text("imbalance (longest over mean)")},
-                     {"reached", Text("vertices reached")},
-                     {"farthest", Text("distance of the farthest")},
-                     {"groups", Text("components or communities")},
-                     {"largestGroup", Text("vertices of the largest")},
-                     {"greatestValue", Text("greatest value")}};
+    texts.figures = {{"supersteps", Text("supersteps"), MeasureUnit::number, Better::neither},
+                     {"vertices", Text("vertices", "pregel"), MeasureUnit::number, Better::neither},
+                     {"edges", Text("edges"), MeasureUnit::number, Better::neither},
+                     {"workers", Text("workers"), MeasureUnit::number, Better::less},
+                     {"partitions", Text("partitions"), MeasureUnit::number, Better::neither},
+                     {"messages", Text("messages before combining"), MeasureUnit::number, Better::less},
+                     {"combinedMessages", Text("messages after combining"), MeasureUnit::number, Better::neither},
+                     {"remoteMessages", Text("messages between workers"), MeasureUnit::number, Better::less},
+                     {"cutEdges", Text("cut edges"), MeasureUnit::number, Better::less},
+                     {"imbalance", Text("imbalance (longest over mean)"), MeasureUnit::number, Better::less},
+                     {"reached", Text("vertices reached"), MeasureUnit::number, Better::neither},
+                     {"farthest", Text("distance of the farthest"), MeasureUnit::number, Better::neither},
+                     {"groups", Text("components or communities"), MeasureUnit::number, Better::neither},
+                     {"largestGroup", Text("vertices of the largest"), MeasureUnit::number, Better::neither},
+                     {"greatestValue", Text("greatest value"), MeasureUnit::number, Better::neither}};
     return texts;
 }
 

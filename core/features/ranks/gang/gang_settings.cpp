@@ -49,7 +49,8 @@ void settleGangSaveTimes(const Params& params, const GangState& state, GangSetti
 std::vector<ParamDef> gangParams(const GangDefaults& defaults) {
     std::vector<ParamDef> params{
         integerParam("spares", "", 0, 1e6, "servers held back for those that fail; unset: all that the ranks leave empty"),
-        numberParam("stops", "0", 0, 1e12, "servers that fail under the running job, in 1000 server-days; Llama 3 had 3.8"),
+        numberParam("stops", "0", 0, 1e12, "servers that fail under the running job, in 1000 server-days; Llama 3 had 3.8")
+            .injectsFault(),
         gangTimeParam("repair", "24h", 0, "repair time of a server after such an interruption"),
         gangTimeParam("detection", defaults.detection, 0, "time from the crash of a node until it is detected"),
         gangTimeParam("timeout", defaults.timeout, 1e-3, "time after which a node that hangs is declared dead"),

@@ -51,23 +51,23 @@ constexpr RuleText kMpiRuleTexts[] = {
 };
 
 std::vector<MeasureDef> mpiMetricTexts() {
-    return {{"ranks", Text("ranks")},
-            {"messages", Text("point-to-point messages")},
-            {"rendezvousMessages", Text("of them by rendezvous")},
-            {"collectives", Text("collectives")},
-            {"collectiveTime", Text("time of one collective"), MeasureUnit::seconds},
-            {.name = "algorithmBandwidth", .title = Text("algorithm bandwidth"), .ownUnit = "B/s"},
-            {.name = "busBandwidth", .title = Text("bus bandwidth"), .ownUnit = "B/s"},
-            {"exposedSeconds", Text("exposed communication of a rank"), MeasureUnit::seconds},
-            {"hiddenSeconds", Text("hidden communication of a rank"), MeasureUnit::seconds},
-            {"lateSeconds", Text("waiting of a rank for late ones"), MeasureUnit::seconds},
-            {"worstCulprit", Text("rank most waited for")},
-            {"culpritSeconds", Text("most that all waited for one rank"), MeasureUnit::seconds},
-            {"loadBalance", Text("load balance")},
-            {"communicationEfficiency", Text("communication efficiency")},
-            {"parallelEfficiency", Text("parallel efficiency")},
-            {"reuseError", Text("uncertainty of the reused mean step")},
-            {"recordedTime", Text("time of the recorded run"), MeasureUnit::seconds}};
+    return {{"ranks", Text("ranks"), MeasureUnit::number, Better::neither},
+            {"messages", Text("point-to-point messages"), MeasureUnit::number, Better::less},
+            {"rendezvousMessages", Text("of them by rendezvous"), MeasureUnit::number, Better::neither},
+            {"collectives", Text("collectives"), MeasureUnit::number, Better::neither},
+            {"collectiveTime", Text("time of one collective"), MeasureUnit::seconds, Better::less},
+            {.name = "algorithmBandwidth", .title = Text("algorithm bandwidth"), .better = Better::more, .ownUnit = "B/s"},
+            {.name = "busBandwidth", .title = Text("bus bandwidth"), .better = Better::more, .ownUnit = "B/s"},
+            {"exposedSeconds", Text("exposed communication of a rank"), MeasureUnit::seconds, Better::less},
+            {"hiddenSeconds", Text("hidden communication of a rank"), MeasureUnit::seconds, Better::more},
+            {"lateSeconds", Text("waiting of a rank for late ones"), MeasureUnit::seconds, Better::less},
+            {"worstCulprit", Text("rank most waited for"), MeasureUnit::number, Better::neither},
+            {"culpritSeconds", Text("most that all waited for one rank"), MeasureUnit::seconds, Better::less},
+            {"loadBalance", Text("load balance"), MeasureUnit::number, Better::more},
+            {"communicationEfficiency", Text("communication efficiency"), MeasureUnit::number, Better::more},
+            {"parallelEfficiency", Text("parallel efficiency"), MeasureUnit::number, Better::more},
+            {"reuseError", Text("uncertainty of the reused mean step"), MeasureUnit::number, Better::less},
+            {"recordedTime", Text("time of the recorded run"), MeasureUnit::seconds, Better::neither}};
 }
 
 }  // namespace

@@ -4,29 +4,31 @@ namespace loom {
 
 namespace {
 
-constexpr MeasureDef kRaySpillBacks{"spillBacks", Text("spill-backs")};
-constexpr MeasureDef kRayRejections{"rejections", Text("rejected lease requests")};
-constexpr MeasureDef kRayLeases{"leases", Text("leases")};
-constexpr MeasureDef kRayLeaseReuses{"leaseReuses", Text("tasks on a reused lease")};
-constexpr MeasureDef kRayWorkerStarts{"workerStarts", Text("worker processes started")};
-constexpr MeasureDef kRayBlockedGets{"blockedGets", Text("waits that gave CPUs back")};
-constexpr MeasureDef kRayActorsStarted{"actorsStarted", Text("actors started")};
-constexpr MeasureDef kRayActorRestarts{"actorRestarts", Text("actor restarts")};
-constexpr MeasureDef kRayActorsDied{"actorsDied", Text("actors that died")};
-constexpr MeasureDef kRayRetries{"retries", Text("retries")};
-constexpr MeasureDef kRayFailedCalls{"failedCalls", Text("calls that failed permanently")};
-constexpr MeasureDef kRayDiedWithOwner{"diedWithOwner", Text("tasks that died with their owner")};
-constexpr MeasureDef kRayObjectsLostWithOwner{"objectsLostWithOwner", Text("objects lost with their owner")};
-constexpr MeasureDef kRayReconstructions{"reconstructions", Text("reconstructions")};
-constexpr MeasureDef kRayObjectsLost{"objectsLost", Text("objects permanently lost")};
-constexpr MeasureDef kRayEvictions{"evictions", Text("evicted copies")};
-constexpr MeasureDef kRayFallbacks{"fallbacks", Text("fallback allocations")};
-constexpr MeasureDef kRayPulls{"pulls", Text("pulled objects")};
-constexpr MeasureDef kRayRestores{"restores", Text("restored objects")};
-constexpr MeasureDef kRayPuts{"puts", Text("objects put")};
-constexpr MeasureDef kRayMemoryKills{"memoryKills", Text("workers killed for memory")};
-constexpr MeasureDef kRayGroupsPlaced{"groupsPlaced", Text("placement groups placed")};
-constexpr MeasureDef kRayDeadNodes{"deadNodes", Text("nodes marked dead")};
+constexpr MeasureDef kRaySpillBacks{"spillBacks", Text("spill-backs"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayRejections{"rejections", Text("rejected lease requests"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayLeases{"leases", Text("leases"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kRayLeaseReuses{"leaseReuses", Text("tasks on a reused lease"), MeasureUnit::number, Better::more};
+constexpr MeasureDef kRayWorkerStarts{"workerStarts", Text("worker processes started"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayBlockedGets{"blockedGets", Text("waits that gave CPUs back"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kRayActorsStarted{"actorsStarted", Text("actors started"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kRayActorRestarts{"actorRestarts", Text("actor restarts"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayActorsDied{"actorsDied", Text("actors that died"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayRetries{"retries", Text("retries"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayFailedCalls{"failedCalls", Text("calls that failed permanently"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayDiedWithOwner{"diedWithOwner", Text("tasks that died with their owner"), MeasureUnit::number,
+                                       Better::less};
+constexpr MeasureDef kRayObjectsLostWithOwner{"objectsLostWithOwner", Text("objects lost with their owner"), MeasureUnit::number,
+                                              Better::less};
+constexpr MeasureDef kRayReconstructions{"reconstructions", Text("reconstructions"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayObjectsLost{"objectsLost", Text("objects permanently lost"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayEvictions{"evictions", Text("evicted copies"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayFallbacks{"fallbacks", Text("fallback allocations"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayPulls{"pulls", Text("pulled objects"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayRestores{"restores", Text("restored objects"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kRayPuts{"puts", Text("objects put"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kRayMemoryKills{"memoryKills", Text("workers killed for memory"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kRayGroupsPlaced{"groupsPlaced", Text("placement groups placed"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kRayDeadNodes{"deadNodes", Text("nodes marked dead"), MeasureUnit::number, Better::less};
 
 // In the order of RayRule.
 // clang-format off
@@ -121,33 +123,42 @@ constexpr RuleText kRayRuleTexts[] = {
 SystemTexts rayTexts() {
     return {Text("function or actor"),
             {std::begin(kRayRuleTexts), std::end(kRayRuleTexts)},
-            {{{"pendingTasks", Text("pending tasks")}, kAsNumber, false, {"peakPendingTasks", Text("most pending tasks")}},
-             {{"finishedCalls", Text("finished calls")}, kAsNumber, false, {"calls", Text("finished calls")}},
+            {{{"pendingTasks", Text("pending tasks")},
+              kAsNumber,
+              false,
+              {"peakPendingTasks", Text("most pending tasks"), MeasureUnit::number, Better::less}},
+             {{"finishedCalls", Text("finished calls")},
+              kAsNumber,
+              false,
+              {"calls", Text("finished calls"), MeasureUnit::number, Better::neither}},
              {{"meanRoundTrip", Text("mean round trip so far")}, kAsTime},
              {{"cpus", Text("CPUs in use")}, kAsNumber, true},
-             {{"workers", Text("worker processes")}, kAsNumber, true, {"peakWorkers", Text("most worker processes on a node")}},
+             {{"workers", Text("worker processes")},
+              kAsNumber,
+              true,
+              {"peakWorkers", Text("most worker processes on a node"), MeasureUnit::number, Better::less}},
              {{"objectStore", Text("object store in use")},
               kAsBytes,
               true,
-              {"peakObjectStore", Text("fullest object store"), MeasureUnit::bytes}},
+              {"peakObjectStore", Text("fullest object store"), MeasureUnit::bytes, Better::less}},
              {{"spilledObjects", Text("objects only on disk")}, kAsBytes, true},
              {{"memory", Text("memory in use")},
               kAsBytes,
               true,
-              {"peakMemory", Text("most memory in use on a node"), MeasureUnit::bytes}},
+              {"peakMemory", Text("most memory in use on a node"), MeasureUnit::bytes, Better::less}},
              {.words = {"held", Text("leases, bundles and primary copies")}, .byNode = true, .keepsNode = true}},
-            {{"driverTime", Text("time of the driver"), MeasureUnit::seconds},
-             {"tasksPerSecond", Text("calls per second"), MeasureUnit::perSecond},
-             {"timePerTask", Text("time for each call"), MeasureUnit::seconds},
-             {"roundTrip", Text("round trip of a call"), MeasureUnit::seconds},
-             {"hopsPerLease", Text("raylets asked for each lease")},
-             {"actorsPerSecond", Text("actors started per second"), MeasureUnit::perSecond},
-             {"groupsPerSecond", Text("placement groups per second"), MeasureUnit::perSecond},
-             {"putsPerSecond", Text("puts per second"), MeasureUnit::perSecond},
-             {.name = "putBytesPerSecond", .title = Text("bytes put per second"), .ownUnit = "B/s"},
-             {"getsPerSecond", Text("gets per second"), MeasureUnit::perSecond},
-             {"chainTime", Text("the shared object along a perfect chain"), MeasureUnit::seconds},
-             {"oneSenderTime", Text("the shared object from one sender"), MeasureUnit::seconds}}};
+            {{"driverTime", Text("time of the driver"), MeasureUnit::seconds, Better::less},
+             {"tasksPerSecond", Text("calls per second"), MeasureUnit::perSecond, Better::more},
+             {"timePerTask", Text("time for each call"), MeasureUnit::seconds, Better::less},
+             {"roundTrip", Text("round trip of a call"), MeasureUnit::seconds, Better::less},
+             {"hopsPerLease", Text("raylets asked for each lease"), MeasureUnit::number, Better::less},
+             {"actorsPerSecond", Text("actors started per second"), MeasureUnit::perSecond, Better::more},
+             {"groupsPerSecond", Text("placement groups per second"), MeasureUnit::perSecond, Better::more},
+             {"putsPerSecond", Text("puts per second"), MeasureUnit::perSecond, Better::more},
+             {.name = "putBytesPerSecond", .title = Text("bytes put per second"), .better = Better::more, .ownUnit = "B/s"},
+             {"getsPerSecond", Text("gets per second"), MeasureUnit::perSecond, Better::more},
+             {"chainTime", Text("the shared object along a perfect chain"), MeasureUnit::seconds, Better::less},
+             {"oneSenderTime", Text("the shared object from one sender"), MeasureUnit::seconds, Better::less}}};
 }
 
 }  // namespace loom

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/schedulers/rented/renting_schedulers.h"
-#include "core/results/measures/rough_duration.h"
 
 namespace loom {
 
@@ -40,7 +40,7 @@ std::optional<double> schedulerDeadline(const Scenario& scenario, const Spec& sc
 }
 
 void addDeadlineMetric(Listing<MeasureDef>& metrics) {
-    metrics.add("missedDeadlines", {{"deadlineSuccessRate", Text(), MeasureUnit::share,
+    metrics.add("missedDeadlines", {{"deadlineSuccessRate", Text(), MeasureUnit::share, Better::more,
                                      "of the runs, those that end by the deadline of their scheduler", readDeadlineSuccess,
                                      MeasureListing::onRequest, Text("a scheduler with a deadline, such as ic-pcp")}});
 }

@@ -207,7 +207,7 @@ private:
     }
     [[nodiscard]] Message sentence() const {
         const Message spent = Message("%1 states", {report_.evaluations});
-        if (report_.isOptimal()) return Message("part of an optimal schedule, proved after %1", {spent});
+        if (report_.isOptimal()) return Message("part of a schedule that is optimal by the estimates, proved after %1", {spent});
         if (report_.bound == Time::zero())
             return Message("part of the best heuristic schedule, as the graph is too large to search");
         char gap[32];

@@ -4,15 +4,16 @@ namespace loom {
 
 namespace {
 
-constexpr MeasureDef kSparkSkippedStages{"skippedStages", Text("skipped stages")};
-constexpr MeasureDef kSparkRecomputedPartitions{"recomputedPartitions", Text("recomputed partitions")};
-constexpr MeasureDef kSparkRackLocal{"rackLocal", Text("RACK_LOCAL launches")};
-constexpr MeasureDef kSparkAnyLocality{"anyLocality", Text("ANY launches")};
-constexpr MeasureDef kSparkFailedTasks{"failedTasks", Text("failed tasks")};
-constexpr MeasureDef kSparkLostExecutors{"lostExecutors", Text("lost executors")};
-constexpr MeasureDef kSparkFetchFailures{"fetchFailures", Text("fetch failures")};
-constexpr MeasureDef kSparkCacheHits{"cacheHits", Text("cache hits")};
-constexpr MeasureDef kSparkEvictedPartitions{"evictedPartitions", Text("evicted partitions")};
+constexpr MeasureDef kSparkSkippedStages{"skippedStages", Text("skipped stages"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kSparkRecomputedPartitions{"recomputedPartitions", Text("recomputed partitions"), MeasureUnit::number,
+                                                Better::less};
+constexpr MeasureDef kSparkRackLocal{"rackLocal", Text("RACK_LOCAL launches"), MeasureUnit::number, Better::neither};
+constexpr MeasureDef kSparkAnyLocality{"anyLocality", Text("ANY launches"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kSparkFailedTasks{"failedTasks", Text("failed tasks"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kSparkLostExecutors{"lostExecutors", Text("lost executors"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kSparkFetchFailures{"fetchFailures", Text("fetch failures"), MeasureUnit::number, Better::less};
+constexpr MeasureDef kSparkCacheHits{"cacheHits", Text("cache hits"), MeasureUnit::number, Better::more};
+constexpr MeasureDef kSparkEvictedPartitions{"evictedPartitions", Text("evicted partitions"), MeasureUnit::number, Better::less};
 
 // In the order of SparkRule.
 constexpr RuleText kSparkRuleTexts[] = {
@@ -22,7 +23,7 @@ constexpr RuleText kSparkRuleTexts[] = {
     {Text("The stage of %task is submitted again, as attempt %1, with the %2 of its %3 partitions that are missing."),
      {kAsNumber, kAsNumber, kAsNumber},
      Noun::number,
-     {"stageRetries", Text("stages submitted again")}},
+     {"stageRetries", Text("stages submitted again"), MeasureUnit::number, Better::less}},
     {Text("Job %other skips the stage of %task: all %1 of its outputs are there."),
      {kAsNumber},
      Noun::number,
@@ -41,24 +42,24 @@ constexpr RuleText kSparkRuleTexts[] = {
     {Text("%task reads %1 neighbouring partitions of %2 together: adaptive execution aims at %3 per task."),
      {kAsNumber, kAsBytes, kAsBytes},
      Noun::number,
-     {"coalescedTasks", Text("tasks of merged partitions")}},
+     {"coalescedTasks", Text("tasks of merged partitions"), MeasureUnit::number, Better::neither}},
     {Text("%task reads a part of partition %1, whose %2 on one side of the join are more than %3: adaptive execution has "
           "split it."),
      {kAsNumber, kAsBytes, kAsBytes},
      Noun::number,
-     {"skewTasks", Text("tasks of split partitions")}},
+     {"skewTasks", Text("tasks of split partitions"), MeasureUnit::number, Better::neither}},
     {Text("%task starts on %node, PROCESS_LOCAL: that executor had its data cached when the stage was submitted."),
      {},
      Noun::number,
-     {"processLocal", Text("PROCESS_LOCAL launches")}},
+     {"processLocal", Text("PROCESS_LOCAL launches"), MeasureUnit::number, Better::more}},
     {Text("%task starts on %node, NODE_LOCAL: it prefers that node for its input."),
      {},
      Noun::number,
-     {"nodeLocal", Text("NODE_LOCAL launches")}},
+     {"nodeLocal", Text("NODE_LOCAL launches"), MeasureUnit::number, Better::more}},
     {Text("%task starts on %node, NO_PREF: it prefers no node, and a slot was free there."),
      {},
      Noun::number,
-     {"noPreference", Text("NO_PREF launches")}},
+     {"noPreference", Text("NO_PREF launches"), MeasureUnit::number, Better::neither}},
     {Text("%task starts on %node, RACK_LOCAL: its stage has waited %1 for the nodes with the data."),
      {kAsTime},
      Noun::number,
@@ -100,11 +101,11 @@ constexpr RuleText kSparkRuleTexts[] = {
           "there."),
      {},
      Noun::number,
-     {"speculativeTasks", Text("speculative tasks")}},
+     {"speculativeTasks", Text("speculative tasks"), MeasureUnit::number, Better::less}},
     {Text("The speculative attempt of %task on %node is first, after %1."),
      {kAsTime},
      Noun::number,
-     {"speculativeWins", Text("speculative tasks that won")}},
+     {"speculativeWins", Text("speculative tasks that won"), MeasureUnit::number, Better::neither}},
     {Text("%task has finished on %node, so its attempt on %other is killed after %1."), {kAsTime}, Noun::node},
     {Text("%task has failed on %node: failure %1, and %2 would end the job."),
      {kAsNumber, kAsNumber},
@@ -183,7 +184,7 @@ constexpr RuleText kSparkRuleTexts[] = {
     {Text("%task spills %1 to the disk of %node: it sorts %2, and gets %3 of memory as one of %4 tasks."),
      {kAsBytes, kAsBytes, kAsBytes, kAsNumber},
      Noun::number,
-     {"spillingTasks", Text("tasks that spilled")}},
+     {"spillingTasks", Text("tasks that spilled"), MeasureUnit::number, Better::less}},
     {Text("%task waits while %node fetches a broadcast of %1 from %other, once for all its tasks."), {kAsBytes}, Noun::node},
 };
 
@@ -192,34 +193,38 @@ constexpr RuleText kSparkRuleTexts[] = {
 SystemTexts sparkTexts() {
     SystemTexts texts{Text("stage")};
     texts.rules.insert(texts.rules.end(), std::begin(kSparkRuleTexts), std::end(kSparkRuleTexts));
-    texts.gauges = {{{"executors", Text("executors")}, kAsNumber, false, {"peakExecutors", Text("most executors")}},
+    texts.gauges = {{{"executors", Text("executors")},
+                     kAsNumber,
+                     false,
+                     {"peakExecutors", Text("most executors"), MeasureUnit::number, Better::less}},
                     {{"storageMemory", Text("storage memory")},
                      kAsBytes,
                      true,
-                     {"peakStorageMemory", Text("most storage memory of an executor"), MeasureUnit::bytes}},
+                     {"peakStorageMemory", Text("most storage memory of an executor"), MeasureUnit::bytes, Better::less}},
                     {{"executionMemory", Text("execution memory")},
                      kAsBytes,
                      true,
-                     {"peakExecutionMemory", Text("most execution memory of an executor"), MeasureUnit::bytes}},
+                     {"peakExecutionMemory", Text("most execution memory of an executor"), MeasureUnit::bytes, Better::less}},
                     {.words = {"keptBytes", Text("cached data and shuffle files still needed")},
                      .dimension = kAsBytes,
                      .byNode = true,
                      .keepsNode = true}};
-    texts.figures = {{"shuffleReadBytes", Text("shuffle read"), MeasureUnit::bytes},
-                     {"shuffleRemoteBytes", Text("shuffle read from other nodes"), MeasureUnit::bytes},
-                     {"shuffleWriteBytes", Text("shuffle write"), MeasureUnit::bytes},
-                     {"shuffleReadBlocked", Text("shuffle read blocked time"), MeasureUnit::seconds},
-                     {"shuffleTime", Text("time of the shuffles"), MeasureUnit::seconds},
-                     {"spilledBytes", Text("spilled to disk"), MeasureUnit::bytes},
-                     {"cacheHitRate", Text("share of cached reads that hit")},
-                     {"cacheMisses", Text("cache misses")},
-                     {"stageAttempts", Text("stage attempts")},
-                     {"waves", Text("waves of tasks")},
-                     {"largestJobError", Text("largest error of a job against the log")},
-                     {"networkTime", Text("time that the network alone needs"), MeasureUnit::seconds},
-                     {"lossTasks", Text("map tasks to run again if an executor is lost in the last stage")},
-                     {"lossWaves", Text("waves of those tasks")},
-                     {"lossTime", Text("time of those waves"), MeasureUnit::seconds}};
+    texts.figures = {
+        {"shuffleReadBytes", Text("shuffle read"), MeasureUnit::bytes, Better::less},
+        {"shuffleRemoteBytes", Text("shuffle read from other nodes"), MeasureUnit::bytes, Better::less},
+        {"shuffleWriteBytes", Text("shuffle write"), MeasureUnit::bytes, Better::less},
+        {"shuffleReadBlocked", Text("shuffle read blocked time"), MeasureUnit::seconds, Better::less},
+        {"shuffleTime", Text("time of the shuffles"), MeasureUnit::seconds, Better::less},
+        {"spilledBytes", Text("spilled to disk"), MeasureUnit::bytes, Better::less},
+        {"cacheHitRate", Text("share of cached reads that hit"), MeasureUnit::number, Better::more},
+        {"cacheMisses", Text("cache misses"), MeasureUnit::number, Better::less},
+        {"stageAttempts", Text("stage attempts"), MeasureUnit::number, Better::less},
+        {"waves", Text("waves of tasks"), MeasureUnit::number, Better::less},
+        {"largestJobError", Text("largest error of a job against the log"), MeasureUnit::number, Better::less},
+        {"networkTime", Text("time that the network alone needs"), MeasureUnit::seconds, Better::less},
+        {"lossTasks", Text("map tasks to run again if an executor is lost in the last stage"), MeasureUnit::number, Better::less},
+        {"lossWaves", Text("waves of those tasks"), MeasureUnit::number, Better::less},
+        {"lossTime", Text("time of those waves"), MeasureUnit::seconds, Better::less}};
     return texts;
 }
 

@@ -169,8 +169,9 @@ std::vector<ParamDef> sparkFailureParams() {
             sparkSwitch("shuffleService",
                         "shuffle files outlive their executor (spark.shuffle.service.enabled); auto: as the log says, else no"),
             textParam("killExecutor", "", "nodes, separated by blanks, whose executor exits while the node lives on")
-                .names(Referent::selection),
-            sparkTime("killAt", "0s", "when those executors exit"),
+                .names(Referent::selection)
+                .injectsFault(),
+            sparkTime("killAt", "0s", "when those executors exit").injectsFault(),
             sparkTime("executorRestart", "10s", "time until new ones have taken their place")};
 }
 

@@ -33,10 +33,11 @@ std::vector<ParamDef> dataParallelParams(const std::vector<ParamDef>& own) {
         quantityParam("codecRate", "", Dimension::bandwidth, 1, 1e18,
                       "rate at which gradients are compressed and expanded again; unset: it takes no time"),
         integerParam("slowWorkers", "0", 0, kMaxDataParallelWorkers,
-                     "number of workers, counted from the last, that are always slow"),
+                     "number of workers, counted from the last, that are always slow")
+            .injectsFault(),
         numberParam("slowFactor", "4", 1, 1e6, "slowdown factor of the slow workers"),
         numberParam("speedSpread", "0", 0, 3, "sigma of a lognormal factor that each worker's computing always has"),
-        numberParam("stragglerChance", "0", 0, 1, "probability that a worker straggles in a step"),
+        numberParam("stragglerChance", "0", 0, 1, "probability that a worker straggles in a step").injectsFault(),
         numberParam("stragglerFactor", "5", 1, 1e6, "slowdown factor of a straggling worker"),
         integerParam("simulate", "", 1, 1e9,
                      "steps that are simulated before any is repeated; unset: about 10,000 flows' worth")};

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/storage/storage.h"
 #include "core/features/training/model/training_job.h"
 #include "core/io/archive/run_schema.h"
@@ -26,16 +27,16 @@ constexpr RuleText kFederatedRuleTexts[]{
     {Text("Round %1 goes on without %node, which has failed or is too late."),
      {kAsNumber},
      Noun::number,
-     {"missedUpdates", Text("updates missed")}},
+     {"missedUpdates", Text("updates missed"), MeasureUnit::number, Better::less}},
     {Text("%node is the server, and begins its part of round %1."), {kAsNumber}},
     {Text("The server averages the updates (%2) of round %1, weighted by the sites' records."),
      {kAsNumber, kAsNumber},
      Noun::number,
-     {"rounds", Text("rounds averaged")}},
+     {"rounds", Text("rounds averaged"), MeasureUnit::number, Better::neither}},
     {Text("Round %1 is abandoned and the model stays as it was: of the updates it needs %3, and has %2."),
      {kAsNumber, kAsNumber, kAsNumber},
      Noun::number,
-     {"abandonedRounds", Text("rounds abandoned")}},
+     {"abandonedRounds", Text("rounds abandoned"), MeasureUnit::number, Better::less}},
     {Text("After round %1 the loss is %2 and the accuracy %3."), {kAsNumber, kAsNumber, kAsNumber}},
 };
 
@@ -244,30 +245,30 @@ Message FederatedPlan::summary(std::span<const Figure> all, double makespan) con
     const auto shown = [&](const char* name, NumberFormat format) { return format(figureValue(all, name).value_or(0)); };
     if (const double abandoned = figureValue(all, "abandonedRounds").value_or(0); abandoned > 0)
         return Message("Federated training takes %1, but abandons %2 of its %3 rounds for lack of updates.",
-                       {Message::duration(makespan, makespan), formatNumber(abandoned, 15), job.rounds()});
+                       {Message::verbatim(formatDuration(makespan, 3, makespan)), formatNumber(abandoned, 15), job.rounds()});
     if (!job.federation)
         return Message("%select{Federated|Pooled}1 training takes %2 and moves %3.",
-                       {job.pools, Message::duration(makespan, makespan), shown("traffic", bytesText)});
+                       {job.pools, Message::verbatim(formatDuration(makespan, 3, makespan)), shown("traffic", bytesText)});
     return Message(
         "%select{Federated|Pooled}1 training takes %2 and moves %3. Its accuracy is %4, against %select{%5 with pooled data and "
         "|}1%6 "
         "for a site alone.",
-        {job.pools, Message::duration(makespan, makespan), shown("traffic", bytesText), shown("finalAccuracy", percentOf),
-         shown("pooledAccuracy", percentOf), shown("aloneAccuracy", percentOf)});
+        {job.pools, Message::verbatim(formatDuration(makespan, 3, makespan)), shown("traffic", bytesText),
+         shown("finalAccuracy", percentOf), shown("pooledAccuracy", percentOf), shown("aloneAccuracy", percentOf)});
 }
 
 System federatedSystem() {
     SystemTexts texts{Text("stage"), {std::begin(kFederatedRuleTexts), std::end(kFederatedRuleTexts)}};
     texts.gauges = {
         {{"accuracy", Text("accuracy", "data-parallel")}}, {{"loss", Text("loss")}}, {{"updates", Text("updates received")}}};
-    texts.figures = {{"traffic", Text("network traffic"), MeasureUnit::bytes},
-                     {"finalAccuracy", Text("final accuracy"), MeasureUnit::share},
-                     {"pooledAccuracy", Text("accuracy with pooled data"), MeasureUnit::share},
-                     {"aloneAccuracy", Text("mean accuracy of a site alone"), MeasureUnit::share},
-                     {"finalLoss", Text("final loss")},
-                     {"missedTarget", Text("target loss missed (1: yes)")},
-                     {"timeToTarget", Text("time to the target loss"), MeasureUnit::seconds},
-                     {"roundsToTarget", Text("rounds to the target loss")}};
+    texts.figures = {{"traffic", Text("network traffic"), MeasureUnit::bytes, Better::less},
+                     {"finalAccuracy", Text("final accuracy"), MeasureUnit::share, Better::more},
+                     {"pooledAccuracy", Text("accuracy with pooled data"), MeasureUnit::share, Better::more},
+                     {"aloneAccuracy", Text("mean accuracy of a site alone"), MeasureUnit::share, Better::more},
+                     {"finalLoss", Text("final loss"), MeasureUnit::number, Better::less},
+                     {"missedTarget", Text("target loss missed (1: yes)"), MeasureUnit::number, Better::less},
+                     {"timeToTarget", Text("time to the target loss"), MeasureUnit::seconds, Better::less},
+                     {"roundsToTarget", Text("rounds to the target loss"), MeasureUnit::number, Better::less}};
     return {.entry = federatedEntry(),
             .words = std::move(texts),
             .plan = planFederated,

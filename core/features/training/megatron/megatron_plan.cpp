@@ -129,7 +129,7 @@ RegistryEntry megatronEntry() {
     const std::vector<ParamDef> own{
         quantityParam("activationBytes", "0", Dimension::bytes, 0, 1e15,
                       "bytes of one sample between two stages, for a model of measured times"),
-        numberParam("stragglerChance", "0", 0, 1, "probability that a GPU straggles in a step"),
+        numberParam("stragglerChance", "0", 0, 1, "probability that a GPU straggles in a step").injectsFault(),
         numberParam("stragglerFactor", "2", 1, 1000, "slowdown factor of a straggling GPU"),
         choiceParam("fold", {"auto", "true", "false"}, "one GPU of each stage is simulated for all of it; auto: in a large job")};
     for (const std::vector<ParamDef>& more : {splitParams(), own, gangParams(kMegatronDefaults)})

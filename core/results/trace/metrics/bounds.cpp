@@ -52,6 +52,7 @@ public:
         return search(task);
     }
 
+    [[nodiscard]] double speedOf(NodeId node) const { return platform_.node(node).speed * factors_[node.index()]; }
     [[nodiscard]] const std::vector<NodeId>& byFallingSpeed() const { return byFallingSpeed_; }
 
 private:
@@ -101,7 +102,6 @@ private:
         const double factor = factors_[node.index()];
         return factor == 1 || time.isNever() ? time : Time::fromSeconds(time.seconds() / factor);
     }
-    [[nodiscard]] double speedOf(NodeId node) const { return platform_.node(node).speed * factors_[node.index()]; }
 
     const TaskGraph& graph_;
     const Platform& platform_;
@@ -163,6 +163,30 @@ std::uint64_t leastWidth(const TaskGraph& graph, const Platform& platform, TaskI
     return std::uint64_t{cores} * terms.parts;
 }
 
+// All work over the sum of all cores' speeds; zero where the speeds are equal. A task whose time does not follow from the speed
+// counts with its shortest time on the slowest core. Times are rounded to nanoseconds, so each may be half of one shorter.
+Time areaBySpeed(const TaskGraph& graph, const Platform& platform, FastestNode& fastest) {
+    const std::vector<NodeId>& nodes = fastest.byFallingSpeed();
+    if (nodes.empty() || fastest.speedOf(nodes.front()) == fastest.speedOf(nodes.back()) || usesDeviceModel(graph, platform))
+        return Time::zero();
+    double capacity = 0, work = 0;  // flop/s and flop, in slots
+    std::vector<double> speeds;
+    for (const NodeId node : nodes) {
+        capacity += fastest.speedOf(node) * platform.node(node).slotCount();
+        if (speeds.empty() || speeds.back() != fastest.speedOf(node)) speeds.push_back(fastest.speedOf(node));
+    }
+    std::int64_t rounded = 0;  // tasks whose time on some node is no whole nanosecond
+    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
+        const TaskId task(i);
+        if (!graph.accelerator(task).empty()) continue;
+        const double flop = graph.runtimes(task).empty() ? graph.work(task) * graph.scaling(task)
+                                                         : fastest.timeOf(task).seconds() * fastest.speedOf(nodes.back());
+        work += flop * static_cast<double>(leastWidth(graph, platform, task));
+        rounded += ranges::any_of(speeds, [&](double speed) { return flop / speed * 1e9 != std::floor(flop / speed * 1e9); }) ? 1 : 0;
+    }
+    return Time::fromSeconds(work / capacity - 0.5e-9 * static_cast<double>(rounded));
+}
+
 }  // namespace
 
 double highestFactor(const Profile& speed) {
@@ -213,7 +237,7 @@ Time areaTime(const TaskGraph& graph, const Platform& platform) {
         whole += Time::fromNanoseconds(static_cast<std::int64_t>(remainder / cores));
         rest = remainder % cores;
     }
-    return whole;
+    return std::max(whole, areaBySpeed(graph, platform, fastest));
 }
 
 double criticalPathBound(const TaskGraph& graph, const Platform& platform) {

@@ -65,22 +65,4 @@ bool hasJobTimes(const Scenario& scenario) {
     return statesReleases(*scenario.graph) || (scenario.report.replay && scenario.report.cluster);
 }
 
-bool arrivesOverTime(const TaskGraph& graph) {
-    const std::span<const double> releases = graph.releases();
-    return statesReleases(graph) && ranges::any_of(releases, [&](double release) { return release != releases.front(); });
-}
-
-bool arrivesAsJobs(const TaskGraph& graph) { return arrivesOverTime(graph) && 2 * graph.edgeCount() < graph.taskCount(); }
-
-bool statesReleases(const TaskGraph& graph) {
-    const std::span<const double> releases = graph.releases();
-    const std::span<const Addition> additions = graph.additions();
-    auto next = additions.begin();
-    for (std::size_t t = 0; t < releases.size(); ++t) {
-        if (next != additions.end() && t == next->firstTask.index() + next->tasks) ++next;
-        if (releases[t] > (next != additions.end() && next->has(TaskId(t)) ? next->at : 0)) return true;
-    }
-    return false;
-}
-
 }  // namespace loom

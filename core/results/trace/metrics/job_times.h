@@ -24,14 +24,8 @@ struct JobCounts {
 };
 JobCounts jobCounts(const Run& run);
 
-// Some task has a release time of its own. The time at which a piece is added does not count.
-bool statesReleases(const TaskGraph& graph);
-// The tasks have such times, or are replayed from a log of jobs. Outputs then include their waits.
+// The tasks have release times, or are replayed from a log of jobs. Outputs then include their waits.
 bool hasJobTimes(const Scenario& scenario);
-// The tasks have release times, and not all the same one, which would only delay the start of the run.
-bool arrivesOverTime(const TaskGraph& graph);
-// Whether the tasks arrive over time, and few depend on others.
-bool arrivesAsJobs(const TaskGraph& graph);
 // Some task states how long it will take.
 bool statesEstimates(const TaskGraph& graph);
 

@@ -36,7 +36,7 @@ struct Metrics {
     double speedup = 0;                   // serialSeconds / makespan
     double efficiency = 0;                // speedup / cores
     double criticalPathSeconds = 0;       // fastest node for every task, no transfers: a lower bound
-    double areaBound = 0;                 // s, best-case work / cores: a lower bound
+    double areaBound = 0;                 // s, all work over the speeds of all cores: a lower bound
     double slr = 0;                       // makespan / criticalPathSeconds (schedule length ratio, Topcuoglu et al. 2002)
     double downSeconds = 0;               // node-seconds down within the makespan, but for those off or starting
     double utilisationOfUp = 0;           // busy core-seconds / core-seconds of nodes while they were up; 0 without records

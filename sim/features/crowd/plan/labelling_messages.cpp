@@ -8,6 +8,7 @@
 #include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/base/units.h"
 #include "core/features/crowd/model/crowd_formulas.h"
 #include "core/features/crowd/system/crowd_plan.h"
 #include "sim/features/planning/round_values.h"
@@ -122,7 +123,7 @@ Message LabellingMessages::moment(double seconds) const {
     const PlanGoal* deadline = goalFor(plan_->question(), ConfigMetric::end);
     return deadline != nullptr && !deadline->clock.empty() && seconds < 7 * kSecondsInDay
                ? clockAt(seconds)
-               : Message::verbatim(durationPhrase(seconds));
+               : Message::verbatim(formatStatedDuration(seconds));
 }
 
 Message LabellingMessages::name(const TriedConfig& way) const { return saidChoices(choicesOfConfig(way), &ChoiceTexts::name); }
@@ -137,7 +138,7 @@ Message LabellingMessages::outcome(const TriedConfig& way) const {
     const double end = way.figure(ConfigMetric::end);
     const Text onClock("%1 right for %2, done %3");
     const Text later("%1 right for %2, done after %3");
-    return Message(moment(end) == durationPhrase(end) ? later : onClock,
+    return Message(moment(end) == formatStatedDuration(end) ? later : onClock,
                    {percent(shownAccuracyOf(way.outcome)), money(way.outcome.cost), moment(end)});
 }
 
@@ -154,7 +155,7 @@ Message LabellingMessages::goals() const {
     if (const PlanGoal* goal = goalFor(question, ConfigMetric::cost))
         parts.push_back(Message("for at most %1", {money(goal->limit)}));
     if (const PlanGoal* goal = goalFor(question, ConfigMetric::end))
-        parts.push_back(goal->clock.empty() ? Message("within %1", {durationPhrase(goal->limit)})
+        parts.push_back(goal->clock.empty() ? Message("within %1", {formatStatedDuration(goal->limit)})
                                             : Message("by %1", {clockAt(goal->limit)}));
     for (const PlanGoal& goal : question.goals)
         if (ranges::none_of(std::array{ConfigMetric::accuracy, ConfigMetric::cost, ConfigMetric::end},
@@ -242,7 +243,7 @@ Message LabellingMessages::beginning() const {
                        ? Text("The work begins %1, %2 before the deadline.")
                        : Text("The scenario does not say when it begins, so the time counts from %1: %2 until the deadline."
                               "%hint{ --begins 17:00 sets the clock.}"),
-                   {clockAt(0), durationPhrase(deadline->limit)});
+                   {clockAt(0), formatStatedDuration(deadline->limit)});
 }
 
 Messages LabellingMessages::remarks() const {

@@ -10,7 +10,7 @@
 #include <numeric>
 #include <optional>
 
-#include "core/results/measures/rough_duration.h"
+#include "core/base/units.h"
 #include "core/results/measures/task_statistic.h"
 #include "core/scenario/managed_nodes.h"
 #include "sim/features/planning/calibrate/roomy_replay.h"

@@ -90,9 +90,8 @@ PastReplay replayOfRun(const RunPtr& simulated) {
 }
 
 ScenarioPtr underPolicyOfLog(const ScenarioPtr& own, const Progress* outer) {
-    constexpr std::size_t kMaxJobsReplayed = 10'000;
     const std::size_t jobs = own->recorded ? own->recorded->timedTasks() : 0;
-    if (jobs == 0 || own->graph->taskCount() > kMaxJobsReplayed) return own;
+    if (jobs == 0) return own;
     const auto startsGiven = [outer](const ScenarioPtr& scenario) {
         Progress progress;
         if (outer != nullptr) progress.isPartOf(*outer);

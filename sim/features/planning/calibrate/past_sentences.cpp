@@ -10,7 +10,6 @@
 namespace loom {
 namespace {
 
-std::string pastTime(double seconds) { return formatQuantity(seconds, Dimension::time); }
 std::string pastPercent(double share) { return formatNumber(100 * share, share < 0.01 ? 1 : 2) + " %"; }
 double shareOfPast(std::size_t part, std::size_t whole) { return static_cast<double>(part) / static_cast<double>(whole); }
 
@@ -38,7 +37,7 @@ Message pastEndClause(const PastReplay& replay) {
 Message pastMeanClause(const Message& what, double recorded, double simulated) {
     if (std::abs(simulated - recorded) <= 1e-3 * recorded + 1e-6) return Message("%1 are right on average", {what});
     if (simulated > 3 * recorded)
-        return Message("%1 are %2 on average where the log has %3", {what, pastTime(simulated), pastTime(recorded)});
+        return Message("%1 are %2 on average where the log has %3", {what, formatDuration(simulated), formatDuration(recorded)});
     return Message("%1 are %2%select{ too long| too short}3",
                    {what, pastPercent(std::abs(simulated / recorded - 1)), simulated < recorded});
 }
@@ -89,7 +88,7 @@ void addWhatLogShows(const PastReplay& replay, Messages& findings) {
     const std::string peak = std::to_string(use.peakCores), cores = std::to_string(replay.clusterCores);
     if (use.peakCores > replay.clusterCores)
         findings.push_back(Message("the log uses more than the cluster's %1 cores for %2, at least %3 at %4",
-                                   {cores, pastTime(use.secondsAbove), peak, pastTime(use.peakAt)}));
+                                   {cores, formatDuration(use.secondsAbove), peak, formatDuration(use.peakAt)}));
     else if (shareOfPast(use.peakCores, replay.clusterCores) < 0.95 && replay.all.simulatedWait < 0.9 * replay.all.recordedWait)
         findings.push_back(
             Message("jobs waited although the log never uses more than %1 of the cluster's %2 cores", {peak, cores}));
@@ -97,8 +96,8 @@ void addWhatLogShows(const PastReplay& replay, Messages& findings) {
     double idle = 0;
     for (const PastStretch& stretch : use.idle) idle += stretch.to - stretch.from;
     Message sentence = Message("from %1 to %2 jobs waited and none ran, which looks like downtime",
-                               {pastTime(use.idle.front().from), pastTime(use.idle.front().to)});
-    if (use.idle.size() > 1) sentence += Message("; %1 such stretches last %2 in all", {use.idle.size(), pastTime(idle)});
+                               {formatDuration(use.idle.front().from), formatDuration(use.idle.front().to)});
+    if (use.idle.size() > 1) sentence += Message("; %1 such stretches last %2 in all", {use.idle.size(), formatDuration(idle)});
     findings.push_back(std::move(sentence));
 }
 
@@ -109,8 +108,8 @@ Message pastGroupText(const PastGroup& group) {
         return group.high == 1 ? Message("one core")
                                : Message("%1 to %2 cores", {formatNumber(group.low), formatNumber(group.high)});
     if (group.aspect != PastAspect::length && group.aspect != PastAspect::period) return Message::verbatim(group.name);
-    return Message(
-        "%1%2", {pastTime(group.low), std::isinf(group.high) ? Message(" or more") : Message(" to %1", {pastTime(group.high)})});
+    return Message("%1%2", {formatDuration(group.low),
+                            std::isinf(group.high) ? Message(" or more") : Message(" to %1", {formatDuration(group.high)})});
 }
 
 Message pastHeadline(const PastReplay& replay) {
@@ -130,7 +129,8 @@ Messages pastFindings(const PastReplay& replay) {
     if (all.jobs + replay.unfinished == 0)
         return {Message("the log does not say when its tasks ran, so only the ends are compared")};
     if (all.jobs > 0)
-        findings.push_back(Message("%1 of %2 starts agree within %3", {all.startsAgree, all.jobs, pastTime(replay.tolerance)}));
+        findings.push_back(
+            Message("%1 of %2 starts agree within %3", {all.startsAgree, all.jobs, formatDuration(replay.tolerance)}));
     if (all.jobs > 0 && all.recordedWait == 0)
         findings.push_back(Message("no job of the log waited, or it does not say so: it is no test of the scheduler"));
     if (replay.unfinished > 0)
@@ -143,7 +143,7 @@ Messages pastFindings(const PastReplay& replay) {
         const double late = first->simulatedStart - first->recordedStart;
         findings.push_back(Message(
             "the first job that differs is '%1', which starts at %2 in the log and %3%select{ later| earlier}4 in the simulation",
-            {first->name, pastTime(first->recordedStart), pastTime(std::abs(late)), late < 0}));
+            {first->name, formatDuration(first->recordedStart), formatDuration(std::abs(late)), late < 0}));
     }
     addWhatLogShows(replay, findings);
     return findings;
@@ -155,8 +155,8 @@ Message pastFitVerdict(const PastFit& fit) {
         return Message(
             "%select{the fit does not help|the fit helps}1: the %2 jobs that it has not seen waited %3 on average; it predicts "
             "%4, and the plain simulation %5",
-            {fit.helps, judged.before.jobs, pastTime(judged.after.recordedWait), pastTime(judged.after.simulatedWait),
-             pastTime(judged.before.simulatedWait)});
+            {fit.helps, judged.before.jobs, formatDuration(judged.after.recordedWait), formatDuration(judged.after.simulatedWait),
+             formatDuration(judged.before.simulatedWait)});
     if (fit.settings.empty())
         return Message("no other setting comes closer to the first %1 jobs of the log", {fit.fitted.before.jobs});
     const double stay = judged.after.recordedWait + judged.after.recordedRun;
@@ -166,7 +166,7 @@ Message pastFitVerdict(const PastFit& fit) {
     return Message(
         "%select{the fit does not help|the fit helps}1: on the %2 jobs that it has not seen, starts and ends are off by %3 on "
         "average, and by %4 without it%5",
-        {fit.helps, judged.before.jobs, pastTime(judged.after.error), pastTime(judged.before.error), left});
+        {fit.helps, judged.before.jobs, formatDuration(judged.after.error), formatDuration(judged.before.error), left});
 }
 
 }  // namespace loom

@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/io/text/shell_text.h"
-#include "core/results/measures/rough_duration.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -234,7 +234,7 @@ private:
             if (const Result<double> time = makespanOf(independent, control))
                 study_.withoutDependencies = Message(
                     "The file has no dependencies. If all tasks are independent, %1 would need only %2; %3.",
-                    {nodesPhrase(cell.nodes), durationPhrase(*time), subject.scenario->report.replay->missingDependencies});
+                    {nodesPhrase(cell.nodes), formatDuration(*time), subject.scenario->report.replay->missingDependencies});
         if (!hasTests(**scenario) || !cell.enough) return Done{};
         const Result<RunPtr> run = simulate(*scenario, control, {}, RecordDetail::tasks, Baseline::skipped);
         if (run) study_.shards = shardsOf(**run);

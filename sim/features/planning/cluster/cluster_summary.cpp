@@ -6,7 +6,6 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/results/measures/rough_duration.h"
 #include "core/results/prediction/scenario_laws.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -23,6 +22,7 @@ namespace loom {
 
 namespace {
 
+constexpr Text kWithKeptNodes("%1 (%2)", "kept nodes");
 constexpr Text kMayDoBetter("%1 %2, for %3; %4 may cost less and do better.");
 
 // The values as numbers, if all are quantities of one dimension; else empty.
@@ -65,6 +65,11 @@ private:
     [[nodiscard]] const PlanGoal& goal() const { return question_.goals[goal_]; }
     [[nodiscard]] const SummaryPoint& advised() const { return summary_.options.front().point; }
 
+    [[nodiscard]] Message withKeptNodes(const Message& name, const PlanOutcome& cell) const {
+        const Message kept = keptNodesOf(subject_, cell);
+        return kept.empty() ? name : Message(kWithKeptNodes, {name, kept});
+    }
+
     [[nodiscard]] SummaryPoint pointOf(const PlanOutcome& cell, std::size_t source, const Message& name) const {
         const PlanResult alone{question_, {cell}};
         const RunQuantiles& runs = cell.goals[goal_].quantiles;
@@ -76,15 +81,16 @@ private:
         for (std::size_t i = 0; i < question_.goals.size(); ++i)
             if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
                 isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
-        return {static_cast<double>(cell.nodes),
-                Message::verbatim(std::to_string(cell.nodes)),
-                name,
-                {cell.goals[goal_].median(), std::min(runs.front(), model.low), std::max(runs.back(), model.high)},
-                std::isfinite(cell.comparedCost) ? costWithPeriod(question_, cell) : Message(),
-                !cell.enough ? PlanVerdict::misses
-                : isSure     ? PlanVerdict::sure
-                             : PlanVerdict::likely,
-                source};
+        return {
+            static_cast<double>(cell.nodes),
+            Message::verbatim(std::to_string(cell.nodes)),
+            name,
+            {cell.goals[goal_].median(), std::min(runs.front(), model.low), std::max(runs.back(), model.high)},
+            std::isfinite(cell.comparedCost) && hasUsefulCost(question_, answer) ? costWithPeriod(question_, cell) : Message(),
+            !cell.enough ? PlanVerdict::misses
+            : isSure     ? PlanVerdict::sure
+                         : PlanVerdict::likely,
+            source};
     }
 
     void chart(const PlanOutcome* tried) {
@@ -142,7 +148,7 @@ private:
         if (point == nullptr) return;
         const PlanOutcome& runs = result_.outcomes[point->source];
         const bool isToday = question_.variesOnlyNodes() && !subject_.assumesCluster && runs.nodes == subject_.cluster.nodes;
-        summary_.offer({Message(isToday ? Text("Keep today's %1") : Text("Use %1"), {point->name}), *point,
+        summary_.offer({Message(isToday ? Text("Keep today's %1") : Text("Use %1"), {withKeptNodes(point->name, runs)}), *point,
                         !remark.empty() || runs.fixed
                             ? remark
                             : Message("The goals held in %1 of %2 %3.", {runs.met, runs.runs, runNoun(question_, true)})});
@@ -179,7 +185,8 @@ private:
         const PlanOutcome& answer = result_.answer();
         const bool shrinks = answer.enough && answer.nodes < today_->nodes;
         if (today_->enough) doNothing();
-        if (shrinks) offer(Message("Shrink to %1", {nodesPhrase(answer.nodes)}), answer, result_.chosen, {});
+        if (shrinks)
+            offer(Message("Shrink to %1", {withKeptNodes(nodesPhrase(answer.nodes), answer)}), answer, result_.chosen, {});
         if (today_->enough || shrinks) return doNothing();
         // A change of policy leads if it needs no nodes, or if nodes alone are not enough.
         const std::vector<PlanOption> options = optionsOf(result_);
@@ -225,16 +232,20 @@ private:
         const PlanOutcome& cell = result_.answer();
         Messages goals;
         for (const PlanGoal& each : question_.goals) goals.push_back(goalPhrase(each, question_, cell.nodes == 1));
-        const Message name = cellPhrase(result_, result_.chosen, names_);
+        const Message name = withKeptNodes(cellPhrase(result_, result_.chosen, names_), cell);
         const Message meet("%select{meet|meets}1 the %plural{goal|goals}2", {cell.nodes == 1, goals.size()});
         const Text withCost("%1 %2, for %3.", "not enough"), alone("%1 %2.", "not enough");
         Messages wordings;
-        const Message choice = deploymentChoice(result_);
-        for (const Message& aim : {joinAsList(goals), meet})
-            wordings.insert(wordings.end(), {{withCost, {name, aim, advised().cost}}, {alone, {name, aim}}});
-        if (!choice.empty() && question_.axes.size() == 1) wordings = {Message("%1, for %2.", {choice, advised().cost})};
-        if (result_.settled && result_.dominating())
-            wordings.insert(wordings.begin(), {kMayDoBetter, {name, joinAsList(goals), advised().cost, betterName()}});
+        const Message choice = deploymentChoice(result_), &cost = advised().cost;
+        for (const Message& subject : {name, cellPhrase(result_, result_.chosen, names_)})
+            for (const Message& aim : {joinAsList(goals), meet}) {
+                if (!cost.empty()) wordings.push_back({withCost, {subject, aim, cost}});
+                wordings.push_back({alone, {subject, aim}});
+            }
+        if (!choice.empty() && question_.axes.size() == 1)
+            wordings = {cost.empty() ? Message("%1.", {choice}) : Message("%1, for %2.", {choice, cost})};
+        if (result_.settled && result_.dominating() && !cost.empty())
+            wordings.insert(wordings.begin(), {kMayDoBetter, {name, joinAsList(goals), cost, betterName()}});
         wordings.emplace_back(Text("The first option below meets the goals."));
         return briefest(wordings);
     }
@@ -307,6 +318,9 @@ private:
         if (today_ == nullptr && !summary_.answer.contains(kMayDoBetter) && result_.dominating())
             sentences.push_back(Message("With %1, it may cost less and do better.", {betterName()}));
         if (today_ == nullptr) sentences.push_back(fewerNodesSentence(result_));
+        if (const Message kept = keptNodesOf(subject_, result_.answer());
+            isMet && today_ == nullptr && !kept.empty() && !summary_.answer.contains(kWithKeptNodes))
+            sentences.push_back(Message("Keep %1.", {kept}));
         sentences.push_back(modelSentence(*subject_.file));
         if (question_.assumesGoals) sentences.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
         const Message assumed = question_.assumesGoals ? assumedGoalSentence(subject_) : Message();
@@ -369,7 +383,7 @@ Message firstEstimateOf(const Scenario& scenario, const WaitSplit* waits) {
     if (waits != nullptr) return Message("So far: ") += Message("%1.", {waitVerdict(waits->all)});
     if (scenario.graph->taskCount() < kTasksOfSlowRun) return {};
     const double bound = formulaMakespan(scenario).lowerBound;
-    if (!(bound > 0) || !std::isfinite(bound) || arrivesOverTime(*scenario.graph)) return {};
+    if (!(bound > 0) || !std::isfinite(bound) || scenario.work.arrives) return {};
     return Message("First estimate, by formula: today's %1 %plural{node needs|nodes need}1 at least %2.",
                    {scenario.platform->nodeCount(), roughDuration(bound)});
 }

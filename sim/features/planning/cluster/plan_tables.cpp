@@ -6,7 +6,7 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "core/results/measures/rough_duration.h"
+#include "core/base/units.h"
 #include "sim/features/planning/cluster/remarks.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/waits/advice.h"
@@ -197,11 +197,8 @@ ReportColumn planTimeColumn(const PlanQuestion& question, bool isMedian) {
 
 ReportCell planTimeCell(const PlanQuestion& question, double seconds, double longest) {
     const PlanMeasure time = question.timeMeasure();
-    const std::string beside = durationPhrase(longest), unit = beside.substr(std::min(beside.find(' '), beside.size()));
-    const Result<double> scale = parseQuantity("1" + unit, Dimension::time);
-    const bool isNear = seconds * 100 > longest && seconds < longest * 100;
-    if (!scale || !isNear || question.showsOnClock(time)) return {seconds, planValueText(seconds, time, question)};
-    return {seconds, formatNumber(seconds / *scale, 4) + unit};
+    if (!std::isfinite(seconds) || question.showsOnClock(time)) return {seconds, planValueText(seconds, time, question)};
+    return {seconds, formatDuration(seconds, 4, longest)};
 }
 
 double longerMedian(double longest, const PlanOutcome& cell) {

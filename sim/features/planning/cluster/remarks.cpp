@@ -148,7 +148,7 @@ Messages notesOnAnswer(const PlanResult& result) {
         notes.push_back(
             Message("Without prices, all nodes cost the same and traffic is free; try the prices example:multi-cloud."));
     if (Message changed = changedFailuresSentence(subject, answer); !changed.empty()) notes.push_back(std::move(changed));
-    if (question.limitsEnd() && subject.run != nullptr && arrivesOverTime(*subject.scenario->graph) &&
+    if (question.limitsEnd() && subject.run != nullptr && subject.scenario->work.arrives &&
         subject.scenario->graph->edgeCount() == 0)
         notes.push_back(Message("Tasks keep their recorded submission times, however large or fast the cluster is."));
     if (mayOverlookDroppedTasks(question))

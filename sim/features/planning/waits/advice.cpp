@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/jobs/schedule/job_limits.h"
-#include "core/results/measures/rough_duration.h"
 #include "sim/features/planning/added_nodes.h"
 #include "sim/features/planning/log_subject.h"
 #include "sim/features/planning/round_values.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/base/stable_sort.h"
-#include "core/results/measures/rough_duration.h"
+#include "core/base/units.h"
 #include "sim/features/planning/calibrate/log_limits.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"

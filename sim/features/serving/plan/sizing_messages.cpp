@@ -6,9 +6,9 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/serving/model/serving_job.h"
 #include "core/model/platform/gpu_cluster.h"
-#include "core/results/measures/rough_duration.h"
 #include "sim/features/planning/round_values.h"
 #include "sim/features/planning/sentence.h"
 #include "sim/features/serving/plan/serving_fit.h"
@@ -46,7 +46,7 @@ void addSizingWarnings(const Sizing& sizing, ReportSection& section) {
             Message("%select{The load is|Bursts of requests come}4 so near saturation that the %select{latency|time to first "
                     "token}1 cannot be trusted: if steps take %2 longer, its p99 is %3.",
                     {hasTokens, percentOf(sizing.steps.slowest - 1),
-                     durationPhrase(hasTokens ? slower.p99Ttft : slower.p99Latency), utilisation < kLowUtilisation}));
+                     formatStatedDuration(hasTokens ? slower.p99Ttft : slower.p99Latency), utilisation < kLowUtilisation}));
     if (utilisation > 1)
         section.line(
             Message("The requests arrive faster than they are answered, so the goals would not hold if this load lasted."));
@@ -54,7 +54,7 @@ void addSizingWarnings(const Sizing& sizing, ReportSection& section) {
         section.line(
             Message("The requests arrive for only %1. The replicas keep up with their rate, but latencies may be higher if it "
                     "lasts; the workload's `minCount` simulates more.",
-                    {durationPhrase(span)}));
+                    {formatStatedDuration(span)}));
     if (question.gpus == 0 && utilisation > 0 && forMean <= kLowUtilisation * answer.replicas)
         section.line(
             Message("The mean load alone would need only %1 %plural{replica|replicas}1; the others keep the latency low, above "
@@ -217,7 +217,7 @@ Message windowSentence(const TraceWindow& window) {
     return Message(
         "The plan is for the busiest %1 of the trace, from %2 on%hint{; the workload's `from` and `duration` choose another "
         "part}.",
-        {roughDuration(window.length), roughDuration(window.from, 3)});
+        {roughDuration(window.length), formatDuration(window.from)});
 }
 
 Messages remarksOnSizing(const Sizing& sizing) {

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "core/base/units.h"
 #include "core/features/serving/model/serving_cluster.h"
 #include "core/features/serving/model/serving_formulas.h"
 #include "core/features/serving/system/serving_plan.h"
@@ -86,7 +87,7 @@ Status examineSizingOption(const SizingQuestion& question, const ServingPlan& va
         if (option.excess <= 1) continue;
         option.verdict = SizingVerdict::tooSlow;
         option.obstacle =
-            Message("even without queueing, the %1 is at least %2", {servingMeasurePhrase(goal.measure), durationPhrase(least)});
+            Message("even without queueing, the %1 is at least %2", {servingMeasurePhrase(goal.measure), formatDuration(least)});
     }
     // As in processor sharing, latencies grow as 1 / (1 - utilisation).
     const ServingEstimate alone = estimateServing(*setup, job, 1);

@@ -6,7 +6,6 @@
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/report/write_data.h"
-#include "core/io/text/shell_text.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/operations/saved_questions.h"
@@ -73,14 +72,6 @@ void addCases(const ComparedRound& round, const std::string& name, std::vector<C
     }
 }
 
-// Pools and named nodes get their warnings from the log's reader.
-void warnOfAssumedCluster(const ScenarioInput& given, const ScenarioInput& placed, const Caller& caller) {
-    const auto *before = std::get_if<Spec>(&given.file->platform), *after = std::get_if<Spec>(&placed.file->platform);
-    if (before != nullptr && after != nullptr && *before != *after)
-        caller.warn(Message("%1: the log is taken to have run with %2",
-                            {given.label, Message("--platform %1", {shellLine({after->text()})})}));
-}
-
 }  // namespace
 
 ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<ScenarioInput>& inputs, const Caller& caller) {
@@ -95,7 +86,7 @@ ComparisonRequest withSavedChoices(ComparisonRequest request, const std::vector<
 Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest& request, const Caller& caller) {
     const Scenario& first = *sweeps.front().base;
     auto [name, second] = splitRankBy(request.rankBy.empty() ? first.file.of<ComparisonChoices>().rankBy : request.rankBy);
-    if (name.empty()) name = metricOfWork(first);
+    if (name.empty()) name = first.work.metric;
     if (request.rankBy.empty() &&
         ranges::any_of(sweeps, [&, own = name](const SweepPlan& each) { return defaultRankMetric(*each.base) != own; })) {
         name = kMakespanMetric;
@@ -114,6 +105,8 @@ Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest&
         each.paretoWith = RankMetric(second).name;
         if (ranges::count(each.measures, each.paretoWith) == 0) each.measures.push_back(each.paretoWith);
     }
+    for (const std::string& each : {name, second})
+        if (const Message assumed = RankMetric(each, &first).assumption; !each.empty() && !assumed.empty()) caller.warn(assumed);
     return Done{};
 }
 
@@ -124,13 +117,12 @@ Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, 
     for (const ScenarioInput& input : inputs)
         for (const std::string& platform : request.platforms.empty() ? std::vector<std::string>(1) : request.platforms) {
             grid.overrides.platform = platform;
-            ScenarioInput placed = input;
-            placed.followJobLog(grid.overrides);
-            Result<SweepPlan> round = planRound(placed, grid, caller);
+            Result<SweepPlan> round = planRound(input, grid, caller);
             if (!round) return round.error();
-            warnOfAssumedCluster(input, placed, caller);
-            if (placed.leavesSchedulerOpen(grid.overrides)) scheduleAsTasksCome(*placed.file);
-            plan.own = placed.file->scheduler.text();
+            ScenarioInput alone = input;
+            alone.followJobLog(grid.overrides);
+            if (alone.letsStudyChoose(grid.overrides)) scheduleAsTasksCome(*alone.file);
+            plan.own = alone.file->scheduler.text();
             if (grid.schedulers.empty())
                 for (const Spec& scheduler : round->schedulers) grid.schedulers.push_back(scheduler.text());
             plan.sweeps.push_back(std::move(*round));

@@ -7,9 +7,9 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/statistics.h"
+#include "core/base/units.h"
 #include "core/features/schedulers/rented/deadline_report.h"
 #include "core/features/studies/run_gap.h"
-#include "core/results/measures/rough_duration.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/studies/study/rivals.h"
@@ -128,8 +128,19 @@ ReportSection verdictOnRanks(const Contest& contest) {
     return section;
 }
 
+// A system makes its own tasks, so only a scheduler's bound holds for its rivals. Other seeds may draw other work.
+LeastMakespan leastMakespanAmong(const std::vector<ComparedEntrant>& ranked) {
+    const ComparedEntrant& best = ranked.front();
+    LeastMakespan least;
+    for (const ComparedEntrant& each : ranked)
+        if (!best.plan->base->system && !each.plan->base->system && each.row->least.seconds > least.seconds)
+            least = each.row->least;
+    return least.seconds > 0 && best.plan->repeat > 1 ? LeastMakespan{mean(best.row->lowerBounds)} : least;
+}
+
 // As the page Compare does, it sets the best against `own` if that loses, and otherwise against the worst.
-ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::string& own, const Progress& progress) {
+ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::string& own, const Progress& progress,
+                           const Message& caveat = {}) {
     const auto valueOf = [](const ComparedEntrant& each) { return mean(rankedValues(*each.plan, *each.row)); };
     ranges::erase_if(ranked,
                      [](const ComparedEntrant& each) { return rankedValues(*each.plan, *each.row).size() < each.plan->repeat; });
@@ -142,12 +153,14 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::strin
     const auto mine = ranges::find(ranked, own, &ComparedEntrant::name);
     const ComparedEntrant& worst = mine != ranked.end() && valueOf(*mine) != valueOf(best) ? *mine : ranked.back();
     const bool allTie = valueOf(best) == valueOf(worst);
-    Message verdict =
-        allTie ? Message("All %1 are equal in %2: %3.", {ranked.size(), metric.title, metric.text(valueOf(best))})
-               : comparisonVerdict(metric, {best.name, valueOf(best)}, {worst.name, valueOf(worst)}, mean(best.row->lowerBounds));
+    const LeastMakespan least = leastMakespanAmong(ranked);
+    Message verdict = allTie ? Message("All %1 are equal in %2: %3%4.", {ranked.size(), metric.title, metric.text(valueOf(best)),
+                                                                         optimalityClause(metric, valueOf(best), least)})
+                             : comparisonVerdict(metric, {best.name, valueOf(best)}, {worst.name, valueOf(worst)}, least);
     if (const auto ties = ranges::count(ranked, valueOf(best), valueOf) - 1; ties > 0 && !allTie)
         verdict =
             joinSentences({verdict, Message("%select{%2 ties|%3 others tie}1 for first.", {ties > 1, ranked[1].name, ties})});
+    verdict = joinSentences({caveat, verdict});
     section.line(verdict);
     section.data["sentence"] = verdict;
     if (const SweptMeasure* wait = sweptMeasure(*best.row, "mean(wait)"); allTie && wait != nullptr && wait->mean == 0)
@@ -161,7 +174,7 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::strin
 
 Message ownParametersSentence(const ScenarioFile& file) {
     if (!file.system || file.system->arguments.empty() || leadingSystemOf(file) != nullptr) return {};
-    return Message("Only %1 has the scenario's parameters, with any faults among them.", {file.system->name});
+    return Message("Only %1 has the scenario's parameters.", {file.system->name});
 }
 
 ReportSection verdictSection(const SystemComparison& plan, const std::vector<SweepResult>& results, const Progress& progress) {
@@ -169,7 +182,8 @@ ReportSection verdictSection(const SystemComparison& plan, const std::vector<Swe
     for (std::size_t i = 0; i < results.size(); ++i)
         for (const SweepRow& row : results[i].rows) entrants.push_back({plan.entrants[i].name, &plan.sweeps[i], &row});
     if (ranges::any_of(results, &SweepResult::cancelled)) return {};
-    ReportSection section = verdictAmong(entrants, {}, progress);
+    ReportSection section = verdictAmong(entrants, {}, progress, plan.unequalFailures);
+    section.line(plan.omittedFaults);
     Messages own;
     for (const SweepPlan& each : plan.sweeps)
         if (Message said = ownParametersSentence(each.base->file); !said.empty()) own.push_back(std::move(said));

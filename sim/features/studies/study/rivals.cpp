@@ -1,6 +1,8 @@
 #include "sim/features/studies/study/rivals.h"
 
+#include <algorithm>
 #include <cassert>
+#include <cmath>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -9,6 +11,8 @@
 #include "core/base/ranges.h"
 #include "core/features/studies/rank_metric.h"
 #include "core/features/studies/tournament.h"
+#include "core/model/graph/graph_measures.h"
+#include "core/scenario/information_modes.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/scheduler_choice.h"
@@ -32,11 +36,11 @@ std::vector<std::string> rivalsOfFeatures(const Scenario& scenario) {
 // A static scheduler would know the future of a queue, and cannot follow an autoscaler.
 bool needsQueuePolicies(const Scenario& scenario) {
     return scenario.file.autoscaling.rule || isBatchPolicy(scenario.file.scheduler) ||
-           (isQueueOfWork(scenario) && rivalsOfFeatures(scenario).empty());
+           (scenario.work.isQueue() && rivalsOfFeatures(scenario).empty());
 }
 
 bool rentsForGraph(const Scenario& scenario) {
-    return scenario.tariff != nullptr && scenario.tariff->rentsNodes && !isQueueOfWork(scenario) && !needsQueuePolicies(scenario);
+    return scenario.tariff != nullptr && scenario.tariff->rentsNodes && !scenario.work.isQueue() && !needsQueuePolicies(scenario);
 }
 
 void addRivals(const Scenario& scenario, const std::vector<std::string>& texts, std::vector<Spec>& rivals) {
@@ -52,6 +56,19 @@ void addRivals(const Scenario& scenario, const std::vector<std::string>& texts, 
                 rival.set(key, *value);
         if (ranges::count(rivals, rival) == 0) rivals.push_back(std::move(rival));
     }
+}
+
+// Whether nearly all jobs request the same multiple of their run time, up to a hundredth. That orders them as the true times do.
+bool requestsRevealRunTimes(const TaskGraph& graph) {
+    std::vector<double> ratios;
+    for (std::size_t task = 0; task < graph.taskCount(); ++task)
+        if (const double seconds = referenceSeconds(graph, TaskId(task)); seconds > 0 && graph.estimate(TaskId(task)) > 0)
+            ratios.push_back(graph.estimate(TaskId(task)) / seconds);
+    if (ratios.empty()) return false;
+    const auto middle = ratios.begin() + std::ssize(ratios) / 2;
+    std::ranges::nth_element(ratios, middle);
+    const auto alike = ranges::count_if(ratios, [usual = *middle](double ratio) { return std::abs(ratio / usual - 1) < 0.01; });
+    return 10 * alike >= 9 * std::ssize(ratios);
 }
 
 }  // namespace
@@ -75,7 +92,7 @@ std::vector<Spec> allRivals(const Scenario& scenario) {
         if (graph.taskCount() > kMostJobs) return rivals;
         addRivals(scenario, {"easy-count[order=shortest]", "easy-count[order=longest]", "multifactor"}, rivals);
         if (graph.hasDeadlines()) addRivals(scenario, {"easy-count[order=deadline]"}, rivals);
-    } else if (graph.taskCount() <= kMostTasks && !isQueueOfWork(scenario)) {
+    } else if (graph.taskCount() <= kMostTasks && !scenario.work.isQueue()) {
         for (const SchedulerFamily& family : schedulerFamilies())
             if (!family.readsBatchRules && !family.offloads && (!family.rents || rentsForGraph(scenario)) &&
                 (family.mostTasksSearched == 0 || graph.taskCount() <= family.mostTasksSearched))
@@ -90,20 +107,23 @@ bool isClairvoyant(const Scenario& scenario, const Spec& scheduler) {
     constexpr std::string_view kWithoutEstimates[]{"fifo",       "list",           "round-robin",      "random", "fastest-node",
                                                    "power-of-d", "work-stealing",  "delay-scheduling", "ray",    "spark",
                                                    "hadoop",     "kube-scheduler", "offload-local"};
-    if (scenario.file.information.name != "exact") return false;
+    const Result<Knowledge> knowledge = knowledgeOf(scenario.file.information);
+    const bool isExact =
+        knowledge && (knowledge->mode == Information::exact || (knowledge->mode == Information::noisy && knowledge->sigma == 0));
     if (!namesBuiltInScheduler(scheduler)) {
         const auto opened = openScheduler(scheduler, scenario.file.baseFolder, scenario.file.ownSchedulers.get());
-        return opened && !(*opened)->forgoesRunTimes();
+        return isExact && opened && !(*opened)->forgoesRunTimes();
     }
     if (familyOf(scheduler.name).empty() || ranges::count(kWithoutEstimates, scheduler.name) > 0) return false;
-    if (!isBatchPolicy(scheduler)) return true;
+    if (!isBatchPolicy(scheduler)) return isExact;
     const auto argument = [&](const char* key, const char* unset) {
         return scheduler.find(key) != nullptr ? *scheduler.find(key) : unset;
     };
     const std::string order = argument("order", ""), estimates = argument("estimates", "stated");
     const bool backfills = scheduler.name != "fcfs" && argument("backfill", "") != "none";
     if (!backfills && scheduler.name != "sjf" && order != "shortest" && order != "longest" && order != "expansion") return false;
-    return estimates == "exact" || (estimates == "stated" && !statesEstimates(*scenario.graph));
+    if (estimates == "stated" && statesEstimates(*scenario.graph)) return requestsRevealRunTimes(*scenario.graph);
+    return isExact && (estimates == "exact" || estimates == "stated");
 }
 
 Message clairvoyanceSentence(const std::vector<std::string>& clairvoyant, const std::vector<std::string>& others) {

@@ -8,6 +8,7 @@
 #include "core/io/text/shell_text.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/fold_cores.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/named_platform.h"
 #include "core/scenario/failures/fault_targets.h"
 #include "core/scenario/own_system.h"
@@ -24,6 +25,21 @@ ScenarioPtr baseOfSweep(const ScenarioPtr& loaded, bool namesPlatform) {
     auto base = std::make_shared<Scenario>(*loaded);
     pinNamedPlatform(base->file);
     return base;
+}
+
+void nameKeptNodes(const Scenario& base, const Axis& axis, const Caller& caller) {
+    constexpr std::size_t kMostNamedSizes = 4;
+    if (!isSizeSetting({axis.path, {}})) return;
+    const ScenarioVariation variation(base.file);
+    std::vector<std::pair<std::uint32_t, Message>> sizes;
+    for (const std::string& value : std::span(axis.values).first(std::min(axis.values.size(), kMostNamedSizes))) {
+        const Setting size{axis.path, value};
+        if (const Result<ScenarioFile> file = variation.with({&size, 1}))
+            sizes.emplace_back(static_cast<std::uint32_t>(*parseQuantity(value, Dimension::number)),
+                               keptNodesPhrase(*base.platform, *file));
+    }
+    if (const Message kept = keptNodesSentence(sizes); !kept.empty())
+        caller.warn(Message("the nodes differ, and a smaller size keeps the first. %1", {kept}));
 }
 
 bool sweepVaries(const SweepPlan& plan, const std::string& path) { return ranges::count(plan.axes, path, &Axis::path) > 0; }
@@ -52,7 +68,10 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
     const Result<ScenarioPtr> scenario =
         resolveInput(std::move(input), given, *schedulers, holdingUnusedSettings(caller, unused));
     if (!scenario) return scenario.error();
-    for (const Axis& axis : axes) warnOfNarrowNodes((*scenario)->file, axis, caller);
+    for (const Axis& axis : axes) {
+        warnOfNarrowNodes((*scenario)->file, axis, caller);
+        if (ranges::count(axes, kClusterAdd, &Axis::path) == 0) nameKeptNodes(**scenario, axis, caller);
+    }
     Result<std::vector<Spec>> networks = networkList(request.networks, caller);
     if (!networks) return networks.error();
     SweepPlan plan{baseOfSweep(*scenario, namesPlatform),

@@ -5,6 +5,7 @@
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
+#include "core/features/studies/rival_faults.h"
 #include "core/io/report/write_data.h"
 #include "core/results/measures/measures.h"
 #include "core/scenario/own_system.h"
@@ -39,10 +40,13 @@ std::vector<std::string> everySystemFor(const Result<ScenarioFile>& file) {
     const char* own = file ? leadingSystemOf(*file) : nullptr;
     if (const System* row = own != nullptr ? findSystem(own) : nullptr; row != nullptr && row->variesByDefault)
         return everyVariant(*row, file->system.value_or(Spec{own, {}}));
-    std::vector<std::string> systems = systemsLike(own != nullptr ? own : "");
-    // The scenario's own keeps its parameters.
-    if (file && file->system) std::ranges::replace(systems, file->system->name, file->system->text());
-    return systems;
+    std::vector<Spec> systems;
+    for (const std::string& name : systemsLike(own != nullptr ? own : ""))  // the scenario's own keeps its parameters
+        systems.push_back(file && file->system && file->system->name == name ? *file->system : Spec{name, {}});
+    removeUnequalFaults(systems);
+    std::vector<std::string> texts(systems.size());
+    std::ranges::transform(systems, texts.begin(), &Spec::text);
+    return texts;
 }
 
 Result<std::vector<SystemEntrant>> systemEntrants(const ScenarioInput& input, const ComparisonRequest& request,
@@ -112,6 +116,10 @@ Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& 
         }
     }
     if (plan.sweeps.empty()) return firstRefusal;
+    std::vector<const ScenarioFile*> rivals;
+    for (const SweepPlan& each : plan.sweeps) rivals.push_back(&each.base->file);
+    plan.unequalFailures = unequalFailuresSentence(rivals);
+    plan.omittedFaults = omittedFaultsSentence(*inputs.front().file, rivals);
     plan.measures = comparedMeasures(plan.sweeps, request.grid.measures);
     for (SweepPlan& each : plan.sweeps)
         for (const ComparedMeasure& measure : plan.measures) each.measures.push_back(measure.name);

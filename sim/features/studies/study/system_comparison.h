@@ -29,6 +29,7 @@ struct SystemComparison {
     std::vector<SweepPlan> sweeps;                             // one per entrant
     std::vector<std::pair<std::string, std::string>> refused;  // the names of the others, and why
     std::vector<ComparedMeasure> measures;
+    Message unequalFailures{}, omittedFaults{};  // sentences, of which at most one is not empty
 };
 
 // Without systems, or for "all", those that run jobs of this kind take part. An Error where none can run it.

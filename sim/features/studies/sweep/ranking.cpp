@@ -116,7 +116,7 @@ Ranking rankCases(const Tournament& tournament, std::size_t firstCase, std::size
     if (bySeed.empty()) return ranking;
     std::vector<std::size_t> field = ranking.order;
     ranges::erase_if(field, [&](std::size_t s) { return ranking.ranks[s].failures > 0; });
-    const RankMetric metric(tournament.question.rankBy);
+    const RankMetric metric = tournament.question.metric();
     const std::vector<SeedScores> scores = scoreField(bySeed, field, metric, ranking);
     std::ranges::sort(ranking.order, {}, [&](std::size_t s) {
         return std::tuple(ranking.ranks[s].failures, (metric.prefersMore ? -1 : 1) * ranking.ranks[s].value, s);
@@ -153,7 +153,7 @@ std::optional<std::size_t> Ranking::winner() const {
 
 TournamentRanking rankTournament(const Tournament& tournament) {
     TournamentRanking all{rankCases(tournament, 0, tournament.question.cases())};
-    all.metric = RankMetric(tournament.question.rankBy);
+    all.metric = tournament.question.metric();
     const std::size_t first = all.overall.order.front();
     for (std::size_t c = 0; c < tournament.question.cases(); ++c) {
         const Ranking& here = all.cases.emplace_back(rankCases(tournament, c, 1));

@@ -160,6 +160,7 @@ private:
         if (!finished.complete()) slot.failure = finished.failure;
         slot.done = true;
         if (!first) return;
+        row.least = leastMakespanOf(finished, metrics);
         row.records = finished.trace->size();
         row.fingerprint = fingerprint(*finished.trace);
         row.metrics = metrics;

@@ -8,6 +8,7 @@
 
 #include "core/base/progress.h"
 #include "core/results/measures/measures.h"
+#include "core/results/trace/metrics/least_makespan.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/variation.h"
 #include "core/results/trace/metrics/metrics.h"
@@ -60,6 +61,7 @@ struct SweepRow {
     std::vector<double> lowerBounds;  // s, by seed: longest path or area, whichever is longer; a seed may draw another workload
     Metrics metrics;                // speed-up, efficiency, slr, utilisation, throughput, bytes moved: means over the seeds that were
                                     // run; the rest of the first. Without the single nodes' utilisation
+    LeastMakespan least;            // of the first seed; none for a result that was kept or came from another process
     std::size_t records = 0;        // of the first seed
     std::string fingerprint;        // of the first seed
     double cpuSeconds = 0;          // of all seeds together

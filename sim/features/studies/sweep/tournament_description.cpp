@@ -41,7 +41,7 @@ Message TournamentDescription::verdict(const Ranking& of) const {
     if (of.winner() && !metric.isMakespan() && (of.trials > of.seeds || of.seedsMatter))
         return Message("%1 is best on average in %2, and %3 is next.", {first, metric.title, schedulerName(of.order[1])});
     if (of.winner() && !metric.isMakespan())
-        return comparisonVerdict(metric, {first, of.ranks[of.order[0]].value}, {schedulerName(of.order[1]), second.value}, 0);
+        return comparisonVerdict(metric, {first, of.ranks[of.order[0]].value}, {schedulerName(of.order[1]), second.value}, {});
     if (of.winner())
         return Message(of.trials > of.seeds ? Text("%1 is best on average: the next, %2, takes %3 longer.")
                                             : Text("%1 is best here: the next, %2, takes %3 longer."),

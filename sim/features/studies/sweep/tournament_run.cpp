@@ -11,6 +11,7 @@
 #include "core/base/ranges.h"
 #include "core/features/studies/rank_metric.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/scenario.h"
 #include "core/schedule/batch/batch_rules.h"
 #include "sim/features/studies/sweep/unused_settings.h"
@@ -141,6 +142,10 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         if (const Status known = checkMeasureName(**scenario, question.rankBy); !known)
             return failureAt("rankBy", known.error().cause);
         if (!warn) continue;
+        if (const ScenarioFile& own = question.workflowOf(c); question.clusterOf(c).nodesFactor < 1)
+            if (const Result<Platform> whole = resolvePlatform(own.platform, own.baseFolder, own.seed))
+                if (const Message kept = keptNodesPhrase(*whole, (*scenario)->file); !kept.empty())
+                    warn(Message("%1: the nodes differ, and this size keeps %2", {question.caseName(c), kept}));
         if (c % question.clusters.size() == 0 && statesEstimates(*(*scenario)->graph) &&
             ranges::any_of(question.schedulers, killsAtTimeLimits) && !ranges::all_of(question.schedulers, killsAtTimeLimits))
             warn(Message("%1: only some of the schedulers kill jobs at their time limits, so they may do different work",
@@ -152,6 +157,7 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         }
     }
     question.rankBy = RankMetric(question.rankBy.empty() ? kMakespanMetric : question.rankBy).name;
+    if (const Message assumed = question.metric().assumption; warn && !assumed.empty()) warn(assumed);
     tournament.inputs = std::move(*inputs);
     tournament.version = version;
     tournament.results.assign(question.runs(), {});

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "sim/features/planning/plan_summary.h"
 #include "sim/features/planning/sentence.h"
 #include "sim/features/training/plan/training_levers.h"
@@ -107,9 +108,7 @@ Message largeNumberText(double value) {
 
 Message trainingTimeText(double seconds) {
     if (seconds >= 2 * kSecondsInDay) return {Text("%1 days", "training"), {largeNumberText(seconds / kSecondsInDay)}};
-    return Message::verbatim(seconds >= 2 * 3600 ? formatNumber(seconds / 3600, 3) + " h"
-                             : seconds >= 120    ? formatNumber(seconds / 60, 3) + " min"
-                                                 : formatQuantity(seconds, Dimension::time));
+    return Message::verbatim(formatDuration(seconds));
 }
 
 Message trainingShareText(double share) {

@@ -53,7 +53,7 @@ TEST(Metrics, OfASmallRunByHand) {
     EXPECT_DOUBLE_EQ(m.speedup, 12.0 / 9.0);
     EXPECT_DOUBLE_EQ(m.efficiency, 12.0 / 27.0);
     EXPECT_EQ(m.criticalPathSeconds, 5.0);  // t1 on P2 2 s, then t2 on P2 3 s
-    EXPECT_DOUBLE_EQ(m.areaBound, 3.0);     // (2 + 3 + 2 cores x 2 s) / 3 cores
+    EXPECT_DOUBLE_EQ(m.areaBound, 3.5);     // 14 flop on cores of 4 flop/s in all
     EXPECT_DOUBLE_EQ(m.slr, 9.0 / 5.0);
     EXPECT_EQ(m.downSeconds, 0.0);
 }
@@ -221,7 +221,7 @@ TEST(TraceBounds, CountAllPartsOfATask) {
     const loom::Run run = test::runFromText("node P1 cores=4 ; node P2 cores=2 speed=2 ; task wide 6 cores=2 parts=3", "");
     const TaskGraph& graph = *run.scenario->graph;
     EXPECT_EQ(criticalPathBound(graph, *run.scenario->platform), 3.0);
-    EXPECT_EQ(areaBound(graph, *run.scenario->platform), 3.0);   // 6 cores for 3 s on 6
+    EXPECT_EQ(areaBound(graph, *run.scenario->platform), 4.5);   // 36 flop on cores of 8 flop/s in all
     EXPECT_EQ(serialSeconds(graph, *run.scenario->platform), 9.0);  // P2: one part after the other; P1: two at once, then one, 12 s
     const loom::Run never = test::runFromText("node P1 cores=4 ; task wide 6 cores=2 parts=3", "");
     EXPECT_TRUE(std::isinf(areaBound(*never.scenario->graph, *never.scenario->platform)));

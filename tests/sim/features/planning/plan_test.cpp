@@ -265,8 +265,7 @@ TEST(PlanNotes, SayWhatEachSiteKeeps) {
         subjectOfText(
             R"("platform": {"sites": [{"name": "eu"}, {"name": "us"}]}, "workload": {"tasks": [{"id": "a", "work": 1}]})"),
         {{"deadline", "1s"}});
-    EXPECT_THAT(planSentence(plan.result).english(),
-                testing::ContainsRegex("Keep [01] of the . like 'eu-0' and [01] of the . like 'us-0'"));
+    EXPECT_THAT(planSentence(plan.result).english(), testing::ContainsRegex("Keep (eu|us)-0[.]"));
 }
 
 TEST(PlanStatistics, BinomialTails) {

@@ -91,7 +91,7 @@ TEST(Resizing, ASmallerClusterKeepsTheKindThatHelps) {
                           {{"name", "new"}, {"nodes", 4}, {"speed", 1}, {"cores", 1}}}}};
     const PlannedJob plan(file, {{"goals", "end within 90 min"}});
     EXPECT_THAT(planSentence(plan.result).english(),
-                testing::AllOf(testing::StartsWith("3 nodes finish"), HasSubstr("0 of the 4 like 'old-0'")));
+                testing::AllOf(testing::StartsWith("3 nodes finish"), HasSubstr("Keep new-0, new-1 and new-2.")));
 }
 
 TEST(Resizing, AMovedCrashStaysInItsSite) {

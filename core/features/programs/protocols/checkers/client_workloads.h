@@ -49,17 +49,17 @@ Result<const ClientWorkload*> findClientWorkload(const std::string& name);
 Status checkInvocation(const ClientWorkload& workload, const ClientOperation& operation);
 // Every operation must have passed checkInvocation().
 HistoryCheck checkHistory(const ClientWorkload& workload, const ClientHistory& history);
-inline constexpr MeasureDef kClientMetrics[]{{"operations"},
-                                             {"availability", Text(), MeasureUnit::share},
-                                             {"median latency", Text(), MeasureUnit::seconds},
-                                             {"99 % latency", Text(), MeasureUnit::seconds},
-                                             {"stale reads", Text(), MeasureUnit::share},
-                                             {"median stable latency", Text(), MeasureUnit::seconds},
-                                             {"maximum stable latency", Text(), MeasureUnit::seconds},
-                                             {"remote reads", Text(), MeasureUnit::share},
-                                             {"messages per operation"},
-                                             {"all messages per operation"},
-                                             {"valid"}};
+inline constexpr MeasureDef kClientMetrics[]{{"operations", Text(), MeasureUnit::number, Better::neither},
+                                             {"availability", Text(), MeasureUnit::share, Better::more},
+                                             {"median latency", Text(), MeasureUnit::seconds, Better::less},
+                                             {"99 % latency", Text(), MeasureUnit::seconds, Better::less},
+                                             {"stale reads", Text(), MeasureUnit::share, Better::less},
+                                             {"median stable latency", Text(), MeasureUnit::seconds, Better::less},
+                                             {"maximum stable latency", Text(), MeasureUnit::seconds, Better::less},
+                                             {"remote reads", Text(), MeasureUnit::share, Better::less},
+                                             {"messages per operation", Text(), MeasureUnit::number, Better::less},
+                                             {"all messages per operation", Text(), MeasureUnit::number, Better::less},
+                                             {"valid", Text(), MeasureUnit::number, Better::more}};
 // The metrics of all operations but the final reads. Operations that were `planned` and never invoked count as unavailable.
 std::vector<Figure> historyFigures(const ClientWorkload& workload, const ClientHistory& history, std::size_t planned = 0);
 

@@ -74,9 +74,13 @@ Program gossipProgram() {
     program.defaults.nodes = 100;
     program.words.states = {{"uninformed", Tone::quiet}, {"informed", Tone::strong}, {"silent", Tone::active}};
     program.words.detail = "round";
-    program.words.figures = {
-        {"mean"},       {"deviation"},     {"rounds"},           {"time to the last", Text(), MeasureUnit::seconds},
-        {"never told"}, {"news a member"}, {"messages a member"}};
+    program.words.figures = {{"mean", Text(), MeasureUnit::number, Better::neither},
+                             {"deviation", Text(), MeasureUnit::number, Better::less},
+                             {"rounds", Text(), MeasureUnit::number, Better::less},
+                             {"time to the last", Text(), MeasureUnit::seconds, Better::less},
+                             {"never told", Text(), MeasureUnit::number, Better::less},
+                             {"news a member", Text(), MeasureUnit::number, Better::less},
+                             {"messages a member", Text(), MeasureUnit::number, Better::less}};
     program.words.values = {"estimate, millionths"};
     program.words.messages = {{"news", Tone::strong},
                               {"question", Tone::quiet},

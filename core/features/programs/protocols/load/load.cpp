@@ -91,7 +91,8 @@ Program loadProgram() {
         kWithShapes};
     program.words.states = {{"resting", Tone::quiet}, {"busy", Tone::active}};
     program.words.detail = "round";
-    program.words.figures = {{"rounds"}, {"meanResponse", Text(), MeasureUnit::seconds}};
+    program.words.figures = {{"rounds", Text(), MeasureUnit::number, Better::neither},
+                             {"meanResponse", Text(), MeasureUnit::seconds, Better::less}};
     program.ends = true;
     program.cores = 1;
     program.background = true;

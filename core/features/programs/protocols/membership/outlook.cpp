@@ -6,15 +6,15 @@ namespace loom::membership {
 
 ProgramLabels words() {
     ProgramLabels words;
-    words.figures = {{"false suspicions"},
-                     {"false deaths"},
-                     {"time to first suspicion", Text(), MeasureUnit::seconds},
-                     {"time to first declared dead", Text(), MeasureUnit::seconds},
-                     {"time until all know", Text(), MeasureUnit::seconds},
-                     {"messages a member a second", Text(), MeasureUnit::perSecond},
-                     {"probe periods to the first ping"},
-                     {"probes"},
-                     {"failed probes"}};
+    words.figures = {{"false suspicions", Text(), MeasureUnit::number, Better::less},
+                     {"false deaths", Text(), MeasureUnit::number, Better::less},
+                     {"time to first suspicion", Text(), MeasureUnit::seconds, Better::less},
+                     {"time to first declared dead", Text(), MeasureUnit::seconds, Better::less},
+                     {"time until all know", Text(), MeasureUnit::seconds, Better::less},
+                     {"messages a member a second", Text(), MeasureUnit::perSecond, Better::less},
+                     {"probe periods to the first ping", Text(), MeasureUnit::number, Better::less},
+                     {"probes", Text(), MeasureUnit::number, Better::neither},
+                     {"failed probes", Text(), MeasureUnit::number, Better::less}};
     words.states = {{"sees all alive", Tone::quiet}, {"suspects some", Tone::active}, {"misses some", Tone::trouble}};
     words.values = {"incarnation meant", "alive again", "suspected", "declared dead", "did not answer"};
     return words;

@@ -21,14 +21,14 @@ ProgramLabels serverLabels() {
                     {"leader", Tone::strong},
                     {"learner", Tone::quiet}};
     words.detail = "term";
-    words.figures = {{"elections"},
-                     {"time without a leader", Text(), MeasureUnit::seconds},
-                     {"split votes", Text(), MeasureUnit::share},
-                     {"election time", Text(), MeasureUnit::seconds},
-                     {"median commit latency", Text(), MeasureUnit::seconds},
-                     {"99 % commit latency", Text(), MeasureUnit::seconds},
-                     {"messages a command"},
-                     {"commands committed"}};
+    words.figures = {{"elections", Text(), MeasureUnit::number, Better::less},
+                     {"time without a leader", Text(), MeasureUnit::seconds, Better::less},
+                     {"split votes", Text(), MeasureUnit::share, Better::less},
+                     {"election time", Text(), MeasureUnit::seconds, Better::less},
+                     {"median commit latency", Text(), MeasureUnit::seconds, Better::less},
+                     {"99 % commit latency", Text(), MeasureUnit::seconds, Better::less},
+                     {"messages a command", Text(), MeasureUnit::number, Better::less},
+                     {"commands committed", Text(), MeasureUnit::number, Better::more}};
     words.values = {"commit", "vote", "first index", "leader", "voters", "outgoing voters", "learners", "last read"};
     words.lists = {"terms", "commands"};
     words.messages = messageWords();
@@ -39,10 +39,10 @@ ProgramLabels clientLabels() {
     ProgramLabels words;
     words.states = {{"busy", Tone::active}, {"done", Tone::quiet}};
     words.detail = "answered";
-    words.figures = {{"commands answered"},
-                     {"median latency", Text(), MeasureUnit::seconds},
-                     {"99 % latency", Text(), MeasureUnit::seconds},
-                     {"requests a command"}};
+    words.figures = {{"commands answered", Text(), MeasureUnit::number, Better::more},
+                     {"median latency", Text(), MeasureUnit::seconds, Better::less},
+                     {"99 % latency", Text(), MeasureUnit::seconds, Better::less},
+                     {"requests a command", Text(), MeasureUnit::number, Better::less}};
     words.values = {"answered after, ns"};
     words.messages = messageWords();
     return words;

@@ -23,6 +23,7 @@ void describeScriptMetric(Fields& f, ScriptMetric& metric) {
     declareScriptName(f, metric.name);
     f.key("unit").text(metric.unit);
     f.key("of").choice(metric.of, {"sum", "mean", "min", "max", "last", "messages"});
+    f.key("better").choice(metric.better, {"unstated", "less", "more", "neither"});
     f.key("types").texts(metric.types);
     f.key("per").text(metric.per);
     f.key("formula").text(metric.formula);
@@ -91,7 +92,8 @@ Status readScriptDeclaration(std::string_view json, Program& program, ProgramScr
     }
     for (ScriptMetric& metric : script.metrics) {  // the program keeps the script, and so these texts
         for (const char c : metric.name) metric.title += c == '_' ? ' ' : c;
-        program.words.figures.push_back({.name = metric.title.c_str(), .ownUnit = metric.unit});
+        if (metric.better == Better::unstated && metric.of == ScriptMetric::Of::messages) metric.better = Better::less;
+        program.words.figures.push_back({.name = metric.title.c_str(), .better = metric.better, .ownUnit = metric.unit});
         for (const MeasureUnit unit : {MeasureUnit::seconds, MeasureUnit::bytes, MeasureUnit::perSecond, MeasureUnit::share})
             if (metric.unit == MeasureDef{.unit = unit}.symbol()) program.words.figures.back().unit = unit;
     }

@@ -22,7 +22,8 @@ CoreFeature relayCoreFeature() {
     CoreFeature feature;
     feature.addScenarioKeys = [](auto& keys) { keys.add(kAtEnd, {{"baton", describeSettings<Baton, describeBaton>}}); };
     feature.addMetrics = [](Listing<MeasureDef>& metrics) {
-        metrics.add(kAtEnd, {{"raceTime", Text(), MeasureUnit::seconds, "the time to fetch the baton and run", raceTime}});
+        metrics.add(kAtEnd,
+                    {{"raceTime", Text(), MeasureUnit::seconds, Better::less, "the time to fetch the baton and run", raceTime}});
     };
     feature.addSystems = [](auto& systems) { systems.add(kAtFront, {relaySystem()}); };
     return feature;

@@ -152,7 +152,12 @@ TEST(Rivals, OnlyThoseThatAreMarkedDependOnTheTrueRunTimes) {
         EXPECT_EQ(runUnder(entry.name, keys)->trace->end(), runUnder(entry.name, keys + ", 'information': 'blind'")->trace->end())
             << entry.name;
     }
-    EXPECT_FALSE(isClairvoyant(*runUnder("sjf", "'workload': 'jobs[tasks=5,capacity=4]'")->scenario, {"sjf", {}}));
+    const auto knowsUnder = [](const std::string& parameters) {
+        return isClairvoyant(*runUnder("sjf", "'workload': 'jobs[tasks=20,capacity=4" + parameters + "]'")->scenario,
+                             {"sjf", {}});
+    };
+    EXPECT_TRUE(knowsUnder("")) << "by default, users request their true run times";
+    EXPECT_FALSE(knowsUnder(",estimates=too-long"));
 }
 
 TEST(ParetoFront, HasThePointsThatNoOtherBeats) {
@@ -163,7 +168,7 @@ TEST(ParetoFront, HasThePointsThatNoOtherBeats) {
 
 TEST(Rivals, OfAQueueAreBatchPoliciesThatTreatTimeLimitsAlike) {
     const ScenarioPtr queue = runUnder("fcfs[overrun=allow]", "'workload': 'jobs[tasks=30,capacity=4]'")->scenario;
-    EXPECT_EQ(metricOfWork(*queue), "meanBoundedSlowdown");
+    EXPECT_EQ(queue->work.metric, "meanBoundedSlowdown");
     const std::vector<Spec> rivals = allRivals(*queue);
     EXPECT_GE(rivals.size(), 4U);
     for (const Spec& rival : rivals) EXPECT_TRUE(rival.text().ends_with("overrun=allow]")) << rival.text();
