@@ -91,8 +91,10 @@ if(LOOM_TEST_PYTHON)
   set(properties ${CMAKE_COMMAND} -E env PYTHONPATH=${PROJECT_BINARY_DIR}/python ${LOOM_TEST_PYTHON} ${properties})
 endif()
 add_test(NAME "properties: every kind of work" COMMAND ${properties})
+add_test(NAME "properties: one set of facts" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/properties/facts_test.py $<TARGET_FILE:clusterloom>)
 # Long tests start first, so that none of them runs alone at the end.
-set_tests_properties("grading: assignments and marks" "manual: commands and links" "properties: every kind of work" PROPERTIES COST 50)
+set_tests_properties("grading: assignments and marks" "manual: commands and links" "properties: every kind of work"
+                     "properties: one set of facts" PROPERTIES COST 50)
 
 # The library as another project uses it, and the programs as they are installed.
 add_test(NAME "library: installed" COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/build.sh installed ${PROJECT_BINARY_DIR})
