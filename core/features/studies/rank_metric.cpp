@@ -43,7 +43,8 @@ RankMetric::RankMetric(const std::string& metric, const Scenario* scenario) : na
 }
 
 std::string RankMetric::text(double value) const {
-    if (unit == MeasureUnit::seconds) return formatDuration(value, 3, typical);
+    const bool isPartOfSecond = std::abs(value) < 1 && typical >= 1 && timeUnitFor(typical).seconds == 1;
+    if (unit == MeasureUnit::seconds) return formatDuration(value, 3, isPartOfSecond ? 1 : typical);
     if (unit == MeasureUnit::share) return formatNumber(100 * value, 3) + " %";
     if (unit == MeasureUnit::number) return value < 999 ? formatNumber(value, 3) : formatNumber(std::round(value));
     return formatMeasure({value, unit}, currency);

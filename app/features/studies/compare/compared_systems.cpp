@@ -38,7 +38,9 @@ Spec briefSystemChoice(const Spec& choice, const ScenarioFile& file) {
     Spec brief = systemOfChoice(choice);
     const System* system = findSystem(brief.name);
     if (!file.system || system == nullptr) return choice;
-    const Spec& own = *file.system;
+    std::vector<Spec> both{*file.system, brief};
+    removeUnequalFaults(both);  // the headline tells of those
+    const Spec& own = both.front();
     if (brief.name == own.name && brief.arguments.size() < own.arguments.size()) return choice;  // it differs by what it lacks
     ranges::erase_if(brief.arguments, [&](const auto& argument) {
         return ranges::count(own.arguments, argument) > 0 &&
