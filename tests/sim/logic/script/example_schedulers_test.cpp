@@ -232,8 +232,10 @@ TEST(OwnScheduler, FindsTheLaterGlobalsUndefinedUnlessItUsesThem) {
             EXPECT_EQ(outcomeOf(script + kFirstFit, kTwoJobs), "1; 12") << script;
         }
     EXPECT_EQ(outcomeOf("if preempt then preempt(1) end" + kFirstFit, kTwoJobs), "12");
-    for (const std::string wait :
-         {"if wake_at then wake_at(30) end", "local wake_at = wake_at wake_at(30)", "pcall(wake_at, 30)"})
+    EXPECT_EQ(outcomeOf("local own = {preempt = preempt} print(own.preempt or 1)" + kFirstFit, kTwoJobs), "1; 12");
+    for (const std::string wait : {"if wake_at then wake_at(30) end", "local wake_at = wake_at wake_at(30)", "pcall(wake_at, 30)",
+                                   "if wake_at then pcall(wake_at, 30) end", "local wake = wake_at or function() end wake(30)",
+                                   "(wake_at or print)(30)", "_G['wake_at'](30)"})
         EXPECT_EQ(outcomeOf("function react(ready, now) if now < 30 then " + wait +
                                 " return end for n in nodes.fitting(ready[1]) do place(ready[1], n) end end",
                             kTwoJobs),
