@@ -58,17 +58,15 @@ void addRivals(const Scenario& scenario, const std::vector<std::string>& texts, 
     }
 }
 
-// Whether nearly all jobs request the same multiple of their run time, up to a hundredth. That orders them as the true times do.
+// Whether nearly all jobs request their true run time, up to a hundredth.
 bool requestsRevealRunTimes(const TaskGraph& graph) {
-    std::vector<double> ratios;
-    for (std::size_t task = 0; task < graph.taskCount(); ++task)
-        if (const double seconds = referenceSeconds(graph, TaskId(task)); seconds > 0 && graph.estimate(TaskId(task)) > 0)
-            ratios.push_back(graph.estimate(TaskId(task)) / seconds);
-    if (ratios.empty()) return false;
-    const auto middle = ratios.begin() + std::ssize(ratios) / 2;
-    std::ranges::nth_element(ratios, middle);
-    const auto alike = ranges::count_if(ratios, [usual = *middle](double ratio) { return std::abs(ratio / usual - 1) < 0.01; });
-    return 10 * alike >= 9 * std::ssize(ratios);
+    std::size_t requests = 0, exact = 0;
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) {
+        const double seconds = referenceSeconds(graph, TaskId(task)), requested = graph.estimate(TaskId(task));
+        requests += requested > 0 ? 1 : 0;
+        exact += requested > 0 && std::abs(requested - seconds) <= seconds / 100 ? 1 : 0;
+    }
+    return exact > 0 && 10 * exact >= 9 * requests;
 }
 
 }  // namespace

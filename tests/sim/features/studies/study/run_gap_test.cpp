@@ -158,6 +158,7 @@ TEST(Rivals, OnlyThoseThatAreMarkedDependOnTheTrueRunTimes) {
     };
     EXPECT_TRUE(knowsUnder("")) << "by default, users request their true run times";
     EXPECT_FALSE(knowsUnder(",estimates=too-long"));
+    EXPECT_FALSE(knowsUnder(",estimates=scaled"));
 }
 
 TEST(ParetoFront, HasThePointsThatNoOtherBeats) {
