@@ -279,9 +279,10 @@ std::string formatDuration(double seconds, int digits, double beside) {
         return timeUnitFor(value / (1 - 0.5 * std::pow(10, -std::max(digits, std::abs(value) < 1 ? 3 : 4))));
     };
     const TimeUnit shared = unitOf(beside);
-    const double ratio = std::abs(seconds / beside), longest = shared.seconds == 1 ? 2 * kHourUnit.seconds : 1000 * shared.seconds;
-    const TimeUnit unit = ratio > 0.01 && ratio < 100 && std::abs(seconds) < longest ? shared : unitOf(seconds);
-    const bool isFewMinutes = unit.seconds == kMinuteUnit.seconds && std::abs(seconds) < 600;  // thousandths of one say nothing
+    const double size = std::abs(seconds), ratio = size / std::abs(beside), number = size / shared.seconds;
+    const bool readsWell = shared.seconds > 1 ? size >= kMinuteUnit.seconds && number >= 0.5 && number < 240 : number < (shared.seconds == 1 ? 7200 : 1000);
+    const TimeUnit unit = ratio > 0.01 && ratio < 100 && readsWell ? shared : unitOf(seconds);
+    const bool isFewMinutes = unit.seconds == kMinuteUnit.seconds && size < 600;  // thousandths of one say nothing
     return unit.text(seconds, isFewMinutes ? std::min(digits, 3) : digits);
 }
 

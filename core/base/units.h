@@ -47,7 +47,7 @@ TimeUnit timeUnitFor(double seconds);
 TimeUnit statedUnitFor(double seconds);
 
 // In the unit of `beside`, such as the length of the run, unless that is 0, they differ a hundredfold, or the number
-// would be long.
+// would be long or a small fraction.
 std::string formatDuration(double seconds, int digits = 3, double beside = 0);
 inline std::string roughDuration(double seconds) { return formatDuration(seconds, 2); }
 // For a goal or a setting: "5 min", "130 s".

@@ -60,7 +60,7 @@ TEST(SweepCli, SaysWhatItsOptionsLeaveOpen) {
 TEST(SweepCli, AColumnOfTimesHasOneUnit) {
     for (const char* options : {"", " --deadline 4h"}) {
         const std::string table = clusterloom("sweep '" + sourcePath("tests/core/import/nightly.xlsx") + "' --platform 'star[cores=64]' --vary platform.speed=1Gf,3Gf" + std::string(options)).output;
-        EXPECT_TRUE(table.find(" 3 h ") != std::string::npos && table.find(" 1 h ") != std::string::npos) << table;
+        EXPECT_TRUE(table.find(" 180 min ") != std::string::npos && table.find(" 60 min ") != std::string::npos) << table;
     }
 }
 

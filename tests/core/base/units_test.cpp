@@ -182,6 +182,7 @@ TEST(FormatDuration, TakesTheUnitOfItsRunWhereThatReadsWell) {
     EXPECT_EQ(formatDuration(130, 4), "130 s");
     EXPECT_EQ(formatDuration(130, 4, 1101), "2.17 min");
     EXPECT_EQ(formatDuration(1570, 4, 279), "1570 s");
+    EXPECT_EQ(formatDuration(12.5, 3, 1101), "12.5 s");
     EXPECT_EQ(formatDuration(1800, 3, 7200), "0.5 h");
     EXPECT_EQ(formatDuration(5, 3, 7200), "5 s");
 }

@@ -91,15 +91,10 @@ public:
         ranksByMakespan_ = plan.rankBy == "makespan";
         for (const SweepRow& row : result.rows) {
             if (row.failure.empty()) best_ = std::min(best_, mean(row.makespans));
-            if (!options.deadline)
-                longest_ = std::max(longest_, mean(row.makespans));
-            else
-                for (const double time : deadlineFiguresOf(row, *options.deadline).done)
-                    if (std::isfinite(time)) longest_ = std::max(longest_, time);
+            usual_ = std::max(usual_, mean(row.makespans));
         }
-        for (const TimeColumn& time : kTimeColumns)
-            isNearMakespan_.push_back(
-                ranges::any_of(result.rows, [&](const SweepRow& row) { return 10 * (row.*time.value) > longest_; }));
+        // A comparison's first sentence has the unit of the shortest makespan. So has the table, if that suits the longest.
+        if (std::isfinite(best_) && formatDuration(usual_, 4, best_) == timeUnitFor(best_).text(usual_, 4)) usual_ = best_;
         const Scenario& base = *plan.base;
         showsMakespan_ = !options.deadline && !hasNoTasks(base.file);
         showsPrograms_ = !options.deadline && hasNoTasks(base.file);
@@ -153,12 +148,15 @@ private:
                                {"attempts"},
                                {"failedAttempts"}});
     }
+    [[nodiscard]] std::string timeText(double time) const {
+        return time < Time::never().seconds() ? formatDuration(time, 4, usual_) : kNoFigure;
+    }
     void addMetricCells(const SweepRow& row, ReportRow& cells) const {
         const Metrics& metrics = row.metrics;
         const bool ended = !row.makespans.empty();
         const double makespan = mean(row.makespans), half = halfWidth95(row.makespans);
-        cells.insert(cells.end(), {ended ? ReportCell(makespan, secondsBeside(makespan, longest_, 4)) : ReportCell(),
-                                   ReportCell(half, row.makespans.size() > 1 ? secondsBeside(half, longest_) : kNoFigure),
+        cells.insert(cells.end(), {ended ? ReportCell(makespan, timeText(makespan)) : ReportCell(),
+                                   ReportCell(half, row.makespans.size() > 1 ? secondsBeside(half, usual_) : kNoFigure),
                                    ended && row.failure.empty() ? ReportCell(percentDifference(makespan, best_)) : Text("failed"),
                                    row.makespans.size(), ofFinished(row, metrics.speedup), ofFinished(row, metrics.efficiency),
                                    ofFinished(row, metrics.slr), ofFinished(row, metrics.utilisation), metrics.throughput,
@@ -202,10 +200,10 @@ private:
     void addRunCells(const SweepRow& row, ReportRow& cells) const {
         cells.insert(cells.end(), {row.records, row.fingerprint, cellIf(options_.times, row.cpuSeconds),
                                    cellIf(!row.failure.empty(), row.failure)});
-        for (std::size_t i = 0; i < std::size(kTimeColumns); ++i) {
-            const double value = row.*kTimeColumns[i].value;
-            const bool sharesUnit = !row.makespans.empty() && isNearMakespan_[i];
-            cells.push_back(sharesUnit ? ReportCell(value, secondsBeside(value, longest_, 4)) : ofFinished(row, value));
+        for (const TimeColumn& column : kTimeColumns) {
+            const double value = row.*column.value;
+            const bool sharesUnit = !row.makespans.empty() && 10 * value > usual_;
+            cells.push_back(sharesUnit ? ReportCell(value, timeText(value)) : ofFinished(row, value));
         }
     }
 
@@ -252,7 +250,7 @@ private:
     void addDeadlineCells(const SweepRow& row, const DeadlineTerms& terms, ReportRow& cells) const {
         const DeadlineFigures figures = deadlineFiguresOf(row, terms);
         for (const double time : {figures.median(), figures.done.back()})
-            cells.emplace_back(time, std::isfinite(time) ? Message::verbatim(secondsBeside(time, longest_, 4)) : Text("never"));
+            cells.emplace_back(time, std::isfinite(time) ? Message::verbatim(timeText(time)) : Text("never"));
         const double percent = std::floor(figures.share() * 1000 + 1e-9) / 10;  // never rounded up
         cells.emplace_back(figures.share(), formatNumber(percent) + " %");
         cells.emplace_back(Message("%1 of %2", {figures.nights - figures.inTime, figures.nights}));
@@ -267,8 +265,7 @@ private:
     std::vector<SweptMeasure> measures_;
     std::optional<RecordedWaits> recorded_;
     double best_ = std::numeric_limits<double>::infinity();  // s, the shortest makespan
-    double longest_ = 0;                                     // s; it gives all times of a column their unit
-    std::vector<bool> isNearMakespan_;                       // by time column; such a column has the unit of the makespans
+    double usual_ = 0;                                       // s; it gives the times their unit
     bool ranksByMakespan_ = true, showsMakespan_ = false, showsTasks_ = false, showsPrograms_ = false;
 };
 
