@@ -5686,6 +5686,8 @@
   <translation>公式算出的概率在仿真区间之外时，以仿真为准：公式和 Cidon 等人一样把各组节点看作相互独立，而它们其实有重叠。</translation></message>
 <message><source>Where a request's time goes</source>
   <translation>请求的时间花在哪里</translation></message>
+<message><source>Where a smaller size lacks a node that fails, another fails in its place.</source>
+  <translation>如果较小的规模缺少发生故障的节点，则由另一个节点代替它发生故障。</translation></message>
 <message><source>Where the scheduler ran</source>
   <translation>调度器所在的节点</translation></message>
 <message><source>Where the tasks ran</source>
@@ -14420,6 +14422,8 @@
   <translation>本次运行没有 '%1'：它需要 %2</translation></message>
 <message><source>this run%1</source>
   <translation>就这次运行而言，%1</translation></message>
+<message><source>this size lacks what a failure names, so it happens to other nodes or is left out</source>
+  <translation>这个规模缺少某个故障所指的对象，因此该故障发生在其他节点上，或被略去</translation></message>
 <message><source>this slurm.conf lists no node; give the file that it includes, or the output of 'scontrol show node'</source>
   <translation>这个 slurm.conf 没有列出节点；请给出它包含的文件，或 'scontrol show node' 的输出</translation></message>
 <message><source>this text speaks of a picture, and the worksheet has none in its section</source>

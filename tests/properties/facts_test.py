@@ -8,6 +8,7 @@ import json
 import os
 import random
 import re
+import shlex
 import subprocess
 import sys
 import unittest
@@ -18,7 +19,7 @@ from properties_test import TAKES_ALL, sample, with_tasks
 
 SEED = os.environ.get("LOOM_PROPERTY_SEED", 1)
 WINDOW = PROGRAM.with_name("clusterloom-gui")
-SECONDS = {"ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400, "days": 86400}
+SECONDS = {"us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "d": 86400, "days": 86400}
 RIVALS = ("heft", "fifo", "fastest-node", "min-min", "branch-and-bound")
 
 
@@ -28,6 +29,7 @@ def random_graph(number):
     count, sends = draw.randint(4, 7), number % 2
     pairs = [(a, b) for b in range(count) for a in range(b) if (a == 0 if sends else draw.random() < 0.2)]
     return inline(f"random graph {number}", {
+        "plan": {"goals": "end within 1 h"},
         "network": "max-min" if sends else "unshared",
         "workload": {"tasks": [{"id": f"t{i}", "work": draw.randint(1, 12) * 5e9} for i in range(count)],
                      "edges": [{"from": f"t{a}", "to": f"t{b}", "bytes": 1e9 if sends else 0} for a, b in pairs]},
@@ -70,7 +72,7 @@ def durations_on_page(case, *options):
     subprocess.run([WINDOW, case.write(), "--lang=en", *(option.format(picture) for option in options)], check=True,
                    capture_output=True, env={**variables, "HOME": str(FOLDER), "QT_QPA_PLATFORM": "offscreen"})
     text = " ".join(re.findall(r">([^<]+)</text>", picture.read_text()))
-    return [float(number) * SECONDS[unit] for number, unit in re.findall(r"(\d+\.?\d*)\s(ms|s|min|h|days|d)\b", text)]
+    return [float(number) * SECONDS[unit] for number, unit in re.findall(rf"(\d+\.?\d*)\s({'|'.join(SECONDS)})\b", text)]
 
 
 class Facts(unittest.TestCase):
@@ -92,7 +94,8 @@ class Facts(unittest.TestCase):
         if analysis:
             self.assert_same(analysis["time"], {**run["metrics"], **run}[analysis["metric"]], "analyze")
         if "system" not in run:
-            self.assert_shown(case, "watch", run["metrics"].get("meanWait") or run["makespan"])
+            metrics = run["metrics"]
+            self.assert_shown(case, "watch", metrics.get("meanRequestTime") or metrics.get("meanWait") or run["makespan"])
         return analysis
 
     def check_other_sizes(self, case, analysis):
@@ -103,6 +106,14 @@ class Facts(unittest.TestCase):
             self.assert_same(planned[size], time, f"plan on {size} nodes")
             self.assert_same(data_of(case, "analyze", f"--workers={size}")["time"], time, f"analyze on {size} nodes")
         self.assertTrue(smaller)
+        # Today's cluster may be a part of the file's, and a failure may name a node that a smaller one lacks.
+        for option in ("--workers=2", "--fail=n0 crashes at 3 s for 4 s"):
+            cells = data_of(case, "plan", "--deadline=1h", "--no-assumptions", "--vary=cluster.nodes=1..4", option)["cells"]
+            for cell in cells:
+                again = subprocess.run([PROGRAM, *shlex.split(cell["command"])[1:], "--metric=makespan"], cwd=FOLDER,
+                                       capture_output=True, text=True, check=True)
+                self.assert_same(float(again.stdout), cell["time"], cell["command"])
+            self.assert_same(cells[1]["time"], data_of(case, "analyze", *dict.fromkeys((option, "--workers=2")))["time"], option)
         self.assert_shown(case, "plan", planned[1])
         self.assert_shown(case, "compare", analysis["time"])
 

@@ -43,6 +43,11 @@ bool areUnequal(const std::vector<const NodeInfo*>& servers) {
     });
 }
 
+bool spanZones(const std::vector<const NodeInfo*>& servers) {
+    return ranges::any_of(servers,
+                          [&](const NodeInfo* node) { return locationOf(*node).zone != locationOf(*servers.front()).zone; });
+}
+
 }  // namespace
 
 std::vector<std::string> nodesFastestFirst(const Platform& platform) {
@@ -65,8 +70,7 @@ std::vector<std::string> nodesFastestFirst(const Platform& platform) {
 bool keepsFastestNodes(const ScenarioFile& file, const MeasuredCluster& cluster) {
     if (std::holds_alternative<Spec>(file.platform) || !std::holds_alternative<InlinePlatform>(cluster.adjustable)) return false;
     const std::vector<const NodeInfo*> servers = serversOf(cluster.platform);
-    const auto isElsewhere = [&](const NodeInfo* node) { return locationOf(*node).zone != locationOf(*servers.front()).zone; };
-    return areUnequal(servers) || ranges::any_of(servers, isElsewhere);
+    return areUnequal(servers) || spanZones(servers);
 }
 
 std::vector<Setting> settingsOfSize(const ScenarioFile& file, const MeasuredCluster& cluster, const Setting& size) {
@@ -78,7 +82,7 @@ std::vector<Setting> settingsOfSize(const ScenarioFile& file, const MeasuredClus
 Message keptNodesPhrase(const Platform& before, const ScenarioFile& resized) {
     constexpr std::size_t kMostNamed = 4;
     const std::vector<const NodeInfo*> servers = serversOf(before);
-    if (!areUnequal(servers)) return {};
+    if (!areUnequal(servers) && (resized.failures.empty() || !spanZones(servers))) return {};
     const Result<Platform> after = resolvePlatform(resized.platform, resized.baseFolder, resized.seed);
     if (!after || serversOf(*after).size() >= servers.size()) return {};
     std::set<std::string> kept;

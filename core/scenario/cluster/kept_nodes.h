@@ -21,7 +21,10 @@ bool keepsFastestNodes(const ScenarioFile& file, const MeasuredCluster& cluster)
 std::vector<Setting> settingsOfSize(const ScenarioFile& file, const MeasuredCluster& cluster, const Setting& size);
 
 // The nodes that `resized` has of `before`: "n1 and n2". Empty unless it has fewer, and those of `before` differ.
+// Where there are failures, another zone is a difference.
 Message keptNodesPhrase(const Platform& before, const ScenarioFile& resized);
+// For answers with several sizes, of which some have other failures than the whole cluster.
+inline constexpr Text kMovedFailures("Where a smaller size lacks a node that fails, another fails in its place.");
 // For several sizes with such phrases: "1 node: n2. 2 nodes: n1 and n2." Empty if all of them are.
 Message keptNodesSentence(const std::vector<std::pair<std::uint32_t, Message>>& sizes);
 

@@ -62,6 +62,8 @@ ReportSection workersSection(const RunAnalysis& analysis) {
     if (analysis.own.cost) table.add(std::move(costs));
     section.table(std::move(table));
     section.line(keptNodesSentence(analysis));
+    if (ranges::any_of(analysis.curve, [](const WorkerPoint& point) { return point.movesFailures; }))
+        section.line(kMovedFailures);
     section.line(enoughWorkersSentence(analysis));
     section.data["enoughWorkers"] = analysis.enough ? analysis.enough->workers : ReportValue();
     section.data["leastTime"] = analysis.leastTime;

@@ -61,7 +61,7 @@ public:
 
     [[nodiscard]] WorkerPoint pointOf(std::uint32_t workers, const AnalysisVariants::Outcome& outcome) const {
         const std::optional<double> cost = price_ ? std::optional(*price_ * workers * outcome.makespan / 3600) : outcome.cost;
-        return {workers, outcome.time, cost, {}, settingsOf(workers), outcome.keptNodes};
+        return {workers, outcome.time, cost, {}, settingsOf(workers), outcome.keptNodes, outcome.movesFailures};
     }
 
     Status trace() {

@@ -31,6 +31,7 @@ struct WorkerPoint {
     std::optional<double> timeIfIndependent = {};  // where the dependencies are assumed
     std::vector<Setting> settings = {};            // give the analyzed scenario this size
     Message keptNodes = {};                        // see keptNodesPhrase()
+    bool movesFailures = false;                    // a stated crash happens to another node
 };
 
 struct Improvement {

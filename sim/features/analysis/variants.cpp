@@ -32,7 +32,9 @@ std::optional<AnalysisVariants::Outcome> AnalysisVariants::simulateOne(const Var
     const RecordDetail detail = base_.file.billing.prices.empty() ? RecordDetail::none : detailToMeasure(**scenario, "cost");
     const Result<MeasuredRun> run = simulateMeasured(*scenario, control, detail, Baseline::skipped);
     std::optional<Outcome> outcome = run ? outcomeOf(run->measures) : std::nullopt;
-    if (outcome) outcome->keptNodes = keptNodesPhrase(*base_.platform, (*scenario)->file);
+    if (!outcome) return outcome;
+    outcome->keptNodes = keptNodesPhrase(*base_.platform, (*scenario)->file);
+    outcome->movesFailures = (*scenario)->file.failures.crashes != base_.file.failures.crashes;
     return outcome;
 }
 

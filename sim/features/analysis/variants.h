@@ -24,6 +24,7 @@ public:
         double time = 0, makespan = 0;  // s
         std::optional<double> cost;     // if the scenario has prices
         Message keptNodes = {};         // see keptNodesPhrase()
+        bool movesFailures = false;     // a stated crash happens to another node
     };
 
     [[nodiscard]] const ScenarioVariation& variation() const { return variation_; }

@@ -6,6 +6,7 @@
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/text/shell_text.h"
+#include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -26,7 +27,11 @@ std::vector<std::string> PlanInput::optionWords(const PlanPoint& point) const {
         if (!word->empty() && ranges::count(point, key, &Setting::path) == 0)
             words.insert(words.end(), {std::string("--") + key, *word});
     for (const std::string& word : overrides.assume) words.insert(words.end(), {"--assume", word});
-    for (const std::string& word : overrides.settings) words.insert(words.end(), {"--set", word});
+    // Today's size matters to another size only where the nodes differ.
+    const bool replacesSize = ranges::any_of(point, isSizeSetting) && !overrides.sets(kClusterAdd) &&
+                              ranges::count(point, kClusterAdd, &Setting::path) == 0;
+    for (const std::string& word : overrides.settings)
+        if (!replacesSize || !isSizeSetting({word.substr(0, word.find('=')), {}})) words.insert(words.end(), {"--set", word});
     return words;
 }
 

@@ -15,6 +15,7 @@
 #include "app/features/planning/cli/commands.h"
 #include "app/features/planning/cli/plan_command.h"
 #include "core/files/runfile/load_scenario.h"
+#include "core/scenario/cluster/cluster_settings.h"
 #include "sim/features/planning/cluster/cluster_study.h"
 #include "sim/features/planning/kept_answer.h"
 #include "sim/features/planning/packing/pod_study.h"
@@ -108,11 +109,16 @@ int runPlanCommand(PlanCommandOptions& options) {
     input.overrides.imports = opened.imports;
     if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
         reportWarning(warning);
-    input.overrides.variesCores = true;
+    input.overrides.variesCores = input.overrides.keepsFastestNodes = true;
     Result<ScenarioPtr> scenario =
         loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
     if (scenario) scenario = underSchedulerOfPlan(*scenario, opened, input.overrides);
     if (!scenario) return reportError(scenario.error());
+    // The answer's commands are those of `run`, which would keep the first nodes.
+    if (Overrides& given = input.overrides; (given.sets(kClusterNodes) || given.sets(kClusterWorkers)) &&
+                                            !given.sets(kClusterAdd) && !given.sets("platform") &&
+                                            std::holds_alternative<InlinePlatform>((*scenario)->file.platform))
+        given.settings.insert(given.settings.begin(), std::string(kClusterAdd) + "=" + kSlowestNodes);
     if (!options.shards.empty() && !hasTests(**scenario))
         return reportError(Error{"--shards", {}, Message("the workload is no report of tests")});
     if (const Status keeping = checkKeeping(options, (*scenario)->file); !keeping) return reportError(keeping.error());

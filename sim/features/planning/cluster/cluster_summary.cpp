@@ -10,6 +10,7 @@
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/workload/measured_model.h"
+#include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/added_nodes.h"
 #include "sim/features/planning/calibrate/log_record.h"
 #include "sim/features/planning/cluster/remarks.h"
@@ -123,7 +124,7 @@ private:
         const double recorded = error.recordedNodes > 0  ? error.recorded
                                 : goal().measure.isEnd() ? subject_.scenario->recordedMakespan.value_or(0)
                                                          : 0;
-        if (ofNodes && recorded > 0 && (error.recordedNodes > 0 || subject_.assumesCluster))
+        if (ofNodes && recorded > 0 && (error.recordedNodes > 0 || (subject_.assumesCluster && subject_.scenario->report.replay)))
             summary_.record = {.size = error.recordedNodes > 0 ? error.recordedNodes : subject_.cluster.nodes,
                                .value = {recorded, recorded, recorded}};
     }
@@ -322,6 +323,10 @@ private:
             isMet && today_ == nullptr && !kept.empty() && !summary_.answer.contains(kWithKeptNodes))
             sentences.push_back(Message("Keep %1.", {kept}));
         sentences.push_back(modelSentence(*subject_.file));
+        // The window opens a workflow under fifo, and the command line under heft.
+        const bool leadsWithOrder = subject_.file->scheduler.name == "fifo" && hasWorkloadSource<FileReference>(*subject_.file) &&
+                                    subject_.scenario->work.kind == WorkKind::graph && !subject_.scenario->report.replay;
+        if (leadsWithOrder) sentences.push_back(orderOfPlan(result_));
         if (question_.assumesGoals) sentences.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
         const Message assumed = question_.assumesGoals ? assumedGoalSentence(subject_) : Message();
         for (const Message& note : notesOnAnswer(result_))
@@ -333,7 +338,7 @@ private:
         summary_.warnings.push_back(assumedClusterSentence(subject_));
         // The order of a queue is its policy, which the user has stated or the log has shown.
         for (const Message& caveat : caveatsOnAnswer(result_))
-            if (!subject_.isJobQueue || caveat != orderOfPlan(result_)) summary_.warnings.push_back(caveat);
+            if (!(subject_.isJobQueue || leadsWithOrder) || caveat != orderOfPlan(result_)) summary_.warnings.push_back(caveat);
         for (const SummaryPoint& point : summary_.points)
             if (point.source < result_.outcomes.size() && result_.outcomes[point.source].nodes == 0 &&
                 !result_.outcomes[point.source].tooSmall)

@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/operations/recorded_stays.h"
 #include "core/scenario/scheduler_choice.h"
@@ -147,7 +148,11 @@ Messages notesOnAnswer(const PlanResult& result) {
     if (!question.byPrices && ranges::count(question.axes, kDeploymentPath, &Axis::path) > 0)
         notes.push_back(
             Message("Without prices, all nodes cost the same and traffic is free; try the prices example:multi-cloud."));
-    if (Message changed = changedFailuresSentence(subject, answer); !changed.empty()) notes.push_back(std::move(changed));
+    const auto movesFailures = [&](const PlanOutcome& cell) { return !changedFailuresSentence(subject, cell).empty(); };
+    if (Message changed = changedFailuresSentence(subject, answer); !changed.empty())
+        notes.push_back(std::move(changed));
+    else if (!subject.file->failures.crashes.empty() && ranges::any_of(result.outcomes, movesFailures))
+        notes.emplace_back(kMovedFailures);
     if (question.limitsEnd() && subject.run != nullptr && subject.scenario->work.arrives &&
         subject.scenario->graph->edgeCount() == 0)
         notes.push_back(Message("Tasks keep their recorded submission times, however large or fast the cluster is."));

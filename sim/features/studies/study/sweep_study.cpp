@@ -115,13 +115,15 @@ DeadlineFigures deadlineFiguresOf(const SweepRow& row, const DeadlineTerms& term
 bool isCoresAxis(const Axis& axis) { return axis.path == "cluster.cores" || axis.path == "platform.cores"; }
 
 void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis, const Caller& caller) {
-    if (!isCoresAxis(axis) || !hasWorkloadSource<FileReference>(base)) return;
+    const bool isOfSize = isCoresAxis(axis) || isSizeSetting({axis.path, {}}) || axis.path == "platform.nodes";
+    if (!isOfSize || !hasWorkloadSource<FileReference>(base)) return;
     const auto cores = [](const std::string& value) { return finiteNumber(std::string_view(value)).value_or(0); };
     const Setting fewest{axis.path, *std::ranges::min_element(axis.values, {}, cores)};
     const Result<ScenarioFile> file = ScenarioVariation(base).with({&fewest, 1});
     if (const Result<ScenarioPtr> scenario = file ? resolveScenario(*file) : file.error())
         for (const Message& warning : (*scenario)->warnings)
-            if (tellsOfNarrowNodes(warning)) caller.warn(Message("%1: %2", {settingsText({&fewest, 1}), warning}));
+            if (isCoresAxis(axis) ? tellsOfNarrowNodes(warning) : tellsOfMissingCores(warning) && !tellsOfNarrowNodes(warning))
+                caller.warn(Message("%1: %2", {settingsText({&fewest, 1}), warning}));
 }
 
 void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Caller& caller) {

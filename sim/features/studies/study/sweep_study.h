@@ -34,7 +34,7 @@ Result<std::optional<DeadlineTerms>> readDeadlineTerms(const std::string& deadli
 DeadlineFigures deadlineFiguresOf(const SweepRow& row, const DeadlineTerms& terms);
 
 bool isCoresAxis(const Axis& axis);
-// Warns of tasks that are wider than the fewest cores on the axis. Invalid values are left to the sweep.
+// Warns of tasks that are wider than the fewest cores or nodes on the axis. Invalid values are left to the sweep.
 void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis, const Caller& caller);
 // Names the options that the scenario's key "plan" amounts to, but for those that are given.
 void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Caller& caller);
