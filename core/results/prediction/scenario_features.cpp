@@ -5,6 +5,7 @@
 
 #include "core/base/units.h"
 #include "core/results/trace/metrics/bounds.h"
+#include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/shapes_in_use.h"
 #include "core/schedule/families.h"
@@ -115,7 +116,7 @@ void describeShapes(const ShapesInUse& has, Features& out) {
     if (has.secondAttempts) out.secondAttempts = Message("Speculative attempts take cores, too.");
     if (has.copies || has.checksums) out.secondAttempts = Message("Replicas and checksums take cores, too.");
     if (has.limitedAttempts) out.secondAttempts = Message("Attempts may time out and tasks be dropped.");
-    if (has.hostedScheduler) out.hosted = Message("Decisions and messages of the scheduler take time.");
+    if (has.hostedScheduler) out.delays = Message("Decisions and messages of the scheduler take time.");
     if (has.workloads) out.workloads = Message("Workloads have schedulers and limits of their own.");
     if (has.additions) out.additions = Message("Some tasks are added while the run goes on.");
     if (has.programCores) out.processes = Message("Processes compete with tasks for cores.");
@@ -131,6 +132,8 @@ Features describe(const Scenario& scenario, const ScenarioFacts& facts) {
     describeData(scenario, facts, out);
     describeScheduler(scenario, facts, out);
     describeShapes(shapesInUse(scenario), out);
+    if (scenario.tariff != nullptr && !scenario.tariff->startups.empty() && out.delays.empty())
+        out.delays = Message("Rented nodes take time to start.");
     if (scenario.file.savePoints.save.isOn()) out.saves = Message("Tasks pause to take checkpoints.");
     return out;
 }

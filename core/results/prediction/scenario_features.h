@@ -16,7 +16,7 @@ struct Features {
     // Features of the scheduler.
     Message lateView, queued, idling;
     // The shape of the work (core/scenario/workload/shapes_in_use.h).
-    Message choosy, saves, secondAttempts, hosted, workloads, additions, processes;
+    Message choosy, saves, secondAttempts, delays, workloads, additions, processes;
 };
 Features describe(const Scenario& scenario, const ScenarioFacts& facts);
 

@@ -37,7 +37,7 @@ Message pathNote(const ScenarioFacts& f) {
 LawTable::Sentences breaksSerial(const Features& has) {
     LawTable::Sentences all{&has.oneWorker, &has.overlap, &has.failures,    &has.stragglers, &has.speeds,
                          &has.releases,  &has.disks,   &has.besideCores, &has.lateView,   &has.saves,
-                         &has.hosted,    &has.processes};
+                         &has.delays,    &has.processes};
     if (has.oneWorker.empty()) all.push_back(&has.idling);  // of several cores some idle in any case
     return all;
 }
@@ -46,7 +46,7 @@ LawTable::Sentences breaksSerial(const Features& has) {
 LawTable::Sentences breaksGreedy(const Features& has) {
     return {&has.transfers, &has.heterogeneous, &has.multicore, &has.failures, &has.stragglers, &has.speeds,   &has.releases,
             &has.memory,    &has.accelerators,  &has.sharing,   &has.apart,    &has.disks,      &has.lateView, &has.queued,
-            &has.idling,    &has.choosy,        &has.saves,     &has.hosted,   &has.workloads,  &has.additions, &has.processes,
+            &has.idling,    &has.choosy,        &has.saves,     &has.delays,   &has.workloads,  &has.additions, &has.processes,
             &has.secondAttempts};
 }
 
@@ -137,7 +137,7 @@ void addSpeedups(const ScenarioFacts& f, const Features& has, LawTable& table) {
     const Message beside =
         f.cores > 1 && fraction < 1 - 1e-9 ? Message("Other tasks can run beside the critical path, so it is no serial part.") : Message();
     const LawTable::Sentences violated{&has.transfers, &has.heterogeneous, &has.failures, &has.stragglers, &has.speeds, &has.releases,
-                                    &has.saves,     &has.hosted,        &has.processes, &beside};
+                                    &has.saves,     &has.delays,        &has.processes, &beside};
     table.add("amdahl", laws::amdahl(fraction, f.cores), inputs, violated, note);
     table.add("gustafson", laws::gustafson(fraction, f.cores), {{Message("s"), fraction, "-"}, {Message("p"), f.cores, "-"}},
               violated, note);

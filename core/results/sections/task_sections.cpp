@@ -231,6 +231,7 @@ ReportSection searchSection(const SearchReport& search, const Scenario& scenario
                                                   {"bound", search.bound.seconds()},
                                                   {"gap", search.gap()},
                                                   {"optimal", isOptimal},
+                                                  {"boundHoldsForRun", doubt.empty()},
                                                   {"incumbents", table.data()}});
     return section;
 }
