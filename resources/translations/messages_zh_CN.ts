@@ -3916,6 +3916,8 @@
   <translation>实验：%1</translation></message>
 <message><source>Lane</source>
   <translation>槽位</translation></message>
+<message><source>Larger sizes add copies of the present %1 nodes in turn.</source>
+  <translation>更大的规模依次复制现有的 %1 个节点。</translation></message>
 <message><source>Late receiver: %task has waited %1 for %other to post its receive of %2.</source>
   <translation>接收方迟到：%task 等了 %1，%other 才发起对 %2 的接收。</translation></message>
 <message><source>Late sender: %task has waited %1 for %other to send %2.</source>
@@ -4448,6 +4450,8 @@
   <translation>无法局部恢复：消息日志没有覆盖到超步 %1。</translation></message>
 <message><source>Reference for node programs</source><comment>player</comment>
   <translation>节点程序参考（英文）</translation></message>
+<message><source>Rented nodes take time to start.</source>
+  <translation>租用的节点需要时间启动。</translation></message>
 <message><source>Repair</source><comment>button</comment>
   <translation>修复</translation></message>
 <message><source>Repeated messages, such as heartbeats, are left out: %1.</source>
@@ -5368,6 +5372,8 @@
   <translation>%task 在 %node 上的推测尝试先完成，用时 %1。</translation></message>
 <message><source>The speculative attempt of %task on %node is first, after %1.</source>
   <translation>%task 在 %node 上的推测尝试先完成，用时 %1。</translation></message>
+<message><source>The speed is that of the cores, so tasks on GPUs take as long as before.</source>
+  <translation>这里的速度是核心的速度，因此 GPU 上的任务用时不变。</translation></message>
 <message><source>The speed of the nodes is the limit: with twice the speed%1</source>
   <translation>瓶颈是节点速度：有两倍速度 %1</translation></message>
 <message><source>The speed-up compares with one worker alone on this machine: %1 for all tasks, calibrated with %2 of them.</source>
@@ -13424,10 +13430,10 @@
   <translation>节点自己的双端队列底部的任务</translation></message>
 <message><source>the node with the most argument bytes has enough free resources, and no node has a lower score</source>
   <translation>持有参数字节最多的 raylet 有空位，且没有节点得分更低</translation></message>
+<message><source>the nodes differ in kind or place, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest, evenly over any zones}2</source>
+  <translation>节点的种类或位置不同，此规模保留 %1%select{|；%3 cluster.add=-slowest 保留最快的节点，并在各可用区间均匀分布}2</translation></message>
 <message><source>the nodes differ, and a smaller size keeps the first. %1</source>
   <translation>节点各不相同，较小的规模保留靠前的节点。%1</translation></message>
-<message><source>the nodes differ, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest}2</source>
-  <translation>节点各不相同，此规模保留 %1%select{|；%3 cluster.add=-slowest 保留最快的节点}2</translation></message>
 <message><source>the nodes differ; the formula takes their mean</source>
   <translation>节点各不相同，公式取其平均值</translation></message>
 <message><source>the nodes have taints that are not tolerated</source>

@@ -337,7 +337,8 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
     if (!changed) return caller.blame("set", changed.error().message());
     if (const Message kept = resizes ? keptNodesPhrase(variation.cluster(nullptr)->platform, *changed) : Message(); !kept.empty())
         caller.warn(Message(
-            "the nodes differ, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest}2",
+            "the nodes differ in kind or place, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest, "
+            "evenly over any zones}2",
             {kept, !overrides.keepsFastestNodes && keepsFastestNodes(file, *variation.cluster(nullptr)), caller.option("set")}));
     file = std::move(*changed);
     return Done{};

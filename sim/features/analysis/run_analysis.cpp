@@ -70,6 +70,7 @@ public:
         const TaskGraph& graph = *analysis_.run->scenario->graph;
         double demand = 0;  // cores, if all tasks ran at once
         for (std::size_t task = 0; task < graph.taskCount(); ++task) demand += std::ceil(exactJobCores(graph, TaskId(task)));
+        if (!analysis_.run->scenario->file.failures.empty()) demand *= 4;  // a share of the nodes may fail at every size
         const auto most = static_cast<std::uint32_t>(std::min<double>(demand, std::clamp(8 * own, kManyWorkers, kMostWorkers)));
         tried_[own] = analysis_.own;
         std::set<std::uint32_t> shown{own};
@@ -261,7 +262,7 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     findLimit(analysis, run->measures);
     if (const Result<MeasureValue> mean = scenario->work.kind == WorkKind::jobs ? run->measures.value("meanWait") : Error{}) {
         analysis.waits = {mean->value, run->measures.value(kQueueWait)->value};
-        analysis.recordedWaits = waitSplitOf(scenario, *imports);
+        analysis.recordedWaits = waitSplitOf(request.past ? request.past : scenario, *imports);
     }
     WorkerCurve curve(analysis, variants, size.workersAreCores() ? 1 : size.nodeStep, price);
     analysis.own = curve.pointOf(size.workers(), *outcome);
@@ -276,9 +277,13 @@ Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, c
     overrides.keepsFastestNodes = true;
     if (input.letsStudyChoose(overrides)) scheduleAsTasksCome(*input.file);
     const std::string path = input.path;
+    const auto isSize = [](const std::string& word) { return word.starts_with("cluster."); };
     std::vector<Spec> none;
-    const Result<ScenarioPtr> scenario = resolveInput(std::move(input), overrides, none, caller);
+    const Result<ScenarioPtr> scenario = resolveInput(input, overrides, none, caller);
     if (!scenario) return scenario.error();
+    if (Overrides past = overrides; (*scenario)->recorded && std::erase_if(past.settings, isSize) > 0)
+        if (const Result<ScenarioPtr> whole = resolveInput(std::move(input), past, none, {.warn = [](const Message&) {}}))
+            request.past = *whole;
     Result<RunAnalysis> analysis = analyzeScenario(*scenario, request, caller, progress);
     return analysis ? std::move(analysis) : analysis.error().in(path);
 }

@@ -21,6 +21,7 @@ struct AnalysisRequest {
     std::string price = {};  // of a worker for an hour, unless the scenario has prices; may be empty
     unsigned threads = 0;    // 0: one for each core
     RunPtr run = {};         // of the scenario, if it has been simulated already
+    ScenarioPtr past = {};   // on the cluster that its log recorded, if the scenario has another
 };
 
 // Times are in seconds. They are makespans, or mean response times where tasks arrive over time.

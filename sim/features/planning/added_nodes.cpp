@@ -222,7 +222,7 @@ std::optional<Setting> chooseNodes(PlanRunner& runner) {
     const RunRequest today{question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1};
     const bool shrinks = question.choosesKinds() && question.variesOnlyNodes() && fewest < nodes &&
                          runner.outcome(today).value_or(PlanOutcome{}).enough;
-    const std::optional<Setting> chosen = shrinks ? chooseRemovedNodes(runner) : chooseAddedNodes(runner);
+    std::optional<Setting> chosen = shrinks ? chooseRemovedNodes(runner) : chooseAddedNodes(runner);
     const Result<MeasuredCluster>& cluster = subject.variation->cluster(nullptr);
     if (fewest >= nodes || !cluster || !keepsFastestNodes(*subject.file, *cluster)) return chosen;
     return Setting{kClusterAdd, (chosen ? chosen->value + " " : "") + kSlowestNodes};

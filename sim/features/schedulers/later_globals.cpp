@@ -37,13 +37,10 @@ struct UseOfGlobal {
             const bool isFirstChoice = is(at - 1, {"("}) && is(end + 1, {"or"}) && is(tokens[at - 1].partner + 1, {"("});
             callsIndirectly = callsIndirectly || (!assigns && (isAlias || isFirstChoice));
             calls = calls || isCalled(end);
-            if (is(at - 1, {"function"}))
-                assigns = true;
-            else if (is(end + 1, {"=", "~"}) && is(end + 2, {"="}))
-                tests = true;
-            else if (is(end + 1, {"="}))
+            const bool isCompared = is(end + 1, {"=", "~"}) && is(end + 2, {"="});
+            if (is(at - 1, {"function"}) || (is(end + 1, {"="}) && !isCompared))
                 assigns = assigns || !is(at - 1, {"{", ","});  // there it is the key of a table
-            else if (is(end + 1, {"and", "or", "then"}) || is(at - 2, {"type"}) ||
+            else if (isCompared || is(end + 1, {"and", "or", "then"}) || is(at - 2, {"type"}) ||
                      (is(at - 1, {"not", "while", "until"}) && !isCalled(end)))
                 tests = true;
             else

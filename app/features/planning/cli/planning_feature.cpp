@@ -26,7 +26,9 @@ ReportSection recordedWaitsSection(const RunSectionInput& input) {
     section.data = recordedSection(input.scenario().recorded.get(), {}, input.measures.metrics().makespan).data;
     ReportTable table = ReportTable::ofFacts(Text("waits in reality"));
     const auto add = [&](const char* key, const char* title, NumberFormat format, double recorded, double simulated) {
-        table.add({title, Message("%1 (simulated: %2)", {format(recorded), format(simulated)})});
+        table.add(
+            {title, Message("%1 (simulated: %2)",
+                            {format(recorded), format == seconds ? formatDuration(simulated, 4, recorded) : format(simulated)})});
         section.data["recorded"][key] = ReportValue::object({{"recorded", recorded}, {"simulated", simulated}});
     };
     add("meanWait", "recorded mean wait", seconds, past.all.recordedWait, past.all.simulatedWait);

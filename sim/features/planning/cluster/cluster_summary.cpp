@@ -322,6 +322,8 @@ private:
         if (const Message kept = keptNodesOf(subject_, result_.answer());
             isMet && today_ == nullptr && !kept.empty() && !summary_.answer.contains(kWithKeptNodes))
             sentences.push_back(Message("Keep %1.", {kept}));
+        if (isMet && today_ == nullptr && subject_.isMixed && result_.answer().nodes > subject_.cluster.nodes)
+            for (const Message& added : addedNodesSentences(subject_, result_.answer())) summary_.warnings.push_back(added);
         sentences.push_back(modelSentence(*subject_.file));
         // The window opens a workflow under fifo, and the command line under heft.
         const bool leadsWithOrder = subject_.file->scheduler.name == "fifo" && hasWorkloadSource<FileReference>(*subject_.file) &&

@@ -232,6 +232,12 @@ Messages caveatsOnAnswer(const PlanResult& result) {
         hasWorkloadSource<FileReference>(*subject.file) && speed != 1e9)
         all.push_back(Message("Durations in a file count for cores of 1 Gflop/s; these have %1.",
                               {formatQuantity(speed, Dimension::speed)}));
+    const auto variesSpeed = [](const Axis& axis) { return axis.path == kClusterSpeed || axis.path == "platform.speed"; };
+    bool needsDevices = false;
+    for (std::size_t task = 0; task < subject.scenario->graph->taskCount() && !needsDevices; ++task)
+        needsDevices = !subject.scenario->graph->accelerator(TaskId(task)).empty();
+    if (needsDevices && ranges::any_of(result.question.axes, variesSpeed))
+        all.push_back(Message("The speed is that of the cores, so tasks on GPUs take as long as before."));
     if (subject.taskMemory > 0 && quantityAt(point, kClusterMemory, Dimension::memory, subject.cluster.memory) == 0 &&
         ranges::none_of(point, setsMemory))
         all.push_back(Message("Memory is taken to be unlimited; a task needs up to %1.",
