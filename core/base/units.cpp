@@ -286,6 +286,16 @@ std::string formatDuration(double seconds, int digits, double beside) {
     return unit.text(seconds, isFewMinutes ? std::min(digits, 3) : digits);
 }
 
+std::string formatElapsed(double seconds) {
+    std::string text;
+    if (seconds >= 2 * kHourUnit.seconds && std::isfinite(seconds))
+        for (const TimeUnit unit : {kHourUnit, kMinuteUnit}) {
+            text += unit.text(unit.seconds * std::floor(seconds / unit.seconds), 12) + " ";
+            seconds = std::fmod(seconds, unit.seconds);
+        }
+    return text + kSecondUnit.text(seconds, text.empty() ? 12 : 8);
+}
+
 std::string formatStatedDuration(double seconds) {
     if (seconds < kMinuteUnit.seconds) return formatDuration(seconds, kShownDigits);
     const TimeUnit unit = statedUnitFor(seconds);

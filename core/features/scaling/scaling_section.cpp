@@ -26,7 +26,7 @@ void showScaleSteps(ReportSection& section, const RunSectionInput& input, const 
     const std::optional<WallTime> begins = input.scenario().begins();
     const auto moment = [&](std::size_t step) {
         const double time = history.steps[step].time.seconds();
-        return begins ? formatWallTime(begins->plus(time)) : formatNumber(time, 12) + " s";
+        return begins ? formatWallTime(begins->plus(time)) : formatElapsed(time);
     };
     std::size_t width = 0;
     for (std::size_t i = 0; i < shown; ++i) width = std::max(width, moment(i).size());

@@ -185,6 +185,7 @@ TEST(FormatDuration, TakesTheUnitOfItsRunWhereThatReadsWell) {
     EXPECT_EQ(formatDuration(12.5, 3, 1101), "12.5 s");
     EXPECT_EQ(formatDuration(1800, 3, 7200), "0.5 h");
     EXPECT_EQ(formatDuration(5, 3, 7200), "5 s");
+    EXPECT_EQ(formatElapsed(15'450.5), "4 h 17 min 30.5 s");
 }
 
 TEST(FormatDuration, AStatedValueStaysAsSomebodyWouldTypeIt) {

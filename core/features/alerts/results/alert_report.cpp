@@ -18,7 +18,6 @@ namespace {
 constexpr std::size_t kAlertsInSummary = 10;
 
 ReportValue alertFigureData(std::optional<double> value) { return value ? seriesSampleData(*value) : ReportValue(); }
-std::string alertMoment(double time) { return formatNumber(time, 12) + " s"; }
 std::string alertPercent(double share) { return formatNumber(100 * share, 6) + " %"; }
 
 std::vector<AlertMark> alertActionsOf(const Run* run) {
@@ -222,10 +221,10 @@ Message alertEpisodeRemark(const AlertPlan& plan, const AlertEpisode& episode) {
 void showAlertEpisodes(ReportSection& section, const AlertAnalysis& analysis, bool listsAll) {
     ReportTable table({{"", Text("alert")},
                        {"", Text("labels", "alerts")},
-                       {"", Text("pending", "alerts"), alertMoment},
-                       {"", Text("firing"), alertMoment},
-                       {"", Text("notified"), alertMoment},
-                       {"", Text("ended", "alerts"), alertMoment},
+                       {"", Text("pending", "alerts"), formatElapsed},
+                       {"", Text("firing"), formatElapsed},
+                       {"", Text("notified"), formatElapsed},
+                       {"", Text("ended", "alerts"), formatElapsed},
                        {"", Text("value")},
                        {"", Message()}});
     const std::size_t all = analysis.episodes.size();
@@ -244,7 +243,7 @@ void showAlertActions(ReportSection& section, const AlertReportOptions& options)
     Messages lines;
     for (std::size_t i = 0; i < shown; ++i)
         lines.push_back(
-            Message("at %1 %2", {alertMoment(marks[i].time.seconds()), alertMarkText(*options.run->scenario, marks[i])}));
+            Message("at %1 %2", {formatElapsed(marks[i].time.seconds()), alertMarkText(*options.run->scenario, marks[i])}));
     if (shown < marks.size()) lines.push_back(Message("(%1 of %2 actions; --steps lists all)", {shown, marks.size()}));
     section.paragraphOfLines(lines);
 }
@@ -272,7 +271,7 @@ void showAlertStates(ReportSection& section, const AlertAnalysis& analysis, Time
             states.push_back(Message(
                 "%select{pending|firing }1  %2 %3",
                 {*state == AlertState::firing, analysis.plan->rules[episode.rule].spec.name, alertLabelsText(episode.labels)}));
-    section.paragraph(Message("at %1:%select{| nothing is pending or firing}2", {alertMoment(at.seconds()), states.empty()}));
+    section.paragraph(Message("at %1:%select{| nothing is pending or firing}2", {formatElapsed(at.seconds()), states.empty()}));
     section.details(states);
 }
 
