@@ -13431,7 +13431,7 @@
 <message><source>the node with the most argument bytes has enough free resources, and no node has a lower score</source>
   <translation>持有参数字节最多的 raylet 有空位，且没有节点得分更低</translation></message>
 <message><source>the nodes differ in kind or place, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest, evenly over any zones}2</source>
-  <translation>节点的种类或位置不同，此规模保留 %1%select{|；%3 cluster.add=-slowest 保留最快的节点，并在各可用区间均匀分布}2</translation></message>
+  <translation>节点的类别或位置不同，此规模保留 %1%select{|；%3 cluster.add=-slowest 保留最快的节点，并在各可用区间均匀分布}2</translation></message>
 <message><source>the nodes differ, and a smaller size keeps the first. %1</source>
   <translation>节点各不相同，较小的规模保留靠前的节点。%1</translation></message>
 <message><source>the nodes differ; the formula takes their mean</source>

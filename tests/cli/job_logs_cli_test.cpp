@@ -165,16 +165,20 @@ TEST(JobLogsCli, ASweepShowsWaitsBesideTheRecordedOnes) {
     EXPECT_THAT(besideCorpus(sweep + "2,3").output, ::testing::HasSubstr("No row comes"));
 }
 
-TEST(AnalyzeALog, AnotherSizeDoesNotChangeWhatTheLogRecorded) {
+TEST(AnalyzeALog, AnotherSizeOrSchedulerDoesNotChangeWhatTheLogRecorded) {
     const ScratchFolder folder;
-    const std::string job = " 100 4 -1 -1 4 100 -1 1 1 -1 -1 1 -1 -1 -1\n";
-    folder.write("log.swf", "; MaxProcs: 4\n1 0 0" + job + "2 10 90" + job + "3 20 180" + job);
+    std::string log = "; MaxProcs: 4\n";
+    for (int job = 0; job < 201; ++job)  // each takes 100 s, and comes 99 s after the one before
+        log += std::to_string(job + 1) + " " + std::to_string(99 * job) + " " + std::to_string(job) +
+               " 100 4 -1 -1 4 100 -1 1 1 -1 -1 1 -1 -1 -1\n";
+    folder.write("log.swf", log);
     const auto firstLineOf = [&](const std::string& options) {
         const std::string output = clusterloom("analyze log.swf" + options, folder.path()).output;
         return output.substr(0, output.find('\n'));
     };
-    EXPECT_TRUE(firstLineOf("").starts_with("The log records a mean wait of 90 s")) << firstLineOf("");
+    EXPECT_TRUE(firstLineOf("").starts_with("The log records a mean wait of 100 s")) << firstLineOf("");
     EXPECT_EQ(firstLineOf(" --nodes 12"), firstLineOf(""));
+    EXPECT_EQ(firstLineOf(" --scheduler fifo"), firstLineOf(""));
 }
 
 }  // namespace

@@ -339,8 +339,9 @@ private:
         if (today_ != nullptr && subject_.record) summary_.warnings.push_back(variationSentence(subject_.record->jobs));
         summary_.warnings.push_back(assumedClusterSentence(subject_));
         // The order of a queue is its policy, which the user has stated or the log has shown.
+        const bool hasPolicy = subject_.isJobQueue && subject_.file->scheduler != ScenarioFile{}.scheduler;
         for (const Message& caveat : caveatsOnAnswer(result_))
-            if (!(subject_.isJobQueue || leadsWithOrder) || caveat != orderOfPlan(result_)) summary_.warnings.push_back(caveat);
+            if (!(hasPolicy || leadsWithOrder) || caveat != orderOfPlan(result_)) summary_.warnings.push_back(caveat);
         for (const SummaryPoint& point : summary_.points)
             if (point.source < result_.outcomes.size() && result_.outcomes[point.source].nodes == 0 &&
                 !result_.outcomes[point.source].tooSmall)
