@@ -141,8 +141,7 @@ Message QuantumPlan::summary(std::span<const Figure> all, double makespan) const
     if (valueOf("iterations") < loop.iterations) return {};
     return Message(
         "The loop takes %1. Its jobs queue for %2 in all, and the QPUs cost %3.",
-        {Message::verbatim(formatDuration(makespan, 3, makespan)),
-         Message::verbatim(formatDuration(valueOf("queueWait"), 3, makespan)), formatMoney(valueOf("cost"), currency)});
+        {formatDuration(makespan), formatDuration(valueOf("queueWait"), 3, makespan), formatMoney(valueOf("cost"), currency)});
 }
 
 System quantumSystem() {

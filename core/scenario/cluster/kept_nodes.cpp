@@ -84,10 +84,12 @@ Message keptNodesPhrase(const Platform& before, const ScenarioFile& resized) {
     const std::vector<const NodeInfo*> servers = serversOf(before);
     if (!areUnequal(servers) && (resized.failures.empty() || !spanZones(servers))) return {};
     const Result<Platform> after = resolvePlatform(resized.platform, resized.baseFolder, resized.seed);
-    if (!after || serversOf(*after).size() >= servers.size()) return {};
+    if (!after) return {};
+    const std::vector<const NodeInfo*> remaining = serversOf(*after);
+    if (remaining.size() >= servers.size()) return {};
     std::set<std::string> kept;
     Messages names, kinds;
-    for (const NodeInfo* node : serversOf(*after)) {
+    for (const NodeInfo* node : remaining) {
         kept.insert(node->name);
         if (names.size() < kMostNamed) names.push_back(Message::verbatim(node->name));
     }

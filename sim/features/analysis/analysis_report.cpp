@@ -61,8 +61,9 @@ ReportSection workersSection(const RunAnalysis& analysis) {
     if (analysis.own.timeIfIndependent) table.add(std::move(independent));
     if (analysis.own.cost) table.add(std::move(costs));
     section.table(std::move(table));
-    section.line(keptNodesSentence(analysis));
-    if (!keptNodesSentence(analysis).empty() && analysis.curve.back().workers > analysis.own.workers)
+    const Message kept = keptNodesSentence(analysis);
+    section.line(kept);
+    if (!kept.empty() && analysis.curve.back().workers > analysis.own.workers)
         section.line(Message("Larger sizes add copies of the present %1 nodes in turn.", {analysis.own.workers}));
     if (ranges::any_of(analysis.curve, [](const WorkerPoint& point) { return point.movesFailures; }))
         section.line(kMovedFailures);

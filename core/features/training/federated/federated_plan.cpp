@@ -245,16 +245,16 @@ Message FederatedPlan::summary(std::span<const Figure> all, double makespan) con
     const auto shown = [&](const char* name, NumberFormat format) { return format(figureValue(all, name).value_or(0)); };
     if (const double abandoned = figureValue(all, "abandonedRounds").value_or(0); abandoned > 0)
         return Message("Federated training takes %1, but abandons %2 of its %3 rounds for lack of updates.",
-                       {Message::verbatim(formatDuration(makespan, 3, makespan)), formatNumber(abandoned, 15), job.rounds()});
+                       {formatDuration(makespan), formatNumber(abandoned, 15), job.rounds()});
     if (!job.federation)
         return Message("%select{Federated|Pooled}1 training takes %2 and moves %3.",
-                       {job.pools, Message::verbatim(formatDuration(makespan, 3, makespan)), shown("traffic", bytesText)});
+                       {job.pools, formatDuration(makespan), shown("traffic", bytesText)});
     return Message(
         "%select{Federated|Pooled}1 training takes %2 and moves %3. Its accuracy is %4, against %select{%5 with pooled data and "
         "|}1%6 "
         "for a site alone.",
-        {job.pools, Message::verbatim(formatDuration(makespan, 3, makespan)), shown("traffic", bytesText),
-         shown("finalAccuracy", percentOf), shown("pooledAccuracy", percentOf), shown("aloneAccuracy", percentOf)});
+        {job.pools, formatDuration(makespan), shown("traffic", bytesText), shown("finalAccuracy", percentOf),
+         shown("pooledAccuracy", percentOf), shown("aloneAccuracy", percentOf)});
 }
 
 System federatedSystem() {

@@ -319,9 +319,9 @@ private:
         if (today_ == nullptr && !summary_.answer.contains(kMayDoBetter) && result_.dominating())
             sentences.push_back(Message("With %1, it may cost less and do better.", {betterName()}));
         if (today_ == nullptr) sentences.push_back(fewerNodesSentence(result_));
-        if (const Message kept = keptNodesOf(subject_, result_.answer());
-            isMet && today_ == nullptr && !kept.empty() && !summary_.answer.contains(kWithKeptNodes))
-            sentences.push_back(Message("Keep %1.", {kept}));
+        if (isMet && today_ == nullptr && !summary_.answer.contains(kWithKeptNodes))
+            if (const Message kept = keptNodesOf(subject_, result_.answer()); !kept.empty())
+                sentences.push_back(Message("Keep %1.", {kept}));
         if (isMet && today_ == nullptr && subject_.isMixed && result_.answer().nodes > subject_.cluster.nodes)
             for (const Message& added : addedNodesSentences(subject_, result_.answer())) summary_.warnings.push_back(added);
         sentences.push_back(modelSentence(*subject_.file));
