@@ -18,7 +18,8 @@ struct ScenarioHistory {
     const std::string& source;       // path of the file that it was read from; empty: none
     // Changes since then, in their order and as `--set` would say them. A value without a short text is "...".
     const std::vector<loom::Setting>& changes;
-    loom::NamedKeys named;  // by its text or by a change
+    loom::NamedKeys named;                       // by its text or by a change
+    std::shared_ptr<loom::ImportCache> imports;  // may be null
 };
 
 struct ScenarioAccess {

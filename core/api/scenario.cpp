@@ -66,7 +66,7 @@ struct Scenario::State {
     }
 
     mutable std::mutex mutex;                            // guards what follows
-    mutable std::shared_ptr<loom::ImportCache> imports;  // what reading `source` has imported; null once it is resolved
+    mutable std::shared_ptr<loom::ImportCache> imports;  // of reading `source`; once it is resolved, kept for a log of jobs only
     mutable loom::ScenarioPtr resolved;  // the last one built; its graph and platform are taken over where they stay the same
     mutable bool isCurrent = false;      // `resolved` matches `file`
 };
@@ -294,7 +294,8 @@ Scenario ScenarioAccess::made(loom::ScenarioFile file) {
 Result<ScenarioHistory> ScenarioAccess::history(const Scenario& scenario) {
     const Scenario::State& state = *scenario.state_;
     if (!state.faults.empty()) return state.faults.begin()->second;
-    return ScenarioHistory{state.file, state.source, state.changes, state.named()};
+    const std::lock_guard lock(state.mutex);
+    return ScenarioHistory{state.file, state.source, state.changes, state.named(), state.imports};
 }
 
 Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {
@@ -308,6 +309,7 @@ Result<loom::ScenarioPtr> ScenarioAccess::resolved(const Scenario& scenario) {
                                                 : imports      ? loom::resolveScenario(state.file, nullptr, *imports)
                                                                : loom::resolveScenario(state.file);
         if (!built) return state.placed(built.error());
+        if ((*built)->recorded && (*built)->report.cluster) state.imports = imports;  // it keeps the fitted policy
         state.resolved = *built;
         state.isCurrent = true;
         return state.resolved;

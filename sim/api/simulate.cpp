@@ -31,7 +31,7 @@ loom::ScenarioPtr underSchedulerObject(const loom::Scenario& scenario) {
 loom::ScenarioPtr underPolicyOfLog(const loom::ScenarioPtr& scenario, const ScenarioHistory& history) {
     if (!scenario->recorded || !scenario->report.cluster || scenario->graph->taskCount() > loom::kMaxJobsToFitPolicy)
         return scenario;
-    loom::ScenarioInput log{history.source, {}, history.file, history.named};
+    loom::ScenarioInput log{history.source, {}, history.file, history.named, history.imports};
     if (!log.leavesSchedulerOpen({}) || !log.followJobLog({})) return scenario;
     const auto fitted = std::make_shared<loom::Scenario>(*scenario);
     fitted->file.scheduler = log.file->scheduler;

@@ -30,7 +30,7 @@ loom::ScenarioInput StudyCall::inputOf(const Scenario& scenario) {
     const Result<ScenarioHistory> history = ScenarioAccess::history(scenario);
     if (!history)
         return {{}, {}, loom::Error{history.error().file, history.error().place, loom::Message::verbatim(history.error().cause)}};
-    loom::ScenarioInput input{history->source, history->source, history->file, history->named};
+    loom::ScenarioInput input{history->source, history->source, history->file, history->named, history->imports};
     if (input.file->name.empty()) input.file->name = std::filesystem::path(input.path).stem().string();
     for (const loom::Setting& change : history->changes) changedKeys_.emplace(loom::topKeyOf(loom::canonicalPath(change.path)));
     return input;

@@ -267,8 +267,10 @@ bool ScenarioInput::followJobLog(const Overrides& overrides, const Progress* pro
     if (named.platform) replayAsJobLog(past, {}, *imports);
     if (const Result<PlatformSource> platform = platformSource(overrides.platform); platform && !overrides.platform.empty())
         past.platform = *platform;
-    if (const Result<ScenarioPtr> scenario = resolveScenario(std::move(past), nullptr, *imports))
-        file->scheduler = fit(*scenario, progress)->file.scheduler;
+    file->scheduler = imports->policyOf(past, [&] {
+        const Result<ScenarioPtr> scenario = resolveScenario(past, nullptr, *imports);
+        return scenario ? fit(*scenario, progress)->file.scheduler : past.scheduler;
+    });
     return true;
 }
 

@@ -23,4 +23,14 @@ std::shared_ptr<const TaskGraph> ImportCache::folded(const std::shared_ptr<const
     return lastFolded_.result;
 }
 
+Spec ImportCache::policyOf(const ScenarioFile& past, const Function<Spec()>& fit) {
+    std::unique_lock lock(mutex_);
+    for (const auto& [file, policy] : policies_)
+        if (file == past) return policy;
+    lock.unlock();  // the fit reads from this cache
+    Spec policy = fit();
+    lock.lock();
+    return policies_.emplace_back(past, std::move(policy)).second;
+}
+
 }  // namespace loom

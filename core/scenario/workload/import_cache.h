@@ -3,6 +3,7 @@
 
 #include <mutex>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/function.h"
@@ -19,6 +20,8 @@ public:
     // The result of `fold`, which must depend only on the other arguments. Clusters of several sizes share it.
     std::shared_ptr<const TaskGraph> folded(const std::shared_ptr<const TaskGraph>& graph, std::uint32_t widestNode,
                                             const Function<std::shared_ptr<const TaskGraph>()>& fold);
+    // The result of `fit`, which finds the batch policy of the log that `past` replays. Two threads may both call it.
+    Spec policyOf(const ScenarioFile& past, const Function<Spec()>& fit);
 
 private:
     struct Entry {
@@ -33,6 +36,7 @@ private:
     std::mutex mutex_;
     std::vector<Entry> entries_;
     Folded lastFolded_;
+    std::vector<std::pair<ScenarioFile, Spec>> policies_;
 };
 
 // Like resolveScenario(), with workload files from `imports`. `like` may be null.

@@ -117,10 +117,11 @@ Result<ComparisonPlan> planComparison(const std::vector<ScenarioInput>& inputs, 
     for (const ScenarioInput& input : inputs)
         for (const std::string& platform : request.platforms.empty() ? std::vector<std::string>(1) : request.platforms) {
             grid.overrides.platform = platform;
-            Result<SweepPlan> round = planRound(input, grid, caller);
-            if (!round) return round.error();
-            ScenarioInput alone = input;
+            ScenarioInput alone = input, given = input;
             alone.followJobLog(grid.overrides);
+            given.imports = alone.imports;
+            Result<SweepPlan> round = planRound(given, grid, caller);
+            if (!round) return round.error();
             if (alone.letsStudyChoose(grid.overrides)) scheduleAsTasksCome(*alone.file);
             plan.own = alone.file->scheduler.text();
             if (grid.schedulers.empty())
