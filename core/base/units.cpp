@@ -286,6 +286,11 @@ std::string formatDuration(double seconds, int digits, double beside) {
     return unit.text(seconds, isFewMinutes ? std::min(digits, 3) : digits);
 }
 
+std::string formatExportedDuration(double seconds) {
+    const std::string usual = formatDuration(seconds, kShownDigits);
+    return usual.ends_with(kMinuteUnit.symbol) ? kSecondUnit.text(seconds, kShownDigits) : usual;
+}
+
 std::string formatElapsed(double seconds) {
     std::string text;
     if (seconds >= 2 * kHourUnit.seconds && std::isfinite(seconds))

@@ -50,6 +50,8 @@ TimeUnit statedUnitFor(double seconds);
 // would be long or a small fraction.
 std::string formatDuration(double seconds, int digits = 3, double beside = 0);
 inline std::string roughDuration(double seconds) { return formatDuration(seconds, 2); }
+// With four digits, and seconds in place of minutes. Exports and the digests of tournaments have never had minutes.
+std::string formatExportedDuration(double seconds);
 // An exact time since the start of a run: "16.25 s", "4 h 17 min 30 s".
 std::string formatElapsed(double seconds);
 // For a goal or a setting: "5 min", "130 s".

@@ -77,9 +77,7 @@ SystemFigureTable systemFigureTable(const SystemPlan& plan, double makespan, std
     const auto text = [&](const Figure& figure) -> ReportCell {
         if (figure.name == "makespan" && figure.value == 0) return "-";  // no task has finished
         if (!std::isfinite(figure.value) || systemMetric(plan, figure).symbol() != "s") return plan.textInTable(figure);
-        // An export has seconds in place of minutes, which the programs that read it do not expect.
-        const TimeUnit exported = timeUnitFor(figure.value).seconds == 60 ? TimeUnit{1, "s"} : timeUnitFor(figure.value);
-        return {Message::verbatim(exported.text(figure.value, 4)), formatDuration(figure.value, 4, makespan)};
+        return {Message::verbatim(formatExportedDuration(figure.value)), formatDuration(figure.value, 4, makespan)};
     };
     SystemFigureTable made{ReportTable({{"", Message::verbatim(plan.system->entry.name)},
                                         {"", isReal ? Text("measured") : Text("simulated")},
