@@ -165,6 +165,12 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
     if (isOnNodesOfItsLog(base_) && ranges::any_of(settings, isParameterOfPlatform) &&
         ranges::count(settings, "platform", &Setting::path) == 0)
         return withParametersOnLog(*this, base_, settings);
+    // Nodes are added to, or removed from, the size that was set before.
+    if (ranges::count_if(settings, isSizeSetting) > 1 && ranges::count(settings, kClusterAdd, &Setting::path) > 0) {
+        const auto first = static_cast<std::size_t>(ranges::find_if(settings, isSizeSetting) - settings.begin()) + 1;
+        const Result<ScenarioFile> file = with(settings.first(first));
+        return file ? ScenarioVariation(*file).with(settings.subspan(first)) : file;
+    }
     if (ranges::any_of(settings, isClusterSetting)) {
         std::vector<Setting> keyed(settings.begin(), settings.end());
         ranges::erase_if(keyed, isClusterSetting);

@@ -304,27 +304,17 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
                                                    {setting->path, caller.isCommandLine}));
         settings.push_back(std::move(*setting));
     }
-    // A plan's command may give today's size first, and then the nodes that it adds to those or removes.
-    if (ranges::count_if(settings, isSizeSetting) > 1 && overrides.sets(kClusterAdd)) {
-        Overrides today = overrides, later = overrides;
-        const auto count = ranges::find_if(settings, isSizeSetting) - settings.begin() + 1;
-        today.settings.erase(today.settings.begin() + count, today.settings.end());
-        later.settings.erase(later.settings.begin(), later.settings.begin() + count);
-        const Status applied = applySettings(today, file, caller);
-        return applied ? applySettings(later, file, caller) : applied;
-    }
     const ScenarioVariation variation(file);
     const auto size = ranges::find_if(settings, isSizeSetting);
     const bool resizes = size != settings.end() && !overrides.sets(kClusterAdd) && !overrides.sets("platform") &&
                          variation.cluster(overrides.imports.get());
-    const bool choosesNodes = size != settings.end() && (overrides.keepsFastestNodes || overrides.sets(kClusterAdd));
     if (resizes && overrides.keepsFastestNodes)
         if (const std::vector<Setting> sized = settingsOfSize(file, *variation.cluster(nullptr), *size); sized.size() > 1)
             settings.push_back(sized.back());
     Result<ScenarioFile> changed = variation.with(settings);
     const std::string typed = std::string(kFailPath) + "=";
-    // A failure names a node of the whole cluster, which the chosen nodes may lack.
-    if (!changed && changed.error().place.starts_with(typed) && choosesNodes) {
+    // A failure names a node of the whole cluster, which a smaller one may lack.
+    if (!changed && changed.error().place.starts_with(typed) && size != settings.end()) {
         std::vector<Setting> before = settings, after = settings;
         ranges::erase_if(before, isClusterSetting);
         ranges::erase_if(after, [](const Setting& each) { return !isClusterSetting(each); });
