@@ -56,7 +56,7 @@ Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file
     const auto imports = std::make_shared<ImportCache>();
     const Result<ScenarioPtr> scenario = resolveScenario(*file, nullptr, *imports);
     if (!scenario) return scenario.error();
-    const WaitSplitPtr waits = waitSplitOf(*scenario, *imports);
+    const WaitSplitPtr waits = isBatchPolicy((*scenario)->file.scheduler) ? waitSplitOf(*scenario, *imports) : nullptr;
     if (waits && explain) explain(waits);
     if (const Message first = preview ? firstEstimateOf(**scenario, waits.get()) : Message(); !first.empty()) preview(first);
     Result<PlanSubject> plain = planSubjectOf(file, progress, imports, *scenario);

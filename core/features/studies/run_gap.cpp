@@ -14,6 +14,7 @@
 #include "core/model/graph/job_cores.h"
 #include "core/results/bill/bill_report.h"
 #include "core/results/trace/limiting_path.h"
+#include "core/results/trace/metrics/bounds.h"
 
 namespace loom {
 
@@ -163,13 +164,7 @@ bool isLimitedByLoad(const Run& run) {
     if (scenario.system != nullptr || !scenario.file.failures.empty()) return false;
     const RunMeasures measures(run);
     // The split treats all cores alike, so the load must be the limit even if all were as fast as the fastest.
-    double capacity = 0, fastest = 0;
-    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
-        if (const NodeInfo& node = scenario.platform->node(NodeId(n)); node.cores > 0) {
-            capacity += node.speed * node.cores;
-            fastest = std::max(fastest, node.speed);
-        }
-    const double load = measures.metrics().areaBound * capacity / (fastest * scenario.platform->totalCores());
+    const double load = areaTimeAtTopSpeed(*scenario.graph, *scenario.platform).seconds();
     return measures.metrics().committed > 0 && load > measures.metrics().criticalPathSeconds * (1 + 1e-6);
 }
 

@@ -262,10 +262,8 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     findLimit(analysis, run->measures);
     if (const Result<MeasureValue> mean = scenario->work.kind == WorkKind::jobs ? run->measures.value("meanWait") : Error{}) {
         analysis.waits = {mean->value, run->measures.value(kQueueWait)->value};
-        // The causes of recorded waits do not depend on the scheduler that is tried, but only a batch policy's scenario has any.
-        const auto past = std::make_shared<Scenario>(request.past ? *request.past : *scenario);
-        if (!isBatchPolicy(past->file.scheduler)) past->file.scheduler = Spec{"easy-count", {}};
-        analysis.recordedWaits = waitSplitOf(past, *imports);
+        if (scenario->recorded) analysis.recordedWaits = waitSplitOf(request.past ? request.past : scenario, *imports);
+        analysis.recordedNodes = request.past ? request.past->platform->nodeCount() : 0;
     }
     WorkerCurve curve(analysis, variants, size.workersAreCores() ? 1 : size.nodeStep, price);
     analysis.own = curve.pointOf(size.workers(), *outcome);

@@ -62,6 +62,7 @@ struct RunAnalysis {
     // Only of jobs: the mean and the 95th percentile of the simulated waits in s, and why the recorded jobs waited, if they did.
     std::optional<std::pair<double, double>> waits = {};
     WaitSplitPtr recordedWaits = {};
+    std::size_t recordedNodes = 0;  // of the log, if another cluster is analysed
 
     // In the unit of the run's own time.
     [[nodiscard]] std::string timeText(double seconds) const { return formatDuration(seconds, 3, own.time); }

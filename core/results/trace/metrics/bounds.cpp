@@ -165,7 +165,8 @@ std::uint64_t leastWidth(const TaskGraph& graph, const Platform& platform, TaskI
 
 // All work over the sum of all cores' speeds; zero where the speeds are equal. A task whose time does not follow from the speed
 // counts with its shortest time on the slowest core. Times are rounded to nanoseconds, so each may be half of one shorter.
-Time areaBySpeed(const TaskGraph& graph, const Platform& platform, FastestNode& fastest) {
+Time areaBySpeed(const TaskGraph& graph, const Platform& platform) {
+    FastestNode fastest(graph, platform, Pace::highest);
     const std::vector<NodeId>& nodes = fastest.byFallingSpeed();
     if (nodes.empty() || fastest.speedOf(nodes.front()) == fastest.speedOf(nodes.back()) || usesDeviceModel(graph, platform))
         return Time::zero();
@@ -216,7 +217,7 @@ Time criticalPathTime(const TaskGraph& graph, const Platform& platform) {
     return longest;
 }
 
-Time areaTime(const TaskGraph& graph, const Platform& platform) {
+Time areaTimeAtTopSpeed(const TaskGraph& graph, const Platform& platform) {
     FastestNode fastest(graph, platform, Pace::highest);
     const std::uint64_t cores = platform.totalSlots();
     const std::uint64_t limit = static_cast<std::uint64_t>(Time::never().nanoseconds());
@@ -237,7 +238,12 @@ Time areaTime(const TaskGraph& graph, const Platform& platform) {
         whole += Time::fromNanoseconds(static_cast<std::int64_t>(remainder / cores));
         rest = remainder % cores;
     }
-    return std::max(whole, areaBySpeed(graph, platform, fastest));
+    return whole;
+}
+
+Time areaTime(const TaskGraph& graph, const Platform& platform) {
+    const Time atTopSpeed = areaTimeAtTopSpeed(graph, platform);
+    return atTopSpeed.isNever() ? atTopSpeed : std::max(atTopSpeed, areaBySpeed(graph, platform));
 }
 
 double criticalPathBound(const TaskGraph& graph, const Platform& platform) {

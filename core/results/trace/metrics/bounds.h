@@ -26,8 +26,9 @@ std::vector<Time> fastestTimes(const TaskGraph& graph, const Platform& platform,
 // nowhere.
 Time criticalPathTime(const TaskGraph& graph, const Platform& platform);
 // The cores of all parts of each task x time on the node fastest for it, all cores of the platform busy, rounded down to whole
-// nanoseconds; where tasks share cores, those on accelerators take none. Where speeds differ, it is at least all work over the sum
-// of the cores' speeds. never() as above.
+// nanoseconds; where tasks share cores, those on accelerators take none. never() as above.
+Time areaTimeAtTopSpeed(const TaskGraph& graph, const Platform& platform);
+// The same, but at least all work over the sum of the cores' speeds.
 Time areaTime(const TaskGraph& graph, const Platform& platform);
 
 }  // namespace loom

@@ -40,16 +40,19 @@ std::optional<PastComparison> compareWithPast(const Run& run) {
     if (!jobs.empty()) takeSimulatedTimes(run, jobs);
     ranges::erase_if(jobs, [](const PastJob& job) { return !job.finished; });
     if (jobs.empty()) return std::nullopt;
-    const auto utilisation = [&](PastTimes PastJob::*side) {
+    const auto utilisation = [&](PastTimes PastJob::*side, std::uint64_t slots) {
         double busy = 0, first = (jobs.front().*side).ready, last = 0;
         for (const PastJob& job : jobs) {
             busy += static_cast<double>(job.cores) * (job.*side).run();
             first = std::min(first, (job.*side).ready);
             last = std::max(last, (job.*side).finish);
         }
-        return last > first ? busy / (last - first) / run.scenario->platform->totalSlots() : 0;
+        return last > first ? busy / (last - first) / static_cast<double>(slots) : 0;
     };
-    PastComparison comparison{pastFiguresOf(jobs, 0), {}, utilisation(&PastJob::recorded), utilisation(&PastJob::simulated)};
+    // A cluster that could not have done the recorded work in its time is not the one that the log comes from.
+    const std::uint64_t slots = run.scenario->platform->totalSlots();
+    const std::uint64_t then = utilisation(&PastJob::recorded, slots) > 1 ? recordedUseOf(jobs, slots).peakCores : slots;
+    PastComparison comparison{pastFiguresOf(jobs, 0), {}, utilisation(&PastJob::recorded, then), utilisation(&PastJob::simulated, slots)};
     ranges::erase_if(jobs, [&](const PastJob& job) { return graph.accelerator(job.task).empty(); });
     comparison.onGpus = pastFiguresOf(jobs, 0);
     return comparison;

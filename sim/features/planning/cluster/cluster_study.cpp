@@ -106,7 +106,7 @@ public:
 
     Status run(const ScenarioPtr& given) {
         if (study_.input.overrides.imports) imports_ = study_.input.overrides.imports;
-        study_.waits = waitSplitOf(given, *imports_);
+        if (isBatchPolicy(given->file.scheduler)) study_.waits = waitSplitOf(given, *imports_);
         if (request_.previews) study_.preliminary = firstEstimateOf(*given, study_.waits.get());
         if (!study_.preliminary.empty()) listener_();
         Result<PlanSubject> plain = subjectOf(given);

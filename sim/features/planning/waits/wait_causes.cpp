@@ -76,8 +76,10 @@ std::size_t pendingJobsOf(const Scenario& scenario, ImportCache& imports) {
 }
 
 WaitSplitPtr waitSplitOf(const ScenarioPtr& given, ImportCache& imports) {
-    if (!isBatchPolicy(given->file.scheduler) || !std::holds_alternative<FileReference>(given->file.workload)) return nullptr;
+    if (!std::holds_alternative<FileReference>(given->file.workload)) return nullptr;
     ScenarioFile file = given->file;
+    // The causes of recorded waits do not depend on the scheduler that is tried.
+    if (!isBatchPolicy(file.scheduler)) file.scheduler = Spec{"easy-count", {}};
     std::get<FileReference>(file.workload).assume.demand = {};
     const Result<ScenarioPtr> past = file == given->file ? given : resolveScenario(std::move(file), nullptr, imports);
     if (!past || !isLogOfWaits(**past)) return nullptr;
