@@ -273,15 +273,20 @@ TimeUnit statedUnitFor(double seconds) {
     return seconds < 2 * kHourUnit.seconds && isMultipleOf(seconds, 1) ? kSecondUnit : usual;
 }
 
-std::string formatDuration(double seconds, int digits, double beside) {
-    // What is rounded up to 1000 ms is written as 1 s.
-    const auto unitOf = [digits](double value) {
-        return timeUnitFor(value / (1 - 0.5 * std::pow(10, -std::max(digits, std::abs(value) < 1 ? 3 : 4))));
-    };
-    const TimeUnit shared = unitOf(beside);
+TimeUnit timeUnitFor(double seconds, double beside) {
+    const TimeUnit shared = timeUnitFor(beside);
     const double size = std::abs(seconds), ratio = size / std::abs(beside), number = size / shared.seconds;
     const bool readsWell = shared.seconds > 1 ? size >= kMinuteUnit.seconds && number >= 0.5 && number < 240 : number < (shared.seconds == 1 ? 7200 : 1000);
-    const TimeUnit unit = ratio > 0.01 && ratio < 100 && readsWell ? shared : unitOf(seconds);
+    return ratio > 0.01 && ratio < 100 && readsWell ? shared : timeUnitFor(seconds);
+}
+
+std::string formatDuration(double seconds, int digits, double beside) {
+    // What is rounded up to 1000 ms is written as 1 s.
+    const auto roundedUp = [digits](double value) {
+        return value / (1 - 0.5 * std::pow(10, -std::max(digits, std::abs(value) < 1 ? 3 : 4)));
+    };
+    const TimeUnit unit = timeUnitFor(roundedUp(seconds), roundedUp(beside));
+    const double size = std::abs(seconds);
     const bool isFewMinutes = unit.seconds == kMinuteUnit.seconds && size < 600;  // thousandths of one say nothing
     return unit.text(seconds, isFewMinutes ? std::min(digits, 3) : digits);
 }

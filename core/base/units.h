@@ -46,8 +46,11 @@ TimeUnit timeUnitFor(double seconds);
 // The unit in which somebody would state this value: minutes for 300 s, but seconds for 650 s.
 TimeUnit statedUnitFor(double seconds);
 
-// In the unit of `beside`, such as the length of the run, unless that is 0, they differ a hundredfold, or the number
-// would be long or a small fraction.
+// The unit of `beside`, such as the length of the run, unless that is 0, they differ a hundredfold, or the number would be long or
+// a small fraction.
+TimeUnit timeUnitFor(double seconds, double beside);
+
+// In the unit of timeUnitFor().
 std::string formatDuration(double seconds, int digits = 3, double beside = 0);
 inline std::string roughDuration(double seconds) { return formatDuration(seconds, 2); }
 // With four digits, and seconds in place of minutes. Exports and the digests of tournaments have never had minutes.

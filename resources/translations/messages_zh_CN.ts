@@ -5094,8 +5094,8 @@
   <translation>日志经常超出限额（%1），可见记录日志时的限额与给定的不同。</translation></message>
 <message><source>The log records %1.</source>
   <translation>日志记录的值为 %1。</translation></message>
-<message><source>The log records a mean wait of %1 and a p95 wait of %2. %3</source>
-  <translation>日志记录的平均等待为 %1，p95 等待为 %2。%3</translation></message>
+<message><source>The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3</source>
+  <translation>日志记录的平均等待为 %1，p95 等待为 %2%select{|（在其自身的 %5 个节点上）}4。%3</translation></message>
 <message><source>The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.</source>
   <translation>日志使用的核心多于此集群所有，因此其记录只会延长预测的等待时间。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
@@ -5282,6 +5282,8 @@
   <translation>请求只持续到达 %1。副本跟得上该速率，但负载持续时延迟可能更高；可用工作负载的 `minCount` 仿真更多请求。</translation></message>
 <message><source>The rivals do not meet the same failures.</source>
   <translation>各方遇到的故障并不相同。</translation></message>
+<message><source>The rivals have different clusters, so the failures may strike different numbers of nodes.</source>
+  <translation>各方的集群不同，因此故障影响的节点数可能不同。</translation></message>
 <message><source>The router sends request %other to the replica on %node, which has %1 already.</source>
   <translation>路由器把请求 %other 发给 %node 上的副本，那里已有 %1 个请求。</translation></message>
 <message><source>The rule '%1' broke at %2 s: %3.</source>

@@ -34,11 +34,11 @@ QString intervalText(Time begin, Time end) {
         .arg(briefSeconds(begin.seconds(), end.seconds()), briefSeconds(end.seconds(), begin.seconds()), momentText(end - begin));
 }
 
-std::vector<TimeTick> timeTicks(Time begin, Time end, int most) {
+std::vector<TimeTick> timeTicks(Time begin, Time end, int most, double beside) {
     std::vector<TimeTick> ticks;
     const double span = static_cast<double>((end - begin).nanoseconds());
     if (span <= 0 || most < 1) return ticks;
-    const TimeUnit unit = timeUnitFor(std::max(span / 1e9, end.seconds() / 1000));
+    const TimeUnit unit = timeUnitFor(std::max(span / 1e9, end.seconds() / 1000), beside);
     const double nanoseconds = std::round(unit.seconds * 1e9);
     const double step = std::max(1.0 / nanoseconds, roundTickStep(span / nanoseconds / most, unit));
     const int decimals = std::clamp(static_cast<int>(-std::floor(std::log10(step) + 1e-9)), 0, 6);

@@ -23,8 +23,9 @@ struct TimeTick {
     QString label;  // unit included
 };
 
-// Ticks at round times in [begin, end], at most `most` of them, labelled with as many digits as they need.
-std::vector<TimeTick> timeTicks(Time begin, Time end, int most);
+// Ticks at round times in [begin, end], at most `most` of them, labelled with as many digits as they need. They take the
+// unit of the duration `beside`, in s, where formatDuration() would.
+std::vector<TimeTick> timeTicks(Time begin, Time end, int most, double beside = 0);
 
 // A linear map between times and horizontal pixels.
 struct TimeScale {

@@ -24,7 +24,7 @@ public:
     // Hides axis and legend if a neighbouring view shows them.
     void setAxisShown(bool shown) { view_.setAxisShown(shown); }
     // Makes the canvas one of several panes: its plot begins at `gutter` or later, and it has no legend.
-    void setPaneGutter(double gutter) { view_.setPaneGutter(gutter); }
+    void setPaneGutter(double gutter, double usualTime = 0) { view_.setPaneGutter(gutter, usualTime); }
     [[nodiscard]] const TimeSource& source() const { return view_.source(); }
     // The legend's entries at this size.
     [[nodiscard]] std::vector<TimeLegendEntry> legendAt(QSizeF area, bool isFigure) const;

@@ -47,6 +47,7 @@ TimeLayout::TimeLayout(const TimeSource& source, const TimeOptions& options, Tim
       smallFont(resizedFont(base, 0.91)),
       largeFont(resizedFont(base, 1.2)),
       lineHeight(std::ceil(QFontMetricsF(base).height())),
+      usualTime(options.usualTime),
       outline_(&source.outline()) {
     // A pane without the axis is laid out like the one below it that has it.
     const double withAxis = size.height() + (options.showsLegend || options.showsAxis ? 0 : QFontMetrics(base).height() + 9);

@@ -23,7 +23,8 @@ struct TimeOptions {
     double pitch = 0;           // the height of a row with one lane; 0 for automatic
     double scroll = 0;
     double leastGutter = kTimelineGutter;
-    double heldAxis = 0;  // the fixed top of the axis during a drag; 0 otherwise
+    double usualTime = 0;  // s; the axis takes its unit, if that reads well
+    double heldAxis = 0;   // the fixed top of the axis during a drag; 0 otherwise
 };
 
 // A row, or the summary of a group.
@@ -68,6 +69,7 @@ public:
     QSizeF size;
     QFont font, smallFont, largeFont, boldFont;
     double lineHeight = 0;
+    double usualTime = 0;  // see TimeOptions
     bool isRoomy = false;  // large enough for legend, minimap and callouts
     bool isGrouped = false, hasThin = false;
     QRectF plot, axis, minimap;  // the last two may be empty

@@ -31,7 +31,8 @@ TimeShapes::TimeShapes(QPainter& painter, const TimeScene& scene, std::optional<
 std::vector<TimeTick> TimeShapes::ticks() const {
     const TimeScale& scale = layout_.scale;
     const int most = std::clamp(static_cast<int>(layout_.plot.width() / 80), 3, 10);
-    return outline_.clock ? clockTicks(scale.begin, scale.end, most, *outline_.clock) : timeTicks(scale.begin, scale.end, most);
+    return outline_.clock ? clockTicks(scale.begin, scale.end, most, *outline_.clock)
+                          : timeTicks(scale.begin, scale.end, most, layout_.usualTime);
 }
 
 double TimeShapes::cursorX() const {

@@ -37,7 +37,8 @@ void TimeViewport::setAxisShown(bool shown) {
     dropScene();
 }
 
-void TimeViewport::setPaneGutter(double gutter) {
+void TimeViewport::setPaneGutter(double gutter, double usualTime) {
+    options_.usualTime = usualTime;
     options_.leastGutter = gutter;
     options_.showsLegend = false;
     dropScene();

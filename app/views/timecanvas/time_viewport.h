@@ -32,7 +32,7 @@ public:
     void setSource(const TimeSource* source);
     void dropScene();
     void setAxisShown(bool shown);
-    void setPaneGutter(double gutter);
+    void setPaneGutter(double gutter, double usualTime);  // see TimeOptions
     void toggleGroup(std::uint32_t group);
     void revealRow(std::uint32_t row);
     void scrollBy(double pixels);

@@ -49,7 +49,10 @@ Message unequalFailuresSentence(const std::vector<const ScenarioFile*>& rivals) 
         return each->failures != rivals.front()->failures ||
                faultsOfSystem(each->system) != faultsOfSystem(rivals.front()->system);
     };
-    return ranges::any_of(rivals, differs) ? Message("The rivals do not meet the same failures.") : Message();
+    if (ranges::any_of(rivals, differs)) return Text("The rivals do not meet the same failures.");
+    const auto hasOtherCluster = [&](const ScenarioFile* each) { return each->platform != rivals.front()->platform; };
+    if (rivals.empty() || rivals.front()->failures.empty() || ranges::none_of(rivals, hasOtherCluster)) return {};
+    return Text("The rivals have different clusters, so the failures may strike different numbers of nodes.");
 }
 
 }  // namespace loom

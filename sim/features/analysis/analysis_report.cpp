@@ -281,9 +281,10 @@ Report analysisReport(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     ReportSection head;
     if (const WaitSplitPtr& recorded = analysis.recordedWaits)
-        head.line(Message("The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3",
-                          {roughDuration(recorded->all.total() / static_cast<double>(recorded->all.jobs)),
-                           roughDuration(recorded->all.p95), causesOfWaitsSentence(analysis), analysis.recordedNodes > 0, analysis.recordedNodes}));
+        head.line(Message(
+            "The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3",
+            {roughDuration(recorded->all.total() / static_cast<double>(recorded->all.jobs)), roughDuration(recorded->all.p95),
+             causesOfWaitsSentence(analysis), analysis.recordedNodes > 0, analysis.recordedNodes}));
     head.line(analysisHeadline(analysis));
     head.data = ReportValue::object({{"sentence", analysisHeadline(analysis)},
                                      {"limit", kLimits[static_cast<std::size_t>(analysis.limit)]},

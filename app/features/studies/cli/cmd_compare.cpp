@@ -43,27 +43,27 @@ struct CompareOptions {
     std::string rankBy{};
 };
 
-std::string formulaCell(const Scenario& scenario) {
+std::string formulaCell(const Scenario& scenario, double best) {
     if (scenario.system == nullptr) return kNoFigure;
     const std::optional<double> makespan = scenario.system->expected("makespan");
-    return makespan ? seconds(*makespan) : kNoFigure;
+    return makespan ? formatDuration(*makespan, 4, best) : kNoFigure;
 }
 
 ReportRow systemCells(const std::string& name, const Scenario& scenario, const SweepRow& row, double best,
                       const std::vector<ComparedMeasure>& measures, bool byTimeAlone) {
     const bool ended = !row.makespans.empty();
     const double makespan = ended ? mean(row.makespans) : 0;
-    std::string time = ended ? seconds(makespan) : "fails";
-    if (row.makespans.size() > 1) time += " ± " + secondsBeside(halfWidth95(row.makespans), makespan);
+    std::string time = ended ? formatDuration(makespan, 4, best) : "fails";
+    if (row.makespans.size() > 1) time += " ± " + secondsBeside(halfWidth95(row.makespans), best);
     ReportRow cells{name, time};
     if (byTimeAlone)
         cells.insert(cells.end(),
-                     {ended && best > 0 ? figure(makespan / best, 3) : kNoFigure, formulaCell(scenario), row.metrics.attempts});
+                     {ended && best > 0 ? figure(makespan / best, 3) : kNoFigure, formulaCell(scenario, best), row.metrics.attempts});
     for (const ComparedMeasure& column : measures) {
         const SweptMeasure* measure = sweptMeasure(row, column.name);
         const bool known = measure != nullptr && !std::isnan(measure->mean);
         const std::string currency = currencyOfMeasure(scenario, column.name);
-        cells.emplace_back(known ? formatMeasure({measure->mean, measure->unit}, currency) : kNoFigure);
+        cells.push_back(known ? ReportCell(measure->mean, formatMeasure({measure->mean, measure->unit}, currency)) : kNoFigure);
     }
     return cells;
 }

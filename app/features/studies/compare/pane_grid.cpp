@@ -117,7 +117,8 @@ std::vector<PaneGrid::Cell> PaneGrid::arrange(const QRect& area, int headHeight)
         gutter = std::max(gutter, TimeLayout::widestGutter(canvas->source().outline(), canvas->font(), cellWidth));
     }
     gutter = std::min(gutter, std::ceil(cellWidth / 3.0));  // the same limit as in a single timeline
-    for (const Pane& pane : panes_) pane.timeline->canvas()->setPaneGutter(gutter);
+    const double best = comparison_->metric().isMakespan() ? comparison_->metric().typical : 0;
+    for (const Pane& pane : panes_) pane.timeline->canvas()->setPaneGutter(gutter, best);
     return cells;
 }
 

@@ -52,7 +52,8 @@ std::optional<PastComparison> compareWithPast(const Run& run) {
     // A cluster that could not have done the recorded work in its time is not the one that the log comes from.
     const std::uint64_t slots = run.scenario->platform->totalSlots();
     const std::uint64_t then = utilisation(&PastJob::recorded, slots) > 1 ? recordedUseOf(jobs, slots).peakCores : slots;
-    PastComparison comparison{pastFiguresOf(jobs, 0), {}, utilisation(&PastJob::recorded, then), utilisation(&PastJob::simulated, slots)};
+    PastComparison comparison{
+        pastFiguresOf(jobs, 0), {}, utilisation(&PastJob::recorded, then), utilisation(&PastJob::simulated, slots)};
     ranges::erase_if(jobs, [&](const PastJob& job) { return graph.accelerator(job.task).empty(); });
     comparison.onGpus = pastFiguresOf(jobs, 0);
     return comparison;

@@ -197,7 +197,7 @@ ReportColumn planTimeColumn(const PlanQuestion& question, bool isMedian) {
 
 ReportCell planTimeCell(const PlanQuestion& question, double seconds, double longest) {
     const PlanMeasure time = question.timeMeasure();
-    if (!std::isfinite(seconds) || question.showsOnClock(time)) return {seconds, planValueText(seconds, time, question)};
+    if (!std::isfinite(seconds) || question.limitOn(time) > 0) return {seconds, planValueText(seconds, time, question)};
     return {seconds, formatDuration(seconds, 4, longest)};
 }
 

@@ -26,8 +26,8 @@ Text verdictOfCell(const PlanResult& result, std::size_t index);
 // "failure rate".
 Text assumptionName(AssumptionKind kind);
 
-// The parts of such tables. Times are those of PlanQuestion::timeMeasure(). They are on the clock, or in the unit that suits
-// `longest`, so that a column can be compared at a glance.
+// The parts of such tables. Times are those of PlanQuestion::timeMeasure(). They are written like the goal, or without one in the
+// unit that suits `longest`, so that a column can be compared at a glance.
 ReportColumn planTimeColumn(const PlanQuestion& question, bool isMedian);
 ReportCell planTimeCell(const PlanQuestion& question, double seconds, double longest);
 // The greater of `longest` and the configuration's median, if it has one.
