@@ -14,10 +14,10 @@
 #include "sim/api/json_table.h"
 #include "sim/api/watched_threads.h"
 #include "sim/features/crowd/plan/labelling_study.h"
-#include "sim/features/planning/cluster/cluster_study.h"
 #include "sim/features/planning/packing/pod_study.h"
-#include "sim/features/planning/plan_request.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/question/plan_request.h"
+#include "sim/features/planning/words/cluster_report.h"
+#include "sim/features/planning/words/sentence.h"
 #include "sim/features/serving/plan/sizing_study.h"
 #include "sim/features/training/plan/training_study.h"
 

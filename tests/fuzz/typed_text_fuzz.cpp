@@ -14,7 +14,7 @@
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/setting_text.h"
 #include "core/workloads/registry.h"
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 #include "sim/features/programs/external/external_run.h"
 #include "sim/features/serving/plan/gpu_offers.h"
 #include "sim/features/serving/plan/serving_goal.h"

@@ -1,4 +1,5 @@
 #include <filesystem>
+#include <regex>
 #include <sstream>
 
 #include <gtest/gtest.h>
@@ -51,6 +52,26 @@ TEST(FeatureList, NamesEveryFolderAndWhatItIncludes) {
         }
     }
     EXPECT_GT(foreignIncludes, 100u);
+}
+
+// A plan goes one way, and only its last step writes sentences. Errors and warnings have no full stop.
+TEST(PlanningSteps, IncludeNoLaterOneAndLeaveSentencesToTheLast) {
+    const std::string planning = "sim/features/planning/";
+    const std::vector<std::string> steps{"question", "subject", "search", "verdict", "words"};
+    const std::regex sentence(R"re("[^"]* [^"]*[a-z0-9}]\."[,)])re");
+    std::size_t files = 0;
+    for (auto step = steps.begin(); step != steps.end() - 1; ++step)
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(sourceFolder() / planning / *step)) {
+            if (!entry.is_regular_file()) continue;
+            ++files;
+            std::istringstream lines(readFile(entry.path()));
+            for (std::string line; std::getline(lines, line);) {
+                for (auto later = step + 1; later != steps.end(); ++later)
+                    EXPECT_EQ(line.find(planning + *later), std::string::npos) << entry.path() << " includes " << *later;
+                EXPECT_FALSE(line.find("//") == std::string::npos && std::regex_search(line, sentence)) << entry.path() << line;
+            }
+        }
+    EXPECT_GT(files, 50u);
 }
 
 }  // namespace

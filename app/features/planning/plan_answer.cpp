@@ -7,8 +7,8 @@
 #include "app/text/text.h"
 #include "core/base/function.h"
 #include "core/base/ranges.h"
-#include "sim/features/planning/plan_evidence.h"
-#include "sim/features/planning/waits/advice.h"
+#include "sim/features/planning/search/policy_changes.h"
+#include "sim/features/planning/words/plan_evidence.h"
 
 namespace loom {
 
@@ -131,8 +131,9 @@ private:
     }
 
     bool weighAssumptions() {
-        Result<std::vector<PlanAssumption>> ranked = rankAssumptions(answer_, *cache_, *progress_, &answer_.evidence);
+        Result<std::vector<PlanAssumption>> ranked = rankAssumptions(answer_, *cache_, *progress_);
         if (!ranked) return stepEnds(ranked.error());
+        answer_.evidence = evidenceOf(answer_);
         answer_.assumptions = std::move(*ranked);
         return stepEnds(Done{});
     }

@@ -5,10 +5,10 @@
 
 #include "app/features/planning/plan_question.h"
 #include "core/base/function.h"
-#include "sim/features/planning/cluster/plan_tables.h"
-#include "sim/features/planning/cluster/remarks.h"
-#include "sim/features/planning/kept_answer.h"
-#include "sim/features/planning/plan_evidence.h"
+#include "sim/features/planning/verdict/kept_answer.h"
+#include "sim/features/planning/words/plan_evidence.h"
+#include "sim/features/planning/words/plan_tables.h"
+#include "sim/features/planning/words/remarks.h"
 
 namespace loom {
 

@@ -10,7 +10,7 @@
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "sim/features/planning/cluster/cluster_summary.h"
+#include "sim/features/planning/words/cluster_summary.h"
 
 namespace loom {
 

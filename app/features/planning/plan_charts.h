@@ -6,7 +6,7 @@
 #include "app/features/planning/plan_answer.h"
 #include "app/features/studies/cell_table.h"
 #include "app/features/studies/heat_map.h"
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 namespace loom {
 

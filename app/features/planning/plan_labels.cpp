@@ -19,7 +19,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 
 namespace loom {
 

@@ -21,8 +21,9 @@
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"
-#include "sim/features/planning/cluster/cluster_summary.h"
 #include "sim/features/planning/packing/pod_study.h"
+#include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/cluster_summary.h"
 
 namespace loom {
 
@@ -306,7 +307,7 @@ void PlanPage::watch(std::size_t source, bool worst) {
     const std::size_t policy = source - answer->outcomes.size();
     watchRun(outcome,
              source < answer->outcomes.size()   ? cellPhrase(*answer, source, PlanLabels::settingNames(*answer))
-             : policy < answer->policies.size() ? answer->policies[policy].action
+             : policy < answer->policies.size() ? policyPhrase(answer->policies[policy])
                                                 : nodesPhrase(outcome.nodes),
              worst);
 }

@@ -12,10 +12,10 @@
 #include "core/features/studies/tournament.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
-#include "sim/features/planning/calibrate/past_sentences.h"
-#include "sim/features/planning/cluster/cluster_summary.h"
-#include "sim/features/planning/deployment_choice.h"
-#include "sim/features/planning/log_subject.h"
+#include "sim/features/planning/subject/log_subject.h"
+#include "sim/features/planning/words/deployment_choice.h"
+#include "sim/features/planning/words/first_answers.h"
+#include "sim/features/planning/words/past_sentences.h"
 #include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/sweep/axis.h"
 
@@ -62,8 +62,8 @@ Result<PlanBasisPtr> planBasisOf(const std::shared_ptr<const ScenarioFile>& file
     Result<PlanSubject> plain = planSubjectOf(file, progress, imports, *scenario);
     if (!plain) return plain.error();
     plain->waits = waits;
-    if (const Message first = preview ? preliminaryAnswerOf(*plain, file->plan, 0, progress) : Message(); !first.empty())
-        preview(first);
+    if (const std::optional<PlanResult> first = preview ? preliminaryResultOf(*plain, file->plan, 0, progress) : std::nullopt)
+        preview(preliminarySentence(*first));
     Progress learning;
     learning.isPartOf(progress);
     Result<PlanSubject> subject = calibratedSubjectOf(*plain, {}, learning);

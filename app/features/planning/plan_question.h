@@ -7,9 +7,9 @@
 
 #include "app/session/document/number_range.h"
 #include "core/base/function.h"
-#include "sim/features/planning/question.h"
-#include "sim/features/planning/round_values.h"
-#include "sim/features/planning/waits/wait_causes.h"
+#include "sim/features/planning/search/search_space.h"
+#include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/subject/waits/wait_causes.h"
 
 namespace loom {
 
@@ -58,7 +58,7 @@ struct PlanInputs {
     friend bool operator==(const PlanInputs&, const PlanInputs&) = default;
 };
 
-// A recorded log, simulated again: sentences of sim/features/planning/calibrate.
+// A recorded log, simulated again: sentences of sim/features/planning/subject/calibrate.
 struct PlanPast {
     Message headline{};
     Messages findings{};

@@ -7,8 +7,8 @@
 #include "app/features/planning/planner.h"
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
-#include "sim/features/planning/cluster/cluster_summary.h"
 #include "sim/features/planning/packing/pod_study.h"
+#include "sim/features/planning/words/cluster_summary.h"
 
 namespace loom {
 

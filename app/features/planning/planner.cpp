@@ -16,12 +16,12 @@
 #include "core/base/ranges.h"
 #include "core/scenario/operations/saved_questions.h"
 #include "core/scenario/workload/workload_sources.h"
-#include "sim/features/planning/calibrate/past_sentences.h"
-#include "sim/features/planning/cluster/cluster_summary.h"
-#include "sim/features/planning/default_question.h"
-#include "sim/features/planning/kept_answer.h"
 #include "sim/features/planning/packing/pod_study.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/subject/default_question.h"
+#include "sim/features/planning/verdict/kept_answer.h"
+#include "sim/features/planning/words/cluster_summary.h"
+#include "sim/features/planning/words/past_sentences.h"
+#include "sim/features/planning/words/sentence.h"
 
 namespace loom {
 

@@ -9,7 +9,7 @@
 #include "app/pages/answers/answers_text.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
-#include "sim/features/planning/calibrate/past_replay.h"
+#include "sim/features/planning/subject/calibrate/past_replay.h"
 
 namespace loom {
 

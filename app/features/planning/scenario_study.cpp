@@ -4,7 +4,7 @@
 
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 
 namespace loom {
 

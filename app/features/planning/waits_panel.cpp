@@ -13,8 +13,8 @@
 #include "app/text/text.h"
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"
-#include "sim/features/planning/waits/advice.h"
-#include "sim/features/planning/waits/wait_report.h"
+#include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/wait_report.h"
 
 namespace loom {
 

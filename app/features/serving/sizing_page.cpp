@@ -22,7 +22,7 @@
 #include "core/features/serving/workload/quantization.h"
 #include "core/io/report/write_html.h"
 #include "core/model/platform/gpu_catalogue.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/sizing_messages.h"
 #include "sim/features/serving/plan/sizing_summary.h"

@@ -20,7 +20,7 @@
 #include "app/text/text.h"
 #include "core/base/units.h"
 #include "core/model/platform/gpu_catalogue.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
 #include "sim/features/training/plan/training_summary.h"
 
 namespace loom {

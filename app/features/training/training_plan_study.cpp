@@ -8,8 +8,8 @@
 #include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/scheduler_choice.h"
-#include "sim/features/planning/plan_request.h"
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/question/plan_request.h"
+#include "sim/features/planning/search/search_space.h"
 
 namespace loom {
 

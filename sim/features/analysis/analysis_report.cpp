@@ -8,9 +8,9 @@
 #include "core/base/units.h"
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/scheduler_choice.h"
-#include "sim/features/planning/round_values.h"
-#include "sim/features/planning/sentence.h"
-#include "sim/features/planning/waits/wait_report.h"
+#include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/words/sentence.h"
+#include "sim/features/planning/words/wait_report.h"
 
 namespace loom {
 

@@ -18,7 +18,7 @@
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/input_kind.h"
 #include "sim/features/analysis/variants.h"
-#include "sim/features/planning/goal.h"
+#include "sim/features/planning/subject/goal.h"
 
 namespace loom {
 

@@ -11,7 +11,7 @@
 #include "core/base/units.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/scenario/variation.h"
-#include "sim/features/planning/waits/wait_causes.h"
+#include "sim/features/planning/subject/waits/wait_causes.h"
 #include "sim/session/overrides.h"
 
 namespace loom {

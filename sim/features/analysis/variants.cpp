@@ -3,7 +3,7 @@
 #include "core/base/ranges.h"
 #include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/cluster/kept_nodes.h"
-#include "sim/features/planning/run_cache.h"
+#include "sim/features/planning/search/run_cache.h"
 #include "sim/parallel/threads.h"
 
 namespace loom {

@@ -13,7 +13,7 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/model/laws/queueing.h"
 #include "core/results/trace/metrics/job_times.h"
-#include "sim/features/planning/calibrate/past_sentences.h"
+#include "sim/features/planning/words/past_sentences.h"
 #include "sim/session/session.h"
 #include "tests/support/run_command.h"
 #include "tests/support/shared_data.h"

@@ -6,9 +6,9 @@
 #include "app/cli/common/unused_options.h"
 #include "sim/features/crowd/plan/labelling_messages.h"
 #include "sim/features/crowd/plan/labelling_study.h"
-#include "sim/features/planning/kept_answer.h"
-#include "sim/features/planning/plan_data.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/verdict/kept_answer.h"
+#include "sim/features/planning/words/plan_data.h"
+#include "sim/features/planning/words/sentence.h"
 
 namespace loom::cli {
 

@@ -16,11 +16,11 @@
 #include "app/features/planning/cli/plan_command.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/cluster_settings.h"
-#include "sim/features/planning/cluster/cluster_study.h"
-#include "sim/features/planning/kept_answer.h"
 #include "sim/features/planning/packing/pod_study.h"
-#include "sim/features/planning/plan_data.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/verdict/kept_answer.h"
+#include "sim/features/planning/words/cluster_report.h"
+#include "sim/features/planning/words/plan_data.h"
+#include "sim/features/planning/words/sentence.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 
 namespace loom::cli {
@@ -50,7 +50,7 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
     ClusterStudy study{.input = input};
     InterimAnswers interim;
     const Status status = studyCluster(options, scenario, host, study, [&] {
-        if (!study.result) return InterimAnswers::print(study.preliminary);
+        if (!study.result) return InterimAnswers::print(preliminarySentence(study));
         interim.say(*study.result, [&] { return summaryOf(study); });
     });
     const bool interrupted = host.progress().cancelled();

@@ -101,7 +101,9 @@ Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& o
 
 bool InterimAnswers::areShown() { return isTerminal(stderr) && isFirstRank(); }
 
-void InterimAnswers::print(const Message& answer) { std::fprintf(stderr, "\r\033[K%s\n", oneLine(capitalised(answer)).c_str()); }
+void InterimAnswers::print(const Message& answer) {
+    if (!answer.empty()) std::fprintf(stderr, "\r\033[K%s\n", oneLine(capitalised(answer)).c_str());
+}
 
 void InterimAnswers::say(const PlanResult& better, const Function<PlanSummary()>& summary) {
     if (better.settled || !areShown() || Clock::now() < next_) return;

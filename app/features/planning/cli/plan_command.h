@@ -9,9 +9,9 @@
 #include "app/cli/common/arguments.h"
 #include "app/features/studies/cli/command_farm.h"
 #include "core/base/function.h"
-#include "sim/features/planning/plan_request.h"
-#include "sim/features/planning/plan_summary.h"
-#include "sim/features/planning/search.h"
+#include "sim/features/planning/question/plan_request.h"
+#include "sim/features/planning/search/search.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 namespace loom::cli {
 

@@ -7,9 +7,9 @@
 #include "core/results/measures/measures.h"
 #include "core/results/sections/run_sections.h"
 #include "core/systems/system.h"
-#include "sim/features/planning/calibrate/past_replay.h"
-#include "sim/features/planning/plan_data.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/calibrate/past_replay.h"
+#include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/words/plan_data.h"
 
 namespace loom {
 

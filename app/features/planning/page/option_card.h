@@ -3,7 +3,7 @@
 
 #include <QFrame>
 
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 class QLabel;
 class QPushButton;

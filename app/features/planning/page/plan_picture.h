@@ -5,7 +5,7 @@
 
 #include "app/common/picture/drawing.h"
 #include "app/features/studies/course/line_chart.h"
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 namespace loom {
 

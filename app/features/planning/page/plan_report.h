@@ -4,7 +4,7 @@
 #include "app/features/studies/cell_table.h"
 #include "app/views/canvas/canvas.h"
 #include "app/views/canvas/drawing_painter.h"
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 namespace loom {
 

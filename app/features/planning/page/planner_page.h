@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/features/studies/study_page.h"
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 class QBoxLayout;
 class QLabel;

@@ -7,7 +7,7 @@
 #include "core/features/crowd/system/crowd_plan.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/variation.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include "core/features/crowd/model/crowd_formulas.h"
 #include "core/features/crowd/system/crowd_plan.h"
 #include "core/scenario/json_paths.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
 
 namespace loom {
 

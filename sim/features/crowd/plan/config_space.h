@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/features/crowd/system/crowd_settings.h"
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 
 namespace loom {
 

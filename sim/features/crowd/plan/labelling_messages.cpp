@@ -11,8 +11,8 @@
 #include "core/base/units.h"
 #include "core/features/crowd/model/crowd_formulas.h"
 #include "core/features/crowd/system/crowd_plan.h"
-#include "sim/features/planning/round_values.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/words/sentence.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include "core/io/report/report.h"
 #include "core/systems/system_messages.h"
 #include "sim/features/crowd/plan/labelling_plan.h"
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 namespace loom {
 

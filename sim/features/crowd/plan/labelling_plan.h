@@ -7,7 +7,7 @@
 
 #include "core/base/function.h"
 #include "sim/features/crowd/plan/candidate_search.h"
-#include "sim/features/planning/search.h"
+#include "sim/features/planning/search/search.h"
 
 namespace loom {
 

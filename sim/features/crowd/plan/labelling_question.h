@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/features/planning/outcome.h"
+#include "sim/features/planning/search/outcome.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 
 #include "sim/features/crowd/plan/labelling_messages.h"
 #include "sim/features/crowd/plan/labelling_study.h"
-#include "sim/features/planning/plan_data.h"
+#include "sim/features/planning/words/plan_data.h"
 
 namespace loom {
 

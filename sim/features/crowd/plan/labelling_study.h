@@ -7,7 +7,8 @@
 
 #include "core/io/report/report.h"
 #include "sim/features/crowd/plan/labelling_plan.h"
-#include "sim/features/planning/plan_request.h"
+#include "sim/features/planning/question/plan_request.h"
+#include "sim/features/planning/words/plan_data.h"
 
 namespace loom {
 

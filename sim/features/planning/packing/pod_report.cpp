@@ -8,8 +8,8 @@
 #include "core/base/ranges.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/operations/billing_tariff.h"
-#include "sim/features/planning/plan_data.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/words/plan_data.h"
+#include "sim/features/planning/words/sentence.h"
 
 namespace loom {
 namespace {

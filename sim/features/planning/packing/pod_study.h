@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "sim/features/planning/plan_request.h"
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/question/plan_request.h"
+#include "sim/features/planning/words/plan_summary.h"
 
 namespace loom {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 
 namespace loom {
 

@@ -8,7 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/features/serving/model/serving_formulas.h"
 #include "core/features/serving/system/serving_plan.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
 
 namespace loom {
 

@@ -7,7 +7,7 @@
 
 #include "core/base/function.h"
 #include "core/io/report/report.h"
-#include "sim/features/planning/outcome.h"
+#include "sim/features/planning/search/outcome.h"
 
 namespace loom {
 

@@ -10,7 +10,7 @@
 #include "core/features/serving/system/serving_history.h"
 #include "core/features/serving/system/serving_plan.h"
 #include "core/systems/system_figures.h"
-#include "sim/features/planning/calibrate/least_squares.h"
+#include "sim/features/planning/subject/calibrate/least_squares.h"
 #include "sim/session/session.h"
 
 namespace loom {

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/features/planning/goal.h"
+#include "sim/features/planning/subject/goal.h"
 
 namespace loom {
 

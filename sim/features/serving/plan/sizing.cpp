@@ -10,7 +10,8 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/serving/system/serving_plan.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/words/first_answers.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/sizing_summary.h"
 

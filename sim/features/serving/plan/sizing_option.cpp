@@ -10,7 +10,7 @@
 #include "core/features/serving/model/serving_formulas.h"
 #include "core/features/serving/system/serving_plan.h"
 #include "core/io/report/write_data.h"
-#include "sim/features/planning/round_values.h"
+#include "sim/features/planning/subject/round_values.h"
 #include "sim/features/serving/plan/load_curve.h"
 #include "sim/features/serving/plan/serving_fit.h"
 #include "sim/features/serving/plan/serving_goal.h"

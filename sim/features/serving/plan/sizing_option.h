@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/features/planning/outcome.h"
+#include "sim/features/planning/search/outcome.h"
 #include "sim/features/serving/plan/sizing_question.h"
 
 namespace loom {

@@ -5,7 +5,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/scenario_paths.h"
 #include "core/workloads/registry.h"
-#include "sim/features/planning/plan_data.h"
+#include "sim/features/planning/words/plan_data.h"
 #include "sim/features/serving/plan/serving_goal.h"
 #include "sim/features/serving/plan/sizing_messages.h"
 #include "sim/features/training/plan/training_question.h"

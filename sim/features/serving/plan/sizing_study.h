@@ -1,7 +1,7 @@
 // The plan for a model server, from the request to the report.
 #pragma once
 
-#include "sim/features/planning/plan_request.h"
+#include "sim/features/planning/question/plan_request.h"
 #include "sim/features/serving/plan/sizing.h"
 
 namespace loom {

@@ -1,7 +1,8 @@
 // The summary of a plan for a model server.
 #pragma once
 
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/first_answers.h"
+#include "sim/features/planning/words/plan_summary.h"
 #include "sim/features/serving/plan/sizing.h"
 
 namespace loom {

@@ -7,8 +7,8 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
-#include "sim/features/planning/plan_summary.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/words/plan_summary.h"
+#include "sim/features/planning/words/sentence.h"
 #include "sim/features/training/plan/training_levers.h"
 
 namespace loom {

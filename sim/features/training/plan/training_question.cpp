@@ -12,7 +12,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/systems/system.h"
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 #include "sim/features/training/plan/training_option.h"
 
 namespace loom {

@@ -1,7 +1,7 @@
 // The report of a plan for training. Its data has a flat object for each size under "frontier"; costs are in the currency.
 #include <utility>
 
-#include "sim/features/planning/plan_data.h"
+#include "sim/features/planning/words/plan_data.h"
 #include "sim/features/training/plan/training_messages.h"
 #include "sim/features/training/plan/training_study.h"
 #include "sim/features/training/plan/training_tables.h"

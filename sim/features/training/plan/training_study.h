@@ -4,7 +4,7 @@
 #include <string>
 
 #include "core/io/report/report.h"
-#include "sim/features/planning/plan_request.h"
+#include "sim/features/planning/question/plan_request.h"
 #include "sim/features/training/plan/training_option.h"
 #include "sim/features/training/plan/training_plan.h"
 

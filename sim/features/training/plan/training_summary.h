@@ -1,7 +1,7 @@
 // The summary of a plan for training.
 #pragma once
 
-#include "sim/features/planning/plan_summary.h"
+#include "sim/features/planning/words/plan_summary.h"
 #include "sim/features/training/plan/training_plan.h"
 
 namespace loom {

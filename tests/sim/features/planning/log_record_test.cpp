@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "sim/features/planning/calibrate/log_record.h"
+#include "sim/features/planning/subject/calibrate/log_record.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {

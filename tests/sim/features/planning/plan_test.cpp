@@ -6,8 +6,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "sim/features/planning/cluster/plan_tables.h"
-#include "sim/features/planning/cluster/remarks.h"
+#include "sim/features/planning/words/plan_tables.h"
+#include "sim/features/planning/words/remarks.h"
 #include "tests/support/run_command.h"
 
 namespace loom::test {

@@ -6,9 +6,9 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "sim/features/planning/assumptions.h"
-#include "sim/features/planning/cluster/remarks.h"
-#include "sim/features/planning/sentence.h"
+#include "sim/features/planning/verdict/assumptions.h"
+#include "sim/features/planning/words/remarks.h"
+#include "sim/features/planning/words/sentence.h"
 
 namespace loom::test {
 namespace {

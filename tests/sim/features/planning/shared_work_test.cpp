@@ -6,7 +6,8 @@
 
 #include "core/files/runfile/load_scenario.h"
 #include "sim/features/crowd/plan/labelling_messages.h"
-#include "sim/features/planning/log_subject.h"
+#include "sim/features/planning/subject/log_subject.h"
+#include "sim/features/planning/words/first_answers.h"
 #include "sim/session/measured_run.h"
 #include "tests/support/run_command.h"
 
@@ -115,7 +116,8 @@ TEST(PreliminaryAnswers, ComeBeforeALongLogIsLearnt) {
         const ScenarioFile file = fileToPlanWith({{"platform", "star[nodes=2]"}, {"scheduler", "fcfs"}},
                                                  loadScenarioFile(folder.write("log.swf", log).string()).value());
         const PlanKeys keys{{"goals", "p95(wait) < 10 s"}, {"vary", "nodes=2,3,4,5"}};
-        return preliminaryAnswerOf(plainSubjectOf(file), keys, 1, Progress()).english();
+        const std::optional<PlanResult> first = preliminaryResultOf(plainSubjectOf(file), keys, 1, Progress());
+        return first ? preliminarySentence(*first).english() : "";
     };
     EXPECT_THAT(answerFor(2000), testing::AllOf(StartsWith("So far: 4 nodes"), HasSubstr("preliminary")));
     EXPECT_EQ(answerFor(100), "");

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/features/planning/question.h"
+#include "sim/features/planning/search/search_space.h"
 
 namespace loom {
 namespace {

@@ -1,0 +1,25 @@
+// Prices and budgets, read from what people type.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/base/result.h"
+
+namespace loom {
+
+struct MoneyAmount {
+    double amount = 0;
+    std::string currency{};  // "EUR" also for "€"; may be empty
+    bool hourly = false;     // it was written as a rate
+    bool perGpu = false;     // the rate is per GPU
+};
+// "50", "50 EUR", "$50", "0.48 EUR/h".
+Result<MoneyAmount> parseMoneyAmount(std::string_view text);
+// The same for a budget, which refuses a rate.
+Result<MoneyAmount> parseMoneySum(std::string_view text);
+
+// "EUR" for "eur" or "€".
+std::string currencyCode(std::string_view word);
+
+}  // namespace loom

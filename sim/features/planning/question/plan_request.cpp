@@ -1,0 +1,84 @@
+#include "sim/features/planning/question/plan_request.h"
+
+#include <tuple>
+#include <utility>
+
+#include "core/base/join.h"
+#include "sim/extension/sim_feature.h"
+#include "sim/features/planning/question/money_amount.h"
+
+namespace loom {
+
+namespace {
+
+std::string flagAsGiven(const TrainingPlanOption& option, const PlanRequest& request) {
+    return request.trainingFlags.contains(option.key) ? request.trainingFlags.at(option.key) : option.name;
+}
+
+}  // namespace
+
+PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
+    const bool countsGpus = firstAnswer(simFeatures(), &SimFeature::plansGpuCount, file);
+    PlanKeys keys =
+        request.goals.empty() || firstAnswer(simFeatures(), &SimFeature::keepsPlanAssumptions, file) ? file.plan : PlanKeys();
+    for (const char* key : kKeptAnswerKeys) keys.erase(key);
+    if (asksPeople(file)) {
+        if (request.training.contains("budget")) keys.erase("accuracy");  // alone it asks for the best accuracy
+    } else {
+        if (!request.goals.empty() || !request.deadline.empty() || request.training.contains("budget") ||
+            request.training.contains("gpus"))
+            for (const char* key : {"goals", "deadline", "budget", "gpus"}) keys.erase(key);
+        if ((keys.empty() || keptDefaultAsCost(file.plan)) && !countsGpus) keys["minimise"] = kDefaultObjective;
+    }
+    for (const auto& [key, value] : request.training) keys[key] = value;
+    for (const auto& [key, value] : {std::pair("goals", joinTexts(request.goals, "; ")),
+                                     {"deadline", request.deadline},
+                                     {"accuracy", request.accuracy},
+                                     {"vary", joinTexts(request.vary, "; ")},
+                                     {"share", request.share},
+                                     {"minimise", request.minimise},
+                                     {"price", request.price},
+                                     {"nights", request.runs > 0 ? std::to_string(request.runs) : std::string()}})
+        if (!value.empty()) keys[key] = value;
+    if (!request.vary.empty()) keys.erase("axis");
+    if (request.input.overrides.sets("begins")) keys.erase("starts");
+    if (!request.input.overrides.scheduler.empty()) keys.erase("scheduler");
+    // The key "plan" holds a price as a number. A price of a GPU stays text for a question about nodes, which refuses it.
+    if (const Result<MoneyAmount> price = parseMoneyAmount(request.price); price && (!price->perGpu || countsGpus)) {
+        keys["price"] = exactNumber(price->amount);
+        if (!price->currency.empty()) keys["currency"] = price->currency;
+    }
+    return keys;
+}
+
+Error errorOfQuestion(const Error& error, const PlanRequest& request) {
+    for (const auto& [key, option, given] : {std::tuple("goals", "--goal", !request.goals.empty()),
+                                             {"deadline", "--deadline", !request.deadline.empty()},
+                                             {"accuracy", "--accuracy", !request.accuracy.empty()},
+                                             {"vary", "--vary", !request.vary.empty()},
+                                             {"share", "--share", !request.share.empty()},
+                                             {"minimise", "--minimise", !request.minimise.empty()},
+                                             {"price", "--price", !request.price.empty()},
+                                             {"gpuPrices", "--price", !request.price.empty()},
+                                             {"benchmark", "--benchmark", request.serving.contains("benchmark")},
+                                             {"benchmark", "--fit", request.fit}})
+        if (given && error.place == key) return Error{option, {}, error.cause};
+    for (const TrainingPlanOption& option : kTrainingPlanOptions)
+        if (error.place == option.key && request.training.contains(option.key))
+            return Error{flagAsGiven(option, request), {}, error.cause};
+    if (error.place.empty()) return error.in(request.input.name);
+    return Error{request.input.name, "plan." + error.place, error.cause};
+}
+
+Status checkAsksNoTraining(const PlanRequest& request, std::string_view but) {
+    for (const TrainingPlanOption& option : kTrainingPlanOptions)
+        if (option.key != but && request.training.contains(option.key))
+            return Error{flagAsGiven(option, request),
+                         {},
+                         Message("is for training, such as 'transformer[model=llama3-70b,tokens=15T]'%select{|; for other work, "
+                                 "give --goal 'cost < AMOUNT' or 'monthlyCost < AMOUNT'}1",
+                                 {option.key == std::string_view("budget")})};
+    return Done{};
+}
+
+}  // namespace loom

@@ -1,0 +1,220 @@
+#include "sim/features/planning/search/added_nodes.h"
+
+#include <algorithm>
+#include <cctype>
+#include <cmath>
+#include <map>
+#include <span>
+#include <utility>
+
+#include "core/base/ranges.h"
+#include "core/base/typed_text.h"
+#include "core/model/platform/location.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/cluster/measured_cluster.h"
+#include "core/scenario/cluster/node_kinds.h"
+#include "core/scenario/managed_nodes.h"
+#include "core/scenario/operations/billing_tariff.h"
+#include "sim/features/planning/subject/round_values.h"
+
+namespace loom {
+
+namespace {
+
+constexpr std::size_t kMaxTriedKinds = 8, kMaxAddingSteps = 8, kMaxDoublings = 3;
+constexpr double kMaxNodesOfStep = 10'000;
+constexpr double kLeastGainOfLongLog = 0.02;  // as a share of the best; a kind that gains less is not tried again
+constexpr std::uint32_t kStepsToDouble = 4;   // steps that double the nodes of one kind
+
+double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
+
+std::vector<KindOfNode> kindsOfServers(const PlanSubject& subject, bool spansZones) {
+    const Platform& platform = *subject.scenario->platform;
+    std::vector<KindOfNode> kinds = nodeKindsOf(platform, spansZones);
+    const std::vector<bool> isClient = clientNodes(*subject.scenario);
+    ranges::erase_if(kinds,
+                     [&](const KindOfNode& kind) { return subject.hasClients && isClient[platform.find(kind.first).index()]; });
+    return kinds;
+}
+
+// What further nodes should lessen: the mean wait of a queue, or else the goals' metrics in shares of their limits.
+double strainOf(const PlanQuestion& question, const PlanOutcome& cell) {
+    if (question.subject->isJobQueue) return cell.observed.back().mean;
+    double sum = 0;
+    for (std::size_t i = 0; i < question.goals.size(); ++i)
+        if (const PlanGoal& goal = question.goals[i]; !goal.measure.isCost())
+            sum += (goal.wantsLess() ? 1 : -1) * cell.goals[i].median() / (goal.limit > 0 ? goal.limit : 1);
+    return sum;
+}
+
+// What one step may add. An instance type joins the partitions of a kind that has GPUs if it has, and adds about as much. It
+// takes the GPU type of that kind, so one that names a type joins no other.
+std::vector<AddedNodes> stepsOnOffer(const PlanSubject& subject) {
+    const Scenario& scenario = *subject.scenario;
+    const std::vector<KindOfNode> all = kindsOfServers(subject, true);
+    const auto kinds = std::span(all).first(std::min(all.size(), kMaxTriedKinds));
+    const std::vector<InstanceType> types = subject.isJobQueue ? instanceTypesOf(scenario) : std::vector<InstanceType>();
+    const auto stepOf = [](const KindOfNode& kind) { return (kind.count + kStepsToDouble - 1) / kStepsToDouble; };
+    std::vector<AddedNodes> steps;
+    for (const InstanceType& type : types) {
+        const auto isAlike = [&](const KindOfNode& kind) { return (kind.gpus > 0) == (type.gpus > 0); };
+        const std::string named = type.gpus > 0 ? gpuTypeNamedBy(type, all) : "";
+        for (const KindOfNode& kind : named.empty() ? kinds : std::span(all)) {
+            if (named.empty() ? !isAlike(kind) && ranges::any_of(kinds, isAlike) : kind.gpuType != named) continue;
+            const double each = type.gpus > 0 && kind.gpus > 0 ? 1.0 * kind.gpus / type.gpus : 1.0 * kind.cores / type.cores;
+            steps.push_back(
+                {kind.first, static_cast<std::uint32_t>(std::clamp(std::ceil(each * stepOf(kind)), 1.0, kMaxNodesOfStep)), type});
+        }
+    }
+    if (types.empty())
+        for (const KindOfNode& kind : kinds) steps.push_back({kind.first, stepOf(kind)});
+    return steps;
+}
+
+// Appends the offer to the list. A kind that several zones have is added to each in turn.
+void addEvenly(const AddedNodes& offer, const PlanSubject& subject, std::vector<AddedNodes>& list) {
+    const Platform& platform = *subject.scenario->platform;
+    const std::vector<KindOfNode> kinds = kindsOfServers(subject, true);
+    std::map<std::string_view, std::string> firstOfZone;
+    for (const std::string& name : ranges::find(kinds, offer.like, &KindOfNode::first)->names)
+        firstOfZone.try_emplace(locationOf(platform.node(platform.find(name))).zone, name);
+    const auto zones = static_cast<std::uint32_t>(firstOfZone.size());
+    const std::uint32_t perZone = (offer.count + zones - 1) / zones, rounds = zones > 1 ? std::min(perZone, kStepsToDouble) : 1;
+    for (std::uint32_t round = 0; round < rounds; ++round)
+        for (const auto& [zone, name] : firstOfZone) list.push_back({name, (perZone + rounds - 1) / rounds, offer.type});
+}
+
+std::uint32_t countOfNodes(const std::vector<AddedNodes>& list) {
+    std::uint32_t count = 0;
+    for (const AddedNodes& each : list) count += each.count;
+    return count;
+}
+
+}  // namespace
+
+std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
+    const PlanQuestion& question = runner.question();
+    const PlanSubject& subject = *question.subject;
+    if (!question.choosesKinds()) return std::nullopt;
+    std::vector<AddedNodes> offers = stepsOnOffer(subject);
+    std::vector<AddedNodes> added;
+    const std::uint32_t nodes = subject.cluster.nodes;
+    std::uint32_t doublings = 0;
+    const PlanPoint last = question.pointWith(question.varied(question.cellCount() - 1));  // with the most demand, if that varies
+    const auto isSafe = [&](const PlanOutcome& cell) {
+        for (std::size_t i = 0; i < question.goals.size() && cell.enough && !subject.isLongLog(); ++i)
+            if (const PlanGoal& goal = question.goals[i];
+                goal.measure.error.isKnown() &&
+                !goal.isMetBy(goal.measure.error.predict(cell.goals[i].simulated, cell.nodes).high))
+                return false;
+        return cell.enough;
+    };
+    std::optional<PlanOutcome> present = runner.outcome({changedPoint(last, {{kClusterNodes, settingText(nodes)}}), 0, 1});
+    for (std::size_t step = 0; step < kMaxAddingSteps && present && present->nodes > 0 && !isSafe(*present); ++step) {
+        std::vector<std::vector<AddedNodes>> lists;
+        std::vector<RunRequest> requests;
+        for (const AddedNodes& offer : offers) {
+            std::vector<AddedNodes>& list = lists.emplace_back(added);
+            addEvenly(offer, subject, list);
+            requests.push_back({changedPoint(last, {{kClusterNodes, settingText(nodes + countOfNodes(list))},
+                                                    {kClusterAdd, addedNodesText(list)}}),
+                                0, 1});
+        }
+        const std::vector<PlanOutcome> tried = runner.outcomes(requests);
+        const auto gain = [&](const PlanOutcome& cell) {
+            const double shorter = strainOf(question, *present) - strainOf(question, cell);
+            return cell.nodes > 0 && shorter > 0 ? shorter / std::max(costRate(cell) - costRate(*present), 1e-12) : 0;
+        };
+        const auto best = std::ranges::max_element(tried, {}, gain);
+        if (best == tried.end() || !(gain(*best) > 0)) {
+            if (subject.isJobQueue || ++doublings > kMaxDoublings) break;
+            for (AddedNodes& offer : offers) offer.count *= 2;  // work that runs in waves gains only when a wave is saved
+            continue;
+        }
+        added = lists[static_cast<std::size_t>(best - tried.begin())];
+        for (std::size_t i = offers.size(); i-- > 0 && subject.isLongLog();)
+            if (gain(tried[i]) < kLeastGainOfLongLog * gain(*best)) offers.erase(offers.begin() + static_cast<std::ptrdiff_t>(i));
+        present = *best;
+    }
+    if (added.empty() || runner.stopped()) return std::nullopt;
+    return Setting{kClusterAdd, addedNodesText(added)};
+}
+
+namespace {
+
+// The value of cluster.add for a cluster that is enough today. Each step removes nodes of the kind that saves most while the
+// goals hold, and a kind's step halves when it is too large. None if keeping the fastest nodes does as well.
+std::optional<Setting> chooseRemovedNodes(PlanRunner& runner) {
+    const PlanQuestion& question = runner.question();
+    const PlanSubject& subject = *question.subject;
+    std::uint32_t nodes = subject.cluster.nodes;
+    const auto request = [&](std::uint32_t size, const std::vector<AddedNodes>& list) {
+        PlanPoint point = question.pointWith({{kClusterNodes, settingText(size)}});
+        if (!list.empty()) point.push_back({kClusterAdd, addedNodesText(list)});
+        return RunRequest{std::move(point), 0, 1};
+    };
+    std::vector<KindOfNode> kinds = kindsOfServers(subject, false);
+    kinds.resize(std::min(kinds.size(), kMaxTriedKinds));
+    std::vector<std::uint32_t> steps(kinds.size());
+    std::ranges::transform(kinds, steps.begin(), &KindOfNode::count);
+    std::vector<AddedNodes> removed;
+    for (std::size_t round = 0; round < 2 * kMaxAddingSteps && !runner.stopped(); ++round) {
+        std::optional<std::size_t> best;
+        double leastCost = PlanOutcome::kNone;
+        for (std::size_t i = 0; i < kinds.size(); ++i) {
+            steps[i] = std::min({steps[i], kinds[i].count, nodes - 1});
+            if (steps[i] == 0) continue;
+            std::vector<AddedNodes> list = removed;
+            list.push_back({kinds[i].first, steps[i], {}, true});
+            const PlanOutcome tried = runner.outcome(request(nodes - steps[i], list)).value_or(PlanOutcome{});
+            if (!tried.enough) steps[i] /= 2;
+            if (!tried.enough || tried.comparedCost >= leastCost) continue;
+            best = i;
+            leastCost = tried.comparedCost;
+        }
+        if (!best) continue;
+        removed.push_back({kinds[*best].first, steps[*best], {}, true});
+        nodes -= steps[*best];
+        kinds[*best].count -= steps[*best];
+    }
+    if (removed.empty() || runner.stopped()) return std::nullopt;
+    const PlanOutcome found = runner.outcome(request(nodes, removed)).value_or(PlanOutcome{}),
+                      fastest = runner.outcome(request(nodes, *parseAddedNodes(kSlowestNodes))).value_or(PlanOutcome{});
+    if (fastest.enough && (!subject.priced || fastest.comparedCost <= found.comparedCost)) return std::nullopt;
+    return Setting{kClusterAdd, addedNodesText(removed)};
+}
+
+}  // namespace
+
+std::optional<Setting> chooseNodes(PlanRunner& runner) {
+    const PlanQuestion& question = runner.question();
+    const PlanSubject& subject = *question.subject;
+    const auto sizes = ranges::find(question.axes, kClusterNodes, &Axis::path);
+    if (sizes == question.axes.end() || ranges::count(question.axes, kClusterAdd, &Axis::path) > 0) return std::nullopt;
+    const std::uint32_t nodes = subject.cluster.nodes;
+    const double fewest =
+        question.growsSizes && !subject.isJobQueue ? 1 : settingNumber(std::ranges::min(sizes->values, {}, settingNumber));
+    const RunRequest today{question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1};
+    const bool shrinks = question.choosesKinds() && question.variesOnlyNodes() && fewest < nodes &&
+                         runner.outcome(today).value_or(PlanOutcome{}).enough;
+    std::optional<Setting> chosen = shrinks ? chooseRemovedNodes(runner) : chooseAddedNodes(runner);
+    const Result<MeasuredCluster>& cluster = subject.variation->cluster(nullptr);
+    if (fewest >= nodes || !cluster || !keepsFastestNodes(*subject.file, *cluster)) return chosen;
+    return Setting{kClusterAdd, (chosen ? chosen->value + " " : "") + kSlowestNodes};
+}
+
+std::string gpuTypeNamedBy(const InstanceType& type, const std::vector<KindOfNode>& kinds) {
+    const std::string name = ' ' + lowerCase(type.name) + ' ';
+    const auto isBoundary = [&](std::size_t at) {
+        return name[at] == 'x' || std::isalnum(static_cast<unsigned char>(name[at])) == 0;
+    };
+    std::string longest;
+    for (const KindOfNode& kind : kinds) {
+        const std::size_t at = name.find(lowerCase(kind.gpuType), 1), size = kind.gpuType.size();
+        if (size > longest.size() && at != std::string::npos && isBoundary(at - 1) && isBoundary(at + size))
+            longest = kind.gpuType;
+    }
+    return longest;
+}
+
+}  // namespace loom

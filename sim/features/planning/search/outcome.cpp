@@ -1,0 +1,158 @@
+#include "sim/features/planning/search/outcome.h"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+
+#include "core/base/ranges.h"
+#include "sim/features/planning/subject/log_subject.h"
+
+namespace loom {
+
+namespace {
+
+RunQuantiles quantilesOfRuns(std::vector<double> values) {
+    std::ranges::sort(values);
+    RunQuantiles quantiles{};
+    std::ranges::transform(std::array{0.05, 0.25, 0.5, 0.75, 0.95}, quantiles.begin(),
+                           [&](double share) { return nearestRankQuantile(values, share); });
+    return quantiles;
+}
+
+double meanOfFinite(std::vector<double> values) {
+    std::erase(values, PlanOutcome::kNone);
+    return values.empty() ? PlanOutcome::kNone : mean(values);
+}
+
+ObservedOutcome observedIn(std::vector<double> values, double share) {
+    std::erase(values, PlanOutcome::kNone);
+    if (values.empty()) return {PlanOutcome::kNone, PlanOutcome::kNone, PlanOutcome::kNone};
+    std::ranges::sort(values, std::greater());
+    const double centre = mean(values);
+    double squares = 0;
+    for (const double value : values) squares += (value - centre) * (value - centre);
+    return {centre, std::sqrt(squares / std::max(1.0, static_cast<double>(values.size()) - 1)),
+            nearestRankQuantile(values, share)};
+}
+
+}  // namespace
+
+std::size_t PlanOutcome::weakestGoal() const {
+    return static_cast<std::size_t>(std::ranges::min_element(goals, {}, &GoalOutcome::met) - goals.begin());
+}
+
+std::optional<double> PlanOutcome::observedMean(const PlanQuestion& question, const std::string& metric) const {
+    for (std::size_t i = 0; i < observed.size(); ++i)
+        if (question.observed[i].name == metric && std::isfinite(observed[i].mean)) return observed[i].mean;
+    return std::nullopt;
+}
+
+bool reachesShare(std::size_t met, std::size_t runs, double share) {
+    return static_cast<double>(met) >= share * static_cast<double>(runs) - 1e-9;
+}
+
+PlanRunner::PlanRunner(const PlanQuestion& question, RunCache& cache, Progress& progress)
+    : question_(&question), cache_(&cache), progress_(&progress) {}
+
+PlanOutcome PlanRunner::summary(const RunRequest& request) const {
+    const PlanQuestion& question = *question_;
+    const PointRuns& pointRuns = cache_->pointRuns(request.point);
+    PlanOutcome outcome{request.point, pointRuns.fixed ? 0 : request.first, pointRuns.fixed ? 1 : request.count};
+    const auto valuesOf = [&](const PlanMeasure& measure, bool predicts = true) {
+        std::vector<double> values;
+        for (std::size_t i = 0; i < outcome.runs; ++i) {
+            const RunSample& sample = pointRuns.at(outcome.firstRun + i);
+            double value = cache_->value(sample, measure, question);
+            if (measure.name == kPlanCost) value *= observedShareOf(*question.subject, request.point, sample.makespan);
+            values.push_back(std::isnan(value) ? PlanOutcome::kNone
+                             : predicts
+                                 ? predictionAt(*question.subject, request.point, pointRuns.nodes, measure.error, value).value
+                                 : value);
+        }
+        return values;
+    };
+    std::vector<bool> missed(outcome.runs);
+    for (const PlanGoal& goal : question.goals) {
+        const std::vector<double> values = valuesOf(goal.measure);
+        GoalOutcome& ofGoal = outcome.goals.emplace_back(GoalOutcome{quantilesOfRuns(values)});
+        ofGoal.simulated = GoalOutcome{quantilesOfRuns(valuesOf(goal.measure, false))}.median();
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            const bool met = std::isfinite(values[i]) && goal.isMetBy(values[i]);
+            ofGoal.met += met ? 1 : 0;
+            missed[i] = missed[i] || !met;
+        }
+    }
+    const PlanMeasure end{kPlanEnd, MeasureUnit::seconds};
+    const std::vector<double> times = valuesOf(question.timeMeasure());
+    outcome.met = static_cast<std::size_t>(ranges::count(missed, false));
+    outcome.unfinished = static_cast<std::size_t>(ranges::count(valuesOf(end), PlanOutcome::kNone));
+    outcome.interval = pointRuns.fixed ? ShareInterval{outcome.share(), outcome.share()} : wilson95(outcome.met, outcome.runs);
+    outcome.enough = reachesShare(outcome.met, outcome.runs, question.share);
+    outcome.fixed = pointRuns.fixed;
+    outcome.tooSmall = pointRuns.tooSmall && pointRuns.nodes == 0;
+    outcome.nodes = pointRuns.nodes;
+    outcome.time = quantilesOfRuns(times);
+    const double longer = ModelError{.ratios = question.subject->recordedRatios}.correction(pointRuns.nodes);
+    outcome.cost = longer * meanOfFinite(valuesOf({kPlanCost}));
+    outcome.comparedCost = question.countsMonths() ? meanOfFinite(valuesOf(question.costMeasure())) : outcome.cost;
+    outcome.length = longer * meanOfFinite(valuesOf(end));
+    outcome.length *= observedShareOf(*question.subject, request.point, outcome.length);
+    if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
+    for (const PlanMeasure& measure : question.observed)
+        outcome.observed.push_back(observedIn(valuesOf(measure), question.share));
+    outcome.usualRun = outcome.firstRun + static_cast<std::size_t>(ranges::find(times, outcome.median()) - times.begin());
+    outcome.worstRun = outcome.firstRun + static_cast<std::size_t>(std::ranges::max_element(times) - times.begin());
+    if (outcome.unfinished > 0) outcome.failure = pointRuns.failures.lower_bound(outcome.firstRun)->second;
+    return outcome;
+}
+
+std::vector<PlanOutcome> PlanRunner::outcomes(const std::vector<RunRequest>& requests) {
+    std::vector<PlanOutcome> all;
+    if (!stopped()) status_ = cache_->fill(*question_->subject, requests, *progress_);
+    if (stopped()) return all;
+    all.reserve(requests.size());
+    for (const RunRequest& request : requests) all.push_back(summary(request));
+    return all;
+}
+
+std::optional<PlanOutcome> PlanRunner::outcome(const RunRequest& request) {
+    std::vector<PlanOutcome> one = outcomes({request});
+    return one.empty() ? std::nullopt : std::optional(std::move(one.front()));
+}
+
+std::optional<PlanOutcome> PlanRunner::outcomeUnlessShort(const PlanPoint& point, std::size_t runs) {
+    for (std::size_t some = std::min<std::size_t>(runs, 8);; some = std::min(runs, 2 * some)) {
+        std::optional<PlanOutcome> tried = outcome({point, 0, some});
+        if (!tried || tried->fixed || some == runs || !reachesShare(tried->met + runs - some, runs, question_->share))
+            return tried;
+    }
+}
+
+ExaminedRun PlanRunner::examine(const PlanOutcome& cell) {
+    ExaminedRun examined = cache_->examine(*question_->subject, cell.point, cell.usualRun, *progress_);
+    ranges::erase_if(examined.shortcomings, [&](const Shortcoming& each) {
+        return ranges::any_of(question_->goals, [&](const PlanGoal& goal) { return goal.measure.name == each.metric; });
+    });
+    return examined;
+}
+
+// Steps that double away from `near` until the answer is enclosed, then bisection.
+std::optional<PlanOutcome> PlanRunner::leastEnough(const PlanPoint& point, const std::string& path,
+                                                   const std::vector<std::string>& sizes, std::size_t near, std::size_t runs) {
+    const std::ptrdiff_t count = std::ssize(sizes);
+    std::ptrdiff_t tooFew = -1, enough = count, at = std::min(static_cast<std::ptrdiff_t>(near), count - 1);
+    std::optional<PlanOutcome> best;
+    for (std::ptrdiff_t stride = 1; enough - tooFew > 1; stride *= 2) {
+        std::optional<PlanOutcome> tried =
+            outcomeUnlessShort(changedPoint(point, {{path, sizes[static_cast<std::size_t>(at)]}}), runs);
+        if (!tried) return tried;
+        (tried->enough ? enough : tooFew) = at;
+        if (tried->enough || enough == count) best = std::move(tried);
+        at = enough == count ? std::min(count - 1, at + stride)
+             : tooFew < 0    ? std::max<std::ptrdiff_t>(0, at - stride)
+                             : (tooFew + enough) / 2;
+    }
+    return best;
+}
+
+}  // namespace loom

@@ -1,0 +1,43 @@
+// From a simulated value of a metric to the range in which the real one is expected.
+#pragma once
+
+#include <vector>
+
+namespace loom {
+
+struct Prediction {
+    double value = 0, low = 0, high = 0;
+};
+
+// Of a size on which the job really ran: its recorded time over the simulated one.
+struct RecordedRatio {
+    double nodes = 1, ratio = 1;
+    double recorded = 0;  // s
+    friend bool operator==(const RecordedRatio&, const RecordedRatio&) = default;
+};
+
+// resources/manual/explanations/capacity-planning.md gives the reasons and the backtest.
+struct ModelError {
+    double factor = 1;  // real values lie within it, each way, or for a log within a power of it; 1: no error is known
+    // The metric on the cluster of a log: as it was recorded, and as it is simulated. Both 0: there is no such pair.
+    double recorded = 0, replayed = 0;
+    double least = 0;  // its value if no job waited, which has no error
+    std::vector<RecordedRatio> ratios = {};
+    double recordedNodes = 0;  // of the log's cluster
+    // The metric on a cluster with room for every job.
+    struct Floors {
+        double ofLimits = 0;      // with the limits alone, as a simulation has it
+        double ofKnown = 0;       // with the downtime too
+        double ofAll = 0;         // with the unexplained waits too
+        double besideLimits = 0;  // with downtime and unexplained waits alone
+        friend bool operator==(const Floors&, const Floors&) = default;
+    } floors = {};
+
+    [[nodiscard]] bool isKnown() const { return factor > 1; }
+    // The geometric mean of the ratios, each weighted by 1 / doublings^2 from its size to this one.
+    [[nodiscard]] double correction(double nodes) const;
+    [[nodiscard]] Prediction predict(double simulated, double nodes = 0) const;
+    friend bool operator==(const ModelError&, const ModelError&) = default;
+};
+
+}  // namespace loom

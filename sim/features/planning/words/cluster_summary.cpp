@@ -1,0 +1,389 @@
+#include "sim/features/planning/words/cluster_summary.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/base/units.h"
+#include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/workload/measured_model.h"
+#include "core/scenario/workload/workload_sources.h"
+#include "sim/features/planning/subject/calibrate/log_record.h"
+#include "sim/features/planning/subject/default_question.h"
+#include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/deployment_choice.h"
+#include "sim/features/planning/words/node_phrases.h"
+#include "sim/features/planning/words/plan_evidence.h"
+#include "sim/features/planning/words/remarks.h"
+#include "sim/features/planning/words/wait_report.h"
+
+namespace loom {
+
+namespace {
+
+constexpr Text kWithKeptNodes("%1 (%2)", "kept nodes");
+constexpr Text kMayDoBetter("%1 %2, for %3; %4 may cost less and do better.");
+
+// The values as numbers, if all are quantities of one dimension; else empty.
+std::vector<double> numbersOfAxis(const Axis& axis) {
+    for (const Dimension dimension :
+         {Dimension::number, Dimension::time, Dimension::bandwidth, Dimension::bytes, Dimension::speed}) {
+        std::vector<double> numbers;
+        for (const std::string& value : axis.values)
+            if (const Result<double> number = parseQuantity(value, dimension); number && std::isfinite(*number))
+                numbers.push_back(*number);
+        if (numbers.size() == axis.values.size()) return numbers;
+    }
+    return {};
+}
+
+class ClusterSummariser {
+public:
+    ClusterSummariser(PlanResult result, const SettingNames& names)
+        : result_(std::move(result)),
+          question_(result_.question),
+          subject_(*question_.subject),
+          names_(names),
+          goal_(chartedGoal(result_)),
+          today_(todayIn(result_)),
+          axis_(question_.sizeAxis() != nullptr ? static_cast<std::size_t>(question_.sizeAxis() - question_.axes.data()) : 0) {
+        result_.question.spellsOutMetrics = true;
+    }
+
+    PlanSummary summarise(const std::optional<PlanLimit>& limit, const PlanOutcome* tried) {
+        chart(tried);
+        today_ != nullptr ? offerChanges() : offerConfigurations();
+        summary_.answer = today_ != nullptr ? answerOnLog() : result_.answer().enough ? enoughAnswer() : shortAnswer();
+        if (!result_.settled) summary_.answer = Message("So far: ") += summary_.answer;
+        summary_.trust = result_.settled ? trust(limit) : Message("This answer is preliminary.");
+        splitTime();
+        return std::move(summary_);
+    }
+
+private:
+    [[nodiscard]] const PlanGoal& goal() const { return question_.goals[goal_]; }
+    [[nodiscard]] const SummaryPoint& advised() const { return summary_.options.front().point; }
+
+    [[nodiscard]] Message withKeptNodes(const Message& name, const PlanOutcome& cell) const {
+        const Message kept = keptNodesOf(subject_, cell);
+        return kept.empty() ? name : Message(kWithKeptNodes, {name, kept});
+    }
+
+    [[nodiscard]] SummaryPoint pointOf(const PlanOutcome& cell, std::size_t source, const Message& name) const {
+        const PlanResult alone{question_, {cell}};
+        const RunQuantiles& runs = cell.goals[goal_].quantiles;
+        const Prediction model = alone.predicted(0, goal_);
+        // A size above a proven answer gets few runs, and needs no proof of its own.
+        const PlanOutcome& answer = result_.answer();
+        bool isSure = cell.interval.low >= question_.share ||
+                      (cell.met == cell.runs && cell.nodes > answer.nodes && answer.interval.low >= question_.share);
+        for (std::size_t i = 0; i < question_.goals.size(); ++i)
+            if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
+                isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
+        return {
+            static_cast<double>(cell.nodes),
+            Message::verbatim(std::to_string(cell.nodes)),
+            name,
+            {cell.goals[goal_].median(), std::min(runs.front(), model.low), std::max(runs.back(), model.high)},
+            std::isfinite(cell.comparedCost) && hasUsefulCost(question_, answer) ? costWithPeriod(question_, cell) : Message(),
+            !cell.enough ? PlanVerdict::misses
+            : isSure     ? PlanVerdict::sure
+                         : PlanVerdict::likely,
+            source};
+    }
+
+    void chart(const PlanOutcome* tried) {
+        const Axis& axis = question_.axes[axis_];
+        const std::vector<double> numbers = numbersOfAxis(axis);
+        const bool ofNodes = &axis == question_.sizeAxis();
+        summary_.axis = ofNodes           ? PlanSummary::Axis::counts
+                        : numbers.empty() ? PlanSummary::Axis::names
+                                          : PlanSummary::Axis::quantities;
+        summary_.sizeTitle = ofNodes ? Text("nodes") : Message::verbatim(axis.path);
+        summary_.metricTitle = goal().measure.isEnd() ? Text("end", "of a job") : question_.titleOf(goal().measure);
+        summary_.unit = goal().measure.isCost() && !question_.currency.empty() ? MeasureUnit::money : goal().measure.unit;
+        summary_.currency = question_.currency;
+        if (question_.showsOnClock(goal().measure)) summary_.clock = question_.begins;
+        summary_.goal = goal().limit;
+        summary_.wantsLess = goal().wantsLess();
+        for (std::size_t value = 0; value < axis.values.size(); ++value) {
+            const std::size_t cell = result_.along(result_.chosen, axis_, value);
+            if (result_.outcomes[cell].runs == 0) continue;
+            summary_.points.push_back(pointOf(result_.outcomes[cell], cell, cellLabel(result_, cell, names_)));
+            summary_.points.back().size = numbers.empty() ? static_cast<double>(value) : numbers[value];
+            summary_.points.back().tick = Message::verbatim(axis.values[value]);
+        }
+        if (tried != nullptr && tried->nodes > 0)
+            summary_.points.push_back(
+                pointOf(*tried, result_.outcomes.size() + result_.policies.size(), nodesPhrase(tried->nodes)));
+        stableSort(summary_.points, {}, &SummaryPoint::size);
+
+        const ModelError& error = goal().measure.error;
+        const double recorded = error.recordedNodes > 0  ? error.recorded
+                                : goal().measure.isEnd() ? subject_.scenario->recordedMakespan.value_or(0)
+                                                         : 0;
+        if (ofNodes && recorded > 0 && (error.recordedNodes > 0 || (subject_.assumesCluster && subject_.scenario->report.replay)))
+            summary_.record = {.size = error.recordedNodes > 0 ? error.recordedNodes : subject_.cluster.nodes,
+                               .value = {recorded, recorded, recorded}};
+    }
+
+    [[nodiscard]] const SummaryPoint* pointAt(std::size_t cell) const {
+        const auto found = ranges::find(summary_.points, cell, &SummaryPoint::source);
+        return found == summary_.points.end() ? nullptr : &*found;
+    }
+
+    // The least larger size whose whole range meets the goals, if the answer's does not.
+    [[nodiscard]] const SummaryPoint* saferSize() const {
+        const SummaryPoint& own = *pointAt(result_.chosen);
+        for (const SummaryPoint& point : summary_.points)
+            if (own.verdict == PlanVerdict::likely && question_.sizeAxis() != nullptr && point.size > own.size &&
+                point.verdict == PlanVerdict::sure && point.source < result_.outcomes.size())
+                return &point;
+        return nullptr;
+    }
+
+    void offerCell(std::optional<std::size_t> cell, const Message& remark) {
+        const SummaryPoint* point = cell ? pointAt(*cell) : nullptr;
+        if (point == nullptr) return;
+        const PlanOutcome& runs = result_.outcomes[point->source];
+        const bool isToday = question_.variesOnlyNodes() && !subject_.assumesCluster && runs.nodes == subject_.cluster.nodes;
+        summary_.offer({Message(isToday ? Text("Keep today's %1") : Text("Use %1"), {withKeptNodes(point->name, runs)}), *point,
+                        !remark.empty() || runs.fixed
+                            ? remark
+                            : Message("The goals held in %1 of %2 %3.", {runs.met, runs.runs, runNoun(question_, true)})});
+    }
+
+    void offerConfigurations() {
+        offerCell(result_.chosen, {});
+        if (const SummaryPoint* safer = saferSize()) offerCell(safer->source, Text("Its whole range meets the goal."));
+        if (result_.settled) offerCell(result_.dominating(), Text("It costs less and does better."));
+        if (summary_.options.size() == 1) offerCell(result_.rival, {});
+        if (!question_.variesOnlyNodes() || subject_.assumesCluster) return;
+        const auto today = ranges::find(summary_.points, static_cast<double>(subject_.cluster.nodes), &SummaryPoint::size);
+        if (today != summary_.points.end()) offerCell(today->source, {});
+    }
+
+    // The costs of a log's options are what they add to today's.
+    void offerChanges() {
+        const auto offer = [&](const Message& action, const PlanOutcome& cell, std::size_t source, const Message& remark) {
+            SummaryPoint point = pointOf(cell, source, nodesPhrase(cell.nodes));
+            const double added = cell.comparedCost - today_->comparedCost;
+            point.cost = cell.nodes == today_->nodes ? Message("no further cost")
+                         : cell.nodes > today_->nodes && !(added > 0)
+                             ? Message("no known price")
+                             : Message("%1 %select{less|more}2 a month", {planCostText(std::abs(added), question_), added > 0});
+            summary_.offer({action, point, remark});
+        };
+        const auto buy = [&](std::size_t cell, const Message& remark) {
+            const PlanOutcome& outcome = result_.outcomes[cell];
+            offer(purchasePhrase(subject_, outcome), outcome, cell, remark);
+        };
+        const auto doNothing = [&] {
+            offer(Text("Do nothing"), *today_, static_cast<std::size_t>(today_ - result_.outcomes.data()), {});
+        };
+        const PlanOutcome& answer = result_.answer();
+        const bool shrinks = answer.enough && answer.nodes < today_->nodes;
+        if (today_->enough) doNothing();
+        if (shrinks)
+            offer(Message("Shrink to %1", {withKeptNodes(nodesPhrase(answer.nodes), answer)}), answer, result_.chosen, {});
+        if (today_->enough || shrinks) return doNothing();
+        // A change of policy leads if it needs no nodes, or if nodes alone are not enough.
+        const std::vector<PlanOption> options = optionsOf(result_);
+        const auto offerPolicies = [&](bool leading) {
+            for (std::size_t i = 0; i < result_.policies.size(); ++i) {
+                const PlanOutcome& cell = result_.policies[i].outcome;
+                if (leading == (cell.nodes == today_->nodes || !answer.enough))
+                    offer(ranges::find(options, &cell, &PlanOption::outcome)->action, cell, result_.outcomes.size() + i, {});
+            }
+        };
+        offerPolicies(true);
+        if (answer.enough && answer.nodes > today_->nodes) buy(result_.chosen, {});
+        offerPolicies(false);
+        if (const SummaryPoint* safer = saferSize(); safer != nullptr && summary_.options.size() == 1)
+            buy(safer->source, Text("Its whole range meets the goal."));
+        doNothing();
+        if (!answer.enough && answer.nodes > today_->nodes) buy(result_.chosen, Text("This is the best that was tried."));
+    }
+
+    [[nodiscard]] Message answerOnLog() const {
+        const Message goals = goalsPhrase(question_);
+        if (today_->enough)
+            return briefest({Message("No purchase is needed to %1.", {goals}), Text("No purchase is needed to meet the goals.")});
+        if (advised().verdict == PlanVerdict::misses) return shortAnswer();
+        const Message& action = summary_.options.front().action;
+        if (advised().size < today_->nodes)
+            return Message("%1 to meet the %plural{goal|goals}2.", {action, question_.goals.size()});
+        const std::string today = summary_.valueText(today_->goals[goal_].median(), 2),
+                          then = summary_.valueText(advised().value);
+        const auto added = static_cast<std::uint32_t>(advised().size) - today_->nodes;
+        const Message shortAction = advised().source < result_.outcomes.size()
+                                        ? Message("Add %1", {nodesPhrase(added)})
+                                        : Message("Change the policy%select{| and add %2}1", {added > 0, nodesPhrase(added)});
+        Messages wordings;
+        for (const Message& each : {action, shortAction})
+            wordings.insert(wordings.end(),
+                            {Message("%1 to cut the %2 from %3 to about %4.", {each, summary_.metricTitle, today, then}),
+                             Message("%1 to meet the %plural{goal|goals}2.", {each, question_.goals.size()})});
+        return briefest(wordings);
+    }
+
+    [[nodiscard]] Message enoughAnswer() const {
+        const PlanOutcome& cell = result_.answer();
+        Messages goals;
+        for (const PlanGoal& each : question_.goals) goals.push_back(goalPhrase(each, question_, cell.nodes == 1));
+        const Message name = withKeptNodes(cellPhrase(result_, result_.chosen, names_), cell);
+        const Message meet("%select{meet|meets}1 the %plural{goal|goals}2", {cell.nodes == 1, goals.size()});
+        const Text withCost("%1 %2, for %3.", "not enough"), alone("%1 %2.", "not enough");
+        Messages wordings;
+        const Message choice = deploymentChoice(result_), &cost = advised().cost;
+        for (const Message& subject : {name, cellPhrase(result_, result_.chosen, names_)})
+            for (const Message& aim : {joinAsList(goals), meet}) {
+                if (!cost.empty()) wordings.push_back({withCost, {subject, aim, cost}});
+                wordings.push_back({alone, {subject, aim}});
+            }
+        if (!choice.empty() && question_.axes.size() == 1)
+            wordings = {cost.empty() ? Message("%1.", {choice}) : Message("%1, for %2.", {choice, cost})};
+        if (result_.settled && result_.dominating() && !cost.empty())
+            wordings.insert(wordings.begin(), {kMayDoBetter, {name, joinAsList(goals), cost, betterName()}});
+        wordings.emplace_back(Text("The first option below meets the goals."));
+        return briefest(wordings);
+    }
+
+    [[nodiscard]] Message betterName() const { return cellLabel(result_, result_.dominating().value_or(0), names_); }
+
+    [[nodiscard]] Message shortAnswer() const {
+        Messages wordings;
+        const bool onlySize = question_.axes.size() == 1 && question_.sizeAxis() != nullptr && result_.answer().nodes > 0;
+        const Message largest = nodesPhrase(std::ranges::max(result_.outcomes, {}, &PlanOutcome::nodes).nodes);
+        for (const Message& goals : {goalsPhrase(question_), Message("meet the %plural{goal|goals}1", {question_.goals.size()})})
+            wordings.push_back(
+                result_.settled && result_.openGoal()
+                    ? Message("The log cannot tell what it takes to %1.", {goals})
+                    : Message("%select{Nothing that was tried|No size up to %2}1 is enough to %3.", {onlySize, largest, goals}));
+        if (const Message none = deploymentChoice(result_); !none.empty())
+            wordings.insert(wordings.begin(), Message("%1.", {none}));
+        return briefest(wordings);
+    }
+
+    // How far the advised option may be off.
+    [[nodiscard]] Message rangeSentence() const {
+        const SummaryPoint& point = advised();
+        const PlanOutcome& cell = point.source < result_.outcomes.size()
+                                      ? result_.outcomes[point.source]
+                                      : result_.policies[point.source - result_.outcomes.size()].outcome;
+        const Message range = summary_.rangeText(point.value);
+        const SummaryPoint* safer = point.source == result_.chosen ? saferSize() : nullptr;
+        const Message safe = safer != nullptr ? Message("; %1 are safer", {safer->name}) : Message();
+        if (goal().measure.error.isKnown() && !range.empty()) {
+            const bool mayGainLittle = today_ != nullptr && point.value.high > 0.8 * today_->goals[goal_].median();
+            return Message("Expect %1, so %select{the goal has a margin|the goal may be missed|it may help only a little}2%3.",
+                           {range,
+                            point.verdict == PlanVerdict::sure ? 0
+                            : mayGainLittle                    ? 2
+                                                               : 1,
+                            safe});
+        }
+        if (!cell.fixed)
+            return Message("That held in %1 of %2 simulated %3%select{|, which are too few to prove %5}4%6.",
+                           {cell.met, cell.runs, runNoun(question_, true), cell.interval.low < question_.share,
+                            percentPhrase(question_.share), safe});
+        if (summary_.record && point.size == summary_.record->size && point.value.value == summary_.record->value.value)
+            return Message("The log records %1.", {summary_.valueText(point.value)});
+        return Message("The simulation gives %1%select{; nothing is random, so it is as exact as its inputs|}2.",
+                       {summary_.valueText(point.value), subject_.record != nullptr});
+    }
+
+    [[nodiscard]] Message whyShortSentence(const std::optional<PlanLimit>& limit) const {
+        const PlanOutcome& best = result_.answer();
+        const SummaryPoint& point = *pointAt(result_.chosen);
+        const Message range = subject_.record != nullptr ? summary_.rangeText(point.value) : Message();
+        const Message atBest =
+            range.empty() ? Message("At best, %1 %2.", {point.name, shortOfGoalsPhrase(question_, best, best.nodes == 1)})
+                          : Message("At best, %1 give %2.", {point.name, range});
+        const Message cause = limit ? limitSentence(result_, *limit) : Message();
+        return joinSentences(
+            {atBest, cause.empty() && subject_.waits ? Message("%1.", {waitVerdict(subject_.waits->all)}) : cause});
+    }
+
+    // Notes that would change the decision go into the line, and the others become warnings.
+    [[nodiscard]] Message trust(const std::optional<PlanLimit>& limit) {
+        const bool isMet = advised().verdict != PlanVerdict::misses;
+        Messages sentences{isMet ? rangeSentence() : whyShortSentence(limit), unexplainedBacklogSentence(subject_)};
+        if ((!isMet || advised().source == result_.chosen) && !result_.shortcomings.empty())
+            sentences.push_back(Message("%select{There,|But}3 %select{in a typical run |}2%1.",
+                                        {joinAsList(result_.shortcomings), result_.answer().fixed, isMet}));
+        if (isMet && today_ != nullptr && advised().source < result_.outcomes.size())
+            sentences.push_back(hiddenGroupSentence(question_, result_.outcomes[advised().source]));
+        if (today_ == nullptr && !summary_.answer.contains(kMayDoBetter) && result_.dominating())
+            sentences.push_back(Message("With %1, it may cost less and do better.", {betterName()}));
+        if (today_ == nullptr) sentences.push_back(fewerNodesSentence(result_));
+        if (isMet && today_ == nullptr && !summary_.answer.contains(kWithKeptNodes))
+            if (const Message kept = keptNodesOf(subject_, result_.answer()); !kept.empty())
+                sentences.push_back(Message("Keep %1.", {kept}));
+        if (isMet && today_ == nullptr && subject_.isMixed && result_.answer().nodes > subject_.cluster.nodes)
+            for (const Message& added : addedNodesSentences(subject_, result_.answer())) summary_.warnings.push_back(added);
+        sentences.push_back(modelSentence(*subject_.file));
+        // The window opens a workflow under fifo, and the command line under heft.
+        const bool leadsWithOrder = subject_.file->scheduler.name == "fifo" && hasWorkloadSource<FileReference>(*subject_.file) &&
+                                    subject_.scenario->work.kind == WorkKind::graph && !subject_.scenario->report.replay;
+        if (leadsWithOrder) sentences.push_back(orderOfPlan(result_));
+        if (question_.assumesGoals) sentences.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
+        const Message assumed = question_.assumesGoals ? assumedGoalSentence(subject_) : Message();
+        for (const Message& note : notesOnAnswer(result_))
+            if (note.is(kLostFailures) || note.is(kFewRunsAffordable) || (note.is(kFewerNotTried) && result_.isCutShort))
+                sentences.push_back(note);
+            else if (note != assumed)
+                summary_.warnings.push_back(note);
+        if (today_ != nullptr && subject_.record) summary_.warnings.push_back(variationSentence(subject_.record->jobs));
+        summary_.warnings.push_back(assumedClusterSentence(subject_));
+        // The order of a queue is its policy, which the user has stated or the log has shown.
+        const bool hasPolicy = subject_.isJobQueue && subject_.file->scheduler != ScenarioFile{}.scheduler;
+        for (const Message& caveat : caveatsOnAnswer(result_))
+            if (!(hasPolicy || leadsWithOrder) || caveat != orderOfPlan(result_)) summary_.warnings.push_back(caveat);
+        for (const SummaryPoint& point : summary_.points)
+            if (point.source < result_.outcomes.size() && result_.outcomes[point.source].nodes == 0 &&
+                !result_.outcomes[point.source].tooSmall)
+                summary_.warnings.push_back(
+                    Message(Text("With %1: %2", "plan"), {point.name, result_.outcomes[point.source].failure}));
+        return joinSentences(sentences);
+    }
+
+    void splitTime() {
+        summary_.partsTitle = subject_.waits ? Text("Why jobs waited") : Text("Where the time goes");
+        summary_.parts = result_.timeParts;
+        if (!subject_.waits) return;
+        constexpr Text kCauses[kWaitCauses]{Text("too few nodes were free"), Text("limits on users and queues"),
+                                            Text("nodes were held for a wide job"), Text("downtime"),
+                                            Text("the log does not say")};
+        summary_.parts.clear();
+        for (std::size_t cause = 0; cause < kWaitCauses; ++cause)
+            summary_.parts.push_back({kCauses[cause], subject_.waits->all.seconds[cause]});
+    }
+
+    PlanResult result_;
+    const PlanQuestion& question_;
+    const PlanSubject& subject_;
+    const SettingNames& names_;
+    std::size_t goal_;
+    const PlanOutcome* today_;  // null unless the question is about the size of a log's cluster
+    std::size_t axis_;          // the one that the chart follows
+    PlanSummary summary_;
+};
+
+}  // namespace
+
+std::size_t chartedGoal(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    if (const PlanOutcome* today = todayIn(result)) return goalToAdviseOn(question, *today);
+    if (const PlanOutcome& answer = result.answer(); !answer.enough && !answer.goals.empty()) return answer.weakestGoal();
+    return question.timeGoal() != nullptr ? static_cast<std::size_t>(question.timeGoal() - question.goals.data()) : 0;
+}
+
+PlanSummary summaryOf(const PlanResult& result, const std::optional<PlanLimit>& limit, const SettingNames& names,
+                      const PlanOutcome* tried) {
+    return ClusterSummariser(result, names).summarise(limit, tried);
+}
+
+}  // namespace loom

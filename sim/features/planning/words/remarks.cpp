@@ -1,0 +1,268 @@
+#include "sim/features/planning/words/remarks.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "core/base/ranges.h"
+#include "core/model/platform/edge_devices.h"
+#include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/operations/recorded_stays.h"
+#include "core/scenario/scheduler_choice.h"
+#include "core/scenario/sites/deployment.h"
+#include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/scheduler.h"
+#include "core/systems/system.h"
+#include "sim/features/planning/subject/round_values.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kNoticeableFactor = 1.05;
+
+// "the job is done at 5:48 and p95(wait) is 7 min", of the usual run.
+Message standingClause(const PlanQuestion& question, const PlanOutcome& cell) {
+    Messages parts;
+    for (std::size_t i = 0; i < cell.goals.size(); ++i) {
+        const PlanGoal& goal = question.goals[i];
+        const Message value = planValueText(cell.goals[i].median(), goal.measure, question);
+        addOnce(parts, goal.measure.isEnd() ? Message("the job %select{is done at|takes}2 %1", {value, goal.clock.empty()})
+                                            : Message(Text("%1 is %2", "plan"), {question.titleOf(goal.measure), value}));
+    }
+    return joinAsList(parts);
+}
+
+Message remarkOnCell(const PlanQuestion& question, const PlanOutcome& cell) {
+    if (cell.unfinished == cell.runs) return {};
+    if (cell.fixed) return Message("That is %select{not enough|enough}1.", {cell.enough});
+    if (cell.unfinished == 0) return {Text("Usually %1.", "plan"), {standingClause(question, cell)}};
+    return Message("%1 of %2 %3 do not finish: %4.", {cell.unfinished, cell.runs, runNoun(question, true), cell.failure});
+}
+
+bool hasUsualRun(const PlanOutcome& cell) { return cell.runs > 0 && std::isfinite(cell.median()); }
+
+// Compares today's cluster with one of ten more nodes, which is the first question about a log.
+Message todayAndMoreSentence(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    if (!subject.isJobQueue || !result.question.variesOnlyNodes()) return {};
+    const auto ofSize = [&](double nodes) {
+        return ranges::find_if(result.outcomes,
+                               [&](const PlanOutcome& each) { return each.nodes == nodes && hasUsualRun(each); });
+    };
+    const auto today = ofSize(subject.cluster.nodes), more = ofSize(tenNodesMore(subject));
+    if (today == result.outcomes.end() || more == result.outcomes.end()) return {};
+    return Message("With today's %1 %2; with %3 more %4.", {nodesPhrase(today->nodes), standingClause(result.question, *today),
+                                                            more->nodes - today->nodes, standingClause(result.question, *more)});
+}
+
+// A size that costs less than the answer's, or else the one from which more nodes hardly help.
+Message otherSizeSentence(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    const PlanOutcome *cheapest = &result.answer(), *fastest = cheapest, *largest = cheapest;
+    for (const PlanOutcome& cell : result.outcomes) {
+        if (!hasUsualRun(cell)) continue;
+        if (cell.enough && cell.comparedCost < cheapest->comparedCost) cheapest = &cell;
+        if (cell.median() < fastest->median()) fastest = &cell;
+        if (cell.nodes > largest->nodes) largest = &cell;
+    }
+    const bool isCheapest = question.objective && question.objective->isCost();
+    if (!isCheapest && !result.dominating() && cheapest->comparedCost * kNoticeableFactor < result.answer().comparedCost)
+        return Message(
+            "With %1 the goals %select{seem to be|are}3 met too, and for less: %2.",
+            {nodesPhrase(cheapest->nodes), costWithPeriod(question, *cheapest), cheapest->interval.low >= question.share});
+    std::uint32_t knee = fastest->nodes;
+    for (const PlanOutcome& cell : result.outcomes)
+        if (hasUsualRun(cell) && cell.median() <= fastest->median() * kNoticeableFactor) knee = std::min(knee, cell.nodes);
+    if (knee == largest->nodes || question.subject->isJobQueue) return {};
+    if (question.countsMonths() && question.timeMeasure().isEnd()) return {};  // a steady load ends when its input does
+    return Message("Beyond %1, no size tried gains over 5 %.", {nodesPhrase(knee)});
+}
+
+Message planningOnceSentence(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    const PlanPoint& point = result.answer().point;
+    const auto choosesScheduler = [](const Axis& axis) { return axis.path == kPlanScheduler && axis.values.size() > 1; };
+    if (subject.file->system || ranges::any_of(result.question.axes, choosesScheduler) ||
+        quantityAt(point, kClusterMttf, Dimension::time, subject.cluster.mttf) == 0)
+        return {};
+    std::vector<Spec> used = schedulersInUse(*subject.file);
+    if (const auto set = ranges::find(point, kPlanScheduler, &Setting::path); set != point.end())
+        if (const Result<Spec> spec = parseSpec(set->value)) used = {*spec};
+    for (const Spec& spec : used)
+        if (const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(spec); scheduler && (*scheduler)->isStatic())
+            return Message("%1 plans once, before any node fails; an online scheduler such as fifo may need fewer nodes.",
+                           {spec.name});
+    return {};
+}
+
+// Empty if the configuration has the stated failures as they are.
+Message changedFailuresSentence(const PlanSubject& subject, const PlanOutcome& cell) {
+    const FailurePlan& stated = subject.file->failures;
+    if (stated.empty() || cell.nodes == 0 || cell.nodes >= subject.cluster.nodes) return {};
+    PlanPoint size = cell.point;
+    ranges::erase_if(size, [](const Setting& each) { return each.path != kClusterNodes && each.path != kClusterAdd; });
+    const Result<ScenarioFile> file = scenarioOfRun(subject, size, 0);
+    if (!file || file->failures == stated) return {};
+    const auto count = [](const FailurePlan& plan) {
+        return plan.crashes.size() + plan.random.size() + plan.slowdowns.size() + plan.cuts.size() + plan.randomCuts.size() +
+               plan.partitions.size() + plan.pauses.size() + plan.restarts.size() + plan.taskErrors.size() +
+               plan.stragglers.size() + plan.corruption.size();
+    };
+    const std::size_t lost = count(stated) - std::min(count(stated), count(file->failures));
+    return lost == 0 ? Message("Failures of nodes that this cluster lacks happen to other nodes.")
+                     : Message(kLostFailures, {lost, count(stated)});
+}
+
+// A configuration that empties the batteries early would look fast and cheap.
+bool mayOverlookDroppedTasks(const PlanQuestion& question) {
+    const Scenario& scenario = *question.subject->scenario;
+    const auto mayGoDown = [](const EdgeDevice& device) { return device.power.wattHours > 0 || !device.leaves.isNever(); };
+    const auto countsThem = [](const PlanGoal& goal) {
+        return goal.measure.name == "dropped" || goal.measure.name == "missedDeadlines";
+    };
+    const EdgeDevices* devices = scenario.platform->edgeDevices();
+    return devices != nullptr && ranges::any_of(devices->all(), mayGoDown) && ranges::none_of(question.goals, countsThem);
+}
+
+}  // namespace
+
+Messages notesOnAnswer(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    const PlanSubject& subject = *question.subject;
+    const PlanOutcome& answer = result.answer();
+    Messages notes;
+    if (question.assumesGoals) notes.push_back(assumedGoalSentence(subject));
+    if (const SystemPlan* system = subject.scenario->system.get();
+        system != nullptr && !system->stays.empty() && keepsRecordedStays(*subject.file) && question.sizeAxis() != nullptr)
+        notes.push_back(
+            Message("The log's own executors are paid only while they existed, and those of other sizes for the whole run."));
+    if (const auto cores = ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
+        notes.push_back(Message("A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2",
+                                {cores->value, settingNumber(cores->value) == subject.leastCores}));
+    const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
+    if (question.byPrices && (usesExamples(*subject.scenario) || ranges::any_of(answer.point, namesExample)))
+        notes.push_back(Message("The prices are examples."));
+    if (!question.byPrices && ranges::count(question.axes, kDeploymentPath, &Axis::path) > 0)
+        notes.push_back(
+            Message("Without prices, all nodes cost the same and traffic is free; try the prices example:multi-cloud."));
+    const auto movesFailures = [&](const PlanOutcome& cell) { return !changedFailuresSentence(subject, cell).empty(); };
+    if (Message changed = changedFailuresSentence(subject, answer); !changed.empty())
+        notes.push_back(std::move(changed));
+    else if (!subject.file->failures.crashes.empty() && ranges::any_of(result.outcomes, movesFailures))
+        notes.emplace_back(kMovedFailures);
+    if (question.limitsEnd() && subject.run != nullptr && subject.scenario->work.arrives &&
+        subject.scenario->graph->edgeCount() == 0)
+        notes.push_back(Message("Tasks keep their recorded submission times, however large or fast the cluster is."));
+    if (mayOverlookDroppedTasks(question))
+        notes.push_back(
+            Message("Times leave out the requests of devices that have left or run out of battery; add the goal 'dropped < 1' to "
+                    "count them."));
+    if (result.settled && answer.enough && answer.interval.low < question.share)
+        notes.push_back(answer.runs == question.maxRuns && answer.runs < kMaxRunsOfCell && question.share < 1
+                            ? Message("More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.")
+                            : Message("A larger configuration is safer."));
+    if (const Axis* size = question.sizeAxis();
+        size != nullptr && answer.enough && !result.rival && (!question.growsSizes || result.isCutShort)) {
+        const auto axis = static_cast<std::size_t>(size - question.axes.data());
+        const double cores = quantityAt(answer.point, kClusterCores, Dimension::number, subject.cluster.cores);
+        if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
+            notes.emplace_back(kFewerNotTried);
+    }
+    if (result.isCutShort) notes.emplace_back(kFewRunsAffordable);
+    return notes;
+}
+
+Messages remarksOnAnswer(const PlanResult& result, const SettingNames& names) {
+    const PlanQuestion& question = result.question;
+    const Message today = todayAndMoreSentence(result);
+    Messages all{today};
+    if (!result.answer().enough) return all;
+    if (!result.answer().fixed) all.push_back(remarkOnCell(question, result.answer()));
+    if (question.axes.size() != 1 || question.axes[0].path == kDeploymentPath) return all;
+    for (const std::size_t near : {result.chosen - 1, result.chosen + 1}) {
+        if (near >= result.outcomes.size() || near == result.rival) continue;
+        const PlanOutcome& cell = result.outcomes[near];
+        const bool isSaid = !today.empty() && cell.nodes == question.subject->cluster.nodes;
+        if (!cell.enough && cell.runs > 0 && !isSaid)
+            all.push_back(cellSentence(question, cellPhrase(result, near, names), cell));
+    }
+    if (question.variesOnlyNodes() && hasUsualRun(result.answer())) all.push_back(otherSizeSentence(result));
+    return all;
+}
+
+ReportSection describeCell(const PlanQuestion& question, const Message& name, const PlanOutcome& cell) {
+    ReportSection section;
+    section.lines({cellSentence(question, name, cell), remarkOnCell(question, cell)});
+    return section;
+}
+
+ReportSection describeRuns(const PlanResult& result, const SettingNames& names) {
+    const PlanOutcome& answer = result.answer();
+    ReportSection section;
+    if (result.steady()) {
+        section.lines({Text("One run per column"), Text("Nothing is random, so every other seed gives the same run.")});
+        return section;
+    }
+    section.line(Message(Text("%1 %2 simulated", "plan"), {result.runs, runNoun(result.question, true)}));
+    section.line(Message("With %1 the share lies between %2 and %3 (95 % interval).",
+                         {cellLabel(result, result.chosen, names), percentPhrase(answer.interval.low),
+                          percentPhrase(std::min(1.0, std::ceil(answer.interval.high * 100 - 1e-9) / 100))}));
+    if (answer.firstRun > 0) section.line(Message("It comes from %1 runs that had no part in the choice.", {answer.runs}));
+    return section;
+}
+
+Message orderOfPlan(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    if (subject.file->system || subject.tasks == 0 || ranges::count(result.answer().point, kPlanScheduler, &Setting::path) > 0)
+        return {};
+    return orderSentence(*subject.scenario);
+}
+
+Messages caveatsOnAnswer(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    const PlanPoint& point = result.answer().point;
+    const auto setsMemory = [](const Setting& each) {
+        return each.path.starts_with("platform") && each.path.ends_with("memory");
+    };
+    Messages all;
+    if (const double speed = quantityAt(point, kClusterSpeed, Dimension::speed, subject.cluster.speed);
+        hasWorkloadSource<FileReference>(*subject.file) && speed != 1e9)
+        all.push_back(Message("Durations in a file count for cores of 1 Gflop/s; these have %1.",
+                              {formatQuantity(speed, Dimension::speed)}));
+    const auto variesSpeed = [](const Axis& axis) { return axis.path == kClusterSpeed || axis.path == "platform.speed"; };
+    bool needsDevices = false;
+    for (std::size_t task = 0; task < subject.scenario->graph->taskCount() && !needsDevices; ++task)
+        needsDevices = !subject.scenario->graph->accelerator(TaskId(task)).empty();
+    if (needsDevices && ranges::any_of(result.question.axes, variesSpeed))
+        all.push_back(Message("The speed is that of the cores, so tasks on GPUs take as long as before."));
+    if (subject.taskMemory > 0 && quantityAt(point, kClusterMemory, Dimension::memory, subject.cluster.memory) == 0 &&
+        ranges::none_of(point, setsMemory))
+        all.push_back(Message("Memory is taken to be unlimited; a task needs up to %1.",
+                              {formatQuantity(subject.taskMemory, Dimension::memory)}));
+    if (Message once = planningOnceSentence(result); !once.empty()) all.push_back(std::move(once));
+    if (subject.cluster.routesChange) all.push_back(Message("Transfers take the shortest routes, not this cluster's own."));
+    if (Message order = orderOfPlan(result); !order.empty()) all.push_back(std::move(order));
+    return all;
+}
+
+Message assumedGoalSentence(const PlanSubject& subject) {
+    return Message("No goal was given, so this assumes %hint{--goal }'%1'.", {usualGoal(subject)});
+}
+
+Message assumedClusterSentence(const PlanSubject& subject) {
+    if (!subject.assumesCluster) return {};
+    if (const double recorded = subject.scenario->recordedMakespan.value_or(0);
+        recorded > 0 && subject.scenario->report.isOfOneRun())
+        return Message(
+            "The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any "
+            "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
+            {formatDuration(recorded), subject.cores, formatDuration(subject.makespan, 3, recorded),
+             subject.cluster.workersAreCores()});
+    return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
+                   {subject.cluster.nodes, subject.cores});
+}
+
+}  // namespace loom

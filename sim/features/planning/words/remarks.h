@@ -1,0 +1,32 @@
+// What a plan for a cluster says beside its answer, a sentence each.
+#pragma once
+
+#include "core/io/report/report.h"
+#include "sim/features/planning/words/sentence.h"
+
+namespace loom {
+
+inline constexpr Text kLostFailures("This cluster lacks what %1 of the %2 stated failures name, so they are left out.");
+inline constexpr Text kFewRunsAffordable("Few runs were affordable%hint{; --runs buys more}.");
+inline constexpr Text kFewerNotTried("Fewer nodes were not tried.");
+
+// Warnings that qualify the answer. Machine-readable output includes them.
+Messages notesOnAnswer(const PlanResult& result);
+// How the usual run ends, and where one value is varied, how today's cluster and the configurations beside the answer do.
+Messages remarksOnAnswer(const PlanResult& result, const SettingNames& names = {});
+// The sentence on a configuration that is called `name`; then whether it is enough, how its usual run ends, or how many do not
+// end.
+ReportSection describeCell(const PlanQuestion& question, const Message& name, const PlanOutcome& cell);
+// How many runs were simulated, and how sure that makes the answer.
+ReportSection describeRuns(const PlanResult& result, const SettingNames& names);
+// Where the model of the answer's cluster may mislead, the gravest first.
+Messages caveatsOnAnswer(const PlanResult& result);
+// The first of them: the order in which tasks start. Empty under a system, and where the question sets the scheduler.
+Message orderOfPlan(const PlanResult& result);
+
+// Says which goals stand in for the user's.
+Message assumedGoalSentence(const PlanSubject& subject);
+// Empty unless the cluster is a default, or was inferred from a log.
+Message assumedClusterSentence(const PlanSubject& subject);
+
+}  // namespace loom
