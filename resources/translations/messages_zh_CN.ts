@@ -5252,6 +5252,8 @@
   <translation>记录中的运行在 %2 个核上用了 %1，这里需要 %3；假设任务耗时不随核数变化。%select{%hint{“clusterloom analyze”会尝试其他核数。}|}4</translation></message>
 <message><source>The recorded tasks also waited for something that is not replayed, such as a queue.</source>
   <translation>记录中的任务还等待过未回放的东西，例如队列。</translation></message>
+<message><source>The recorded waits%select{|. Limits that you have not stated are inferred, and may be chance}1:</source>
+  <translation>记录的等待%select{|。未经说明的限额是推断出来的，可能只是巧合}1：</translation></message>
 <message><source>The reduces from %task on may begin: %1 of the %2 maps are done.</source>
   <translation>从 %task 起的 reduce 可以开始：%2 个 map 已完成 %1 个。</translation></message>
 <message><source>The replica on %node computes from %1 to %2. Steps: %3, each with decodes: %4, prefills: %5, prefill tokens: %6.</source>
@@ -5492,6 +5494,8 @@
   <translation>这是试过的最好配置。</translation></message>
 <message><source>This is the error that remains after the fit to your benchmark.</source>
   <translation>这是按你的基准测试拟合后剩余的误差。</translation></message>
+<message><source>This platform keeps its first nodes, which need not be the fastest.</source>
+  <translation>此平台保留靠前的节点，它们未必最快。</translation></message>
 <message><source>This range is assumed%hint{; a plan with --benchmark measures it}.</source>
   <translation>此范围是假设的%hint{；规划时用 --benchmark 可以实测}。</translation></message>
 <message><source>This range is from published measurements of %select{dense models on one GPU|dense models on several GPUs|hybrid models|mixtures of experts|models with latent attention on engines since mid-2025}1%select{|, and is widened for this hardware}2%hint{; a plan with --benchmark narrows it}.</source>
@@ -6472,6 +6476,8 @@
   <translation>跟在 %1 之后的大小（如 '1 MB'）</translation></message>
 <message><source>a slow-down needs a 'factor' of at least 1: how many times slower</source>
   <translation>降速需要不小于 1 的 'factor'：用时是原来的几倍</translation></message>
+<message><source>a smaller size lacks what a failure names, so it happens to other nodes or is left out</source>
+  <translation>较小的规模没有故障所指的对象，因此故障改发生在其他节点上，或被略去</translation></message>
 <message><source>a solution could remove the invariants that the skeleton declares; move them into a file, and name it under the program's key 'invariants'</source>
   <translation>解答可以删除代码框架中声明的不变式；请把它们移入单独的文件，并在程序的“invariants”键中指定该文件</translation></message>
 <message><source>a span of time is written 'zoom: 2 s .. 3 s'</source>

@@ -313,14 +313,16 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
             settings.push_back(sized.back());
     Result<ScenarioFile> changed = variation.with(settings);
     const std::string typed = std::string(kFailPath) + "=";
-    // A failure names a node of the whole cluster, which a smaller one may lack.
-    if (!changed && changed.error().place.starts_with(typed) && size != settings.end()) {
+    // A failure may name a node of the whole cluster that a smaller one lacks. Nodes that are chosen are chosen after it.
+    const bool choosesNodes = overrides.sets(kFailPath) && ranges::count(settings, kClusterAdd, &Setting::path) > 0;
+    if (size != settings.end() && (changed ? choosesNodes : changed.error().place.starts_with(typed))) {
         std::vector<Setting> before = settings, after = settings;
         ranges::erase_if(before, isClusterSetting);
         ranges::erase_if(after, [](const Setting& each) { return !isClusterSetting(each); });
         if (const Result<ScenarioFile> whole = variation.with(before)) {
+            if (!changed)
+                caller.warn(Message("this size lacks what a failure names, so it happens to other nodes or is left out"));
             changed = ScenarioVariation(*whole).with(after);
-            caller.warn(Message("this size lacks what a failure names, so it happens to other nodes or is left out"));
         }
     }
     if (!changed && changed.error().place.starts_with(typed))

@@ -177,7 +177,7 @@ TEST(AnalyzeALog, AnotherSizeOrSchedulerDoesNotChangeWhatTheLogRecorded) {
         return output.substr(0, output.find('\n'));
     };
     EXPECT_TRUE(firstLineOf("").starts_with("The log records a mean wait of 100 s")) << firstLineOf("");
-    EXPECT_EQ(firstLineOf(" --nodes 12"), firstLineOf(""));
+    EXPECT_EQ(firstLineOf(" --nodes 12"), firstLineOf("").insert(firstLineOf("").find('.'), " on its own 4 nodes"));
     EXPECT_EQ(firstLineOf(" --scheduler fifo"), firstLineOf(""));
 }
 

@@ -158,7 +158,7 @@ std::vector<std::vector<std::string>> ReportTable::texts(std::size_t maxRows, co
     for (const ReportColumn& column : columns)
         if (column.title) lines.back().push_back(column.title->render(locale));
     const std::size_t shown = std::min(size(), maxRows), first = keepsLastRows ? size() - shown : 0;
-    // The durations of a column, from a second on, take the unit of the shortest.
+    // The durations of a column, from a second on, share a unit.
     std::vector<std::vector<std::pair<double, std::size_t>>> durations(lines.front().size());  // with their lines
     for (std::size_t r = first; r < first + shown; ++r) {
         const ReportRow cells = row(r);
@@ -172,7 +172,8 @@ std::vector<std::vector<std::string>> ReportTable::texts(std::size_t maxRows, co
     }
     for (std::size_t c = 0; c < durations.size(); ++c) {
         const double shortest = durations[c].empty() ? 0 : std::ranges::min(durations[c]).first;
-        for (const auto& [value, line] : durations[c]) lines[line][c] = formatDuration(value, 4, shortest);
+        for (const auto& [value, line] : durations[c])
+            lines[line][c] = formatDuration(value, 4, usualTime > 0 ? usualTime : shortest);
     }
     return lines;
 }

@@ -111,6 +111,7 @@ public:
     Message caption;                        // a line above it
     std::size_t maxPrintedRows = SIZE_MAX;  // a terminal prints at most this many, and says so
     Message whereAllRowsAre;                // ends that remark; empty: "--json has all"
+    double usualTime = 0;                   // s; durations take its unit. 0: that of the shortest in their column
     std::optional<std::size_t> markedRow;   // the answer, which a window selects
     // Of a table that a run offers by name. A terminal and JSON leave out a folded one unless it is asked for.
     std::string name;

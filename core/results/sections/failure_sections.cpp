@@ -124,6 +124,7 @@ ReportSection timeSplitSection(const RunSectionInput& input) {
     section.data["capacitySplit"] =
         ReportValue::object({{"useful", useful}, {"wasted", time.lost}, {"idle", idle}, {"down", time.down}});
     if (metrics.makespan <= 0) return section;
+    path.usualTime = metrics.makespan;
     section.table(std::move(path));
     // Tasks that only communicated would be reported as idle.
     if (const SystemPlan* plan = input.scenario().system.get();

@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/scenario/cluster/kept_nodes.h"
+#include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/words/sentence.h"
@@ -63,7 +64,10 @@ ReportSection workersSection(const RunAnalysis& analysis) {
     section.table(std::move(table));
     const Message kept = keptNodesSentence(analysis);
     section.line(kept);
-    if (!kept.empty() && analysis.curve.back().workers > analysis.own.workers)
+    const Scenario& scenario = *analysis.run->scenario;
+    const bool isBuilt = std::holds_alternative<Spec>(scenario.file.platform);
+    if (!kept.empty() && isBuilt) section.line(Message("This platform keeps its first nodes, which need not be the fastest."));
+    if (!isBuilt && analysis.curve.back().workers > analysis.own.workers && nodeKindsOf(*scenario.platform, true).size() > 1)
         section.line(Message("Larger sizes add copies of the present %1 nodes in turn.", {analysis.own.workers}));
     if (ranges::any_of(analysis.curve, [](const WorkerPoint& point) { return point.movesFailures; }))
         section.line(kMovedFailures);
@@ -113,9 +117,6 @@ ReportSection limitSection(const RunAnalysis& analysis) {
     const std::span<const StepTotal> steps = analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps;
     const std::size_t shown = steps.size() <= kShownSteps + 1 ? steps.size() : kShownSteps;
     const double all = sumOfSteps(steps);
-    const auto workText = [&](double time) {
-        return formatDuration(time, 3, analysis.isOfLoad() ? steps.front().seconds : analysis.own.time);
-    };
     const auto isOneTask = [&](const StepTotal& step) {
         return step.tasks == 1 && graph.name(step.longest).find(step.name) != std::string_view::npos;
     };
@@ -127,14 +128,14 @@ ReportSection limitSection(const RunAnalysis& analysis) {
                        {"", titleIf(hasKinds, Text("longest task"))}});
     const auto share = [&](double time) { return all > 0 ? formatNumber(std::round(100 * time / all)) + " %" : kNoFigure; };
     for (const StepTotal& step : steps.first(shown))
-        table.add({shortStepName(step.name), step.tasks, workText(step.seconds), share(step.seconds),
+        table.add({shortStepName(step.name), step.tasks, analysis.timeText(step.seconds), share(step.seconds),
                    isOneTask(step)
                        ? ReportCell::absent()
-                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), workText(step.longestSeconds)})});
+                       : Message("%1 (%2)", {shortStepName(graph.name(step.longest)), analysis.timeText(step.longestSeconds)})});
     std::size_t otherTasks = 0;
     for (const StepTotal& step : steps.subspan(shown)) otherTasks += step.tasks;
     if (const double time = sumOfSteps(steps.subspan(shown)); shown < steps.size())
-        table.add({Message("%1 others", {steps.size() - shown}), otherTasks, workText(time), share(time)});
+        table.add({Message("%1 others", {steps.size() - shown}), otherTasks, analysis.timeText(time), share(time)});
     table.caption = limitCaption(analysis);
     ReportSection section;
     section.table(std::move(table));
@@ -175,6 +176,7 @@ Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
 
 ReportSection changesSection(const RunAnalysis& analysis) {
     ReportTable table({{"change", Text("what would help")}, {"time", Text("time")}, {"gain", Text("gain")}, {"set"}});
+    table.usualTime = analysis.own.time;
     for (const Improvement& change : analysis.changes) {
         ReportValue settings;
         for (const Setting& setting : change.settings) settings[setting.path] = setting.value;
@@ -305,7 +307,10 @@ Report analysisReport(const RunAnalysis& analysis) {
     if (analysis.recordedWaits) {  // they say more than the largest jobs do
         const ReportSection causes = waitCausesSection(*analysis.recordedWaits);
         report[2].blocks.clear();
-        report[2].table(waitCausesTable(*analysis.recordedWaits, ReportMedium::window));
+        ReportTable table = waitCausesTable(*analysis.recordedWaits, ReportMedium::window);
+        table.caption = Message("The recorded waits%select{|. Limits that you have not stated are inferred, and may be chance}1:",
+                                {!analysis.recordedWaits->limits.empty()});
+        report[2].table(std::move(table));
         report[2].data.merge(causes.data);
     }
     report.back().data["warnings"] = scenario.warnings;

@@ -273,7 +273,7 @@ private slots:
         const QString report = planView("plan-report")->summary();
         QVERIFY2(report.contains("4 tasks from night.csv") && report.contains("heft plans once"), qPrintable(report));
         QVERIFY2(!report.contains("today") && !report.contains("crash"), qPrintable(report));
-        QCOMPARE(planView("plan-report")->twinCell(0, 1).text, "2.333 h");
+        QCOMPARE(planView("plan-report")->twinCell(0, 1).text, "140 min");
         QCOMPARE(planView("plan-report")->twinCell(1, 1).text, "1.183 h");
     }
 

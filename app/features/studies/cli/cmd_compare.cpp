@@ -94,6 +94,7 @@ ReportSection systemComparisonSection(const SystemComparison& plan, const std::v
     for (std::size_t i = 0; i < results.size(); ++i)
         for (const SweepRow& row : results[i].rows)
             table.add(systemCells(plan.entrants[i].name, *plan.sweeps[i].base, row, best, measures, byTimeAlone));
+    table.usualTime = best;
     ReportSection section;
     section.line(Message("%1: on %2", {first.file.name, clusterText(first)}));
     section.table(std::move(table));

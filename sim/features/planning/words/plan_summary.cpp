@@ -20,7 +20,7 @@ constexpr std::size_t kMaxSummaryRows = 5, kMaxSummaryWarnings = 4;
 // A value near its goal has the unit in which the goal was stated.
 TimeUnit unitBesideGoal(double seconds, double goal) {
     const TimeUnit stated = statedUnitFor(goal);
-    return goal > 0 && seconds >= std::min(stated.seconds, goal / 2) && seconds < 5 * goal ? stated : timeUnitFor(seconds);
+    return goal > 0 && seconds >= stated.seconds && seconds < 5 * goal ? stated : timeUnitFor(seconds);
 }
 
 std::string significantDigits(double value, int digits) { return formatNumber(withDigits(value, digits), digits); }

@@ -32,12 +32,17 @@ void nameKeptNodes(const Scenario& base, const Axis& axis, const Caller& caller)
     if (!isSizeSetting({axis.path, {}})) return;
     const ScenarioVariation variation(base.file);
     std::vector<std::pair<std::uint32_t, Message>> sizes;
+    bool movesFailures = false;
     for (const std::string& value : std::span(axis.values).first(std::min(axis.values.size(), kMostNamedSizes))) {
         const Setting size{axis.path, value};
-        if (const Result<ScenarioFile> file = variation.with({&size, 1}))
-            sizes.emplace_back(static_cast<std::uint32_t>(*parseQuantity(value, Dimension::number)),
-                               keptNodesPhrase(*base.platform, *file));
+        const Result<ScenarioFile> file = variation.with({&size, 1});
+        if (!file) continue;
+        sizes.emplace_back(static_cast<std::uint32_t>(*parseQuantity(value, Dimension::number)),
+                           keptNodesPhrase(*base.platform, *file));
+        movesFailures = movesFailures || file->failures.crashes != base.file.failures.crashes;
     }
+    if (movesFailures)
+        caller.warn(Message("a smaller size lacks what a failure names, so it happens to other nodes or is left out"));
     if (const Message kept = keptNodesSentence(sizes); !kept.empty())
         caller.warn(Message("the nodes differ, and a smaller size keeps the first. %1", {kept}));
 }
