@@ -30,6 +30,7 @@ struct Generator {
     bool ignoresSeed = false;       // every seed gives the same job, so runs may share it
     std::optional<Spec> (*usualPlatform)(const Params& params) = nullptr;  // for tasks that name the nodes of a builder
     Messages (*warnings)(const Params& params) = nullptr;  // for `build` and `buildJobs`; a job carries its own
+    std::optional<ArrivalProcess> (*arrivals)(const Params& params) = nullptr;
 };
 
 Generator chainGenerator();

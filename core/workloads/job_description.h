@@ -7,11 +7,21 @@
 #include <span>
 #include <string>
 
+#include "core/base/function.h"
 #include "core/base/result.h"
 #include "core/base/spec.h"
 #include "core/workloads/system_job.h"
 
 namespace loom {
+
+// The distribution of the jobs that a generator draws, free of the noise of a sample.
+struct ArrivalProcess {
+    double gap = 0;                              // mean s between two jobs
+    double work = 0;                             // mean flop of a job on each of its cores
+    double cores = 1;                            // mean of a job
+    double span = 0;                             // s for which jobs arrive; 0: no end is stated
+    Function<double(double share)> workAt = {};  // the quantiles of the work
+};
 
 class Fields;
 class Platform;

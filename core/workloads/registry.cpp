@@ -73,6 +73,13 @@ std::optional<Spec> usualPlatformOfGenerator(const Spec& spec) {
     return params ? (*generator)->usualPlatform(*params) : std::nullopt;
 }
 
+std::optional<ArrivalProcess> arrivalsOfGenerator(const Spec& spec) {
+    const Result<const Generator*> generator = generatorOf(spec);
+    if (!generator || (*generator)->arrivals == nullptr) return std::nullopt;
+    const Result<Params> params = checkParams(spec, (*generator)->entry);
+    return params ? (*generator)->arrivals(*params) : std::nullopt;
+}
+
 Messages warningsOfGenerator(const Spec& spec) {
     const Result<const Generator*> generator = generatorOf(spec);
     if (!generator || (*generator)->warnings == nullptr) return {};

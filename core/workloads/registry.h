@@ -18,6 +18,8 @@ const std::vector<RegistryEntry>& workloadRegistry();
 Result<TaskGraph> buildWorkload(const Spec& spec, std::uint64_t seed, WallTime begins = {});
 // Warnings of the parameters that buildWorkload() does not use.
 Messages warningsOfGenerator(const Spec& spec);
+// None unless the generator draws arriving jobs.
+std::optional<ArrivalProcess> arrivalsOfGenerator(const Spec& spec);
 // Whether its tasks are jobs that take their cores on several nodes where one has too few.
 bool drawsBatchJobs(const Spec& spec);
 

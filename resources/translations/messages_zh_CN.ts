@@ -126,8 +126,6 @@
   <translation>%1 可 %2%select{|，费用 %3}4</translation></message>
 <message><source>%1 %2, for %3.</source><comment>not enough</comment>
   <translation>%1 %2，费用 %3。</translation></message>
-<message><source>%1 %2, for %3; %4 may cost less and do better.</source>
-  <translation>%1 可 %2，费用 %3；%4 可能费用更低、效果更好。</translation></message>
 <message><source>%1 %2, which gives %3</source>
   <translation>%1，%2，结果为 %3</translation></message>
 <message><source>%1 %2.</source><comment>not enough</comment>
@@ -260,8 +258,8 @@
   <translation>%1 台主机的角色是主控或存储，不接任务（第一个：%2）</translation></message>
 <message><source>%1 %plural{image|images}1</source>
   <translation>%1 张图像</translation></message>
-<message><source>%1 %plural{is|are}3 enough too%select{|, for %2}4.</source>
-  <translation>%1 也够用%select{|，成本为 %2}4。</translation></message>
+<message><source>%1 %plural{is|are}3 enough too, %select{at a cost that is %5 % higher|for %2}4.</source>
+  <translation>%1 也够用，%select{成本高 %5%|成本为 %2}4。</translation></message>
 <message><source>%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they are}1 spread over more nodes</source>
   <translation>%1 个作业在单个节点上申请的 GPU、核或内存放不下，改为分散到更多节点上</translation></message>
 <message><source>%1 %plural{job asks|jobs ask}1 for more GPUs than fit</source>
@@ -652,6 +650,8 @@
   <translation>%1（%2）</translation></message>
 <message><source>%1 (%2)</source><comment>kept nodes</comment>
   <translation>%1（%2）</translation></message>
+<message><source>%1 (%2)</source><comment>owner of a setting</comment>
+  <translation>%1（%2）</translation></message>
 <message><source>%1 (%2)</source><comment>site</comment>
   <translation>%1（%2）</translation></message>
 <message><source>%1 (a change is written PATH = VALUE)</source>
@@ -912,6 +912,8 @@
   <translation>空闲或等待 %1</translation></message>
 <message><source>%1 in %2</source>
   <translation>%1（%2）</translation></message>
+<message><source>%1 in %2 % of %3</source><comment>judged</comment>
+  <translation>%1（%2% 的 %3 可达到）</translation></message>
 <message><source>%1 in %2 transfers</source>
   <translation>%1，共 %2 次传输</translation></message>
 <message><source>%1 in %2, another was first</source>
@@ -1120,6 +1122,8 @@
   <translation>%1 n / t</translation></message>
 <message><source>%1 names task %2, which does not exist</source>
   <translation>%1 中的任务 %2 不存在</translation></message>
+<message><source>%1 need %2 to cross the link '%3'</source>
+  <translation>%1 通过链路“%3”需要 %2</translation></message>
 <message><source>%1 needs a platform that lists its nodes, such as a file of sinfo</source>
   <translation>%1 需要一个逐个列出节点的平台，如 sinfo 的输出文件</translation></message>
 <message><source>%1 needs an enclave (privacy.rules[%2])</source>
@@ -1288,6 +1292,8 @@
   <translation>%1 指定增加哪种节点；还需用 cluster.nodes 指定增加后的节点总数</translation></message>
 <message><source>%1 schedulers</source>
   <translation>%1 个调度器</translation></message>
+<message><source>%1 set to %2</source>
+  <translation>%1 设为 %2</translation></message>
 <message><source>%1 shed</source>
   <translation>%1 个因过载被拒绝</translation></message>
 <message><source>%1 spread over racks</source>
@@ -1344,6 +1350,8 @@
   <translation>%1 次</translation></message>
 <message><source>%1 to %2</source>
   <translation>%1 到 %2</translation></message>
+<message><source>%1 to %2 autoscaled nodes</source>
+  <translation>%1 到 %2 个自动伸缩的节点</translation></message>
 <message><source>%1 to %2 cores</source>
   <translation>%1 到 %2 个核心</translation></message>
 <message><source>%1 to %2 of %3</source><comment>player</comment>
@@ -1862,8 +1870,6 @@
   <translation>%select{运行|在 %2 下，作业|最后一个工作负载|作业}1</translation></message>
 <message><source>%select{The size of the nodes is assumed|The nodes are taken to offer all their cores and memory}1%hint{; give 'kubectl get nodes -o json' as --platform}.</source>
   <translation>%select{节点的大小是假设的|假设节点提供其全部的核与内存}1%hint{；请用 --platform 给出 'kubectl get nodes -o json' 的输出}。</translation></message>
-<message><source>%select{There,|But}3 %select{in a typical run |}2%1.</source>
-  <translation>%select{此时|但}3%select{在典型的一次运行中，|}2%1。</translation></message>
 <message><source>%select{Wait|Response time|Slowdown|Slowdown}1 by percentile</source>
   <translation>各百分位的%select{等待时间|响应时间|减速比|减速比}1</translation></message>
 <message><source>%select{are|is}2 done %select{at|after}3 %1</source>
@@ -2726,8 +2732,6 @@
   <translation>，其中 %1 个的结果有错而未被发现</translation></message>
 <message><source>, %1 unreadable</source>
   <translation>，%1 张无法读取</translation></message>
-<message><source>, %select{and|but}2 %select{in a typical run |}3%1</source>
-  <translation>，%select{而且|但是}2%select{在典型的运行中，|}3 %1</translation></message>
 <message><source>, %select{selective|full}1 recomputation</source>
   <translation>，%select{选择性|完全}1重计算</translation></message>
 <message><source>, GPUs: %1</source>
@@ -2774,8 +2778,6 @@
   <translation>，分区 '%1'</translation></message>
 <message><source>, so perhaps less than the %1 % asked for</source>
   <translation>，因此可能低于所要求的 %1%</translation></message>
-<message><source>, though %1 %select{may|would}4 cost %2 % less and do better (%3)</source>
-  <translation>，不过 %1 的费用%select{可能|}4低 %2%，效果也更好（%3）</translation></message>
 <message><source>, vocabulary %1</source>
   <translation>，词表 %1</translation></message>
 <message><source>, with a backoff of %1</source>
@@ -2910,8 +2912,6 @@
   <translation>；但 %1 已经结束。</translation></message>
 <message><source>; but no rank is left to send it.</source>
   <translation>；但已没有进程能发送这条消息。</translation></message>
-<message><source>; but the p95 wait of the %1 is still %2</source>
-  <translation>；但 %1 的 p95 等待时间仍为 %2</translation></message>
 <message><source>; did you mean '%1'?</source>
   <translation>；是不是 '%1'？</translation></message>
 <message><source>; if the trace has a file for each rank, open the file that lists them</source>
@@ -2952,6 +2952,8 @@
   <translation>；最后一次被熔断器拒绝</translation></message>
 <message><source>; the last was shed</source>
   <translation>；最后一次因过载被拒绝</translation></message>
+<message><source>; the p95 wait of the %1 is still %2</source>
+  <translation>；%1 的 p95 等待时间仍为 %2</translation></message>
 <message><source>; the policy allows no larger step</source>
   <translation>；策略不允许更大的步长</translation></message>
 <message><source>; the stabilisation window allows no larger step</source>
@@ -3356,8 +3358,6 @@
   <translation>未计入机架内部、机架之间以及不毁坏数据的连带故障。</translation></message>
 <message><source>Busy</source>
   <translation>忙碌</translation></message>
-<message><source>But the p95 wait of the %1 is still %2.</source>
-  <translation>但是 %1 的 p95 等待时间仍为 %2。</translation></message>
 <message><source>By default Kubernetes spreads pods and does not move them, so a tight packing may need a descheduler.</source>
   <translation>Kubernetes 默认分散放置 Pod，且不会移动它们，因此紧凑的装箱可能需要 descheduler。</translation></message>
 <message><source>By formula, for the first task of each kind; the speed-up is over one core:</source>
@@ -3418,6 +3418,8 @@
   <translation>客户端</translation></message>
 <message><source>Clock of %1</source>
   <translation>%1 的时钟</translation></message>
+<message><source>Closest: %1</source>
+  <translation>最接近：%1</translation></message>
 <message><source>Cluster</source>
   <translation>集群</translation></message>
 <message><source>Cluster</source><comment>picture</comment>
@@ -3618,6 +3620,8 @@
   <translation>每个作业的开始时间都与之前相同。</translation></message>
 <message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their results, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0, all are first raised by a hundredth of their range.</source>
   <translation>调度器两两比较：对结果的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。若有结果为 0，则先给所有结果加上极差的百分之一。</translation></message>
+<message><source>Expect %1 or more.</source>
+  <translation>预计不低于 %1。</translation></message>
 <message><source>Expect %1 to lie between %2 and %3.</source>
   <translation>预计 %1 在 %2 到 %3 之间。</translation></message>
 <message><source>Expect %1%select{|, so the goal has a margin|, so the goal may be missed}2%3.</source>
@@ -3666,6 +3670,8 @@
   <translation>给教师：%1</translation></message>
 <message><source>Forget all guesses of this lesson?</source><comment>player</comment>
   <translation>要清除本课的所有猜测吗？</translation></message>
+<message><source>Formulas correct the short simulation to the steady state, at a load of %1 %.</source>
+  <translation>公式把较短的仿真修正到稳态，此时负载为 %1%。</translation></message>
 <message><source>Formulas for this scenario, in SI units.</source>
   <translation>本场景的公式，采用国际单位制。</translation></message>
 <message><source>Formulas of distributed computing</source>
@@ -3722,10 +3728,18 @@
   <translation>如果一个%select{节点|可用区}1失效，最多有 %2 个 Pod 找不到别的位置（第一个：%3）；%4 个节点可容纳其余的 Pod。</translation></message>
 <message><source>If you %1:</source>
   <translation>如果 %1：</translation></message>
+<message><source>In %select{a typical|that}2 run, %1.</source>
+  <translation>在%select{典型的一|这}2次运行中，%1。</translation></message>
 <message><source>In superstep %1 no worker waited for another's computing: each took %2.</source>
   <translation>超步 %1 中没有工作进程等待别人计算：每个都用了 %2。</translation></message>
+<message><source>In the long run, %1.</source>
+  <translation>长期来看，%1。</translation></message>
 <message><source>In the longest chain</source>
   <translation>在最长链上</translation></message>
+<message><source>In this run the %1 is %2, and the plan says %3.</source>
+  <translation>这次运行的 %1 为 %2，规划给出的是 %3。</translation></message>
+<message><source>In this run the %1 is %2, because its arrivals end.</source>
+  <translation>这次运行的 %1 为 %2，因为其中的到达过程会结束。</translation></message>
 <message><source>Interruptions</source>
   <translation>中断</translation></message>
 <message><source>Invite every site, and average however few updates arrive</source>
@@ -3738,6 +3752,8 @@
   <translation>它来自未参与选择的 %1 次运行。</translation></message>
 <message><source>It costs less and does better.</source>
   <translation>费用更低，效果更好。</translation></message>
+<message><source>It costs less and takes no longer.</source>
+  <translation>费用更低，用时也不更长。</translation></message>
 <message><source>It differs from the majority on %1 %plural{item|items}1:</source>
   <translation>它在 %1 道题上与多数投票不同：</translation></message>
 <message><source>It does not fit (cores needed: %1, free: %2).</source>
@@ -3768,6 +3784,8 @@
   <translation>尚未加入：它的工作负载 %2 将在 %1 时提交。</translation></message>
 <message><source>It is not clear what '%1' means here.</source>
   <translation>不清楚这里的 '%1' 指什么。</translation></message>
+<message><source>It is not enough to %1, which gives %2.</source>
+  <translation>仅仅 %1 还不够，结果为 %2。</translation></message>
 <message><source>It is queued behind %1, which does not fit and which no job may pass.</source>
   <translation>它排在 %1 后面；那个作业空位不够，又不允许插队。</translation></message>
 <message><source>It is released at %1; nobody may start it before.</source>
@@ -3956,6 +3974,8 @@
   <translation>列表与日志</translation></message>
 <message><source>Little's law: sum of rate x time at each operator</source>
   <translation>利特尔定律：各算子的速率 × 时间之和</translation></message>
+<message><source>Long jobs then wait longer.</source>
+  <translation>长作业因此会等得更久。</translation></message>
 <message><source>Longest queue before tasks are shed</source>
   <translation>丢弃任务前的队列长度上限</translation></message>
 <message><source>Longest wait before a task is shed</source>
@@ -4896,6 +4916,8 @@
   <translation>%task 的尝试随 %node 一起丢失，不计为失败。</translation></message>
 <message><source>The autoscaler changes the parallelism of %named from %1 to %2: its true processing rate is %3 events a second, and it needs %4.</source>
   <translation>自动伸缩器把 %named 的并行度从 %1 改为 %2：它的真实处理速率为每秒 %3 个事件，而需要 %4 个。</translation></message>
+<message><source>The autoscaler's minimum must rise; a higher maximum alone is not enough.</source>
+  <translation>必须提高自动伸缩器的下限；只提高上限是不够的。</translation></message>
 <message><source>The autoscaler's steps count a replica of %1 GPUs as one node.</source>
   <translation>在自动扩缩容的各步中，一个含 %1 块 GPU 的副本算作一个节点。</translation></message>
 <message><source>The benchmark has only means, so no request could be held out. A step's time is taken to be uncertain by %1.</source>
@@ -4938,6 +4960,8 @@
   <translation>常数按 %2 个请求中的前 %1 个拟合。用其余请求检验，每步耗时的不确定度为 %3。</translation></message>
 <message><source>The context is limited from %1 to %2 tokens, because vLLM starts only if one request of that length fits, and a replica has room for about %3.</source>
   <translation>上下文长度从 %1 限制为 %2 个词元，因为 vLLM 只有在容纳得下一个该长度的请求时才能启动，而一个副本约能容纳 %3 个。</translation></message>
+<message><source>The cores of this plan are taken to be %1 times as fast as the measured ones, also in decoding; nothing was measured on them.</source>
+  <translation>本规划假设核心的速度是实测核心的 %1 倍，解码也一样；没有在这种核心上做过测量。</translation></message>
 <message><source>The critical path computed for %1 and waited for %2.</source>
   <translation>关键路径上计算用时 %1，等待用时 %2。</translation></message>
 <message><source>The critical path: %1.</source>
@@ -5066,6 +5090,8 @@
   <translation>%node 的租约在 %task 得到回答之前到期（重新发放 %other 道题）。</translation></message>
 <message><source>The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.</source>
   <translation>瓶颈是 %1，它的测试都在一个节点上运行%hint{；--assume 'split=*' 可以把每个文件的测试分散开}。</translation></message>
+<message><source>The limit is a link: %1.</source>
+  <translation>瓶颈是一条链路：%1。</translation></message>
 <message><source>The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from the start. If they waited for each other, state those dependencies instead.</source>
   <translation>瓶颈在于任务在任何集群上都保持原来的提交时间，因此最后一个任务最早在开始后 %1 结束。如果任务之间相互等待，请改为写明依赖关系。</translation></message>
 <message><source>The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.</source>
@@ -5092,6 +5118,8 @@
   <translation>日志无法说明为什么有 %1 个作业平均等了 %2 仍未开始；在此方案中，它们在现有集群上等待 %3。</translation></message>
 <message><source>The log often exceeds the limit of %1, so it was recorded under other limits than those given.</source>
   <translation>日志经常超出限额（%1），可见记录日志时的限额与给定的不同。</translation></message>
+<message><source>The log records %1 where its replay gives %2, so the plan corrects each simulation by the record.</source>
+  <translation>日志记录的是 %1，而回放得到 %2，因此规划按记录修正每次仿真。</translation></message>
 <message><source>The log records %1.</source>
   <translation>日志记录的值为 %1。</translation></message>
 <message><source>The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3</source>
@@ -5164,6 +5192,8 @@
   <translation>所有者再次提交 %task：%other 仍被需要却没有副本。这是第 %1 次重试，最多 %2 次。</translation></message>
 <message><source>The owner submits %task again: a node that is drained does not count against max_retries.</source>
   <translation>所有者再次提交 %task：节点排空不计入 max_retries。</translation></message>
+<message><source>The p95 wait of the %1 is still %2.</source>
+  <translation>%1 的 p95 等待时间仍为 %2。</translation></message>
 <message><source>The page ends after %1 of the run's %2 events.</source>
   <translation>运行共有 %2 个事件，本页只显示前 %1 个。</translation></message>
 <message><source>The page holds copies of these files: %1.</source>
@@ -5176,6 +5206,8 @@
   <translation>人太少：只有 %1 人。</translation></message>
 <message><source>The placed pods request %1. The plan counts requests, not usage.</source>
   <translation>已放置的 Pod 共请求 %1。此方案按请求量计算，而不是按使用量。</translation></message>
+<message><source>The plan corrects each simulation by the further logs.</source>
+  <translation>规划按其他日志修正每次仿真。</translation></message>
 <message><source>The plan counts with the fitted values.</source>
   <translation>规划采用拟合值。</translation></message>
 <message><source>The plan counts without them.</source>
@@ -5192,6 +5224,8 @@
   <translation>规划时会用整份日志重新学习这些设置。</translation></message>
 <message><source>The plan relies on `%1`, which this command does not set up.</source>
   <translation>该规划依赖 `%1`，但此命令不包含这项设置。</translation></message>
+<message><source>The plan's figure holds in %1 % of %2, and this is %select{a typical|the worst}3 one.</source>
+  <translation>规划的数值在 %1% 的 %2 中成立，而这是其中%select{典型|最差}3的一次。</translation></message>
 <message><source>The prediction failed: %1</source>
   <translation>预测失败：%1</translation></message>
 <message><source>The price is assumed%hint{; --price sets yours}.</source>
@@ -5358,10 +5392,12 @@
   <translation>仿真的平均等待时间为 %1，远高于记录值，因此预测已按比例缩小。请检查平台是否包含全部节点、核心和 GPU。</translation></message>
 <message><source>The simulated step took %1.</source>
   <translation>仿真的这一步用了 %1。</translation></message>
-<message><source>The simulation gives %1%select{; nothing is random, so it is as exact as its inputs|}2.</source>
-  <translation>仿真结果为 %1%select{；其中没有随机因素，准确程度取决于输入|}2。</translation></message>
-<message><source>The simulation has no such waiting from %1 nodes on; the rest is extrapolated from the record.</source>
-  <translation>从 %1 个节点起，仿真中已没有这种等待；其余部分是根据记录外推的。</translation></message>
+<message><source>The simulation gives %1.</source>
+  <translation>仿真结果为 %1。</translation></message>
+<message><source>The simulation is faster than its links allow: %1.</source>
+  <translation>仿真快于链路所允许的速度：%1。</translation></message>
+<message><source>The simulation may be too fast: %1%hint{; --network max-min shares links}.</source>
+  <translation>仿真可能偏快：%1%hint{；--network max-min 会让传输共享链路}。</translation></message>
 <message><source>The simulation placed only %1 blocks, so chances marked &gt; are lower bounds%hint{; --place raises the limit}.</source>
   <translation>仿真只放置了 %1 个数据块，所以标有 &gt; 的概率是下界%hint{；--place 可以提高上限}。</translation></message>
 <message><source>The simulation was stopped.</source><comment>player</comment>
@@ -5736,8 +5772,8 @@
   <translation>使用 %1 时，达标比例在 %2 到 %3 之间（95% 置信区间）。</translation></message>
 <message><source>With %1, %2.</source>
   <translation>使用 %1 时，%2。</translation></message>
-<message><source>With %1, it may cost less and do better.</source>
-  <translation>使用 %1 可能费用更低、效果更好。</translation></message>
+<message><source>With %1, it costs %2 % less and takes no longer.</source>
+  <translation>使用 %1 时费用低 %2%，用时也不更长。</translation></message>
 <message><source>With %1, the %plural{node|nodes}2</source><comment>plan</comment>
   <translation>当 %1 时，节点</translation></message>
 <message><source>With %1: %2</source><comment>plan</comment>
@@ -7456,6 +7492,8 @@
   <translation>计算量不能是 %1 flop</translation></message>
 <message><source>cannot compute for %1 s</source>
   <translation>计算时间不能是 %1 s</translation></message>
+<message><source>cannot keep up: %1</source>
+  <translation>跟不上负载：%1</translation></message>
 <message><source>cannot list the folder: %1</source>
   <translation>无法列出文件夹的内容：%1</translation></message>
 <message><source>cannot manage the edge device '%1'; give it pools of other nodes</source>
@@ -8420,6 +8458,8 @@
   <translation>完成</translation></message>
 <message><source>finish expected when ready</source>
   <translation>就绪时预计的完成时间</translation></message>
+<message><source>finish time</source>
+  <translation>完成时刻</translation></message>
 <message><source>finished</source>
   <translation>已完成</translation></message>
 <message><source>finished calls</source>
@@ -8590,6 +8630,8 @@
   <translation>原值</translation></message>
 <message><source>gives more than a million checkpoints in the task's %1</source>
   <translation>在任务的 %1 内要写一百万个以上的检查点</translation></message>
+<message><source>goal</source>
+  <translation>目标</translation></message>
 <message><source>goal %1</source>
   <translation>目标 %1</translation></message>
 <message><source>goal %1, %2 good</source>
@@ -9632,6 +9674,8 @@
   <translation>请求的平均用时</translation></message>
 <message><source>mean time per output token</source>
   <translation>平均每输出词元耗时</translation></message>
+<message><source>mean time to %select{repair|failure}1</source>
+  <translation>平均%select{修复|无故障}1时间</translation></message>
 <message><source>mean time to failure</source>
   <translation>平均无故障时间</translation></message>
 <message><source>mean time to first token</source>
@@ -9794,6 +9838,8 @@
   <translation>漏报</translation></message>
 <message><source>missed deadlines</source>
   <translation>错过截止时间的比例</translation></message>
+<message><source>misses another goal</source>
+  <translation>未达到另一个目标</translation></message>
 <message><source>mix in %1 gold items</source>
   <translation>混入 %1 的金标准题</translation></message>
 <message><source>mode</source>
@@ -10940,6 +10986,8 @@
   <translation>交集</translation></message>
 <message><source>overlaps an earlier fault of the clock of '%1'</source>
   <translation>与“%1”的时钟的前一个故障重叠</translation></message>
+<message><source>overloaded</source><comment>verdict</comment>
+  <translation>过载</translation></message>
 <message><source>own disk %1, own rack %2, other racks %3</source>
   <translation>本地磁盘 %1，本机架 %2，其他机架 %3</translation></message>
 <message><source>p</source>
@@ -12256,6 +12304,8 @@
   <translation>备用调度器</translation></message>
 <message><source>start</source>
   <translation>开始</translation></message>
+<message><source>start short jobs first</source>
+  <translation>让短作业先开始</translation></message>
 <message><source>start time</source>
   <translation>起始时刻</translation></message>
 <message><source>start-up + map waves x map + shuffle after the maps + reduce waves x reduce</source>
@@ -12758,6 +12808,8 @@
   <translation>未使用假设的需求：文件中没有随时间到达的作业</translation></message>
 <message><source>the assumed dependencies are not used for this file</source>
   <translation>该文件不使用假设的依赖</translation></message>
+<message><source>the assumed growth is not used without a period, such as months=12</source>
+  <translation>没有给出时长（如 months=12），因此不使用假设的增长</translation></message>
 <message><source>the assumed months are not used without a growth</source>
   <translation>没有增长率时不使用假设的月数</translation></message>
 <message><source>the assumed runtime is not used: every task states its own</source>
@@ -12776,8 +12828,8 @@
   <translation>自动扩缩容最多只能有一个副本；上限由 `replicas` 和平台决定</translation></message>
 <message><source>the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write nodes=people if you intend this</source>
   <translation>自动伸缩器会把人员当作机器来启停；请在它的 'nodes' 中指明机器，若确有此意则写 nodes=people</translation></message>
-<message><source>the backlog grows, and with it the mean wait from %1 to %2</source>
-  <translation>积压不断增加，平均等待时间从 %1 升至 %2</translation></message>
+<message><source>the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do}2</source>
+  <translation>积压会无限增长，因为负载达到%select{链路“%3”容量|核心处理能力}2的 %1%</translation></message>
 <message><source>the backlog grows, because %1</source>
   <translation>积压不断增长，因为%1</translation></message>
 <message><source>the bandwidth must be positive</source>
@@ -12896,8 +12948,12 @@
   <translation>声明的完工时间 %1 s 不是时间，已忽略</translation></message>
 <message><source>the delays of its master are parameters of the system</source>
   <translation>其主节点的延迟是系统的参数</translation></message>
+<message><source>the demand after %1 months</source>
+  <translation>%1 个月后的需求</translation></message>
 <message><source>the dependencies are those of '%1'</source>
   <translation>依赖取自“%1”</translation></message>
+<message><source>the deployment '%1'</source>
+  <translation>部署方式“%1”</translation></message>
 <message><source>the device '%1' moves to another region, but for the privacy rules it stays in its first one</source>
   <translation>设备“%1”会移动到另一个区域，但隐私规则仍把它算在最初的区域</translation></message>
 <message><source>the devices would make %1 handovers, and at most %2 are accepted; raise 'dwell', shorten the run, or set 'handover' to 0</source>

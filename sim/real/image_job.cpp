@@ -7,6 +7,7 @@
 
 #include "core/base/os/process.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/scenario/cluster/default_network.h"
 #include "core/scenario/workload/measured_model.h"
 #include "sim/real/kernels/image_set.h"
 #include "sim/real/kernels/kernel.h"
@@ -66,6 +67,7 @@ ScenarioFile withMeasuredTimes(const Scenario& scenario, const ImageTimes& times
                                 speed,
                                 *workload.find("work"),
                                 bytesOfModel(file)};
+    followMeasurement(file);
     return file;
 }
 

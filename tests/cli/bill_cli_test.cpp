@@ -91,7 +91,7 @@ TEST_F(BillCli, NoneRemovesPricesWhereverItIsWritten) {
 TEST_F(BillCli, APlanCountsInOneCurrencyAndRepeatsTheBudget) {
     const std::string said =
         call("plan s.json --prices p.json --goal 'cost <= 20.4 EUR' --vary prices=p.json,example:cloud --verbose").output;
-    EXPECT_THAT(said, testing::StartsWith("2 nodes with prices=p.json keep cost at most 20.4 EUR, for 6.00 EUR"));
+    EXPECT_THAT(said, testing::StartsWith("2 nodes with prices set to p.json keep cost at most 20.4 EUR, for 6.00 EUR"));
     EXPECT_THAT(said, testing::HasSubstr("With prices=example:cloud: the prices are in USD, and the plan counts in EUR"));
 }
 

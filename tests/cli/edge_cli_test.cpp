@@ -65,7 +65,7 @@ TEST_F(EdgeCli, APlanKeepsAStatedNetworkOnEveryPlatform) {
     scenario("stated.json", R"("network": "unshared", "workload": "fork-join[bytes=100MB]", "scheduler": "round-robin")");
     const double unshared = metric("makespan", "stated.json --platform edge-fog-cloud");
     EXPECT_LT(unshared, metric("makespan", "stated.json --platform edge-fog-cloud --network max-min"));
-    EXPECT_EQ(data("plan stated.json --deadline 1d --vary platform=edge-fog-cloud")["answer"]["time"], unshared);
+    EXPECT_EQ(data("plan stated.json --deadline 1d --vary platform=edge-fog-cloud")["answer"]["simulated makespan"], unshared);
     scenario("unstated.json", R"("workload": "chain")");
     EXPECT_EQ(call("plan unstated.json --platform edge-fog-cloud --deadline 1d --no-assumptions --keep-as kept.json").status, 0);
     EXPECT_EQ(data("run kept.json")["network"], "max-min");

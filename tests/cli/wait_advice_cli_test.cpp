@@ -64,7 +64,7 @@ TEST_F(WaitAdviceCli, AGoalForAllJobsDoesNotHideAGroup) {
     queueForA100();
     const nlohmann::json answer = plan();
     EXPECT_EQ(answer["answer"]["nodes"], 2);
-    EXPECT_THAT(answer["sentence"], testing::StartsWith("No purchase is needed to keep p95(wait) below 10 min; but the p95 wait "
+    EXPECT_THAT(answer["sentence"], testing::StartsWith("No purchase is needed to keep p95(wait) below 10 min; the p95 wait "
                                                         "of the GPU type 'a100' is still 60 min."));
 }
 
@@ -205,10 +205,9 @@ TEST_F(WaitAdviceCli, AWaitUnderMoreDemandIsNotCalledTodays) {
 TEST_F(WaitAdviceCli, TheDefaultGoalHalvesTheRecordAndFiguresAreSaidOnce) {
     const std::string command = "plan '" + sourcePath("tests/cases/jobs/files/given-up.txt") + "' --no-assumptions --verbose";
     EXPECT_THAT(clusterloom(command, folder_.path()).output, testing::HasSubstr("To keep p95(wait) below 1 h ("));
-    EXPECT_THAT(
-        clusterloom(command + " --goal 'p95(wait) < 20 h'", folder_.path()).output,
-        testing::HasSubstr("8.5 h (range: 6.5 h to 11 h).\n3 nodes keep p95(wait) below 20 h, for 2190 node-hours a month; "
-                           "today's cluster costs 1460 node-hours a month.\n"));
+    EXPECT_THAT(clusterloom(command + " --goal 'p95(wait) < 20 h'", folder_.path()).output,
+                testing::HasSubstr("8.5 h (range: 6.5 h to 11 h).\n3 nodes keep p95(wait) below 20 h; "
+                                   "today's cluster costs 1460 node-hours a month.\n"));
     EXPECT_THAT(clusterloom(command + " --goal 'p95(wait) < 2 h'", folder_.path()).output,
                 testing::ContainsRegex("; 3 give [^;]*; today's cluster costs 1460"));
 }

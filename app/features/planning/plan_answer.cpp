@@ -74,13 +74,16 @@ private:
         status_ = searchPlan(*question, *cache_, *progress_, [this](const PlanResult& result) {
             if (ranges::count(result.outcomes, std::size_t{0}, &PlanOutcome::runs) > 0) return;
             static_cast<PlanResult&>(answer_) = result;
-            answer_.values = result.question.axes.front().values;
+            const Axis& axis = result.question.axes.front();
+            answer_.values = axis.values;
+            if (axis.path != answer_.inputs.axis.path) {  // the search has turned to the autoscaler's minimum
+                answer_.inputs.axis = listedAxis(axis, answer_.inputs, *answer_.basis);
+                answer_.inputs.nodes = result.answer().nodes;
+            }
             if (!result.settled) publishNews();
         });
         if (!status_ || !answer_.settled) return false;
-        Result<std::vector<PolicyChange>> policies = findPolicyChanges(answer_, *cache_, *progress_);
-        if (!policies) return stepEnds(policies.error());
-        answer_.policies = std::move(*policies);
+        if (const Status tried = findPolicyChanges(answer_, *cache_, *progress_); !tried) return stepEnds(tried);
         PlanRunner runner(answer_.question, *cache_, *progress_);
         answer_.evidence = evidenceOf(answer_);
         if (!answer_.answer().enough) answer_.limit = findPlanLimit(answer_, runner);

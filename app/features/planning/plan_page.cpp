@@ -23,7 +23,7 @@
 #include "core/base/ranges.h"
 #include "sim/features/planning/packing/pod_study.h"
 #include "sim/features/planning/words/advice.h"
-#include "sim/features/planning/words/cluster_summary.h"
+#include "sim/features/planning/words/judged_figure.h"
 
 namespace loom {
 
@@ -278,7 +278,8 @@ PlanPage::Advice PlanPage::advice() const {
     if (limit == LimitKind::chain || limit == LimitKind::conflict || (answer->answer().nodes == 0 && !answer->answer().tooSmall))
         return {};
     if (!answer->policies.empty() && !answer->answer().enough) return {};
-    if (limit == LimitKind::links && !answer->inputs.varies(kClusterBandwidth) && !answer->inputs.variesPlatform())
+    const bool lacksBandwidth = limit == LimitKind::links || limit == LimitKind::transfer || answer->answer().bounds.linkLoad > 1;
+    if (lacksBandwidth && !answer->inputs.varies(kClusterBandwidth) && !answer->inputs.variesPlatform())
         return {tr("Use faster links"), [](PlanInputs& inputs) { inputs.bandwidth *= 10; }};
     if (answer->inputs.axis.path == kClusterNodes) {
         const auto sizes = [](double from, double to) {
@@ -319,11 +320,13 @@ void PlanPage::watchRun(const PlanOutcome& outcome, const Message& title, bool w
         return;
     }
     const QString name = messageText(title);
+    const QStringList note = messageTexts(runBesidePlan(*answer, outcome, chartedGoal(*answer), worst));
     planner_->watch(
         outcome.point, worst ? outcome.worstRun : outcome.usualRun,
         outcome.fixed
             ? name
-            : (worst ? tr("%1, a bad %2") : tr("%1, a typical %2")).arg(name, messageText(runNoun(answer->question, false))));
+            : (worst ? tr("%1, a bad %2") : tr("%1, a typical %2")).arg(name, messageText(runNoun(answer->question, false))),
+        {note.value(0), note.value(1)});
 }
 
 }  // namespace loom

@@ -8,7 +8,7 @@
 #include "app/text/text.h"
 #include "app/views/form/quantity_edit.h"
 #include "sim/features/planning/packing/pod_study.h"
-#include "sim/features/planning/words/cluster_summary.h"
+#include "sim/features/planning/words/judged_figure.h"
 
 namespace loom {
 

@@ -27,8 +27,9 @@ void markDeadline(Studio& studio, const RunEntry& entry, double deadline) {
 
 }  // namespace
 
-void showPlannedRun(Studio& studio, const FilePtr& file, const FilePtr& of, const QString& title, double deadline) {
-    studio.showVariant(file, of, title);
+void showPlannedRun(Studio& studio, const FilePtr& file, const FilePtr& of, const QString& title, double deadline,
+                    const Headline& note) {
+    studio.showVariant(file, of, title, note);
     const auto whenShown = [&studio, file, deadline] {
         if (studio.document().model().file != file || studio.simulated() == nullptr) return;
         markDeadline(studio, *studio.simulated(), deadline);

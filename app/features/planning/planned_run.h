@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/session/document/document.h"
+#include "app/text/headline.h"
 
 namespace loom {
 
@@ -9,6 +10,7 @@ class Studio;
 
 // Like Studio::showVariant(). The baseline is the same run without failures, and a bookmark marks the deadline, which is in
 // seconds and 0 if there is none.
-void showPlannedRun(Studio& studio, const FilePtr& file, const FilePtr& of, const QString& title, double deadline);
+void showPlannedRun(Studio& studio, const FilePtr& file, const FilePtr& of, const QString& title, double deadline,
+                    const Headline& note = {});
 
 }  // namespace loom

@@ -19,7 +19,7 @@
 #include "sim/features/planning/packing/pod_study.h"
 #include "sim/features/planning/subject/default_question.h"
 #include "sim/features/planning/verdict/kept_answer.h"
-#include "sim/features/planning/words/cluster_summary.h"
+#include "sim/features/planning/words/judged_figure.h"
 #include "sim/features/planning/words/past_sentences.h"
 #include "sim/features/planning/words/sentence.h"
 
@@ -245,14 +245,14 @@ BackgroundStudy::Work Planner::findBasis() {
     };
 }
 
-void Planner::watch(const PlanPoint& point, std::size_t night, const QString& title) {
-    opening_.start([this, basis = answer_->basis, of = file_, deadline = answer_->inputs.deadline, point, night, title](
+void Planner::watch(const PlanPoint& point, std::size_t night, const QString& title, const Headline& note) {
+    opening_.start([this, basis = answer_->basis, of = file_, deadline = answer_->inputs.deadline, point, night, title, note](
                        Progress&, const BackgroundJob::Post& post) {
         Result<ScenarioFile> file = scenarioOfRun(*basis, point, night);
         if (!file) return post([this, error = file.error()] { emit studio().failed(errorText(error)); });
         file->plan = of->plan;
-        post([this, of, title, deadline, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
-            showPlannedRun(studio(), made, of, title, deadline);
+        post([this, of, title, note, deadline, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
+            showPlannedRun(studio(), made, of, title, deadline, note);
         });
     });
 }

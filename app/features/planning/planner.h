@@ -8,6 +8,7 @@
 
 #include "app/features/planning/plan_answer.h"
 #include "app/features/studies/background_study.h"
+#include "app/text/headline.h"
 #include "core/base/function.h"
 
 namespace loom {
@@ -65,7 +66,7 @@ public:
 
     [[nodiscard]] bool busy() const override { return BackgroundStudy::busy() || opening_.busy() || fitting_.busy(); }
     // Shows that night of the answer in Watch.
-    void watch(const PlanPoint& point, std::size_t night, const QString& title);
+    void watch(const PlanPoint& point, std::size_t night, const QString& title, const Headline& note);
     // Fits speed, overheads and policy to the first half of a recorded log. Where that helps on the rest it is an undoable edit.
     void fitToPast();
     [[nodiscard]] bool fitting() const { return fitting_.busy(); }

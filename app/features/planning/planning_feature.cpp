@@ -7,6 +7,8 @@
 #include "app/features/planning/plan_page.h"
 #include "app/frame/feature.h"
 #include "app/pages/answers/answers_text.h"
+#include "app/session/document/examples.h"
+#include "app/session/studio/studio.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
 #include "sim/features/planning/subject/calibrate/past_replay.h"
@@ -15,12 +17,12 @@ namespace loom {
 
 namespace {
 
-// The wait falls with the size of the cluster, and meets the goal.
+// The time falls with the size of the cluster, and meets the goal.
 void drawPlanningDoor(picture::Drawing& out) {
     const double line = out.lineHeight();
     picture::Rect plot = out.bounds().inset(0.8 * line, 0.5 * line);
     out.text(plot.takeBottom(1.3 * line), Text("nodes"), {picture::Ink::muted, 1});
-    out.text(plot.takeTop(1.3 * line), Text("mean wait"), {picture::Ink::muted});
+    out.text(plot.takeTop(1.3 * line), Text("time"), {picture::Ink::muted});
     const auto at = [&](double share) {
         return picture::Point{plot.x + share * plot.w, plot.bottom() - plot.h / (1 + 5 * share)};
     };
@@ -34,6 +36,19 @@ void drawPlanningDoor(picture::Drawing& out) {
     out.line({choice, {choice.x, plot.bottom()}}, {picture::Ink::accent, 1, true});
     out.box(picture::Rect::around(choice, 0.8 * line, 0.8 * line), {picture::Ink::accent}, {}, line);
     out.label({plot.right() - 3 * line, choice.y - line}, out.say(Text("your goal")), {picture::Ink::done});
+}
+
+// Nobody plans for the first example, so the door opens one with a deadline, a price and failures in its place.
+void askForClusterSize(Page& page, Studio& studio) {
+    const QStringList examples = exampleFiles();
+    const Document& document = studio.document();
+    const bool isOwn = !document.empty() && (document.modified() || exampleOf(document) != exampleName(examples.value(0)));
+    const QStringList report = isOwn ? QStringList() : examples.filter("night-report");
+    if (report.isEmpty()) return emit page.viewRequested("plan");
+    QObject::connect(
+        &studio, &Studio::opened, &page, [&page] { emit page.viewRequested("plan"); },
+        static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
+    emit page.openRequested({report.first()});
 }
 
 QString describeRecordedWaits(const Run& run) {
@@ -68,8 +83,11 @@ Feature planningFeature() {
                      panelRow("plan-command", QT_TRANSLATE_NOOP("Views", "Command line"))});
     feature.doors = {{"plan", QT_TRANSLATE_NOOP("Views", "Plan capacity"),
                       QT_TRANSLATE_NOOP("Views", "Find out how many nodes you need, and what they cost."), drawPlanningDoor}};
-    feature.questions = {
-        {.key = "plan", .english = QT_TRANSLATE_NOOP("Views", "Size a cluster"), .door = "plan", .after = kAtFront}};
+    feature.questions = {{.key = "plan",
+                          .english = QT_TRANSLATE_NOOP("Views", "Size a cluster"),
+                          .door = "plan",
+                          .after = kAtFront,
+                          .ask = askForClusterSize}};
     feature.compareWithRecord = describeRecordedWaits;
     return feature;
 }

@@ -156,6 +156,7 @@ void AnswersPage::planImages() {
         studio().document().editFile(tr("measured times"), [&](ScenarioFile& own) {
             own.of<MeasuredModel>() = file.of<MeasuredModel>();
             own.workload = file.workload;
+            own.network = file.network;
             std::get<Spec>(own.workload).set("images", std::to_string(images));
         });
         emit viewRequested("plan");

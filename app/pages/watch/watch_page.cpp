@@ -341,7 +341,8 @@ void WatchPage::reveal(const QString& key) {
 void WatchPage::showSentence() {
     if (!isMade_) return;
     const auto own = sceneTexts_.find(scene_->key);
-    setSentence(own != sceneTexts_.end() ? own->second.sentence() : runHeadline(studio()));
+    const Headline note = studio().variantNote();
+    setSentence(!note.text.isEmpty() ? note : own != sceneTexts_.end() ? own->second.sentence() : runHeadline(studio()));
     keep_->setVisible(studio().document().modified() && !compact());
     emit sentenceShown();
 }

@@ -144,9 +144,9 @@ void Studio::restore(const Workspace& workspace) {
     emit digestChanged();
 }
 
-void Studio::showVariant(const FilePtr& file, const FilePtr& of, const QString& title) {
+void Studio::showVariant(const FilePtr& file, const FilePtr& of, const QString& title, const Headline& note) {
     if (of && of == original()) {
-        variants_.add(file, of);
+        variants_.add(file, of, note);
         edit({file, {}}, title, newDrag());
     } else {
         if (!mayReplace()) return;

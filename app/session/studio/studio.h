@@ -63,8 +63,10 @@ public:
         }
         return static_cast<Part&>(*kept);
     }
-    // Shows `file` in Watch: as one undoable edit where it is a variant `of` original(), else as a new document.
-    void showVariant(const FilePtr& file, const FilePtr& of, const QString& title);
+    // Shows `file` in Watch: as one undoable edit where it is a variant `of` original(), else as a new document. A `note` leads
+    // the headline of the variant.
+    void showVariant(const FilePtr& file, const FilePtr& of, const QString& title, const Headline& note = {});
+    [[nodiscard]] Headline variantNote() const { return variants_.noteOn(document_.effective()); }
     // The document's effective file; while that is such a variant, what it was made of. Null without a document.
     [[nodiscard]] FilePtr original() const { return variants_.originalOf(document_.effective()); }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/session/document/document.h"
+#include "app/text/headline.h"
 #include "core/base/ranges.h"
 
 namespace loom {
@@ -13,21 +14,27 @@ namespace loom {
 // Only the variants of one original are known, and none is kept alive.
 class StudyVariants {
 public:
-    void add(const FilePtr& variant, const FilePtr& original) {
+    void add(const FilePtr& variant, const FilePtr& original, const Headline& note = {}) {
         assert(variant && original);
         if (original != original_) variants_.clear();
         original_ = original;
-        variants_.push_back(variant);
+        variants_.emplace_back(variant, note);
     }
     // The scenario that the file was derived from, or the file itself if it is not a variant.
     [[nodiscard]] FilePtr originalOf(const FilePtr& file) const {
-        const bool isVariant = ranges::any_of(variants_, [&](const auto& variant) { return variant.lock() == file; });
+        const bool isVariant = ranges::any_of(variants_, [&](const auto& variant) { return variant.first.lock() == file; });
         return file && isVariant ? original_ : file;
+    }
+    // What the study says of that variant; may be empty.
+    [[nodiscard]] Headline noteOn(const FilePtr& file) const {
+        for (const auto& [variant, note] : variants_)
+            if (file && variant.lock() == file) return note;
+        return {};
     }
 
 private:
     FilePtr original_;
-    std::vector<std::weak_ptr<const ScenarioFile>> variants_;
+    std::vector<std::pair<std::weak_ptr<const ScenarioFile>, Headline>> variants_;
 };
 
 }  // namespace loom

@@ -88,7 +88,7 @@ void FigureHeading::paint(QPainter& painter, const QRectF& box) const {
     paintWrapped(painter, box.adjusted(indent, indent > 0 ? 2 : taken, 0, 0), note, colors.mutedText);
 }
 
-std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock) {
+std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock, double beside) {
     std::vector<TimeTick> ticks;
     for (const double minutes : {1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720}) {
         const double step = 60 * minutes;
@@ -105,7 +105,7 @@ std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, 
         }
         return ticks;
     }
-    return timeTicks(Time::fromSeconds(low), Time::fromSeconds(high), most);
+    return timeTicks(Time::fromSeconds(low), Time::fromSeconds(high), most, beside);
 }
 
 void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least, const Function<void(QSizeF)>& paint) {

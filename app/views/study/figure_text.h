@@ -39,7 +39,8 @@ struct FigureHeading {
 };
 
 // At most `most` ticks from `low` to `high` s. With `clock`, which is that of time 0, they are times of day: "6:00".
-std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock);
+// Otherwise they take the unit of the duration `beside` where that reads well.
+std::vector<TimeTick> ticksOfClockOrDuration(double low, double high, int most, std::optional<WallTime> clock, double beside = 0);
 
 // Fills `target` and calls `paint` with the origin at its corner, scaled down where it is smaller than `least`.
 void paintFitted(QPainter& painter, const QRect& target, const QFont& font, QSizeF least, const Function<void(QSizeF)>& paint);

@@ -1,16 +1,12 @@
 #include "core/features/planning/service_level.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <utility>
 
-#include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/model/cost/task_origins.h"
-#include "core/model/record/record_scan.h"
 #include "core/results/trace/metrics/job_times.h"
-#include "core/results/trace/metrics/overloaded_link.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -23,19 +19,14 @@ constexpr std::size_t kLeastArrivingJobs = 20;  // with fewer, the 95th percenti
 struct ExitTasks {
     std::vector<TaskId> tasks;
     std::size_t withDeadline = 0;
-    double first = 0, span = 0;  // s: the first release, and from there to the last
 
     explicit ExitTasks(const TaskGraph& graph) {
-        double last = 0;
         for (std::size_t t = 0; t < graph.taskCount(); ++t) {
             const TaskId task(t);
             if (!graph.successors(task).empty()) continue;
-            first = tasks.empty() ? graph.release(task) : std::min(first, graph.release(task));
-            last = std::max(last, graph.release(task));
             withDeadline += graph.deadline(task) > 0 ? 1 : 0;
             tasks.push_back(task);
         }
-        span = last - first;
     }
 };
 
@@ -90,39 +81,14 @@ Message droppedTasksIn(const RunMeasures& of) {
     return fates.dropped == 0 ? Message() : Message("%1 of %2 tasks %plural{is|are}1 dropped", {fates.dropped, fates.tasks});
 }
 
-// Under a load of 1 + x times the capacity, the mean wait rises by x / 4 of the period from each quarter of it to the next.
-Message growingBacklogIn(const RunMeasures& of) {
-    constexpr double kLeastRise = 0.02;  // from the first quarter to the last, as a share of the period
-    const TaskGraph& graph = *of.run().scenario->graph;
-    const ExitTasks exits(graph);
-    if (exits.tasks.size() < kLeastArrivingJobs || exits.span <= 0 || !hasArrivingWork(*of.run().scenario)) return {};
-    std::vector<Time> starts(graph.taskCount(), Time::never());
-    for (const Record& record : RecordScan(*of.run().trace, {RecordKind::computeBegin}))
-        if (record.subject < starts.size()) starts[record.subject] = std::min(starts[record.subject], record.time);
-    std::array<double, 4> waits{}, counts{};
-    for (const TaskId task : exits.tasks) {
-        if (starts[task.index()].isNever()) continue;
-        const auto quarter = static_cast<std::size_t>(std::min(3.0, 4 * (graph.release(task) - exits.first) / exits.span));
-        waits[quarter] += (starts[task.index()].seconds() - graph.release(task) - waits[quarter]) / ++counts[quarter];
-    }
-    if (!std::ranges::is_sorted(waits) || waits[1] == waits[0] || waits[3] < 2 * waits[0] + kLeastRise * exits.span) return {};
-    return Message("the backlog grows, and with it the mean wait from %1 to %2",
-                   {formatQuantity(waits[0], Dimension::time), formatQuantity(waits[3], Dimension::time)});
-}
-
 Message systemOverloadIn(const RunMeasures& of) {
     const auto& system = of.run().scenario->system;
     return system != nullptr ? system->overload(of.run().systemFigures) : Message();
 }
 
-Message overloadedLinkIn(const RunMeasures& of) { return overloadedLink(of.run()); }
-
 std::vector<ShortcomingRule> shortcomingRules() {
-    std::vector<ShortcomingRule> general{{"missedDeadlines", missedDeadlinesIn},
-                                         {"dropped", droppedTasksIn},
-                                         {"", growingBacklogIn},
-                                         {"", systemOverloadIn},
-                                         {"", overloadedLinkIn}};
+    std::vector<ShortcomingRule> general{
+        {"missedDeadlines", missedDeadlinesIn}, {"dropped", droppedTasksIn}, {"", systemOverloadIn}};
     return collectItems(coreFeatures(), &CoreFeature::addShortcomings, std::move(general),
                         [](const ShortcomingRule& rule) { return rule.metric; });
 }

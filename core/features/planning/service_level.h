@@ -40,9 +40,9 @@ struct Shortcoming {
     const char* metric = "";  // a goal on this metric says how much of it the user accepts; may be empty
     Message clause{};
 };
-// Missed deadlines, a growing backlog, dropped work, overloaded links and broken rules.
+// Missed deadlines, dropped work, an overloaded system and broken rules.
 std::vector<Shortcoming> shortcomingsOf(const RunMeasures& measures);
-// The least detail of records at which all of them are found.
+// The least detail of records at which all of them are found, and the load of the links.
 RecordDetail detailForShortcomings(const Scenario& scenario);
 
 }  // namespace loom

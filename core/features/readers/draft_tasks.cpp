@@ -178,6 +178,9 @@ void DraftTasks::addTasks(GraphBuilder& builder, ImportedWorkload& result) {
         context_.tellDropped(Message("the assumed demand is not used: the file has no jobs that arrive over time"));
     if (assume_.demand.months > 0 && assume_.demand.growth == 0)
         context_.tellDropped(Message("the assumed months are not used without a growth"));
+    if (assume_.demand.months == 0 && assume_.demand.growth != 0)
+        context_.tellDropped(
+            Message("the assumed growth is not used without a period, such as months=12").tagged(MessageTag::unusedSetting));
     const double compression = last > first ? demand : 1;
     first = beginning_.value_or(first);
     if (clock_ && std::isfinite(first)) result.begins = clock_->plus(first);

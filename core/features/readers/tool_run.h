@@ -33,6 +33,7 @@ struct ToolRun {
     std::vector<bool> runsWithDependencies = {};  // by run, those for which the reader has added them nevertheless
     bool readsDependencies = false;               // the reader has followed Assumptions::dependencies
     bool hasTests = false;
+    bool hasUnorderedRows = false;  // users sort them at will, so tasks that started together are ordered by their names
     // Only of a tool that queues no task while all its workers are idle: the seconds that it may sleep between two tasks on one
     // worker. They are no fixed part.
     std::optional<double> longestSleep = {};

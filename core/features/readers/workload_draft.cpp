@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "core/base/join.h"
+#include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/io/text/text_window.h"
 #include "core/model/graph/graph_measures.h"
@@ -107,7 +108,14 @@ void WorkloadDraft::replay(const ToolRun& run) {
     for (std::uint32_t task = 0; task < taskCount(); ++task) times.add(recordOf(task), tasks_.coresOf(task));
     auto [releases, pauses] = times.releases(recorded_.makespan);
     tasks_.releaseFrom(times.beginning(), std::move(releases));
-    if (times.runCount() == 1) tasks_.prioritise(times.byStart());
+    std::vector<std::uint32_t> order = times.byStart();
+    if (run.hasUnorderedRows)
+        stableSort(order, [&](std::uint32_t a, std::uint32_t b) {
+            if (recordOf(a).start != recordOf(b).start) return recordOf(a).start < recordOf(b).start;
+            const std::string first = tasks_.nameOf(a), second = tasks_.nameOf(b);
+            return first.size() != second.size() ? first.size() < second.size() : first < second;
+        });
+    if (times.runCount() == 1) tasks_.prioritise(order);
 
     RecordedReplay& replay = report_.replay.emplace();
     const std::uint32_t workers = std::max(run.workers > 0 ? run.workers : times.peakCores(), times.widestTask());
@@ -116,7 +124,7 @@ void WorkloadDraft::replay(const ToolRun& run) {
     const bool isPool = times.runCount() == 1 && (times.widestTask() == 1 || !namesMachines);
     replay.platform = report_.cluster && !isPool ? *report_.cluster : LoggedCluster::holding(workers, times.widestTask() == 1 ? workers : 1, false).spec();
     report_.hasMixedNodes = report_.hasMixedNodes && !isPool;
-    replay.assumesWorkers = run.assumesWorkers || (run.workers == 0 && times.byStart().empty());
+    replay.assumesWorkers = run.assumesWorkers || (run.workers == 0 && order.empty());
     replay.cores = workers;
     replay.runs = times.runCount();
     replay.hasTests = run.hasTests;
@@ -128,7 +136,7 @@ void WorkloadDraft::replay(const ToolRun& run) {
         tellUsualAssumption(contradicted_.line(Text("%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier")));
     if (run.missingDependencies.empty()) return;
     if (assume_.dependencies == kNoDependencies) return tellUsualAssumption(Message("all tasks are taken to be independent"));
-    if (times.byStart().empty() && taskCount() > 1)
+    if (order.empty() && taskCount() > 1)
         return tellAssumed(Message("the file has no dependencies and no start times, so all tasks can run at once; %1", {run.missingDependencies}));
     const std::uint64_t before = edges_;
     const bool areAll = times.forEachEarlierTask([&](std::uint32_t earlier, std::uint32_t task) { addEdge(earlier, task); });

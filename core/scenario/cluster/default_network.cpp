@@ -12,6 +12,7 @@
 #include "core/scenario/cluster/stock_platforms.h"
 #include "core/scenario/json_document.h"
 #include "core/scenario/system_file.h"
+#include "core/scenario/workload/measured_model.h"
 
 namespace loom {
 
@@ -61,6 +62,12 @@ void followPlatform(ScenarioFile& file, const PlatformSource& before) {
         file.network = networkOfSystems();
 }
 
+void followMeasurement(ScenarioFile& file) {
+    if (!file.unshared.isStated && file.network == ScenarioFile{}.network &&
+        !std::as_const(file).of<MeasuredModel>().model.empty())
+        file.network = networkOfSystems();
+}
+
 void usePlatform(ScenarioFile& file, PlatformSource platform) {
     const PlatformSource before = std::exchange(file.platform, std::move(platform));
     followPlatform(file, before);
@@ -69,6 +76,7 @@ void usePlatform(ScenarioFile& file, PlatformSource platform) {
 void settleNetwork(ScenarioFile& file, std::string_view text) {
     file.unshared.isStated = isUnshared(file.network) && hasTopLevelKey(text, "network");
     if (std::holds_alternative<FileReference>(file.platform)) followPlatform(file, ScenarioFile{}.platform);
+    if (!hasTopLevelKey(text, "network")) followMeasurement(file);
 }
 
 void keepNetworkChoice(const ScenarioFile& before, ScenarioFile& file) {

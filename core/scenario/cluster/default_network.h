@@ -1,4 +1,4 @@
-// Sites and edge platforms share their links by default, because their thin lines decide the result.
+// Sites, edge platforms and measured jobs share their links by default, because thin lines decide their result.
 #pragma once
 
 #include <string_view>
@@ -12,6 +12,8 @@ void useNetwork(ScenarioFile& file, Spec network);
 // Turns an unshared network that nobody chose into max-min, if the file's platform shares its links by default and `before` did
 // not.
 void followPlatform(ScenarioFile& file, const PlatformSource& before);
+// The same if the times of the workload were measured: such a job moves real files, which compete for the links.
+void followMeasurement(ScenarioFile& file);
 // Sets the platform, and follows it.
 void usePlatform(ScenarioFile& file, PlatformSource platform);
 

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "core/base/units.h"
 #include "core/io/archive/run_schema.h"
 #include "core/io/fields/fields.h"
 
@@ -43,7 +44,7 @@ double bytesOfModel(const ScenarioFile& file) {
     return failed ? 0 : static_cast<double>(bytes);
 }
 
-Message modelSentence(const ScenarioFile& file) {
+Message modelSentence(const ScenarioFile& file, double speed) {
     const std::string model = modelOf(file.real.kernel);
     const auto& measured = file.of<MeasuredModel>();
     const auto shown = [](const std::string& path) { return std::filesystem::path(path).filename().string(); };
@@ -56,13 +57,20 @@ Message modelSentence(const ScenarioFile& file) {
             "The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. "
             "Ten test models ran 2 to 7 % slower than predicted.",
             {shown(measured.model), measured.images, measured.computer, formatQuantity(measured.speed, Dimension::speed)});
+        if (speed != measured.speed)
+            where =
+                joinSentences({Message("The cores of this plan are taken to be %1 times as fast as the measured ones, also in "
+                                       "decoding; nothing was measured on them.",
+                                       {formatNumber(speed / measured.speed, 3)}),
+                               where});
         if (const double bytes = bytesOfModel(file); model == measured.model && bytes > 0 && bytes != measured.modelBytes)
             return joinSentences({Message("The file %1 has changed since it was measured.", {shown(model)}), where});
         if (model.empty() || model == measured.model) return where;
         return joinSentences({Message("The model %1 plays no part in this plan.", {model}), where});
     }
     const bool isOfResNet = isOfImages && work == nullptr;
-    if (model.empty() || file.system || (isOfResNet && model == "resnet18")) return {};
+    // Nobody plans for the demonstration's tiny network.
+    if (model.empty() || model == "digits" || file.system || (isOfResNet && model == "resnet18")) return {};
     return Message(
         "The model %1 plays no part in this plan, which is for %select{the work that the tasks state|ResNet-18}2%hint{; "
         "'clusterloom real' measures it, and --keep-as writes a scenario}.",

@@ -29,6 +29,7 @@ std::string modelOf(const Spec& kernel);
 double bytesOfModel(const ScenarioFile& file);
 
 // What a plan must say of the model that the scenario names: where it was measured, or that it plays no part. May be empty.
-Message modelSentence(const ScenarioFile& file);
+// `speed` is that of the planned cores.
+Message modelSentence(const ScenarioFile& file, double speed);
 
 }  // namespace loom

@@ -223,7 +223,10 @@ private slots:
 
         const QSignalSpy views(page_.get(), &Page::viewRequested);
         QVERIFY(click("answersLink") && click("Back") && says("Scenario · 10 tasks"));
-        QVERIFY(click("planLink") && click("compareLink") && click("drawCluster"));
+        QVERIFY(click("planLink"));
+        QTRY_COMPARE(views.size(), 2);
+        QCOMPARE(studio_->original()->name, "night report");  // in place of the first example
+        QVERIFY(click("compareLink") && click("drawCluster"));
         QCOMPARE(views[0] + views[1] + views[2] + views[3], QVariantList({"answers", "plan", "compare", "build"}));
     }
 

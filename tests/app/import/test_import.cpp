@@ -274,7 +274,7 @@ private slots:
         QVERIFY2(report.contains("4 tasks from night.csv") && report.contains("heft plans once"), qPrintable(report));
         QVERIFY2(!report.contains("today") && !report.contains("crash"), qPrintable(report));
         QCOMPARE(planView("plan-report")->twinCell(0, 1).text, "140 min");
-        QCOMPARE(planView("plan-report")->twinCell(1, 1).text, "1.183 h");
+        QCOMPARE(planView("plan-report")->twinCell(1, 1).text, "71 min");
     }
 
     void commonMistakesAreSaidInChinese() {

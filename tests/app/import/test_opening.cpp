@@ -85,7 +85,7 @@ private slots:
         child<QAction>("planImages")->trigger();
         window_->findChild<QInputDialog*>()->accept();
         QCOMPARE(*std::get<Spec>(document().model().file->workload).find("images"), "1000000");
-        QVERIFY(modelSentence(*document().model().file).english().starts_with("The times are those of m.onnx on 2 images"));
+        QVERIFY(modelSentence(*document().model().file, 1e9).english().starts_with("The times are those of m.onnx on 2 images"));
         QVERIFY(window_->page().inherits("loom::PlanPage"));
     }
 

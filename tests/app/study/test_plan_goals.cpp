@@ -51,8 +51,7 @@ private slots:
         type("planDeadline", "3:30");
         type("planNights", "100");
         type("planMttf", "every 3 days");
-        QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().contains(" USD a night, though 6 nodes ") &&
-                     said().contains("; 3 are late one night in "),
+        QVERIFY2(said().startsWith("4 nodes finish by 3:30 in ") && said().contains(" USD a night; 3 are late one night in "),
                  qPrintable(said()));
         QCOMPARE(exportedHeadings(), "Nodes;Usually done [s];19 of 20 by [s];In time;A night [USD]");
         QVERIFY(PlanLabels::assumptions(*studio_->part<Planner>().answer()).contains("Starts: 23:00"));
@@ -103,14 +102,14 @@ private slots:
         type("planGoals", "max(wiat) < 1 h");
         QVERIFY(page_->findChild<QLabel*>("planMistakes")->text().contains("did you mean 'max(wait)'"));
         type("planGoals", "makespan = 1 s");
-        QVERIFY2(said().startsWith("No size up to 32 nodes can finish"), qPrintable(said()));
+        QVERIFY2(said().startsWith("No size up to 28 nodes can finish"), qPrintable(said()));
         QVERIFY(evidence().detail.startsWith("The limit is the longest chain of tasks"));
         type("planGoals", "cost <= 6 EUR");
         QTest::keyClick(page_->findChild<QComboBox*>("planMinimise"), Qt::Key_Down);
         QTest::keyClick(page_->findChild<QComboBox*>("planMinimise"), Qt::Key_Down);
         QCOMPARE(said(),
-                 "6 nodes finish within 4 h (2 h) and keep cost at most 6.00 EUR, for 6.00 EUR, with the least makespan (2 h); 5 "
-                 "give cost 7.50 EUR.");
+                 "12 nodes finish within 4 h (1 h) and keep cost at most 6.00 EUR, for 6.00 EUR, with the least makespan (1 h); "
+                 "11 give cost 11.00 EUR.");
         page_->reveal("plan-frontier");
         said();
         QTest::mouseClick(canvas("plan-frontier"), Qt::LeftButton, {}, canvas("plan-frontier")->twinRect(0).center().toPoint());

@@ -58,7 +58,7 @@ private slots:
         QVERIFY(said().startsWith("3 nodes"));
         const PlanOutcome tried = studio_->part<Planner>().answer()->tried.value_or(PlanOutcome());
         QVERIFY(tried.nodes > before->outcomes[last - 1].nodes && tried.nodes < 40 && tried.median() == 3600);
-        QCOMPARE(page_->findChild<QWidget*>("planOption3")->accessibleName(), QString("%1 nodes").arg(tried.nodes));
+        QCOMPARE(page_->findChild<QWidget*>("planOption2")->accessibleName(), QString("%1 nodes").arg(tried.nodes));
     }
 
     void theQuestionOnALogHasItsMetricLimitAndLoad() {
@@ -79,6 +79,23 @@ private slots:
         type("planLoad", "200 %");
         said();
         QVERIFY2(page_->sentence().text.startsWith("Add "), qPrintable(page_->sentence().text));
+    }
+
+    void aRunThatDiffersFromItsCardGivesBothFigures() {
+        ScenarioFile file = *twelveHours();
+        file.plan = {{"deadline", "8 h"}, {"mttf", "1 d"}, {"mttr", "30 min"}, {"nights", "100"}};
+        open(std::make_shared<const ScenarioFile>(file));
+        const PlanAnswerPtr answer = studio_->part<Planner>().answer();
+        const GoalOutcome figures = answer->answer().goals.front();
+        QVERIFY(figures.judged > figures.ofUsualRun);
+        click("planOption1-watch");
+        QTRY_VERIFY(!studio_->variantNote().text.isEmpty());
+        for (const double figure : {figures.judged, figures.ofUsualRun})
+            QVERIFY(studio_->variantNote().text.contains(
+                messageText(planValueText(figure, answer->question.goals[0].measure, answer->question))));
+        QVERIFY(studio_->variantNote().detail.contains("95 %"));
+        studio_->document().undoStack().undo();
+        QVERIFY(studio_->variantNote().text.isEmpty());
     }
 
     void podsArePacked() {

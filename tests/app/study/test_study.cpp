@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(said(), "2 nodes are done after 6 h, for 12 node-hours.");
         QCOMPARE(figureOf(canvas("plan-chart")), figure);
         const PlanBasisPtr basis = studio_->part<Planner>().basis();
-        press("planOption2-watch");
+        press("planOption3-watch");
         QCOMPARE(watchedSeconds(), 6 * 3600.0);
         QCOMPARE(studio_->part<Planner>().basis(), basis);
         studio_->document().undoStack().undo();

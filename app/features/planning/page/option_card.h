@@ -10,6 +10,8 @@ class QPushButton;
 
 namespace loom {
 
+class OptionBar;
+
 class OptionCard : public QFrame {
     Q_OBJECT
 public:
@@ -25,6 +27,7 @@ signals:
 
 private:
     QLabel *mark_, *action_, *verdict_, *value_, *metric_, *cost_, *remark_;
+    OptionBar* bar_;
     QPushButton *watch_, *worst_;
 };
 

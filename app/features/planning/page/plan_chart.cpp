@@ -71,7 +71,7 @@ QRectF PlanChart::twinRect(int row) const {
 QString PlanChart::tipOf(const SummaryPoint* point) const {
     if (point == nullptr) return {};
     return messageText(joinMessages({Message("%1: %2", {point->name, summary_.valueText(point->value)}),
-                                     summary_.rangeText(point->value), point->cost, summary_.verdictText(point->verdict)},
+                                     summary_.rangeText(point->value), point->cost, summary_.verdictText(*point)},
                                     Text("%1; %2")));
 }
 

@@ -102,7 +102,8 @@ private:
         const int most = std::clamp(static_cast<int>(room), 2, 8);
         ChartTicks levels;
         if (summary_.unit == MeasureUnit::seconds)
-            for (const TimeTick& tick : ticksOfClockOrDuration(plot_.values.least, plot_.values.most, most, summary_.clock))
+            for (const TimeTick& tick :
+                 ticksOfClockOrDuration(plot_.values.least, plot_.values.most, most, summary_.clock, summary_.goal.value_or(0)))
                 levels.emplace_back(tick.at.seconds(), tick.label.toStdString());
         else
             for (const double value : roundValuesOf(plot_.values, most, summary_.unit == MeasureUnit::count ? 1 : 0))
@@ -268,6 +269,24 @@ Ink inkOfOption(std::size_t index) { return std::array{Ink::accent, Ink::warning
 
 PlanPlot drawPlanChart(picture::Drawing& out, const PlanSummary& summary, const PlanChartState& state) {
     return summary.points.empty() || summary.options.empty() ? PlanPlot() : PlanChartPainter(out, summary, state).draw();
+}
+
+void drawOptionBar(picture::Drawing& out, const PlanSummary& summary, const SummaryPoint& point, Ink ink) {
+    double most = summary.goal.value_or(0) * 1.25;
+    for (const SummaryOption& option : summary.options)
+        if (std::isfinite(option.point.value.value)) most = std::max(most, option.point.value.value * 1.1);
+    if (!(most > 0)) return;
+    const double line = out.lineHeight();
+    picture::Rect room = out.bounds();
+    const picture::Rect foot = room.h > 1.5 * line ? room.takeBottom(line) : picture::Rect();
+    const picture::Rect bar{room.x, room.centre().y - 0.25 * line, room.w, 0.5 * line};
+    out.box(bar, {Ink::border}, {}, bar.h / 2);
+    out.box({bar.x, bar.y, bar.w * std::clamp(point.value.value / most, 0.0, 1.0), bar.h}, {ink}, {}, bar.h / 2);
+    if (!summary.goal) return;
+    const double x = bar.x + bar.w * *summary.goal / most;
+    out.line({{x, bar.y - bar.h / 2}, {x, bar.bottom() + bar.h / 2}}, {Ink::done, 2});
+    if (!foot.empty())
+        out.text({std::max(foot.x, x - 2 * line), foot.y, 4 * line, line}, Text("goal"), {Ink::done, x < 2 * line ? 0 : 0.5});
 }
 
 void drawTimeParts(picture::Drawing& out, const PlanSummary& summary) {

@@ -30,6 +30,8 @@ struct PlanChartState {
 
 picture::Ink inkOfOption(std::size_t index);
 PlanPlot drawPlanChart(picture::Drawing& out, const PlanSummary& summary, const PlanChartState& state = {});
+// The value beside the goal, on the scale that all options share.
+void drawOptionBar(picture::Drawing& out, const PlanSummary& summary, const SummaryPoint& point, picture::Ink ink);
 // It needs about four lines.
 void drawTimeParts(picture::Drawing& out, const PlanSummary& summary);
 

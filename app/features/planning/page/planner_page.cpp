@@ -75,9 +75,10 @@ PlannerPage::PlannerPage(Studio* studio, BackgroundStudy* study, const QString& 
     figures->addWidget(parts_);
     auto* options = tightLayoutOf<QVBoxLayout>(new QWidget, 4);
     for (std::size_t i = 0; i < PlanSummary::kMaxOptions; ++i) {
-        options->addWidget(cards_.emplace_back(new OptionCard(key + "Option" + QString::number(i + 1))), 1);
+        options->addWidget(cards_.emplace_back(new OptionCard(key + "Option" + QString::number(i + 1))));
         connect(cards_.back(), &OptionCard::watched, this, [this, i](bool worst) { watch(sourcesOfCards_[i], worst); });
     }
+    options->addStretch(1);
     QWidget* side = squeezable(options->parentWidget());
     side->setFixedWidth(kOptionsWidth);
     auto* middle = tightLayoutOf<QHBoxLayout>(new QWidget, 4);

@@ -106,7 +106,7 @@ private:
         }
         table.setClock();
         for (const LogTable::Column* column : {&start, &finish}) std::erase(ignored_, heading_.titles[column->index]);
-        ToolRun run;
+        ToolRun run{.hasUnorderedRows = true};
         if (!heading_.has(Field::parents)) run.missingDependencies = Text("a column 'depends on' would state them");
         draft_.replayAs(std::move(run));
     }

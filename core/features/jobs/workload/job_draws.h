@@ -1,6 +1,7 @@
 // What is drawn for one job of `jobs[...]`, property by property.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -47,6 +48,7 @@ public:
     // `scale` is the mean before times are cut at the longest.
     [[nodiscard]] double draw(RandomStream stream, double scale) const;
     [[nodiscard]] double mean(double scale) const;
+    [[nodiscard]] double quantile(double share, double scale) const { return std::min(scale * unit_.quantile(share), longest_); }
     [[nodiscard]] Result<double> scaleFor(double wantedMean) const;
     [[nodiscard]] double longest() const { return longest_; }
 

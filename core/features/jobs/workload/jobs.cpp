@@ -137,6 +137,19 @@ Result<TaskGraph> buildDrawnJobs(const Params& params, std::uint64_t seed, WallT
     return builder.build();
 }
 
+std::optional<ArrivalProcess> arrivalsOfDrawnJobs(const Params& params) {
+    const Result<JobWidths> widths = JobWidths::of(params);
+    const Result<JobRunTimes> times = JobRunTimes::of(params);
+    if (!widths || !times) return std::nullopt;
+    const Result<JobPace> pace = paceOfJobs(params, *widths, *times);
+    if (!pace) return std::nullopt;
+    return ArrivalProcess{pace->gap, times->mean(pace->scale) * params.number("speed"), widths->mean(),
+                          params.has("span") ? params.number("span") : 0,
+                          [times = *times, scale = pace->scale, speed = params.number("speed")](double share) {
+                              return times.quantile(share, scale) * speed;
+                          }};
+}
+
 Messages unusedParamsOfDrawnJobs(const Params& params) {
     Messages warnings;
     if (params.number("burst") == 1) warnOfUnusedParams(params, {"burst-gap"}, "burst", warnings);
@@ -197,7 +210,8 @@ Generator jobsGenerator() {
     return {
         .entry = {"jobs", "Jobs of a batch system, with widths, users, estimates and a daily pattern", "", paramsOfDrawnJobs()},
         .buildJobs = buildDrawnJobs,
-        .warnings = unusedParamsOfDrawnJobs};
+        .warnings = unusedParamsOfDrawnJobs,
+        .arrivals = arrivalsOfDrawnJobs};
 }
 
 }  // namespace loom

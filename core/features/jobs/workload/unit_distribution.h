@@ -23,6 +23,9 @@ public:
     // A fixed value takes nothing from the stream, so that it does not count as random (core/base/draw_count.h).
     [[nodiscard]] double draw(RandomStream stream) const { return family_ == Family::fixed ? 1 : at(stream.uniform()); }
 
+    // at() falls with its argument for some families.
+    [[nodiscard]] double quantile(double share) const { return at(at(0.75) < at(0.25) ? 1 - share : share); }
+
     // Calls visit(value, probability) for a grid over the distribution, which is finest in both tails.
     template <class Visit>
     void forEachOnGrid(Visit visit) const {

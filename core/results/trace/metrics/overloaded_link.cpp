@@ -21,6 +21,25 @@ double peakBandwidthOf(const LinkInfo& link) {
 
 }  // namespace
 
+LinkLoad mostLoadedLink(const Run& run) {
+    LinkLoad most;
+    if (run.detail != RecordDetail::full) return most;
+    const std::vector<LinkUse> uses = linkUse(run);
+    for (std::size_t l = 0; l < uses.size(); ++l) {
+        const LinkInfo& link = run.scenario->platform->link(LinkId(l));
+        const double seconds = uses[l].bytes / peakBandwidthOf(link);
+        if (link.sharing != Sharing::fatpipe && seconds > most.seconds) most = {link.name, uses[l].bytes, seconds};
+    }
+    return most;
+}
+
+double longestLinkLoad(const Run& run) {
+    double seconds = 0;
+    for (std::size_t l = 0; l < run.scenario->platform->linkCount() && run.totals.bytesMoved > 0; ++l)
+        seconds = std::max(seconds, run.totals.bytesMoved / run.scenario->platform->link(LinkId(l)).bandwidth);
+    return seconds;
+}
+
 Message overloadedLink(const Run& run) {
     const Spec& network = run.scenario->file.network;
     if (network.name != "unshared" || run.detail != RecordDetail::full || run.world != WorldKind::simulated) return {};

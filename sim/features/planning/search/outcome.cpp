@@ -19,6 +19,12 @@ RunQuantiles quantilesOfRuns(std::vector<double> values) {
     return quantiles;
 }
 
+// A run without a value is the worst.
+double judgedValue(std::vector<double> values, const PlanGoal& goal, double share) {
+    std::ranges::sort(values, {}, [&](double value) { return goal.wantsLess() || !std::isfinite(value) ? value : -value; });
+    return values[static_cast<std::size_t>(std::max(1.0, std::ceil(share * static_cast<double>(values.size()) - 1e-9))) - 1];
+}
+
 double meanOfFinite(std::vector<double> values) {
     std::erase(values, PlanOutcome::kNone);
     return values.empty() ? PlanOutcome::kNone : mean(values);
@@ -71,13 +77,17 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
         }
         return values;
     };
-    std::vector<bool> missed(outcome.runs);
+    std::vector<bool> overloaded(outcome.runs);
+    for (std::size_t i = 0; i < outcome.runs && question.countsMonths(); ++i)
+        overloaded[i] = pointRuns.at(outcome.firstRun + i).bounds.isOverloaded();
+    std::vector<bool> missed = overloaded;
     for (const PlanGoal& goal : question.goals) {
         const std::vector<double> values = valuesOf(goal.measure);
         GoalOutcome& ofGoal = outcome.goals.emplace_back(GoalOutcome{quantilesOfRuns(values)});
         ofGoal.simulated = GoalOutcome{quantilesOfRuns(valuesOf(goal.measure, false))}.median();
+        ofGoal.judged = judgedValue(values, goal, question.share);
         for (std::size_t i = 0; i < values.size(); ++i) {
-            const bool met = std::isfinite(values[i]) && goal.isMetBy(values[i]);
+            const bool met = std::isfinite(values[i]) && goal.isMetBy(values[i]) && !(overloaded[i] && goal.measure.isTime());
             ofGoal.met += met ? 1 : 0;
             missed[i] = missed[i] || !met;
         }
@@ -102,6 +112,17 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
         outcome.observed.push_back(observedIn(valuesOf(measure), question.share));
     outcome.usualRun = outcome.firstRun + static_cast<std::size_t>(ranges::find(times, outcome.median()) - times.begin());
     outcome.worstRun = outcome.firstRun + static_cast<std::size_t>(std::ranges::max_element(times) - times.begin());
+    for (std::size_t i = 0; i < question.goals.size(); ++i) {
+        outcome.goals[i].ofUsualRun = cache_->simulatedValue(pointRuns.at(outcome.usualRun), question.goals[i].measure, question);
+        outcome.goals[i].isByFormula =
+            std::abs(cache_->value(pointRuns.at(outcome.usualRun), question.goals[i].measure, question) -
+                     outcome.goals[i].ofUsualRun) > 1e-6 * outcome.goals[i].ofUsualRun;
+        outcome.goals[i].ofWorstRun = cache_->simulatedValue(pointRuns.at(outcome.worstRun), question.goals[i].measure, question);
+    }
+    outcome.isOverloaded =
+        !reachesShare(static_cast<std::size_t>(ranges::count(overloaded, false)), outcome.runs, question.share);
+    const auto firstOverloaded = static_cast<std::size_t>(ranges::find(overloaded, true) - overloaded.begin());
+    outcome.bounds = pointRuns.at(outcome.isOverloaded ? outcome.firstRun + firstOverloaded : outcome.usualRun).bounds;
     if (outcome.unfinished > 0) outcome.failure = pointRuns.failures.lower_bound(outcome.firstRun)->second;
     return outcome;
 }

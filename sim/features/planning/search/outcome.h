@@ -20,7 +20,10 @@ using RunQuantiles = std::array<double, 5>;
 struct GoalOutcome {
     RunQuantiles quantiles{};
     std::size_t met = 0;
-    double simulated = 0;  // the median before the metric's error is taken into account
+    double simulated = 0;                   // the median before the metric's error is taken into account
+    double judged = 0;                      // the value that the required share of the runs reaches; it meets the goal if they do
+    double ofUsualRun = 0, ofWorstRun = 0;  // as those runs show it, without bounds and without the metric's error
+    bool isByFormula = false;               // a bound or the steady state has changed the usual run's value
     [[nodiscard]] double median() const { return quantiles[2]; }
 };
 
@@ -49,6 +52,8 @@ struct PlanOutcome {
     Message failure{};                       // of the first run that does not finish
     std::vector<ObservedOutcome> observed{};
     double comparedCost = kNone;  // the mean of PlanQuestion::costMeasure()
+    RunBounds bounds{};           // of the first overloaded run, or else of the usual one
+    bool isOverloaded = false;    // it cannot keep up with a steady load in the required share of the runs
 
     [[nodiscard]] double share() const { return runs == 0 ? 0 : static_cast<double>(met) / static_cast<double>(runs); }
     [[nodiscard]] double median() const { return time[2]; }

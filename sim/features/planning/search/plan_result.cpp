@@ -18,12 +18,14 @@ Prediction PlanResult::predicted(std::size_t cell, std::size_t goal) const {
 
 std::optional<std::size_t> PlanResult::openGoal() const {
     std::optional<std::size_t> open;
-    if (question.subject->record == nullptr || answer().unfinished == answer().runs) return open;
+    if (question.subject->record == nullptr || answer().unfinished == answer().runs || answer().isOverloaded) return open;
     for (std::size_t i = question.goals.size(); i-- > 0;) {
         const PlanGoal& goal = question.goals[i];
         if (goal.isMetBy(answer().goals[i].median())) continue;
         const ModelError& error = goal.measure.error;
-        const bool hangsOnUnexplained = goal.isMetBy(error.floors.ofKnown) && !goal.isMetBy(error.floors.ofAll);
+        const bool isMostlyUnexplained = question.subject->waits && waitsOfGoal(question, i).share(WaitCause::unexplained) > 0.5;
+        const bool hangsOnUnexplained =
+            goal.isMetBy(error.floors.ofKnown) && (isMostlyUnexplained || !goal.isMetBy(error.floors.ofAll));
         if (!error.isKnown() || !goal.wantsLess() || !(hangsOnUnexplained || goal.isMetBy(predicted(chosen, i).low)))
             return std::nullopt;
         open = i;
@@ -37,7 +39,7 @@ std::pair<std::uint32_t, std::uint32_t> PlanResult::sizeRange() const {
         std::uint32_t least = 0;
         for (std::size_t value = 0; size != nullptr && value < size->values.size(); ++value) {
             const std::size_t cell = along(chosen, static_cast<std::size_t>(size - question.axes.data()), value);
-            bool meets = outcomes[cell].nodes > 0 && (least == 0 || outcomes[cell].nodes < least);
+            bool meets = outcomes[cell].nodes > 0 && !outcomes[cell].isOverloaded && (least == 0 || outcomes[cell].nodes < least);
             for (std::size_t i = 0; i < question.goals.size() && meets; ++i)
                 meets = question.goals[i].isMetBy(predicted(cell, i).*end);
             if (meets) least = outcomes[cell].nodes;
@@ -54,24 +56,6 @@ bool PlanResult::steady() const {
 std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t value) const {
     const std::size_t stride = question.strideOfAxis(axis);
     return cell - question.indexOnAxis(axis, cell) * stride + value * stride;
-}
-
-std::optional<std::size_t> PlanResult::dominating() const {
-    constexpr double kLeastSaving = 0.001;  // as a share of the cost; a smaller one does not show in a table
-    const PlanOutcome& own = answer();
-    const bool hasOtherObjective = question.objective && !question.objective->isCost() && question.objective->name != "nodes";
-    std::optional<std::size_t> best;
-    for (std::size_t cell = 0; cell < outcomes.size() && own.enough; ++cell) {
-        const PlanOutcome& other = outcomes[cell];
-        if (!other.enough || other.comparedCost >= (1 - kLeastSaving) * outcomes[best.value_or(chosen)].comparedCost) continue;
-        std::vector<double> gains{other.share() - own.share(), own.median() - other.median()};
-        if (hasOtherObjective) gains.push_back(own.objective - other.objective);
-        for (std::size_t i = 0; i < question.goals.size(); ++i)
-            if (const PlanGoal& goal = question.goals[i]; !goal.measure.isCost())
-                gains.push_back((own.goals[i].median() - other.goals[i].median()) * (goal.wantsLess() ? 1 : -1));
-        if (std::ranges::min(gains) >= 0 && std::ranges::max(gains) > 0) best = cell;
-    }
-    return best;
 }
 
 std::vector<std::size_t> PlanResult::frontier() const {
@@ -95,6 +79,12 @@ const PlanOutcome* todayIn(const PlanResult& result) {
         return nullptr;
     const auto found = ranges::find(result.outcomes, question.subject->cluster.nodes, &PlanOutcome::nodes);
     return found == result.outcomes.end() || !std::isfinite(found->median()) ? nullptr : &*found;
+}
+
+double speedOfAnswer(const PlanResult& result) {
+    const PlanPoint& point = result.answer().point;
+    return quantityAt(point, kClusterSpeed, Dimension::speed,
+                      quantityAt(point, "platform.speed", Dimension::speed, result.question.subject->cluster.speed));
 }
 
 std::size_t goalToAdviseOn(const PlanQuestion& question, const PlanOutcome& today) {

@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/jobs/schedule/job_limits.h"
+#include "core/results/trace/metrics/job_times.h"
 #include "sim/features/planning/search/added_nodes.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/subject/waits/wait_causes.h"
@@ -46,6 +47,11 @@ std::vector<JobLimit> limitsToRaise(const PlanQuestion& question, const PlanOutc
     return found;
 }
 
+bool takesOrder(const Spec& policy) {
+    const std::string* order = policy.find("order");
+    return (policy.name.starts_with("easy") || policy.name == "fcfs") && (order == nullptr || *order != "shortest");
+}
+
 // From today's size to just below the answer's.
 std::vector<std::string> sizesWorthAPolicy(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
@@ -75,10 +81,10 @@ Result<PlanOutcome> leastSizeUnder(const PlanPoint& policy, const PlanResult& re
 
 }  // namespace
 
-Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, RunCache& cache, Progress& progress) {
+Status findPolicyChanges(PlanResult& result, RunCache& cache, Progress& progress) {
     std::vector<PolicyChange> changes;
     const PlanOutcome* today = todayIn(result);
-    if (today == nullptr || today->enough) return changes;
+    if (today == nullptr || today->enough) return Done{};
     const PlanSubject& subject = *result.question.subject;
     Status status = Done{};
     const auto suffices = [&](PolicyChange change, const PlanPoint& policy) {
@@ -102,9 +108,20 @@ Result<std::vector<PolicyChange>> findPolicyChanges(const PlanResult& result, Ru
         ranges::count(result.question.settings, kPlanScheduler, &Setting::path) == 0)
         suffices({PolicyChange::Kind::backfilling},
                  {{kPlanScheduler, Spec{"easy-count", subject.file->scheduler.arguments}.text()}});
-    if (!status) return status.error();
-    if (progress.cancelled()) changes.clear();
-    return changes;
+    // Without requested times, a real scheduler cannot know which jobs are short.
+    if (Spec ordered = subject.file->scheduler; changes.empty() && statesEstimates(*subject.scenario->graph) &&
+                                                takesOrder(ordered) &&
+                                                ranges::count(result.question.settings, kPlanScheduler, &Setting::path) == 0) {
+        ordered.set("order", "shortest");
+        const PlanPoint policy{{kPlanScheduler, ordered.text()}};
+        PlanRunner runner(result.question, cache, progress);
+        if (!suffices({PolicyChange::Kind::shortJobsFirst}, policy))
+            if (const auto alone = runner.outcomeUnlessShort(changedPoint(today->point, policy),
+                                                             std::min(kRunsOfPolicy, result.question.maxRuns)))
+                result.vainPolicy = {.kind = PolicyChange::Kind::shortJobsFirst, .outcome = *alone};
+    }
+    if (!progress.cancelled()) result.policies = std::move(changes);
+    return status;
 }
 
 }  // namespace loom

@@ -11,7 +11,6 @@
 #include "core/base/join.h"
 #include "core/base/packed_fields.h"
 #include "core/base/ranges.h"
-#include "core/model/graph/graph_builder.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/results/trace/path_split.h"
 #include "core/scenario/cluster/fold_cores.h"
@@ -20,7 +19,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
 #include "core/systems/system.h"
-#include "sim/extension/sim_feature.h"
+#include "sim/features/planning/search/resolved_run.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/subject/waits/job_groups.h"
@@ -44,8 +43,8 @@ struct TriedRun {
 
 template <class Fields>
 void listFields(Fields& fields, TriedRun& run) {
-    fields(run.sample.makespan, run.sample.nodeSeconds, run.sample.values, run.nodes, run.tooSmall, run.failure, run.lack,
-           run.fixed);
+    fields(run.sample.makespan, run.sample.nodeSeconds, run.sample.values, run.sample.bounds, run.sample.steadyValues, run.nodes,
+           run.tooSmall, run.failure, run.lack, run.fixed);
 }
 
 void enterRun(TriedRun tried, std::size_t run, PointRuns& pointRuns) {
@@ -105,67 +104,6 @@ std::size_t overrunsToday(const TaskGraph& graph, const PlanSubject& subject) {
     return std::max(count, subject.killedJobs);
 }
 
-// The same independent jobs, `load` times as densely.
-Result<ScenarioPtr> withDenserArrivals(const Scenario& scenario, double load) {
-    GraphBuilder builder;
-    builder.reserve(scenario.graph->taskCount(), 0);
-    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) {
-        TaskAttributes job = attributesOf(*scenario.graph, TaskId(task));
-        job.release /= load;
-        builder.addTask(job);
-    }
-    Result<TaskGraph> graph = builder.build();
-    if (!graph) return graph.error();
-    auto denser = std::make_shared<Scenario>(scenario);
-    denser->graph = std::make_shared<const TaskGraph>(std::move(*graph));
-    return ScenarioPtr(std::move(denser));
-}
-
-// What a thread keeps of its previous run.
-struct PreviousRun {
-    std::optional<std::string> point{};
-    ScenarioFile file{};  // of the first run of `point`
-    ScenarioPtr scenario{};
-};
-
-ScenarioChange changeOfSetting(const Setting& setting) {
-    return firstAnswer(simFeatures(), &SimFeature::changeOfPath, setting.path);
-}
-
-struct ResolvedRun {
-    ScenarioPtr scenario;
-    bool followsFile = true;  // false if the plan has changed the graph or the platform after resolving the file
-};
-
-// A first run shares nothing with the previous scenario, so that all its draws are counted.
-Result<ResolvedRun> resolvedRun(const PlanSubject& subject, PlanPoint point, std::size_t run, PreviousRun& previous) {
-    const auto load = ranges::find(point, kPlanArrivals, &Setting::path);
-    const double density = load == point.end() ? 1 : settingNumber(load->value);
-    if (load != point.end()) point.erase(load);
-    const auto isAssumed = [](const Setting& setting) { return changeOfSetting(setting) != nullptr; };
-    const auto found = ranges::find_if(point, isAssumed);
-    const std::optional<Setting> assumed = found == point.end() ? std::nullopt : std::optional(*found);
-    ranges::erase_if(point, isAssumed);
-    if (std::string text = settingsText(point); previous.point != text) {
-        Result<ScenarioFile> first = scenarioOfRun(subject, std::move(point), 0);
-        if (!first) return first.error();
-        previous.point = std::move(text);
-        previous.file = std::move(*first);
-    }
-    ScenarioFile file = previous.file;
-    file.seed += run;
-    ScenarioPtr& last = previous.scenario;
-    Result<ScenarioPtr> scenario = resolveScenario(std::move(file), run == 0 ? nullptr : last.get(), *subject.imports);
-    if (!scenario) return scenario.error();
-    last = *scenario;
-    if (assumed)
-        scenario = changeOfSetting(*assumed)(last, *assumed);
-    else if (density != 1)
-        scenario = withDenserArrivals(*last, density);
-    if (!scenario) return scenario.error();
-    return ResolvedRun{*scenario, *scenario == last};
-}
-
 bool rentsNodes(const Scenario& scenario) {
     return scenario.file.autoscaling.rule || (scenario.system != nullptr && !scenario.system->stays.empty());
 }
@@ -187,7 +125,7 @@ void readMeasuresInto(TriedRun& tried, const RunMeasures& measures, const std::v
 
 // A job is split along its critical path, and arriving work into the mean wait and the rest.
 ExaminedRun examinedRun(const PlanSubject& subject, const RunMeasures& measures) {
-    ExaminedRun examined{shortcomingsOf(measures)};
+    ExaminedRun examined{shortcomingsOf(measures), {}, mostLoadedLink(measures.run()), overloadedLink(measures.run())};
     constexpr Text kPartsOfPath[kPathParts.size()]{Text("computing"), Text("moving data"), Text("waiting"),
                                                    Text("recovering from failures"), Text("lost work and checkpoints")};
     if (!subject.isSteadyLoad && recordsCriticalPath(measures.run()))
@@ -205,7 +143,7 @@ bool hasRunOf(const PlanSubject& subject, const ResolvedRun& resolved) {
 }
 
 TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const std::vector<std::string>& names,
-                RunControl& control) {
+                RunControl& control, bool& loadsLinks) {
     const ScenarioPtr& scenario = resolved.scenario;
     if (Message cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
     if (Message cause = (subject.isMixed ? lostPartitionOf(*scenario, *subject.scenario->platform) : Message()); !cause.empty())
@@ -216,6 +154,7 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;
     for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});
     if (subject.isCostly()) detail = std::min(detail, detailForShortcomings(*scenario));
+    if (loadsLinks) detail = RecordDetail::full;
     const Result<RunPtr> simulated = hasRunOf(subject, resolved) && subject.run->detail <= detail
                                          ? Result<RunPtr>(subject.run)
                                          : simulate(scenario, control, {}, detail, baselineFor(names));
@@ -235,7 +174,11 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     tried.sample.makespan = run.totals.lastCommit.seconds();
     tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
     const RunMeasures measures(run);
+    loadsLinks = mayOverloadLink(measures, subject);
+    if (loadsLinks && detail != RecordDetail::full) return tryRun(subject, resolved, names, control, loadsLinks);
     readMeasuresInto(tried, measures, names);
+    tried.sample.bounds = boundsOf(measures, subject);
+    tried.sample.steadyValues = steadyStateOf(*scenario, tried.sample.bounds, names, tried.sample.values);
     if ((subject.isLongLog() || subject.isCostly()) && run.detail <= detailForShortcomings(*scenario))
         tried.examined = examinedRun(subject, measures);
     return tried;
@@ -318,14 +261,15 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
         return [&, control, previous = PreviousRun()](std::size_t index) mutable {
             const std::uint64_t drawsBefore = drawsOfThisThread();
             const Result<ResolvedRun> resolved = resolvedRun(subject, *missing[index].point, missing[index].run, previous);
-            TriedRun one =
-                resolved ? tryRun(subject, *resolved, measures_, *control) : TriedRun{.failure = resolved.error().message()};
+            TriedRun one = resolved ? tryRun(subject, *resolved, measures_, *control, previous.loadsLinks)
+                                    : TriedRun{.failure = resolved.error().message()};
             // A program's own scheduler may have random numbers that no stream counts.
             one.fixed = drawsOfThisThread() == drawsBefore &&
                         (!resolved || ranges::none_of(schedulersInUse(resolved->scenario->file), namesOwnScheduler));
             if (!one.fixed && missing[index].run == 0 && resolved && drawsOnlyPlacements(*resolved->scenario)) {
                 const Result<ResolvedRun> next = resolvedRun(subject, *missing[index].point, 1, previous);
-                one.fixed = next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control).sample);
+                one.fixed =
+                    next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control, previous.loadsLinks).sample);
             }
             if (progress.cancelled()) return false;  // it may have been cut short
             tried[index] = std::move(one);
@@ -341,7 +285,9 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
     };
     const auto unpack = [&](std::size_t index, std::string_view bytes) {
         TriedRun one;
-        if (!unpackFields(bytes, one) || (one.sample.finished() && one.sample.values.size() != measures_.size())) return false;
+        if (!unpackFields(bytes, one) || one.sample.steadyValues.size() != one.sample.values.size() ||
+            (one.sample.finished() && one.sample.values.size() != measures_.size()))
+            return false;
         tried[index] = std::move(one);
         return true;
     };
@@ -372,12 +318,26 @@ ExaminedRun RunCache::examine(const PlanSubject& subject, const PlanPoint& point
 
 const PointRuns& RunCache::pointRuns(const PlanPoint& point) const { return points_.at(settingsText(point)); }
 
+std::size_t RunCache::indexOf(const PlanMeasure& measure) const {
+    return static_cast<std::size_t>(ranges::find(measures_, measure.name) - measures_.begin());
+}
+
+// Nodes are paid while they wait for a link.
 double RunCache::value(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const {
+    const double value = simulatedValue(sample, measure, question), link = sample.bounds.link.seconds;
+    if (std::isnan(value)) return value;
+    if (measure.isEnd()) return std::max(value, link);
+    if (measure.name == kPlanCost && link > sample.makespan) return value * link / sample.makespan;
+    if (measure.isCost() || !question.countsMonths()) return value;
+    return measure.complement ? 1 - sample.steadyValues[indexOf(measure)] : sample.steadyValues[indexOf(measure)];
+}
+
+double RunCache::simulatedValue(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const {
     if (!sample.finished()) return std::nan("");
     if (measure.isEnd()) return sample.makespan;
     if (measure.isCost() && !question.byPrices)
         return sample.nodeSeconds / 3600 * question.price * (measure.isMonthlyCost() ? kSecondsInMonth / sample.makespan : 1);
-    const double value = sample.values[static_cast<std::size_t>(ranges::find(measures_, measure.name) - measures_.begin())];
+    const double value = sample.values[indexOf(measure)];
     if (measure.isCost()) return value * question.price;
     return measure.complement ? 1 - value : value;
 }

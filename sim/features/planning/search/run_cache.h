@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/features/planning/search/search_space.h"
+#include "sim/features/planning/subject/bounds.h"
 #include "sim/features/studies/farm/run_farm.h"
 
 namespace loom {
@@ -18,6 +19,8 @@ struct RunSample {
     double makespan = std::numeric_limits<double>::infinity();  // s; infinite: it did not finish
     double nodeSeconds = 0;                                     // billed node-seconds
     std::vector<double> values{};                               // by metric of the cache; NaN if the run has none
+    RunBounds bounds{};
+    std::vector<double> steadyValues{};  // by metric of the cache; see steadyStateOf()
     [[nodiscard]] bool finished() const { return makespan < std::numeric_limits<double>::infinity(); }
 };
 
@@ -30,6 +33,8 @@ struct TimePart {
 struct ExaminedRun {
     std::vector<Shortcoming> shortcomings{};
     std::vector<TimePart> timeParts{};
+    LinkLoad link{};        // see mostLoadedLink()
+    Message linkWarning{};  // see overloadedLink()
 };
 
 // The runs of one point. Run i has the seed that is i after the scenario's, at every point: common random numbers.
@@ -73,6 +78,8 @@ public:
     // The runs of a point that fill() has been given.
     [[nodiscard]] const PointRuns& pointRuns(const PlanPoint& point) const;
     // NaN where the run did not finish or has no such value.
+    [[nodiscard]] double simulatedValue(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const;
+    // The same within the run's bounds, and of a steady load in its steady state.
     [[nodiscard]] double value(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const;
     [[nodiscard]] std::size_t simulated() const { return simulated_; }
 
@@ -83,6 +90,8 @@ private:
         std::size_t run;
     };
     Status simulateAll(const PlanSubject& subject, std::span<const Missing> missing, Progress& progress);
+
+    [[nodiscard]] std::size_t indexOf(const PlanMeasure& measure) const;
 
     RunFarm own_;
     RunFarm* given_ = nullptr;  // used instead of own_ if not null

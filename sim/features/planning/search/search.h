@@ -19,7 +19,7 @@ struct GroupWaits;
 inline constexpr std::size_t kFirstConfirmingRun = 100'000, kFirstCheckingRun = 200'000;
 
 struct PolicyChange {
-    enum class Kind : std::uint8_t { raisedLimits, backfilling };
+    enum class Kind : std::uint8_t { raisedLimits, backfilling, shortJobsFirst };
     Kind kind{};
     Message limit{};  // JobLimit::text of the gravest of the raised limits
     std::uint64_t raisedTo = 0;
@@ -34,10 +34,12 @@ struct PlanResult {
     std::size_t chosen = 0;              // the best configuration that is enough, or else the nearest to it
     std::optional<std::size_t> rival{};  // the configuration one step short of the answer, if it is not enough
     bool settled = false;
-    std::size_t runs = 0;                  // number of runs that the search used
-    Messages shortcomings{};               // clauses on what goes wrong in the usual run of the answer, once it is settled
-    std::vector<PolicyChange> policies{};  // see findPolicyChanges()
-    std::vector<TimePart> timeParts{};     // of that usual run
+    std::size_t runs = 0;                      // number of runs that the search used
+    ExaminedRun usualRun{};                    // of the answer, once it is settled
+    std::vector<PolicyChange> policies{};      // see findPolicyChanges()
+    std::optional<PolicyChange> vainPolicy{};  // one that was tried and saves no node, on today's cluster
+    // A configuration that is shown to be enough, to cost less than the answer and to be no slower.
+    std::optional<std::size_t> cheaper{};
     bool isCutShort = false;               // PlanQuestion::affordableRuns has cost it runs or sizes
     bool hasUnweighedAssumptions = false;  // the same in rankAssumptions()
 
@@ -54,14 +56,14 @@ struct PlanResult {
     [[nodiscard]] PlanPoint varied(std::size_t cell) const { return question.varied(cell); }
     // The configuration that has the `value`-th value of an axis, and else is like `cell`.
     [[nodiscard]] std::size_t along(std::size_t cell, std::size_t axis, std::size_t value) const;
-    // The cheapest configuration that costs less than a sufficient answer, and is better in some respect and worse in none.
-    [[nodiscard]] std::optional<std::size_t> dominating() const;
     // The configurations that no other beats in both cost and time, cheapest first.
     [[nodiscard]] std::vector<std::size_t> frontier() const;
 };
 
 // Null unless the question is which size keeps the jobs of a log in time, and today's size is among those tried.
 const PlanOutcome* todayIn(const PlanResult& result);
+// Of the answer's cores, in flop/s.
+double speedOfAnswer(const PlanResult& result);
 // The goal that the advice gives figures for: the first on a time that is missed today, or else the first on a time.
 std::size_t goalToAdviseOn(const PlanQuestion& question, const PlanOutcome& today);
 // The recorded waits of the jobs that a goal is about. The subject must have them.

@@ -15,6 +15,7 @@
 
 namespace loom {
 
+inline constexpr const char* kAutoscalerMinimum = "autoscaler.min";
 inline constexpr std::size_t kMaxPlanCells = 100'000, kMaxRunsOfCell = 10'000;
 
 struct PlanQuestion {
@@ -30,7 +31,7 @@ struct PlanQuestion {
     PlanPoint settings{};       // of every configuration
     std::vector<Axis> axes{};   // at least one, unless the configurations are listed
     bool fillsSizes = false;    // the one axis is a range of sizes, and those next to the answer are tried too
-    bool growsSizes = false;    // larger sizes are tried while none is enough
+    bool growsSizes = false;    // that range was not stated, so it grows as far as the bounds suggest
     std::size_t leastRuns = 1;  // runs before a configuration may be dropped
     std::size_t maxRuns = 1000;
     std::size_t affordableRuns = SIZE_MAX;  // of the search; see PlanSubject::affordableRuns. Stating the runs lifts it.
@@ -64,6 +65,7 @@ struct PlanQuestion {
         return 0;
     }
     [[nodiscard]] bool variesOnlyNodes() const { return axes.size() == 1 && axes[0].path == kClusterNodes; }
+    [[nodiscard]] bool variesOnlyMinimum() const { return axes.size() == 1 && axes[0].path == kAutoscalerMinimum; }
     // Its one axis is the demand on a log, and the answer is the most that the cluster bears.
     [[nodiscard]] bool variesOnlyDemand() const;
     // `settings`, with `varied` in their place or behind them.

@@ -178,7 +178,7 @@ Result<PlanMeasure> groupMeasureOf(std::string_view word, const PlanSubject& sub
     if (!members) return members.error();
     return PlanMeasure{.name = metric->name(),
                        .unit = simulatedMeasureOf(metric->statistic, subject)->unit,
-                       .error = subject.record ? subject.record->errorOf(metric->statistic, *members) : ModelError{}};
+                       .error = errorOfLog(subject, metric->statistic, *members)};
 }
 
 }  // namespace
@@ -189,7 +189,7 @@ Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subj
     if (!measure) return measure;
     if (measure->isMonthlyCost() && !subject.isSteadyLoad)
         return failure("a plan has a monthly cost only for requests of devices, streams and job queues; use 'cost'");
-    if (subject.record != nullptr) measure->error = subject.record->errorOf(measure->name);
+    measure->error = errorOfLog(subject, measure->name);
     if (measure->isEnd() && subject.scenario != nullptr && subject.scenario->system != nullptr)
         measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.recordedRatios};
     return measure;

@@ -8,6 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "sim/extension/sim_feature.h"
+#include "sim/features/planning/subject/bounds.h"
 #include "sim/features/planning/subject/calibrate/log_limits.h"
 #include "sim/features/planning/subject/waits/wait_causes.h"
 
@@ -20,10 +21,11 @@ constexpr double kExactShare = 0.95;         // of the starts and of the waiting
 constexpr double kMaxDifferenceOfCluster = 0.05;
 constexpr std::size_t kJobsOfLongLog = 2000;  // a shorter log is learnt in about a second or less
 
-// Failures, an autoscaler and more demand are what the plan asks about, and no part of what was recorded.
+// Failures, an autoscaler, faster jobs and more demand are what the plan asks about, and no part of what was recorded.
 ScenarioFile asRecorded(ScenarioFile file) {
     file.failures = {};
     file.autoscaling = {};
+    file.taskChanges = {};
     callEach(simFeatures(), &SimFeature::removeUnrecorded, file);
     if (auto* log = std::get_if<FileReference>(&file.workload)) log->assume.demand = {};
     return file;
@@ -65,7 +67,13 @@ void correctByRecord(PlanSubject& subject, const Run& replay, bool fits, const W
     record.misfit = std::max(record.misfit,
                              1 - static_cast<double>(replay.scenario->graph->taskCount()) / static_cast<double>(subject.tasks));
     record.mayShorten = fits;
-    record.isFloor = demand >= 1 && !hasOtherSpeed(subject);
+    double recorded = 0, planned = 0;
+    for (const PastJob& job : record.jobs) {
+        recorded += static_cast<double>(job.cores) * replay.scenario->graph->work(job.task);
+        planned += static_cast<double>(job.cores) * subject.scenario->graph->work(job.task);
+    }
+    if (!subject.file->taskChanges.speedups.empty() && planned > 0) record.speedup = recorded / planned;
+    record.isFloor = demand >= 1 && record.speedup <= 1 && !hasOtherSpeed(subject);
     record.isCeiling = fits && isAsRecorded(*subject.file) && !hasOtherSpeed(subject);
     record.unobserved = (startOfWindow(record.jobs) - record.jobs.front().recorded.ready) / demand;
     if (auto& goal = subject.defaultGoals.relative)
@@ -105,7 +113,8 @@ double equivalentNodes(const PlanSubject& subject, const PlanPoint& point, doubl
                                      at("workload.assume.months", stated.months)};
     const double cores = at(kClusterCores, at("platform.cores", subject.cluster.cores)) / subject.cluster.cores;
     const double speed = quantityAt(point, kClusterSpeed, Dimension::speed, subject.cluster.speed) / kSpeedOfLogs;
-    return nodes * cores * (std::abs(speed - 1) > kMaxDifferenceOfCluster ? speed : 1) / demand.total() / at(kPlanArrivals, 1);
+    return nodes * cores * subject.record->speedup * (std::abs(speed - 1) > kMaxDifferenceOfCluster ? speed : 1) /
+           demand.total() / at(kPlanArrivals, 1);
 }
 
 // The jobs that never started are the tasks from `first` on.
@@ -166,6 +175,22 @@ Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubje
     correctByRecord(*subject, *model->run, log.fits && log.exceededLimit.empty(), plain.waits.get());
     subject->learning = std::make_shared<const LogLearning>(std::move(log));
     return subject;
+}
+
+// In a mixed cluster the added nodes are of the kinds that the jobs lack, and only jobs of the same partitions compete for them.
+ModelError errorOfLog(const PlanSubject& subject, const std::string& statistic, const std::vector<bool>& ofTask) {
+    if (subject.record == nullptr) return {};
+    ModelError error = subject.record->errorOf(statistic, ofTask);
+    if (error.recordedNodes == 0 || subject.learning == nullptr) return error;
+    const Scenario& past = *subject.learning->learnt;
+    std::vector<bool> isOfGroup(past.graph->queueCount() + 1, !subject.isMixed || ofTask.empty()),
+        competes(past.graph->taskCount());
+    for (std::size_t task = 0; task < std::min(ofTask.size(), competes.size()); ++task)
+        if (ofTask[task]) isOfGroup[past.graph->queue(TaskId(task))] = true;
+    for (std::size_t task = 0; task < competes.size(); ++task) competes[task] = isOfGroup[past.graph->queue(TaskId(task))];
+    error.roomyNodes =
+        nodesWithRoom(past, subject.cluster, subject.isMixed, competes) + (subject.isMixed ? error.recordedNodes : 0);
+    return error;
 }
 
 Prediction predictionAt(const PlanSubject& subject, const PlanPoint& point, double nodes, const ModelError& error,

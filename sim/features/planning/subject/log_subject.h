@@ -39,13 +39,15 @@ struct LogLearning {
 // A path that only a plan's runs understand: the factor by which the arrival rate of independent jobs grows.
 inline constexpr const char* kPlanArrivals = "arrivals";
 
-// Whether the scenario has no failures, no autoscaler and no other demand than its log.
+// Whether the scenario has no failures, no autoscaler, no faster jobs and no other demand than its log.
 bool isAsRecorded(const ScenarioFile& file);
 
 // The subject with what is learnt from its log of jobs; any other stays as it is. A log whose waits the scenario does not
 // reproduce takes some dozen simulations.
 Result<PlanSubject> calibratedSubjectOf(const PlanSubject& plain, const LogSubjectOptions& options, Progress& progress);
 
+// LogRecord::errorOf() with the size at which those jobs have room. Unknown without a record.
+ModelError errorOfLog(const PlanSubject& subject, const std::string& statistic, const std::vector<bool>& ofTask = {});
 // The value of a metric in a configuration with so many nodes. One that only has fewer nodes than the log's cluster does no
 // better than the record, and one that only has more does no worse, although a replay may by chance.
 Prediction predictionAt(const PlanSubject& subject, const PlanPoint& point, double nodes, const ModelError& error,

@@ -19,6 +19,7 @@
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/workloads/registry.h"
+#include "sim/features/planning/subject/bounds.h"
 #include "sim/features/planning/subject/calibrate/batch_model.h"
 #include "sim/features/planning/subject/calibrate/past_replay.h"
 #include "sim/features/studies/sweep/unused_settings.h"
@@ -98,6 +99,13 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
     subject.isJobQueue = isPlannedByWaits(*subject.scenario);
+    const Scenario& scenario = *subject.scenario;
+    if (const auto* log = std::get_if<FileReference>(&subject.file->workload);
+        log != nullptr && subject.isSteadyLoad && scenario.recordedMakespan)
+        subject.recordedStretch = std::max(*scenario.recordedMakespan, areaBound(*scenario.graph, *scenario.platform)) /
+                                  (loadPeriodOf(measures).value_or(1) * log->assume.demand.total());
+    if (scenario.system == nullptr && !subject.hasClients)
+        subject.roomyNodes = nodesWithRoom(scenario, subject.cluster, subject.isMixed);
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)
             if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;
@@ -175,7 +183,24 @@ RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins) {
     return hour >= 17 || hour < 4 ? RunWord::night : RunWord::day;
 }
 
+PlanPoint completedPoint(const PlanSubject& subject, PlanPoint point) {
+    constexpr const char* kPath = "workload.max-partitions";
+    const auto* workload = std::get_if<Spec>(&subject.file->workload);
+    const std::string* most = workload != nullptr ? workload->find("max-partitions") : nullptr;
+    if (most == nullptr || subject.file->of<MeasuredModel>().model.empty() || ranges::count(point, kPath, &Setting::path) > 0)
+        return point;
+    const auto at = [&](const char* path, const char* other, double today) {
+        return quantityAt(point, path, Dimension::number, quantityAt(point, other, Dimension::number, today));
+    };
+    const double cores =
+        at(kClusterNodes, "platform.nodes", subject.cluster.nodes) * at(kClusterCores, "platform.cores", subject.cluster.cores);
+    if (const double waves = std::floor(settingNumber(*most) / cores); waves >= 1 && cores != subject.cores && !subject.isMixed)
+        point.push_back({kPath, settingText(waves * cores)});
+    return point;
+}
+
 Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run) {
+    point = completedPoint(subject, std::move(point));
     std::optional<Spec> scheduler;
     const auto chosen = ranges::find(point, kPlanScheduler, &Setting::path);
     if (chosen != point.end() && !subject.file->workloads.empty()) {

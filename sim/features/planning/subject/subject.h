@@ -54,6 +54,9 @@ struct PlanSubject {
     bool assumesCluster = false;       // its cluster is a default, or was inferred from a log
     bool hasClients = false;           // some of its nodes are edge devices
     bool isSteadyLoad = false;         // a run is a sample of work that goes on
+    double roomyNodes = 0;             // see nodesWithRoom(); 0 if the tasks depend on the cluster
+    // Of a log: how many times longer than its jobs arrived its cluster took for them. So today's keeps up with the record.
+    double recordedStretch = 0;
     Messages importWarnings{};
     bool isMixed = false;  // its platform lists its nodes, and there are several kinds or instance types to add
     // Of a log of jobs; see log_subject.h.
@@ -91,6 +94,8 @@ double leastNodesFor(const PlanSubject& subject, double cores);
 // Chosen by the time over which jobs arrive, else by the hour at which the work begins.
 RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins);
 
+// The point with what follows from its size. A measured job gets as many partitions as keep all cores busy to its end.
+PlanPoint completedPoint(const PlanSubject& subject, PlanPoint point);
 // The scenario of a point under the seed that is `run` after its own.
 Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run);
 

@@ -210,6 +210,9 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     for (const PlanGoal& goal : question.goals)
         if (onlySize && !goal.measure.error.isKnown() && goal.endsBefore(subject.longestChain) && nearest.met == 0)
             return {LimitKind::chain};
+    if (ranges::any_of(question.goals, [&](const PlanGoal& goal) { return goal.endsBefore(result.usualRun.link.seconds); }))
+        return {LimitKind::transfer};
+    if (nearest.isOverloaded && nearest.bounds.coreLoad < 1) return {LimitKind::overload};
     if (goalsExcludeEachOther(result)) return {LimitKind::conflict};
     if (subject.isCostly()) return {};
     if (subject.isLongLog()) return {};  // the causes of its waits tell as much as further runs

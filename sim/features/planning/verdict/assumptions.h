@@ -38,6 +38,8 @@ enum class LimitKind : std::uint8_t {
     cannotRun,  // no configuration runs to its end
     chain,      // tasks that wait for each other take longer than the deadline
     conflict,   // each goal is met by some configuration, but none meets all
+    overload,   // the nearest configuration cannot keep up with the load on its links, or its system cannot
+    transfer,   // the data that crosses one link takes longer than the deadline
     nodes,      // the nearest configuration with four times the nodes is enough
     links,      // with ten times the bandwidth
     failures,   // without random failures

@@ -235,10 +235,8 @@ private:
     }
 
     Status qualify(PlanResult& result, RunCache& cache) {
-        Result<std::vector<PolicyChange>> policies =
-            host_.step("planning", [&] { return findPolicyChanges(result, cache, progress_); });
-        if (!policies) return policies.error();
-        result.policies = std::move(*policies);
+        if (Status tried = host_.step("planning", [&] { return findPolicyChanges(result, cache, progress_); }); !tried)
+            return tried;
         PlanRunner runner(result.question, cache, progress_);
         if (result.settled && !result.answer().enough)
             study_.limit = host_.step("looking for the limit", [&] { return findPlanLimit(result, runner); });

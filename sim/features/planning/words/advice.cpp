@@ -9,6 +9,7 @@
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/words/node_phrases.h"
 #include "sim/features/planning/words/plan_evidence.h"
+#include "sim/features/planning/words/plan_summary.h"
 #include "sim/features/planning/words/sentence.h"
 #include "sim/features/planning/words/wait_report.h"
 
@@ -40,11 +41,9 @@ Message addedCostPhrase(const PlanOption& option, const PlanQuestion& question) 
 
 Message optionsPhrase(const std::vector<PlanOption>& options, const PlanResult& result) {
     Messages phrases;
-    for (const PlanOption& option : options) {
+    for (const PlanOption& option : options)
         phrases.push_back(Message("%1 %2, which gives %3",
                                   {option.action, addedCostPhrase(option, result.question), timeWithRange(option.time)}));
-        if (option.outcome == &result.answer()) phrases.back() = withReservations(phrases.back(), result, {});
-    }
     return joinMessages(phrases, Text("%1; or %2"));
 }
 
@@ -68,7 +67,7 @@ Message hiddenGroupClause(const PlanQuestion& question, const PlanOutcome& cell)
     if (worst == nullptr || ranges::any_of(question.goals, isForWorst)) return {};
     const std::optional<Prediction> wait = predictedWait(worst->group, question, cell);
     if (!wait || question.timeGoal()->isMetBy(wait->value)) return {};
-    return Message("; but the p95 wait of the %1 is still %2", {worst->group.title(), roughDuration(wait->value)});
+    return Message("; the p95 wait of the %1 is still %2", {worst->group.title(), roughDuration(wait->value)});
 }
 
 // Why no option is offered.
@@ -107,7 +106,7 @@ Message purchaseSentence(const PlanResult& result) {
 
 Message hiddenGroupSentence(const PlanQuestion& question, const PlanOutcome& cell) {
     const Message clause = hiddenGroupClause(question, cell);
-    return clause.empty() ? clause : Message::ofList(Text("But the p95 wait of the %1 is still %2."), clause.arguments());
+    return clause.empty() ? clause : Message::ofList(Text("The p95 wait of the %1 is still %2."), clause.arguments());
 }
 
 std::vector<PlanOption> optionsOf(const PlanResult& result) {
@@ -155,8 +154,19 @@ ReportTable groupForecastTable(const PlanResult& result, std::size_t cell) {
     return table;
 }
 
+Message vainPolicySentence(const PlanResult& result) {
+    const PlanOutcome* today = todayIn(result);
+    if (today == nullptr || !result.vainPolicy) return {};
+    const std::size_t goal = goalToAdviseOn(result.question, *today);
+    const PlanGoal& aim = result.question.goals[goal];
+    return Message(
+        "It is not enough to %1, which gives %2.",
+        {policyPhrase(*result.vainPolicy), durationBesideGoal(result.vainPolicy->outcome.goals[goal].judged, aim.limit, 2)});
+}
+
 Message policyPhrase(const PolicyChange& change) {
     if (change.kind == PolicyChange::Kind::backfilling) return Text("turn on backfilling");
+    if (change.kind == PolicyChange::Kind::shortJobsFirst) return Text("start short jobs first");
     return Message("raise the limit of %1 to %2%select{| (and %4 other %plural{limit|limits}4 in proportion)}3",
                    {change.limit, change.raisedTo, change.otherLimits > 0, change.otherLimits});
 }

@@ -15,6 +15,9 @@ Message hiddenGroupSentence(const PlanQuestion& question, const PlanOutcome& cel
 // "raise the limit of 8 GPUs for each user to 16".
 Message policyPhrase(const PolicyChange& change);
 
+// Empty unless a change of policy was tried, and saves no node.
+Message vainPolicySentence(const PlanResult& result);
+
 // A purchase, a change of policy, or both.
 struct PlanOption {
     Message action;

@@ -14,6 +14,7 @@
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/verdict/kept_answer.h"
 #include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/cluster_summary.h"
 #include "sim/features/planning/words/first_answers.h"
 #include "sim/features/planning/words/past_report.h"
@@ -39,10 +40,12 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
     }
     row.merge(ReportValue::object(
         {{"verdict", verdictOfCell(result, index)}, {"enough", cell.enough}, {"frontier", isOnFrontier}, {"nodes", cell.nodes}}));
+    if (question.variesOnlyMinimum()) row[kClusterNodes] = cell.nodes;
     row.merge(planShareData(cell));
     for (std::size_t i = 0; i < cell.goals.size(); ++i) row[question.goals[i].measure.name] = cell.goals[i].median();
     for (std::size_t i = 0; i < cell.goals.size(); ++i) {
         const PlanMeasure& measure = question.goals[i].measure;
+        if (cell.goals[i].isByFormula) row["simulated " + measure.name] = cell.goals[i].ofUsualRun;
         if (!measure.error.isKnown()) continue;
         row["simulated " + measure.name] = cell.goals[i].simulated;
         row["low " + measure.name] = result.predicted(index, i).low;
@@ -59,6 +62,10 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
         if (!question.limitsEnd()) row[kPlanEnd] = cell.length;
         if (const std::optional<double> wait = cell.observedMean(question, kQueueWait)) row[kQueueWait] = *wait;
         row[question.timeMeasure().name] = cell.median();
+    }
+    if (question.countsMonths() && cell.runs > 0) {
+        row["offeredLoad"] = std::max(cell.bounds.coreLoad, cell.bounds.linkLoad);
+        row["overloaded"] = cell.isOverloaded;
     }
     if (!cell.failure.empty()) row["failure"] = cell.failure;
     return row;
@@ -95,7 +102,12 @@ Report answerOfStudy(const ClusterStudy& study, const PlanResult& result) {
     ReportValue& data = report.front().data;
     data = planHeadData(result, planSentence(result));
     data["notes"] = notes;
-    data["shortcomings"] = result.shortcomings;
+    Messages shortcomings;
+    for (const Shortcoming& each : result.usualRun.shortcomings) shortcomings.push_back(each.clause);
+    if (result.answer().isOverloaded && result.answer().bounds.systemOverload.empty())
+        shortcomings.push_back(overloadClause(result.answer()));
+    if (!result.usualRun.linkWarning.empty()) shortcomings.push_back(result.usualRun.linkWarning);
+    data["shortcomings"] = shortcomings;
     if (!evidence.sentences().empty()) data["evidence"] = planEvidenceData(evidence);
     data["answer"] = gridCellData(study, result, result.chosen, ranges::count(result.frontier(), result.chosen) > 0);
     if (const Message order = orderOfPlan(result); !order.empty()) data["order"] = order;
@@ -232,7 +244,7 @@ Report reportOfStage(const ClusterStudy& study, PlanStage stage, bool allCells) 
 std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, std::size_t run) {
     if (!study.result) return {};
     const PlanSubject& subject = *study.result->question.subject;
-    const PlanPoint point = changedPoint(study.fitted, cell.point);
+    const PlanPoint point = completedPoint(subject, changedPoint(study.fitted, cell.point));
     std::vector<std::string> words = study.input.runWords();
     for (std::string& word : study.input.optionWords(point)) words.push_back(std::move(word));
     for (const Setting& setting : point) {

@@ -13,7 +13,9 @@
 #include "sim/features/planning/subject/calibrate/log_record.h"
 #include "sim/features/planning/subject/default_question.h"
 #include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/deployment_choice.h"
+#include "sim/features/planning/words/judged_figure.h"
 #include "sim/features/planning/words/node_phrases.h"
 #include "sim/features/planning/words/plan_evidence.h"
 #include "sim/features/planning/words/remarks.h"
@@ -24,7 +26,6 @@ namespace loom {
 namespace {
 
 constexpr Text kWithKeptNodes("%1 (%2)", "kept nodes");
-constexpr Text kMayDoBetter("%1 %2, for %3; %4 may cost less and do better.");
 
 // The values as numbers, if all are quantities of one dimension; else empty.
 std::vector<double> numbersOfAxis(const Axis& axis) {
@@ -45,7 +46,7 @@ public:
         : result_(std::move(result)),
           question_(result_.question),
           subject_(*question_.subject),
-          names_(names),
+          names_(names ? names : usualSettingNames(*subject_.file)),
           goal_(chartedGoal(result_)),
           today_(todayIn(result_)),
           axis_(question_.sizeAxis() != nullptr ? static_cast<std::size_t>(question_.sizeAxis() - question_.axes.data()) : 0) {
@@ -71,6 +72,16 @@ private:
         return kept.empty() ? name : Message(kWithKeptNodes, {name, kept});
     }
 
+    // That of a log's configuration is what it adds to today's.
+    [[nodiscard]] Message costOf(const PlanOutcome& cell) const {
+        if (!std::isfinite(cell.comparedCost) || !hasUsefulCost(question_, result_.answer())) return {};
+        if (today_ == nullptr) return costWithPeriod(question_, cell);
+        const double added = cell.comparedCost - today_->comparedCost;
+        if (cell.nodes == today_->nodes) return Message("no further cost");
+        if (cell.nodes > today_->nodes && !(added > 0)) return Message("no known price");
+        return Message("%1 %select{less|more}2 a month", {planCostText(std::abs(added), question_), added > 0});
+    }
+
     [[nodiscard]] SummaryPoint pointOf(const PlanOutcome& cell, std::size_t source, const Message& name) const {
         const PlanResult alone{question_, {cell}};
         const RunQuantiles& runs = cell.goals[goal_].quantiles;
@@ -82,16 +93,24 @@ private:
         for (std::size_t i = 0; i < question_.goals.size(); ++i)
             if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
                 isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
+        // The figures of an overloaded sample tell only how long it was. A log has a length of its own.
+        const double judged = cell.goals[goal_].judged;
+        const bool hasFigure =
+            !cell.isOverloaded || (subject_.record != nullptr && !goal().isMetBy(judged)) || !goal().measure.isTime();
+        const double value = hasFigure ? judged : HUGE_VAL;
         return {
             static_cast<double>(cell.nodes),
             Message::verbatim(std::to_string(cell.nodes)),
             name,
-            {cell.goals[goal_].median(), std::min(runs.front(), model.low), std::max(runs.back(), model.high)},
-            std::isfinite(cell.comparedCost) && hasUsefulCost(question_, answer) ? costWithPeriod(question_, cell) : Message(),
+            {value, hasFigure ? std::min({value, runs.front(), model.low}) : value, std::max({value, runs.back(), model.high})},
+            costOf(cell),
             !cell.enough ? PlanVerdict::misses
             : isSure     ? PlanVerdict::sure
                          : PlanVerdict::likely,
-            source};
+            source,
+            cell.isOverloaded                                               ? Text("overloaded", "verdict")
+            : !cell.enough && goal().isMetBy(value) && std::isfinite(value) ? Text("misses another goal")
+                                                                            : Message()};
     }
 
     void chart(const PlanOutcome* tried) {
@@ -101,8 +120,8 @@ private:
         summary_.axis = ofNodes           ? PlanSummary::Axis::counts
                         : numbers.empty() ? PlanSummary::Axis::names
                                           : PlanSummary::Axis::quantities;
-        summary_.sizeTitle = ofNodes ? Text("nodes") : Message::verbatim(axis.path);
-        summary_.metricTitle = goal().measure.isEnd() ? Text("end", "of a job") : question_.titleOf(goal().measure);
+        summary_.sizeTitle = ofNodes ? Text("nodes") : pathTitle(axis.path, *subject_.file);
+        summary_.metricTitle = judgedTitle(result_, goal_);
         summary_.unit = goal().measure.isCost() && !question_.currency.empty() ? MeasureUnit::money : goal().measure.unit;
         summary_.currency = question_.currency;
         if (question_.showsOnClock(goal().measure)) summary_.clock = question_.begins;
@@ -149,7 +168,11 @@ private:
         if (point == nullptr) return;
         const PlanOutcome& runs = result_.outcomes[point->source];
         const bool isToday = question_.variesOnlyNodes() && !subject_.assumesCluster && runs.nodes == subject_.cluster.nodes;
-        summary_.offer({Message(isToday ? Text("Keep today's %1") : Text("Use %1"), {withKeptNodes(point->name, runs)}), *point,
+        summary_.offer({Message(isToday       ? Text("Keep today's %1")
+                                : runs.enough ? Text("Use %1")
+                                              : Text("Closest: %1"),
+                                {withKeptNodes(point->name, runs)}),
+                        *point,
                         !remark.empty() || runs.fixed
                             ? remark
                             : Message("The goals held in %1 of %2 %3.", {runs.met, runs.runs, runNoun(question_, true)})});
@@ -158,30 +181,23 @@ private:
     void offerConfigurations() {
         offerCell(result_.chosen, {});
         if (const SummaryPoint* safer = saferSize()) offerCell(safer->source, Text("Its whole range meets the goal."));
-        if (result_.settled) offerCell(result_.dominating(), Text("It costs less and does better."));
-        if (summary_.options.size() == 1) offerCell(result_.rival, {});
+        offerCell(result_.cheaper, Text("It costs less and takes no longer."));
         if (!question_.variesOnlyNodes() || subject_.assumesCluster) return;
         const auto today = ranges::find(summary_.points, static_cast<double>(subject_.cluster.nodes), &SummaryPoint::size);
         if (today != summary_.points.end()) offerCell(today->source, {});
     }
 
-    // The costs of a log's options are what they add to today's.
     void offerChanges() {
         const auto offer = [&](const Message& action, const PlanOutcome& cell, std::size_t source, const Message& remark) {
-            SummaryPoint point = pointOf(cell, source, nodesPhrase(cell.nodes));
-            const double added = cell.comparedCost - today_->comparedCost;
-            point.cost = cell.nodes == today_->nodes ? Message("no further cost")
-                         : cell.nodes > today_->nodes && !(added > 0)
-                             ? Message("no known price")
-                             : Message("%1 %select{less|more}2 a month", {planCostText(std::abs(added), question_), added > 0});
-            summary_.offer({action, point, remark});
+            summary_.offer({action, pointOf(cell, source, nodesPhrase(cell.nodes)), remark});
         };
         const auto buy = [&](std::size_t cell, const Message& remark) {
             const PlanOutcome& outcome = result_.outcomes[cell];
             offer(purchasePhrase(subject_, outcome), outcome, cell, remark);
         };
         const auto doNothing = [&] {
-            offer(Text("Do nothing"), *today_, static_cast<std::size_t>(today_ - result_.outcomes.data()), {});
+            offer(Text("Do nothing"), *today_, static_cast<std::size_t>(today_ - result_.outcomes.data()),
+                  vainPolicySentence(result_));
         };
         const PlanOutcome& answer = result_.answer();
         const bool shrinks = answer.enough && answer.nodes < today_->nodes;
@@ -189,13 +205,15 @@ private:
         if (shrinks)
             offer(Message("Shrink to %1", {withKeptNodes(nodesPhrase(answer.nodes), answer)}), answer, result_.chosen, {});
         if (today_->enough || shrinks) return doNothing();
-        // A change of policy leads if it needs no nodes, or if nodes alone are not enough.
+        // A change of policy leads if it needs no nodes and no job pays for it, or if nodes alone are not enough.
         const std::vector<PlanOption> options = optionsOf(result_);
         const auto offerPolicies = [&](bool leading) {
             for (std::size_t i = 0; i < result_.policies.size(); ++i) {
                 const PlanOutcome& cell = result_.policies[i].outcome;
-                if (leading == (cell.nodes == today_->nodes || !answer.enough))
-                    offer(ranges::find(options, &cell, &PlanOption::outcome)->action, cell, result_.outcomes.size() + i, {});
+                const bool isFair = result_.policies[i].kind != PolicyChange::Kind::shortJobsFirst;
+                if (leading == ((cell.nodes == today_->nodes && isFair) || !answer.enough))
+                    offer(ranges::find(options, &cell, &PlanOption::outcome)->action, cell, result_.outcomes.size() + i,
+                          isFair ? Message() : Text("Long jobs then wait longer."));
             }
         };
         offerPolicies(true);
@@ -204,7 +222,9 @@ private:
         if (const SummaryPoint* safer = saferSize(); safer != nullptr && summary_.options.size() == 1)
             buy(safer->source, Text("Its whole range meets the goal."));
         doNothing();
-        if (!answer.enough && answer.nodes > today_->nodes) buy(result_.chosen, Text("This is the best that was tried."));
+        const bool comesCloser = answer.goals[goal_].judged < 0.9 * today_->goals[goal_].judged || today_->isOverloaded;
+        if (!answer.enough && answer.nodes > today_->nodes && result_.policies.empty() && comesCloser)
+            buy(result_.chosen, Text("This is the best that was tried."));
     }
 
     [[nodiscard]] Message answerOnLog() const {
@@ -213,19 +233,18 @@ private:
             return briefest({Message("No purchase is needed to %1.", {goals}), Text("No purchase is needed to meet the goals.")});
         if (advised().verdict == PlanVerdict::misses) return shortAnswer();
         const Message& action = summary_.options.front().action;
-        if (advised().size < today_->nodes)
+        if (advised().size < today_->nodes || goal().isMetBy(today_->goals[goal_].judged))
             return Message("%1 to meet the %plural{goal|goals}2.", {action, question_.goals.size()});
-        const std::string today = summary_.valueText(today_->goals[goal_].median(), 2),
-                          then = summary_.valueText(advised().value);
+        const std::string today = summary_.valueText(today_->goals[goal_].judged, 2), then = summary_.valueText(advised().value);
         const auto added = static_cast<std::uint32_t>(advised().size) - today_->nodes;
         const Message shortAction = advised().source < result_.outcomes.size()
                                         ? Message("Add %1", {nodesPhrase(added)})
                                         : Message("Change the policy%select{| and add %2}1", {added > 0, nodesPhrase(added)});
         Messages wordings;
         for (const Message& each : {action, shortAction})
-            wordings.insert(wordings.end(),
-                            {Message("%1 to cut the %2 from %3 to about %4.", {each, summary_.metricTitle, today, then}),
-                             Message("%1 to meet the %plural{goal|goals}2.", {each, question_.goals.size()})});
+            wordings.insert(wordings.end(), {Message("%1 to cut the %2 from %3 to about %4.",
+                                                     {each, question_.titleOf(goal().measure), today, then}),
+                                             Message("%1 to meet the %plural{goal|goals}2.", {each, question_.goals.size()})});
         return briefest(wordings);
     }
 
@@ -245,13 +264,9 @@ private:
             }
         if (!choice.empty() && question_.axes.size() == 1)
             wordings = {cost.empty() ? Message("%1.", {choice}) : Message("%1, for %2.", {choice, cost})};
-        if (result_.settled && result_.dominating() && !cost.empty())
-            wordings.insert(wordings.begin(), {kMayDoBetter, {name, joinAsList(goals), cost, betterName()}});
         wordings.emplace_back(Text("The first option below meets the goals."));
         return briefest(wordings);
     }
-
-    [[nodiscard]] Message betterName() const { return cellLabel(result_, result_.dominating().value_or(0), names_); }
 
     [[nodiscard]] Message shortAnswer() const {
         Messages wordings;
@@ -291,14 +306,15 @@ private:
                             percentPhrase(question_.share), safe});
         if (summary_.record && point.size == summary_.record->size && point.value.value == summary_.record->value.value)
             return Message("The log records %1.", {summary_.valueText(point.value)});
-        return Message("The simulation gives %1%select{; nothing is random, so it is as exact as its inputs|}2.",
-                       {summary_.valueText(point.value), subject_.record != nullptr});
+        if (!boundSentence(question_, cell, goal_).empty())
+            return Message("Expect %1 or more.", {summary_.valueText(point.value)});
+        return Message("The simulation gives %1.", {summary_.valueText(point.value)});
     }
 
     [[nodiscard]] Message whyShortSentence(const std::optional<PlanLimit>& limit) const {
         const PlanOutcome& best = result_.answer();
         const SummaryPoint& point = *pointAt(result_.chosen);
-        const Message range = subject_.record != nullptr ? summary_.rangeText(point.value) : Message();
+        const Message range = subject_.record != nullptr && !best.isOverloaded ? summary_.rangeText(point.value) : Message();
         const Message atBest =
             range.empty() ? Message("At best, %1 %2.", {point.name, shortOfGoalsPhrase(question_, best, best.nodes == 1)})
                           : Message("At best, %1 give %2.", {point.name, range});
@@ -311,20 +327,17 @@ private:
     [[nodiscard]] Message trust(const std::optional<PlanLimit>& limit) {
         const bool isMet = advised().verdict != PlanVerdict::misses;
         Messages sentences{isMet ? rangeSentence() : whyShortSentence(limit), unexplainedBacklogSentence(subject_)};
-        if ((!isMet || advised().source == result_.chosen) && !result_.shortcomings.empty())
-            sentences.push_back(Message("%select{There,|But}3 %select{in a typical run |}2%1.",
-                                        {joinAsList(result_.shortcomings), result_.answer().fixed, isMet}));
+        if (isMet) sentences.push_back(boundOfAnswerSentence(result_, goal_, names_));
+        if (!isMet || advised().source == result_.chosen) sentences.push_back(shortcomingsSentence(result_));
         if (isMet && today_ != nullptr && advised().source < result_.outcomes.size())
             sentences.push_back(hiddenGroupSentence(question_, result_.outcomes[advised().source]));
-        if (today_ == nullptr && !summary_.answer.contains(kMayDoBetter) && result_.dominating())
-            sentences.push_back(Message("With %1, it may cost less and do better.", {betterName()}));
-        if (today_ == nullptr) sentences.push_back(fewerNodesSentence(result_));
+        if (today_ == nullptr) sentences.insert(sentences.end(), {cheaperSentence(result_, names_), fewerNodesSentence(result_)});
         if (isMet && today_ == nullptr && !summary_.answer.contains(kWithKeptNodes))
             if (const Message kept = keptNodesOf(subject_, result_.answer()); !kept.empty())
                 sentences.push_back(Message("Keep %1.", {kept}));
         if (isMet && today_ == nullptr && subject_.isMixed && result_.answer().nodes > subject_.cluster.nodes)
             for (const Message& added : addedNodesSentences(subject_, result_.answer())) summary_.warnings.push_back(added);
-        sentences.push_back(modelSentence(*subject_.file));
+        sentences.push_back(modelSentence(*subject_.file, speedOfAnswer(result_)));
         // The window opens a workflow under fifo, and the command line under heft.
         const bool leadsWithOrder = subject_.file->scheduler.name == "fifo" && hasWorkloadSource<FileReference>(*subject_.file) &&
                                     subject_.scenario->work.kind == WorkKind::graph && !subject_.scenario->report.replay;
@@ -337,11 +350,15 @@ private:
             else if (note != assumed)
                 summary_.warnings.push_back(note);
         if (today_ != nullptr && subject_.record) summary_.warnings.push_back(variationSentence(subject_.record->jobs));
+        summary_.warnings.push_back(vainPolicySentence(result_));
         summary_.warnings.push_back(assumedClusterSentence(subject_));
         // The order of a queue is its policy, which the user has stated or the log has shown.
         const bool hasPolicy = subject_.isJobQueue && subject_.file->scheduler != ScenarioFile{}.scheduler;
         for (const Message& caveat : caveatsOnAnswer(result_))
-            if (!(hasPolicy || leadsWithOrder) || caveat != orderOfPlan(result_)) summary_.warnings.push_back(caveat);
+            if (caveat.is(kOtherSpeed))
+                sentences.push_back(caveat);
+            else if (!(hasPolicy || leadsWithOrder) || caveat != orderOfPlan(result_))
+                summary_.warnings.push_back(caveat);
         for (const SummaryPoint& point : summary_.points)
             if (point.source < result_.outcomes.size() && result_.outcomes[point.source].nodes == 0 &&
                 !result_.outcomes[point.source].tooSmall)
@@ -352,7 +369,7 @@ private:
 
     void splitTime() {
         summary_.partsTitle = subject_.waits ? Text("Why jobs waited") : Text("Where the time goes");
-        summary_.parts = result_.timeParts;
+        if (!result_.answer().isOverloaded) summary_.parts = result_.usualRun.timeParts;
         if (!subject_.waits) return;
         constexpr Text kCauses[kWaitCauses]{Text("too few nodes were free"), Text("limits on users and queues"),
                                             Text("nodes were held for a wide job"), Text("downtime"),
@@ -365,7 +382,7 @@ private:
     PlanResult result_;
     const PlanQuestion& question_;
     const PlanSubject& subject_;
-    const SettingNames& names_;
+    SettingNames names_;
     std::size_t goal_;
     const PlanOutcome* today_;  // null unless the question is about the size of a log's cluster
     std::size_t axis_;          // the one that the chart follows
@@ -373,13 +390,6 @@ private:
 };
 
 }  // namespace
-
-std::size_t chartedGoal(const PlanResult& result) {
-    const PlanQuestion& question = result.question;
-    if (const PlanOutcome* today = todayIn(result)) return goalToAdviseOn(question, *today);
-    if (const PlanOutcome& answer = result.answer(); !answer.enough && !answer.goals.empty()) return answer.weakestGoal();
-    return question.timeGoal() != nullptr ? static_cast<std::size_t>(question.timeGoal() - question.goals.data()) : 0;
-}
 
 PlanSummary summaryOf(const PlanResult& result, const std::optional<PlanLimit>& limit, const SettingNames& names,
                       const PlanOutcome* tried) {

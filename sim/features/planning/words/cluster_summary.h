@@ -7,9 +7,6 @@
 
 namespace loom {
 
-// The goal that the chart shows.
-std::size_t chartedGoal(const PlanResult& result);
-
 // A point's source is its index in `outcomes`; the changes of policy follow those. `tried` is a further size of the answer's
 // configuration, whose source comes last.
 PlanSummary summaryOf(const PlanResult& result, const std::optional<PlanLimit>& limit = {}, const SettingNames& names = {},

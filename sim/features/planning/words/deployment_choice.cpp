@@ -47,8 +47,7 @@ Message deploymentSentences(const PlanResult& result, const SettingNames& names)
     if (found == question.axes.end()) return {};
     const auto axis = static_cast<std::size_t>(found - question.axes.begin());
     const std::size_t chosen = question.indexOnAxis(axis, result.chosen);
-    Messages sentences{Message("%1.", {withReservations(deploymentChoice(result), result, names)}),
-                       deploymentSentence(result, axis, result.chosen, names)};
+    Messages sentences{Message("%1.", {deploymentChoice(result)}), deploymentSentence(result, axis, result.chosen, names)};
     const auto rank = [&](std::size_t cell) {
         const PlanOutcome& each = result.outcomes[cell];
         return std::tuple(each.nodes == 0, !each.enough, each.enough ? each.objective : -each.share(), each.comparedCost);

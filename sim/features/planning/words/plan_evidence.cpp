@@ -111,10 +111,10 @@ Evidence evidenceOfLog(const LogLearning& log, const LogRecord& record) {
     return evidence;
 }
 
-Evidence evidenceOfSubject(const PlanSubject& subject) {
+Evidence evidenceOfSubject(const PlanSubject& subject, double speed) {
     if (subject.learning) return evidenceOfLog(*subject.learning, *subject.record);
     Evidence evidence;
-    if (Message model = modelSentence(*subject.file); !model.empty()) evidence.assumptions.push_back(std::move(model));
+    if (Message model = modelSentence(*subject.file, speed); !model.empty()) evidence.assumptions.push_back(std::move(model));
     for (std::size_t i = 1; i < subject.recordedRatios.size(); ++i) {
         const RecordedRatio& log = subject.recordedRatios[i];
         evidence.assumptions.push_back(
@@ -151,12 +151,9 @@ Messages rangeSentences(const PlanResult& result) {
     const auto [least, most] = result.sizeRange();
     if (!hasRange || least == 0 || !ranges::all_of(question.goals, &PlanGoal::wantsLess)) return all;
     // Of sizes below those that were tried, nothing is known.
-    std::uint32_t tooFew = 0, roomy = cell.nodes;
-    for (std::size_t i = 0; i < result.outcomes.size(); ++i) {
-        const PlanOutcome& each = result.outcomes[i];
+    std::uint32_t tooFew = 0;
+    for (const PlanOutcome& each : result.outcomes)
         if (each.nodes < least) tooFew = std::max(tooFew, each.nodes);
-        if (each.nodes > 0 && each.runs > 0 && each.goals.front().simulated == 0) roomy = std::min(roomy, each.nodes);
-    }
     const bool bounded =
         ranges::any_of(result.outcomes, [fewest = least](const PlanOutcome& each) { return each.nodes < fewest; });
     const std::uint32_t fewest = tooFew > 0 && question.subject->record != nullptr ? tooFew + 1 : least;
@@ -169,15 +166,12 @@ Messages rangeSentences(const PlanResult& result) {
             "The goal takes at least %1 nodes; at the worse end of its range, every size that was tried misses it.", {fewest}));
     else if (most > least)
         all.push_back(Message("The goal takes %1 to %2 nodes.", {fewest, most}));
-    if (cell.enough && roomy < cell.nodes && question.subject->record != nullptr && question.variesOnlyNodes())
-        all.push_back(
-            Message("The simulation has no such waiting from %1 nodes on; the rest is extrapolated from the record.", {roomy}));
     return all;
 }
 
 Evidence evidenceOf(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
-    Evidence own = evidenceOfSubject(subject);
+    Evidence own = evidenceOfSubject(subject, speedOfAnswer(result));
     if (result.hasUnweighedAssumptions)
         own.assumptions.push_back(Message("Runs were not affordable for every assumption%hint{; --runs buys more}."));
     if (subject.scenario->system == nullptr || subject.scenario->system->errorFactor == 1) return own;

@@ -46,7 +46,9 @@ std::string columnText(const PlanSummary& summary, double value) {
     return significantDigits(std::round(value / unit.seconds / step) * step, digits) + " " + unit.symbol;
 }
 
-ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, const std::vector<SummaryOption>& rows) {
+// The rows' remarks are shown under `lastTitle`, if there is one.
+ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, const std::vector<SummaryOption>& rows,
+                          const std::optional<Message>& lastTitle = {}) {
     const auto rangeOf = [&](const Prediction& value) {
         const std::string low = columnText(summary, value.low), high = columnText(summary, value.high);
         return low == high ? Message() : Message("%1 to %2", {low, high});
@@ -54,15 +56,16 @@ ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, cons
     const bool hasRange = ranges::any_of(rows, [&](const SummaryOption& row) { return !rangeOf(row.point.value).empty(); });
     const bool hasCost = ranges::any_of(rows, [](const SummaryOption& row) { return !row.point.cost.empty(); });
     const bool hasVerdict =
-        ranges::any_of(rows, [&](const SummaryOption& row) { return !summary.verdictText(row.point.verdict).empty(); });
+        ranges::any_of(rows, [&](const SummaryOption& row) { return !summary.verdictText(row.point).empty(); });
     ReportTable table({{.title = title},
                        {.title = summary.metricTitle},
                        {.title = titleIf(hasRange, Text("range", "of a prediction"))},
                        {.title = titleIf(hasCost, Text("cost"))},
-                       {.title = titleIf(hasVerdict, Text("verdict", "on a cell"))}});
+                       {.title = titleIf(hasVerdict, Text("verdict", "on a cell"))},
+                       {.title = lastTitle}});
     for (const auto& [action, point, remark] : rows)
-        table.add({action, columnText(summary, point.value.value), rangeOf(point.value), point.cost,
-                   summary.verdictText(point.verdict)});
+        table.add({action, columnText(summary, point.value.value), rangeOf(point.value), point.cost, summary.verdictText(point),
+                   remark});
     return table;
 }
 
@@ -82,6 +85,25 @@ PlanSummary withFewPoints(PlanSummary summary) {
     for (std::size_t i = 0; i < points.size(); ++i)
         if (distance[i] == 0) summary.points.push_back(points[i]);
     return summary;
+}
+
+// A few points and the options, by rising size.
+ReportTable overviewTable(const PlanSummary& summary) {
+    const bool byName = summary.axis == PlanSummary::Axis::costs;
+    std::vector<SummaryOption> rows;
+    const auto add = [&](const SummaryPoint& point, const Message& action) {
+        rows.push_back(
+            {byName || point.tick.empty() ? point.name : point.tick, point, action == point.name ? Message() : action});
+    };
+    for (const SummaryPoint& point : withFewPoints(summary).points)
+        if (ranges::none_of(summary.options, [&](const SummaryOption& option) { return option.point.source == point.source; }))
+            add(point, {});
+    for (const SummaryOption& option : summary.options) add(option.point, option.action);
+    stableSort(rows, {}, [](const SummaryOption& row) { return row.point.size; });
+    const bool hasActions = ranges::any_of(rows, [](const SummaryOption& row) { return !row.remark.empty(); });
+    for (SummaryOption& row : rows) row.remark = Message::verbatim(capitalised(row.remark));
+    return tableOfPoints(summary, byName ? Text("configuration") : summary.sizeTitle, rows,
+                         titleIf(hasActions, Text("option", "of a plan")));
 }
 
 // Each with its share, the largest first.
@@ -134,9 +156,10 @@ Message PlanSummary::rangeText(const Prediction& value) const {
     return low == high ? Message() : Message("%1 to %2", {low, high});
 }
 
-Message PlanSummary::verdictText(PlanVerdict verdict) const {
-    if (!goal && verdict == PlanVerdict::sure) return {};
-    return Message("%select{meets the goal|should meet the goal|misses the goal}1", {static_cast<int>(verdict)});
+Message PlanSummary::verdictText(const SummaryPoint& point) const {
+    if (!point.reason.empty()) return point.reason;
+    if (!goal && point.verdict == PlanVerdict::sure) return {};
+    return Message("%select{meets the goal|should meet the goal|misses the goal}1", {static_cast<int>(point.verdict)});
 }
 
 double withDigits(double value, int digits) {
@@ -185,10 +208,7 @@ ReportTable partsTable(const PlanSummary& summary) {
 ReportSection summarySection(const PlanSummary& summary) {
     ReportSection section;
     section.lines({Message::verbatim(capitalised(summary.answer)), summary.trust});
-    if (!summary.options.empty()) {
-        if (summary.points.size() > summary.options.size()) section.table(pointsTable(withFewPoints(summary)));
-        section.table(optionsTable(summary));
-    }
+    if (!summary.options.empty()) section.table(overviewTable(summary));
     Messages notes{partsSentence(summary)};
     for (const Message& warning : summary.warnings)
         if (!warning.empty() && notes.size() <= kMaxSummaryWarnings) notes.push_back(warning);

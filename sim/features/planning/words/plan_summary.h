@@ -22,6 +22,7 @@ struct SummaryPoint {
     Message cost{};
     PlanVerdict verdict = PlanVerdict::misses;
     std::size_t source = 0;  // by which the planner finds the configuration again
+    Message reason{};        // why it misses, if its value does not show that
 };
 
 struct SummaryOption {
@@ -59,7 +60,7 @@ struct PlanSummary {
     [[nodiscard]] std::string valueText(double value, int digits) const;
     // "9.4 h to 23 h"; empty if both ends read the same.
     [[nodiscard]] Message rangeText(const Prediction& value) const;
-    [[nodiscard]] Message verdictText(PlanVerdict verdict) const;
+    [[nodiscard]] Message verdictText(const SummaryPoint& point) const;
 };
 
 // Rounds the whole part of a number from a thousand on, which formatNumber() keeps.

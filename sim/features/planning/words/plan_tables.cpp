@@ -9,6 +9,7 @@
 #include "core/base/units.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/remarks.h"
 
 namespace loom {

@@ -69,7 +69,7 @@ Message otherSizeSentence(const PlanResult& result) {
         if (cell.nodes > largest->nodes) largest = &cell;
     }
     const bool isCheapest = question.objective && question.objective->isCost();
-    if (!isCheapest && !result.dominating() && cheapest->comparedCost * kNoticeableFactor < result.answer().comparedCost)
+    if (!isCheapest && !result.cheaper && cheapest->comparedCost * kNoticeableFactor < result.answer().comparedCost)
         return Message(
             "With %1 the goals %select{seem to be|are}3 met too, and for less: %2.",
             {nodesPhrase(cheapest->nodes), costWithPeriod(question, *cheapest), cheapest->interval.low >= question.share});
@@ -228,10 +228,8 @@ Messages caveatsOnAnswer(const PlanResult& result) {
         return each.path.starts_with("platform") && each.path.ends_with("memory");
     };
     Messages all;
-    if (const double speed = quantityAt(point, kClusterSpeed, Dimension::speed, subject.cluster.speed);
-        hasWorkloadSource<FileReference>(*subject.file) && speed != 1e9)
-        all.push_back(Message("Durations in a file count for cores of 1 Gflop/s; these have %1.",
-                              {formatQuantity(speed, Dimension::speed)}));
+    if (const double speed = speedOfAnswer(result); hasWorkloadSource<FileReference>(*subject.file) && speed != 1e9)
+        all.push_back(Message(kOtherSpeed, {formatQuantity(speed, Dimension::speed)}));
     const auto variesSpeed = [](const Axis& axis) { return axis.path == kClusterSpeed || axis.path == "platform.speed"; };
     bool needsDevices = false;
     for (std::size_t task = 0; task < subject.scenario->graph->taskCount() && !needsDevices; ++task)
@@ -242,6 +240,8 @@ Messages caveatsOnAnswer(const PlanResult& result) {
         ranges::none_of(point, setsMemory))
         all.push_back(Message("Memory is taken to be unlimited; a task needs up to %1.",
                               {formatQuantity(subject.taskMemory, Dimension::memory)}));
+    if (const Message& link = result.usualRun.linkWarning; !link.empty())
+        all.push_back(Message("The simulation may be too fast: %1%hint{; --network max-min shares links}.", {link}));
     if (Message once = planningOnceSentence(result); !once.empty()) all.push_back(std::move(once));
     if (subject.cluster.routesChange) all.push_back(Message("Transfers take the shortest routes, not this cluster's own."));
     if (Message order = orderOfPlan(result); !order.empty()) all.push_back(std::move(order));

@@ -8,6 +8,7 @@ namespace loom {
 
 inline constexpr Text kLostFailures("This cluster lacks what %1 of the %2 stated failures name, so they are left out.");
 inline constexpr Text kFewRunsAffordable("Few runs were affordable%hint{; --runs buys more}.");
+inline constexpr Text kOtherSpeed("Durations in a file count for cores of 1 Gflop/s; these have %1.");
 inline constexpr Text kFewerNotTried("Fewer nodes were not tried.");
 
 // Warnings that qualify the answer. Machine-readable output includes them.

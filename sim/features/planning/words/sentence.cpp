@@ -5,17 +5,22 @@
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
+#include <map>
+#include <memory>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/io/fields/number_walk.h"
 #include "core/io/report/number_formats.h"
-#include "core/results/trace/limiting_path.h"
 #include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/scenario_fields.h"
+#include "core/scenario/sites/deployment.h"
 #include "sim/features/planning/subject/round_values.h"
-#include "sim/features/planning/verdict/shards.h"
 #include "sim/features/planning/words/advice.h"
+#include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/deployment_choice.h"
+#include "sim/features/planning/words/judged_figure.h"
 #include "sim/features/planning/words/plan_evidence.h"
 #include "sim/features/planning/words/plan_summary.h"
 
@@ -95,15 +100,15 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
     const PlanQuestion& question = result.question;
     const PlanOutcome& cell = result.answer();
     const Text subject = names ? Text("With %1, the %plural{node|nodes}2", "plan") : Text("Nodes with %1", "plan");
-    const Message name = hasNoFixedSize(question)
+    const Message name = hasNoFixedSize(question) && !question.variesOnlyMinimum()
                              ? Message(subject, {settingsPhrase(result.varied(result.chosen), names), cell.nodes})
                              : cellPhrase(result, result.chosen, names);
     const std::optional<std::size_t> advised = goalOfAdvisedPurchase(result);
     Message text = goalsMetClause(question, name, cell, advised);
     if (const std::optional<PlanMeasure>& least = question.objective; least && !least->isCost() && least->name != "nodes")
         text += Message(", with the least %1 (%2)", {question.titleOf(*least), planValueText(cell.objective, *least, question)});
-    if (!advised) return Message("%1%2.", {withReservations(text, result, names), rivalPhrase(result, names)});
-    // The advice has the reservations, and a promise has the value on today's nodes too.
+    if (!advised) return Message("%1%2.", {text, rivalPhrase(result, names)});
+    // A promise has the value on today's nodes too.
     const PlanOutcome* today = todayIn(result);
     assert(today != nullptr);
     const bool isRivalSaid = cell.fixed && result.rival && result.outcomes[*result.rival].nodes == today->nodes;
@@ -114,7 +119,7 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
 Message nothingEnoughSentence(const PlanResult& result, const SettingNames& names) {
     const PlanOutcome& cell = result.answer();
     const PlanQuestion& question = result.question;
-    const Message best = withReservations(shortOfGoalsPhrase(question, cell, cell.nodes == 1), result, names);
+    const Message best = shortOfGoalsPhrase(question, cell, cell.nodes == 1);
     if (result.settled && question.subject->waits && result.openGoal())
         return Message("At best, %1 %2.", {cellPhrase(result, result.chosen, names), best});
     const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr && cell.nodes > 0;
@@ -131,26 +136,6 @@ Message nothingEnoughSentence(const PlanResult& result, const SettingNames& name
          cell.fixed ? Message()
                     : Message(Text(" in %1 % of %2", "asked for"), {formatNumber(question.share * 100), runNoun(question, true)}),
          cellPhrase(result, result.chosen, names), best});
-}
-
-// Empty unless that is why no configuration can run.
-Message tooLittleMemorySentence(const PlanResult& result) {
-    const PlanSubject& subject = *result.question.subject;
-    const double memory = quantityAt(result.answer().point, kClusterMemory, Dimension::memory, subject.cluster.memory);
-    const bool onlySize = result.question.axes.size() == 1 && result.question.sizeAxis() != nullptr;
-    if (!onlySize || result.answer().nodes > 0 || memory == 0 || memory >= subject.taskMemory) return {};
-    return Message("No number of nodes can run the job: a task needs %1 of memory.",
-                   {formatQuantity(subject.taskMemory, Dimension::memory)});
-}
-
-Message remediesPhrase(const PlanLimit& limit) {
-    Messages phrases;
-    for (const LimitKind kind : limit.together)
-        phrases.push_back(
-            Message("%select{with %2 nodes|with ten times the bandwidth|without failures|with twice the speed|without the limits "
-                    "on users and queues}1",
-                    {static_cast<int>(kind) - static_cast<int>(LimitKind::nodes), limit.lifted.nodes}));
-    return joinAsList(phrases);
 }
 
 std::string planCostDigits(double cost, const PlanQuestion& question) {
@@ -175,6 +160,28 @@ std::string moneyDigits(double amount) {
     return digits;
 }
 
+Message pathTitle(const std::string& path, ScenarioFile file) {
+    const std::string key = path.substr(path.rfind('.') + 1), owner = path.substr(0, path.rfind('.'));
+    if (path == kAutoscalerMinimum) return Text("minimum nodes");
+    if (key == "mttf" || key == "mttr") return Message("mean time to %select{repair|failure}1", {key == "mttf"});
+    NumberSearch search{path};
+    NumberWalk(search).fields([&](Fields& fields) { describeScenarioFile(fields, file); });
+    if (search.found.empty()) return parameterTitle(key);
+    Messages owners = search.found.front().owners;
+    std::erase(owners, Message());
+    if (owners.empty() || owner == "platform" || owner == "system") return search.found.front().title;
+    return {Text("%1 (%2)", "owner of a setting"), {search.found.front().title, owners.back()}};
+}
+
+SettingNames usualSettingNames(const ScenarioFile& file) {
+    return [&file, titles = std::make_shared<std::map<std::string, Message>>()](const Setting& setting) {
+        if (setting.path == "workload.assume.months") return Message("the demand after %1 months", {setting.value});
+        if (setting.path == kDeploymentPath) return Message("the deployment '%1'", {setting.value});
+        if (!titles->contains(setting.path)) (*titles)[setting.path] = pathTitle(setting.path, file);
+        return Message("%1 set to %2", {titles->at(setting.path), setting.value});
+    };
+}
+
 Message nodesPhrase(std::uint32_t nodes) { return {Text("%1 %plural{node|nodes}1", "plan"), {nodes}}; }
 
 Text runNoun(RunWord word, bool plural) {
@@ -196,7 +203,9 @@ Message planCostText(double cost, const PlanQuestion& question) {
 bool hasUsefulCost(const PlanQuestion& question, const PlanOutcome& cell) {
     constexpr double kLeastNodeHours = 0.1;
     const auto isOnCost = [](const PlanGoal& goal) { return goal.measure.isCost(); };
-    return !question.currency.empty() || !(cell.comparedCost < kLeastNodeHours) || ranges::any_of(question.goals, isOnCost);
+    const bool repeatsSize = question.countsMonths() && question.variesOnlyNodes() && !question.subject->file->autoscaling.rule;
+    return !question.currency.empty() || !(repeatsSize || cell.comparedCost < kLeastNodeHours) ||
+           ranges::any_of(question.goals, isOnCost);
 }
 
 // The cost of a stream of jobs means nothing without its period.
@@ -246,6 +255,7 @@ Message goalsPhrase(const PlanQuestion& question) {
 
 Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t nodes, const SettingNames& names) {
     if (nodes == 0) return settingsPhrase(varied, names);
+    if (question.variesOnlyMinimum()) return Message("%1 to %2 autoscaled nodes", {varied.front().value, nodes});
     if (hasNoFixedSize(question)) return {Text("nodes with %1", "plan"), {settingsPhrase(varied, names)}};
     const Axis* size = question.sizeAxis();
     ranges::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });
@@ -254,8 +264,9 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
 }
 
 Message cellLabel(const PlanResult& result, std::size_t cell, const SettingNames& names) {
-    return names && hasNoFixedSize(result.question) ? settingsPhrase(result.varied(cell), names)
-                                                    : cellPhrase(result, cell, names);
+    return names && hasNoFixedSize(result.question) && !result.question.variesOnlyMinimum()
+               ? settingsPhrase(result.varied(cell), names)
+               : cellPhrase(result, cell, names);
 }
 
 Message cellPhrase(const PlanResult& result, std::size_t cell, const SettingNames& names) {
@@ -266,6 +277,7 @@ Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell
     if (cell.tooSmall) return Message("%select{are|is}2 too few: %1", {cell.failure, singular});
     if (cell.unfinished == cell.runs)
         return Message("%select{never %select{get|gets}3 to the end|cannot run}2: %1", {cell.failure, cell.nodes == 0, singular});
+    if (cell.isOverloaded) return Message("cannot keep up: %1", {overloadClause(cell)});
     const std::size_t weakest = cell.weakestGoal();
     const PlanGoal& goal = question.goals[weakest];
     if (cell.fixed) {
@@ -280,19 +292,20 @@ Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell
                    {question.titleOf(goal.measure), often, question.goals.size() == 1, singular});
 }
 
-Message withReservations(Message claim, const PlanResult& result, const SettingNames& names) {
-    const PlanQuestion& question = result.question;
-    if (!result.shortcomings.empty())
-        claim += Message(", %select{and|but}2 %select{in a typical run |}3%1",
-                         {joinAsList(result.shortcomings), result.answer().enough, result.answer().fixed});
-    if (const std::optional<std::size_t> better = result.settled ? result.dominating() : std::nullopt) {
-        const PlanOutcome& cell = result.outcomes[*better];
-        claim += Message(
-            ", though %1 %select{may|would}4 cost %2 % less and do better (%3)",
-            {cellPhrase(result, *better, names), formatNumber(100 * (1 - cell.comparedCost / result.answer().comparedCost), 2),
-             planValueText(cell.median(), question.timeMeasure(), question), cell.interval.low >= question.share});
-    }
-    return claim;
+Message shortcomingsSentence(const PlanResult& result) {
+    Messages clauses;
+    for (const Shortcoming& each : result.usualRun.shortcomings)
+        if (!result.answer().isOverloaded || each.clause.english() != result.answer().bounds.systemOverload.english())
+            clauses.push_back(each.clause);
+    return clauses.empty() ? Message()
+                           : Message("In %select{a typical|that}2 run, %1.", {joinAsList(clauses), result.answer().fixed});
+}
+
+Message cheaperSentence(const PlanResult& result, const SettingNames& names) {
+    if (!result.cheaper) return {};
+    const double saving = 1 - result.outcomes[*result.cheaper].comparedCost / result.answer().comparedCost;
+    return Message("With %1, it costs %2 % less and takes no longer.",
+                   {cellLabel(result, *result.cheaper, names), formatNumber(100 * saving, 2)});
 }
 
 Message fewerNodesSentence(const PlanResult& result) {
@@ -301,9 +314,10 @@ Message fewerNodesSentence(const PlanResult& result) {
         if (cell.enough && cell.nodes < fewest->nodes && cell.fixed) fewest = &cell;
     const std::optional<PlanMeasure>& objective = result.question.objective;
     if (fewest == &result.answer() || !result.question.variesOnlyNodes() || !objective || !objective->isCost()) return {};
-    return Message("%1 %plural{is|are}3 enough too%select{|, for %2}4.",
+    return Message("%1 %plural{is|are}3 enough too, %select{at a cost that is %5 % higher|for %2}4.",
                    {nodesPhrase(fewest->nodes), costWithPeriod(result.question, *fewest), fewest->nodes,
-                    hasUsefulCost(result.question, *fewest)});
+                    hasUsefulCost(result.question, *fewest),
+                    formatNumber(100 * (fewest->comparedCost / result.answer().comparedCost - 1), 2)});
 }
 
 Message planSentence(const PlanResult& result, const SettingNames& names) {
@@ -315,7 +329,8 @@ Message sizingSentence(const PlanResult& result, const SettingNames& names) {
     if (claim.empty()) claim = result.answer().enough ? enoughSentence(result, names) : nothingEnoughSentence(result, names);
     Messages sentences{result.policies.empty() ? Message() : Message("The other figures are for today's limits and policy."),
                        claim};
-    sentences.push_back(fewerNodesSentence(result));
+    if (result.answer().enough) sentences.push_back(boundSentence(result.question, result.answer(), chartedGoal(result)));
+    sentences.insert(sentences.end(), {shortcomingsSentence(result), cheaperSentence(result, names), fewerNodesSentence(result)});
     for (Message& range : rangeSentences(result)) sentences.push_back(std::move(range));
     Message text = result.settled ? Message() : Text("So far: ");
     return text += joinSentences(sentences);
@@ -326,53 +341,6 @@ Message cellSentence(const PlanQuestion& question, const Message& name, const Pl
     const Message shortfall = shortOfGoalsPhrase(question, cell, cell.nodes == 1);
     if (cell.unfinished == cell.runs || !hasUsefulCost(question, cell)) return {Text("%1 %2.", "not enough"), {name, shortfall}};
     return {Text("%1 %2, for %3.", "not enough"), {name, shortfall, costWithPeriod(question, cell)}};
-}
-
-Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
-    const PlanQuestion& question = result.question;
-    const Message met = limit.lifted.fixed ? Message(" the goals are met.")
-                                           : Message(" the goals are met in %1 of %2.",
-                                                     {percentPhrase(limit.lifted.share()), runNoun(question, true)});
-    switch (limit.kind) {
-        case LimitKind::cannotRun:
-            return tooLittleMemorySentence(result);
-        case LimitKind::chain:
-            if (question.subject->scenario->work.arrives && question.subject->scenario->graph->edgeCount() == 0)
-                return Message(
-                    "The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from "
-                    "the start. If they waited for each other, state those dependencies instead.",
-                    {formatDuration(question.subject->longestChain)});
-            if (const std::string file = longestTestFile(*question.subject->scenario); !file.empty())
-                return Message(
-                    "The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.",
-                    {file});
-            return Message(
-                "The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.",
-                {formatDuration(question.subject->longestChain),
-                 mainSteps(stepsOfLongestChain(*question.subject->scenario->graph))});
-        case LimitKind::conflict:
-            return Message("The goals exclude each other: each is met by some configuration, but none meets all.");
-        case LimitKind::nodes:
-            return Message("The limit is the number of nodes: with %1%2", {limit.lifted.nodes, met});
-        case LimitKind::links:
-            return Message("The links are the limit: with ten times the bandwidth%1", {met});
-        case LimitKind::failures:
-            return Message("Failures are the limit: without them%1", {met});
-        case LimitKind::speed:
-            return Message("The speed of the nodes is the limit: with twice the speed%1", {met});
-        case LimitKind::rules:
-            return Message("The limits on users and queues hold the jobs back: without them%1", {met});
-        case LimitKind::several:
-            return Message("Several causes act together: %1,%2", {remediesPhrase(limit), met});
-        case LimitKind::unknown:
-            break;
-    }
-    if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||
-        !result.policies.empty())
-        return {};
-    return Message(
-        "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
-        "or together.");
 }
 
 Message checkSentence(const PlanResult& result, const PlanCheck& check) {

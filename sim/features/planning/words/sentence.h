@@ -14,6 +14,9 @@ inline constexpr Text kInPercent("%1 %", "percent");
 
 // What people call a varied value. Null: "PATH=VALUE".
 using SettingNames = Function<Message(const Setting&)>;
+// "cores" for cluster.cores, and "cores set to 8": the words for a caller that has none of its own.
+Message pathTitle(const std::string& path, ScenarioFile file);
+SettingNames usualSettingNames(const ScenarioFile& file);  // it refers to the file
 
 // Never rounded up, so that it reaches a share that was asked for only where it is enough: "97 %", "99.5 %".
 Message percentPhrase(double share);
@@ -29,7 +32,8 @@ Message planValueText(double value, const PlanMeasure& measure, const PlanQuesti
 Message planCostText(double cost, const PlanQuestion& question);
 // "42 EUR a night", "310 USD a month".
 Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell);
-// False for a few minutes of nodes without a price, unless a goal is about the cost. Sentences leave such a cost out.
+// Without a price and a goal on the cost, false for a few minutes of nodes and for a month of a fixed number. Sentences leave
+// such a cost out.
 bool hasUsefulCost(const PlanQuestion& question, const PlanOutcome& cell);
 // "finish by 6:00", "keep p95(wait) below 10 min"; and all goals as a list of these.
 Message goalPhrase(const PlanGoal& goal, const PlanQuestion& question, bool singular = false);
@@ -41,10 +45,12 @@ Message cellPhrase(const PlanResult& result, std::size_t cell, const SettingName
 Message cellLabel(const PlanResult& result, std::size_t cell, const SettingNames& names);
 // "are late one night in 10": what follows the name of a configuration that is not enough.
 Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell, bool singular);
-// The claim about the answer, followed by the shortcomings of its run and by a configuration that beats it.
-Message withReservations(Message claim, const PlanResult& result, const SettingNames& names);
+// What goes wrong in the answer's usual run, although no goal is about it. May be empty.
+Message shortcomingsSentence(const PlanResult& result);
+// "14 nodes cost 1.8 % less and are no slower." Empty unless that is shown.
+Message cheaperSentence(const PlanResult& result, const SettingNames& names);
 
-// The cheapest size may beat a smaller one by very little. Empty unless a smaller one is enough.
+// The cheapest size need not be the smallest. Empty unless a smaller one is enough.
 Message fewerNodesSentence(const PlanResult& result);
 // "13 nodes finish by 6:00 in 97 % of nights (95 % interval 95 to 98), 42 EUR a night; 12 are late one night in 10."
 Message sizingSentence(const PlanResult& result, const SettingNames& names);
@@ -52,7 +58,6 @@ Message sizingSentence(const PlanResult& result, const SettingNames& names);
 Message planSentence(const PlanResult& result, const SettingNames& names = {});
 // The same of any configuration that has run and is called `name`.
 Message cellSentence(const PlanQuestion& question, const Message& name, const PlanOutcome& cell);
-Message limitSentence(const PlanResult& result, const PlanLimit& limit);
 Message checkSentence(const PlanResult& result, const PlanCheck& check);
 // The seeds that the answer's numbers come from: "100001..100400".
 std::string seedsOfAnswer(const PlanResult& result);

@@ -58,12 +58,11 @@ TEST_F(OwnQuestion, SheddingDoesNotPassForShortWaits) {
 
 TEST_F(OwnQuestion, WhatAnotherGoalOverlooksStandsInTheSentence) {
     const std::string late = queue(R"("deadline": 3, )");
-    EXPECT_THAT(sentence(late, "--deadline 1h --vary nodes=1"),
-                HasSubstr("but 39 of 40 deadlines are missed and the backlog grows"));
-    EXPECT_THAT(sentence(late, "--deadline 1h --vary nodes=3"), Not(HasSubstr("but")));
+    EXPECT_THAT(sentence(late, "--deadline 1h --vary nodes=1"), HasSubstr("In that run, 39 of 40 deadlines are missed."));
+    EXPECT_THAT(sentence(late, "--deadline 1h --vary nodes=3"), Not(HasSubstr("missed")));
     EXPECT_THAT(sentence(late + R"(, "giveUp": "late")", "--deadline 1h --vary nodes=1"), HasSubstr("tasks are dropped"));
     EXPECT_THAT(sentence(kCamera, "--deadline 1h --network unshared --vary platform.sites.cam.bandwidth=1Mbps"),
-                testing::ContainsRegex("but .*link"));
+                testing::ContainsRegex("faster than its links allow: .* need 160 s to cross the link"));
 }
 
 TEST_F(OwnQuestion, ACheaperAndFasterSizeIsNamed) {
@@ -71,8 +70,8 @@ TEST_F(OwnQuestion, ACheaperAndFasterSizeIsNamed) {
         R"("scheduler": "fifo", "workload": "fork-join[width=12,stages=1,work=3600Gflop,join-work=1,bytes=0]")";
     const std::string options = "--deadline 5h --minimise nodes --price 1EUR --vary nodes=";
     EXPECT_THAT(sentence(twelve, options + "5,6"),
-                HasSubstr("for 15.00 EUR, though 6 nodes would cost 20 % less and do better (2 h)"));
-    EXPECT_THAT(sentence(twelve, options + "4,6"), Not(HasSubstr("though")));
+                HasSubstr("for 15.00 EUR. With 6 nodes, it costs 20 % less and takes no longer."));
+    EXPECT_THAT(sentence(twelve, options + "4,6"), Not(HasSubstr("less")));
 }
 
 TEST_F(OwnQuestion, TheCostOfAMonthDoesNotDependOnTheSample) {
@@ -118,7 +117,9 @@ TEST_F(OwnQuestion, AStatedNeedIsMetByTheSlider) {
     const nlohmann::json answer = plan(asked + R"("meanWait < 1 s"})");
     EXPECT_EQ(answer["answer"]["platform.cores"], 2);
     EXPECT_TRUE(answer["notes"].empty());
-    EXPECT_EQ(plan(asked + R"("meanWait < 1 s"})", "--goal 'meanWait < 1 h'")["answer"]["platform.cores"], 1);
+    EXPECT_EQ(plan(asked + R"("meanWait < 1 s"})", "--deadline 1h")["answer"]["platform.cores"], 1);
+    EXPECT_EQ(plan(asked + R"("meanWait < 1 s"})", "--goal 'meanWait < 1 h'")["answer"]["platform.cores"],
+              2);  // one falls behind
     EXPECT_THAT(command("plan", asked + R"("soon"})", "").errors, HasSubstr("question.goal"));
 }
 

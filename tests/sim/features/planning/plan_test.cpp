@@ -203,11 +203,9 @@ TEST(PlanSearch, ThreadsChangeNothingAndFreshSeedsAgree) {
     Planned one(hoursOfWork(12, R"("begins": "22:00", )"), keys), three(one.result.question.subject, keys, 3);
     EXPECT_EQ(planSentence(one.result), planSentence(three.result));
     EXPECT_EQ(one.book.simulated(), three.book.simulated());
-    EXPECT_THAT(
-        planSentence(one.result).english(),
-        testing::MatchesRegex(
-            "4 nodes finish by 2:30 in [0-9.]+ % of nights .95 % interval [0-9.]+ to [0-9.]+., "
-            "[0-9.]+ EUR a night, though 6 nodes may cost [0-9.]+ % less and do better .0:00.; 3 are late one night in [0-9]+."));
+    EXPECT_THAT(planSentence(one.result).english(),
+                testing::MatchesRegex("4 nodes finish by 2:30 in [0-9.]+ % of nights .95 % interval [0-9.]+ to [0-9.]+., "
+                                      "[0-9.]+ EUR a night; 3 are late one night in [0-9]+."));
     PlanRunner runner(one.result.question, one.book, one.progress);
     EXPECT_TRUE(checkPlan(one.result, 1000, runner).value_or(PlanCheck{}).holds);
 }

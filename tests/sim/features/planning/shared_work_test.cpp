@@ -88,8 +88,7 @@ TEST(SharedWork, TheRunThatLearntALongLogStandsOnlyForTodaysCluster) {
     EXPECT_EQ(waitOf(requests[0]), again->measures.value("meanWait").value().value);
     EXPECT_GT(waitOf(requests[1]), 2 * waitOf(requests[0]));
     EXPECT_GT(waitOf(requests[2]), 2 * waitOf(requests[0]));
-    EXPECT_EQ(cache.pointRuns({}).examined.at(0).shortcomings.at(0).clause.english(),
-              shortcomingsOf(again->measures).at(0).clause.english());
+    EXPECT_EQ(cache.pointRuns({}).examined.at(0).timeParts.at(1).amount, waitOf(requests[0]));
 }
 
 TEST(PreliminaryAnswers, ComeBeforeTheAnswerOfACrowd) {

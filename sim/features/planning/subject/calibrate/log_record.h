@@ -23,6 +23,7 @@ struct LogRecord {
     bool isFloor = true;        // false if the plan is for less demand or another speed than was recorded
     bool isCeiling = true;      // false if it is for more demand, another speed or failures
     double unobserved = 0;      // s of the plan's runs before startOfWindow()
+    double speedup = 1;         // the recorded work over the planned one
     // By job, its waits on a cluster with room for all; empty if they are not known.
     std::vector<ModelError::Floors> floors = {};
 

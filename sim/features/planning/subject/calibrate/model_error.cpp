@@ -7,15 +7,22 @@ namespace loom {
 
 namespace {
 
+// Waiting for room falls with the cube of the size, and ends where every job has room. If the log's cluster had that, it stays.
+double remainingShare(const ModelError& error, double nodes) {
+    const auto cubed = [&](double size) { return std::pow(error.recordedNodes / (size > 0 ? size : 1), 3); };
+    if (nodes <= error.recordedNodes || error.roomyNodes == 0) return cubed(nodes);
+    if (error.roomyNodes <= error.recordedNodes) return 1;
+    return std::max(0.0, cubed(nodes) - cubed(error.roomyNodes)) / (1 - cubed(error.roomyNodes));
+}
+
 // The record above `floor` is waiting for room. It changes as the simulated waiting above the limits' floor does. Where the
-// replay has less of it than the record, a part of the difference falls with the cube of the size, which steadies the ratio.
+// replay has less of it than the record, a part of the difference follows remainingShare(), which steadies the ratio.
 double predictedAbove(double floor, const ModelError& error, double simulated, double nodes) {
     constexpr double kSteadyingShare = 0.4;
     const double limited = std::min(error.floors.ofLimits, error.replayed), replay = error.replayed - limited;
     floor = std::min(floor, error.recorded);
     const double real = error.recorded - floor, steadying = kSteadyingShare * std::max(0.0, real - replay);
-    const double smaller = error.recordedNodes / (nodes > 0 ? nodes : 1);
-    const double waiting = std::max(0.0, simulated - limited) + steadying * smaller * smaller * smaller;
+    const double waiting = std::max(0.0, simulated - limited) + steadying * remainingShare(error, nodes);
     double value = floor + (waiting > 0 && real > 0 ? real * waiting / (replay + steadying) : 0);
     // Below that floor, a limit has been raised or the jobs run faster.
     if (simulated < limited && limited > error.least)
@@ -41,15 +48,13 @@ Prediction ModelError::predict(double simulated, double nodes) const {
     simulated *= correction(nodes);
     if (recordedNodes == 0 || !isKnown() || !std::isfinite(simulated)) return {simulated, simulated / factor, simulated * factor};
     if (nodes == recordedNodes && std::abs(simulated - replayed) <= 1e-6 * replayed) return {recorded, recorded, recorded};
-    // Some of the unexplained waiting is for other jobs or for nodes that are down, and so shrinks too.
-    constexpr double kWeightOfHope = 0.15;
+    // Some of the unexplained waiting may be for other jobs or for nodes that are down. That widens the range, but is not
+    // promised.
     const double hopeful = predictedAbove(floors.ofKnown, *this, simulated, nodes), sure = std::min(least, hopeful);
-    const double stays = predictedAbove(floors.ofAll, *this, simulated, nodes);
+    const double value = predictedAbove(floors.ofAll, *this, simulated, nodes);
     // Ratios are of the waiting plus a share of the record, because a percentile near 0 is erratic.
     constexpr double kShareOfRecord = 0.02;
     const double offset = kShareOfRecord * std::max(recorded - sure, 1e-3) - sure;
-    const double value =
-        hopeful == stays ? stays : (stays + offset) * std::pow((hopeful + offset) / (stays + offset), kWeightOfHope) - offset;
     // The error grows with the doublings of the size and with those of the waiting.
     constexpr double kPerDoubling = 0.4, kMostPower = 1.5;
     const double ofSize = std::abs(std::log2((nodes > 0 ? nodes : 1) / recordedNodes));
@@ -57,8 +62,8 @@ Prediction ModelError::predict(double simulated, double nodes) const {
     const double spread = std::pow(factor, std::min(kMostPower, kPerDoubling * (std::sqrt(ofSize) + std::sqrt(ofWaiting))));
     // A limit hides the waiting for nodes that follows once it is raised, so a close replay says little about that.
     const double hidden = simulated < std::min(floors.ofLimits, replayed) ? std::min(recorded, 2 * value) : 0;
-    return {value, std::max(sure, std::min({hopeful, stays, (value + offset) / spread - offset})),
-            std::max({hopeful, stays, hidden, (value + offset) * spread - offset})};
+    return {value, std::max(sure, std::min({hopeful, (value + offset) / spread - offset})),
+            std::max({hopeful, hidden, (value + offset) * spread - offset})};
 }
 
 }  // namespace loom

@@ -32,6 +32,7 @@ struct ModelError {
         double besideLimits = 0;  // with downtime and unexplained waits alone
         friend bool operator==(const Floors&, const Floors&) = default;
     } floors = {};
+    double roomyNodes = 0;  // the size of that cluster; 0 if it is not known
 
     [[nodiscard]] bool isKnown() const { return factor > 1; }
     // The geometric mean of the ratios, each weighted by 1 / doublings^2 from its size to this one.

@@ -81,6 +81,7 @@ WaitSplitPtr waitSplitOf(const ScenarioPtr& given, ImportCache& imports) {
     // The causes of recorded waits do not depend on the scheduler that is tried.
     if (!isBatchPolicy(file.scheduler)) file.scheduler = Spec{"easy-count", {}};
     std::get<FileReference>(file.workload).assume.demand = {};
+    file.taskChanges = {};
     const Result<ScenarioPtr> past = file == given->file ? given : resolveScenario(std::move(file), nullptr, imports);
     if (!past || !isLogOfWaits(**past)) return nullptr;
     Scenario scenario = **past;

@@ -1,0 +1,167 @@
+#include "sim/features/planning/search/further_sizes.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/ranges.h"
+#include "sim/features/planning/subject/round_values.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kMaxGrowth = 64, kMaxGrownSize = 100'000;
+constexpr std::size_t kMaxFilledSizes = 48;
+
+class SizeChooser {
+public:
+    SizeChooser(const PlanQuestion& question, std::span<const PlanOutcome> cells)
+        : question_(question),
+          subject_(*question.subject),
+          cells_(cells),
+          step_(question.variesOnlyNodes() ? subject_.cluster.nodeStep : 1) {
+        for (const std::string& value : question.axes.front().values) sizes_.push_back(settingNumber(value));
+    }
+
+    // Between a size that is too small and one that is too large, or else beyond the end that is nearer to the goals.
+    std::set<double> withoutLeader() {
+        for (std::size_t upper = 1; upper < cells_.size(); ++upper)
+            if (missOtherGoals(cells_[upper - 1], cells_[upper])) bisectBelow(upper);
+        if (!more_.empty() || !question_.growsSizes) return more_;
+        const PlanOutcome &front = cells_.front(), &last = cells_.back(),
+                          &before = cells_[cells_.size() - std::min<std::size_t>(cells_.size(), 2)];
+        const bool isTooSmall = last.tooSmall || (last.isOverloaded && last.bounds.coreLoad >= 1);
+        if (!isTooSmall && isTooLarge(last)) {
+            if (!front.isOverloaded && front.nodes > 0) add(fewest());
+            return more_;
+        }
+        const bool gains = last.tooSmall || last.isOverloaded != before.isOverloaded || last.share() > before.share() ||
+                           shortfallOf(question_, last) < 0.99 * shortfallOf(question_, before);
+        if (sizes_.back() >= largest()) return more_;
+        // Where the last nodes have gained nothing, only the size with room for all tasks is left to ask.
+        if (const double least = leastByBounds(last); least > sizes_.back())
+            add(std::min(least, largest()));
+        else if (gains || (sizes_.back() <= usualSizes(subject_, subject_.cluster.cores).to && !subject_.isLongLog()))
+            add(std::min(2 * sizes_.back(), largest()));
+        else if (!subject_.isCostly() && !subject_.isLongLog() && subject_.roomyNodes > sizes_.back())
+            add(std::min(subject_.roomyNodes, largest()));
+        return more_;
+    }
+
+    std::set<double> around(std::size_t leader) {
+        const std::optional<PlanMeasure>& objective = question_.objective;
+        const bool ofCost = objective && objective->isCost();
+        // A steady load pays for each node, unless an autoscaler lets it go.
+        const bool largerMayBeBetter =
+            objective && objective->name != "nodes" &&
+            !(objective->isMonthlyCost() && !subject_.file->autoscaling.rule && subject_.scenario->system == nullptr);
+        bisectBelow(leader);
+        if (largerMayBeBetter) bisectBelow(leader + 1);
+        if (!question_.growsSizes) return more_;
+        if (leader == 0 && !(question_.choosesKinds() && subject_.isJobQueue))
+            add(subject_.isCostly() ? std::max(fewest(), std::floor(sizes_.front() / step_ / 2) * step_) : fewest());
+        if (largerMayBeBetter && !ofCost && sizes_[leader] < largest()) add(std::min(2 * sizes_[leader], largest()));
+        if (more_.empty() && ofCost && objective->name == kPlanCost) addCheaperSizes(cells_[leader]);
+        return more_;
+    }
+
+private:
+    [[nodiscard]] double fewest() const { return leastNodesFor(subject_, subject_.cluster.cores); }
+
+    // Spare nodes and their links may help beyond the size with room for every task, but not without limit.
+    [[nodiscard]] double largest() const {
+        const double least = leastByBounds(cells_.back()),
+                     usual = std::max(least, usualSizes(subject_, subject_.cluster.cores).to);
+        const double roomy =
+            subject_.roomyNodes > 0 ? 2 * std::max(subject_.roomyNodes, least) + subject_.cluster.nodes : HUGE_VAL;
+        return std::min({roomy, kMaxGrowth * usual, kMaxGrownSize});
+    }
+
+    // No fewer nodes like these keep up with the load, or do the work by the deadline.
+    [[nodiscard]] double leastByBounds(const PlanOutcome& cell) const {
+        double factor = question_.countsMonths() ? cell.bounds.coreLoad : 0;
+        for (const PlanGoal& goal : question_.goals)
+            if (goal.isDeadline()) factor = std::max(factor, cell.bounds.work / std::max(goal.limit, subject_.longestChain));
+        // Nodes that the autoscaler may not use, or that all crash, leave the load as it is.
+        const double before = cells_.front().bounds.coreLoad;
+        return cells_.size() > 1 && cell.isOverloaded && cell.bounds.coreLoad >= before && before > 0
+                   ? 0
+                   : std::ceil(factor * cell.nodes);
+    }
+
+    [[nodiscard]] bool misses(const PlanOutcome& cell, std::size_t goal) const {
+        return !reachesShare(cell.goals[goal].met, cell.runs, question_.share);
+    }
+
+    [[nodiscard]] bool missOtherGoals(const PlanOutcome& smaller, const PlanOutcome& larger) const {
+        if (larger.nodes == 0 || larger.isOverloaded || larger.enough || smaller.enough) return false;
+        if (smaller.tooSmall || smaller.isOverloaded) return isTooLarge(larger);
+        for (std::size_t goal = 0; goal < question_.goals.size(); ++goal)
+            if (misses(smaller, goal) && misses(larger, goal)) return false;
+        return true;
+    }
+
+    // It misses a goal from which more nodes lead away: a budget, a number of nodes, or a share of busy cores.
+    [[nodiscard]] bool isTooLarge(const PlanOutcome& cell) const {
+        for (std::size_t i = 0; i < question_.goals.size(); ++i) {
+            const PlanGoal& goal = question_.goals[i];
+            const double nearer = (cells_.front().goals[i].median() - cell.goals[i].median()) * (goal.wantsLess() ? -1 : 1);
+            const bool growsWithSize =
+                goal.measure.isCost() || goal.measure.name == "nodes" || goal.measure.name == "utilisation";
+            if (misses(cell, i) && !goal.measure.isTime() && (nearer > 0 || (growsWithSize && !std::isfinite(nearer))))
+                return true;
+        }
+        return false;
+    }
+
+    void add(double size) {
+        size = std::ceil(size / step_) * step_;
+        if (!std::ranges::binary_search(sizes_, size)) more_.insert(size);
+    }
+
+    void bisectBelow(std::size_t upper) {
+        if (upper == 0 || upper >= sizes_.size()) return;
+        const double half = std::floor((sizes_[upper] - sizes_[upper - 1]) / step_ / 2) * step_;
+        if (2 * half > sizeResolutionAt(sizes_[upper - 1], subject_)) add(sizes_[upper - 1] + half);
+    }
+
+    // The bill of a job jumps with its waves of tasks, so bisection can miss the cheapest size, or a smaller one that costs as
+    // much. No size is paid for less than the work or for less than the longest chain, which leaves few to try.
+    void addCheaperSizes(const PlanOutcome& leader) {
+        if (!leader.fixed || subject_.isCostly() || subject_.isJobQueue || subject_.roomyNodes == 0) return;
+        const double paid = 0.99 * leader.nodes * leader.length,
+                     first = std::ceil(std::max(fewest(), leastByBounds(leader)) / step_) * step_;
+        const double cheaper = leader.nodes * leader.bounds.work < paid ? paid / std::max(subject_.longestChain, 1e-9) : 0;
+        const double last = std::max<double>(leader.nodes, std::min(cheaper, subject_.roomyNodes));
+        for (std::size_t i = 0; i < std::min(kMaxFilledSizes, question_.affordableRuns / 2); ++i)
+            if (const double size = first + static_cast<double>(i) * step_; size <= last) add(size);
+    }
+
+    const PlanQuestion& question_;
+    const PlanSubject& subject_;
+    std::span<const PlanOutcome> cells_;
+    double step_;
+    std::vector<double> sizes_;  // by cell
+    std::set<double> more_;
+};
+
+}  // namespace
+
+double shortfallOf(const PlanQuestion& question, const PlanOutcome& cell) {
+    if (cell.isOverloaded && cell.bounds.systemOverload.empty()) return std::max(cell.bounds.coreLoad, cell.bounds.linkLoad);
+    double sum = 0;
+    for (std::size_t i = 0; i < cell.goals.size(); ++i) {
+        const PlanGoal& goal = question.goals[i];
+        if (!goal.isMetBy(cell.goals[i].median()) || !std::isfinite(cell.goals[i].median()))
+            sum += std::abs(cell.goals[i].median() - goal.limit) / (goal.limit > 0 ? goal.limit : 1);
+    }
+    return sum;
+}
+
+std::set<double> furtherSizes(const PlanQuestion& question, std::span<const PlanOutcome> cells,
+                              std::optional<std::size_t> leader) {
+    SizeChooser chooser(question, cells);
+    return leader ? chooser.around(*leader) : chooser.withoutLeader();
+}
+
+}  // namespace loom

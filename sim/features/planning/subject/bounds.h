@@ -1,0 +1,45 @@
+// What formulas say of a configuration, whatever a short simulation of it shows.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/results/measures/measures.h"
+#include "core/results/trace/metrics/overloaded_link.h"
+#include "sim/features/planning/subject/subject.h"
+
+namespace loom {
+
+// The bounds of one run. A load is the offered load over the capacity, and is 0 unless the work goes on arriving.
+struct RunBounds {
+    double work = 0;  // s that all cores need for all tasks
+    double coreLoad = 0, linkLoad = 0;
+    LinkLoad link{};           // empty unless a link may need longer than the run or its arrivals took
+    Message systemOverload{};  // see SystemPlan::overload()
+
+    // The backlog grows for as long as the load lasts.
+    [[nodiscard]] bool isOverloaded() const { return coreLoad >= 1 || linkLoad > 1 || !systemOverload.empty(); }
+};
+
+template <class Fields>
+void listFields(Fields& fields, RunBounds& bounds) {
+    fields(bounds.work, bounds.coreLoad, bounds.linkLoad, bounds.link.name, bounds.link.bytes, bounds.link.seconds,
+           bounds.systemOverload);
+}
+
+// Whether boundsOf() needs the run with the records of its transfers.
+bool mayOverloadLink(const RunMeasures& measures, const PlanSubject& subject);
+// The run must be complete.
+RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject);
+
+// The `values` of a run's metrics as they are in the steady state. They stay unless a generator draws all jobs.
+std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bounds, std::span<const std::string> metrics,
+                                  std::vector<double> values);
+
+// The number of nodes on which every task can start as soon as it is ready. Tasks count if they are marked, or if none is.
+double nodesWithRoom(const Scenario& scenario, const ClusterMeasures& cluster, bool isMixed,
+                     const std::vector<bool>& ofTask = {});
+
+}  // namespace loom

@@ -1,0 +1,118 @@
+#include "sim/features/planning/words/bottleneck.h"
+
+#include "core/base/units.h"
+#include "core/results/trace/limiting_path.h"
+#include "sim/features/planning/verdict/shards.h"
+
+namespace loom {
+
+namespace {
+
+Message transferClause(const LinkLoad& link) {
+    return Message("%1 need %2 to cross the link '%3'",
+                   {formatQuantity(link.bytes, Dimension::bytes), formatDuration(link.seconds), link.name});
+}
+
+// Empty unless that is why no configuration can run.
+Message tooLittleMemorySentence(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    const double memory = quantityAt(result.answer().point, kClusterMemory, Dimension::memory, subject.cluster.memory);
+    const bool onlySize = result.question.axes.size() == 1 && result.question.sizeAxis() != nullptr;
+    if (!onlySize || result.answer().nodes > 0 || memory == 0 || memory >= subject.taskMemory) return {};
+    return Message("No number of nodes can run the job: a task needs %1 of memory.",
+                   {formatQuantity(subject.taskMemory, Dimension::memory)});
+}
+
+Message remediesPhrase(const PlanLimit& limit) {
+    Messages phrases;
+    for (const LimitKind kind : limit.together)
+        phrases.push_back(
+            Message("%select{with %2 nodes|with ten times the bandwidth|without failures|with twice the speed|without the limits "
+                    "on users and queues}1",
+                    {static_cast<int>(kind) - static_cast<int>(LimitKind::nodes), limit.lifted.nodes}));
+    return joinAsList(phrases);
+}
+
+}  // namespace
+
+Message overloadClause(const PlanOutcome& cell) {
+    const RunBounds& bounds = cell.bounds;
+    if (!bounds.systemOverload.empty()) return bounds.systemOverload;
+    const bool ofCores = bounds.coreLoad >= 1;
+    return Message(
+        "the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do}2",
+        {formatNumber(100 * (ofCores ? bounds.coreLoad : bounds.linkLoad), 3), ofCores, bounds.link.name});
+}
+
+Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal) {
+    const PlanMeasure& measure = question.goals[goal].measure;
+    if (cell.isOverloaded) return Message("In the long run, %1.", {overloadClause(cell)});
+    if (!cell.goals[goal].isByFormula) return {};
+    if (measure.isEnd() || measure.isCost())
+        return Message("The simulation is faster than its links allow: %1.", {transferClause(cell.bounds.link)});
+    return Message("Formulas correct the short simulation to the steady state, at a load of %1 %.",
+                   {formatNumber(100 * cell.bounds.coreLoad, 3)});
+}
+
+Message boundOfAnswerSentence(const PlanResult& result, std::size_t goal, const SettingNames& names) {
+    const PlanQuestion& question = result.question;
+    if (question.variesOnlyMinimum() && question.fillsSizes)
+        return Message("The autoscaler's minimum must rise; a higher maximum alone is not enough.");
+    std::optional<std::size_t> ruledOut = result.rival;
+    if (const PlanOutcome* today = todayIn(result)) ruledOut = static_cast<std::size_t>(today - result.outcomes.data());
+    if (!ruledOut || !result.outcomes[*ruledOut].isOverloaded) return boundSentence(question, result.answer(), goal);
+    return Message("With %1, %2.", {cellLabel(result, *ruledOut, names), overloadClause(result.outcomes[*ruledOut])});
+}
+
+Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
+    const PlanQuestion& question = result.question;
+    const Message met = limit.lifted.fixed ? Message(" the goals are met.")
+                                           : Message(" the goals are met in %1 of %2.",
+                                                     {percentPhrase(limit.lifted.share()), runNoun(question, true)});
+    switch (limit.kind) {
+        case LimitKind::cannotRun:
+            return tooLittleMemorySentence(result);
+        case LimitKind::chain:
+            if (question.subject->scenario->work.arrives && question.subject->scenario->graph->edgeCount() == 0)
+                return Message(
+                    "The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from "
+                    "the start. If they waited for each other, state those dependencies instead.",
+                    {formatDuration(question.subject->longestChain)});
+            if (const std::string file = longestTestFile(*question.subject->scenario); !file.empty())
+                return Message(
+                    "The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.",
+                    {file});
+            return Message(
+                "The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.",
+                {formatDuration(question.subject->longestChain),
+                 mainSteps(stepsOfLongestChain(*question.subject->scenario->graph))});
+        case LimitKind::conflict:
+            return Message("The goals exclude each other: each is met by some configuration, but none meets all.");
+        case LimitKind::overload:
+            return {};  // the sentence on the nearest configuration names it
+        case LimitKind::transfer:
+            return Message("The limit is a link: %1.", {transferClause(result.usualRun.link)});
+        case LimitKind::nodes:
+            return Message("The limit is the number of nodes: with %1%2", {limit.lifted.nodes, met});
+        case LimitKind::links:
+            return Message("The links are the limit: with ten times the bandwidth%1", {met});
+        case LimitKind::failures:
+            return Message("Failures are the limit: without them%1", {met});
+        case LimitKind::speed:
+            return Message("The speed of the nodes is the limit: with twice the speed%1", {met});
+        case LimitKind::rules:
+            return Message("The limits on users and queues hold the jobs back: without them%1", {met});
+        case LimitKind::several:
+            return Message("Several causes act together: %1,%2", {remediesPhrase(limit), met});
+        case LimitKind::unknown:
+            break;
+    }
+    if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||
+        !result.policies.empty())
+        return {};
+    return Message(
+        "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
+        "or together.");
+}
+
+}  // namespace loom

@@ -1,0 +1,16 @@
+// Why a configuration is not enough: the bound that it breaks, or what limits the nearest one.
+#pragma once
+
+#include "sim/features/planning/words/sentence.h"
+
+namespace loom {
+
+// "the backlog grows without end, as the offered load is 280 % of what the cores can do". The configuration must be overloaded.
+Message overloadClause(const PlanOutcome& cell);
+// Empty unless a bound, and not the simulation, gives the configuration's figure for that goal.
+Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal);
+// That of a sufficient answer, or else the one that rules out the next smaller size or the autoscaler's minimum. May be empty.
+Message boundOfAnswerSentence(const PlanResult& result, std::size_t goal, const SettingNames& names);
+Message limitSentence(const PlanResult& result, const PlanLimit& limit);
+
+}  // namespace loom

@@ -1,0 +1,60 @@
+#include "sim/features/planning/words/judged_figure.h"
+
+#include <cmath>
+
+#include "core/base/units.h"
+#include "sim/features/planning/words/bottleneck.h"
+#include "sim/features/planning/words/plan_summary.h"
+
+namespace loom {
+
+namespace {
+
+Message titleOfGoal(const PlanQuestion& question, const PlanMeasure& measure) {
+    if (!measure.isEnd()) return question.titleOf(measure);
+    return question.showsOnClock(measure) ? Text("finish time") : Text("makespan");
+}
+
+}  // namespace
+
+std::size_t chartedGoal(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    if (const PlanOutcome* today = todayIn(result)) return goalToAdviseOn(question, *today);
+    if (const PlanOutcome& answer = result.answer(); !answer.enough && !answer.goals.empty()) return answer.weakestGoal();
+    return question.timeGoal() != nullptr ? static_cast<std::size_t>(question.timeGoal() - question.goals.data()) : 0;
+}
+
+Message judgedTitle(const PlanResult& result, std::size_t goal) {
+    const PlanQuestion& question = result.question;
+    Message title = titleOfGoal(question, question.goals[goal].measure);
+    if (result.steady()) return title;
+    return {Text("%1 in %2 % of %3", "judged"), {title, formatNumber(100 * question.share), runNoun(question, true)}};
+}
+
+Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::size_t goal, bool isWorst) {
+    const PlanQuestion& question = result.question;
+    const PlanMeasure& measure = question.goals[goal].measure;
+    const GoalOutcome& figures = cell.goals[goal];
+    const double own = isWorst ? figures.ofWorstRun : figures.ofUsualRun;
+    // A prediction with a wide range has two digits on its card.
+    const auto text = [&](double value) {
+        return measure.error.recordedNodes > 0 && measure.isTime() && std::isfinite(value)
+                   ? Message::verbatim(durationBesideGoal(value, question.goals[goal].limit, 2))
+                   : planValueText(value, measure, question);
+    };
+    const Message title = titleOfGoal(question, measure), ofRun = text(own), ofPlan = text(figures.judged);
+    if (!std::isfinite(own) || (ofRun == ofPlan && !cell.isOverloaded)) return {};
+    Message why = boundSentence(question, cell, goal);
+    if (cell.isOverloaded) return {Message("In this run the %1 is %2, because its arrivals end.", {title, ofRun}), why};
+    if (measure.error.recordedNodes > 0)
+        why = Message("The log records %1 where its replay gives %2, so the plan corrects each simulation by the record.",
+                      {text(measure.error.recorded), text(measure.error.replayed)});
+    else if (!measure.error.ratios.empty())
+        why = Message("The plan corrects each simulation by the further logs.");
+    if (!cell.fixed && (why.empty() || figures.judged != figures.median()))
+        why = joinSentences({why, Message("The plan's figure holds in %1 % of %2, and this is %select{a typical|the worst}3 one.",
+                                          {formatNumber(100 * question.share), runNoun(question, true), isWorst})});
+    return {Message("In this run the %1 is %2, and the plan says %3.", {title, ofRun, ofPlan}), why};
+}
+
+}  // namespace loom

@@ -1,0 +1,18 @@
+// The figure by which a configuration is judged, and how it differs from that of one of its runs.
+#pragma once
+
+#include <cstddef>
+
+#include "sim/features/planning/search/search.h"
+
+namespace loom {
+
+// The goal that the chart shows.
+std::size_t chartedGoal(const PlanResult& result);
+// "makespan", or "finish time in 95 % of nights".
+Message judgedTitle(const PlanResult& result, std::size_t goal);
+
+// Two sentences: both figures, and why they differ. None if the usual or the worst run shows the judged figure.
+Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::size_t goal, bool isWorst);
+
+}  // namespace loom
