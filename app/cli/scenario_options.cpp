@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <string>
 
+#include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
 #include "core/base/ranges.h"
 #include "core/base/result.h"
@@ -10,6 +11,7 @@
 #include "core/io/text/text_escape.h"
 #include "core/scenario/operations/billing_examples.h"
 #include "core/scenario/setting_text.h"
+#include "sim/session/recorded_runs.h"
 
 namespace loom::cli {
 
@@ -74,10 +76,16 @@ void addSizeAndSpeed(CLI::App& command, Overrides& overrides) {
             "TASKS=FACTOR makes tasks of that name or kind faster, or below 1 slower; * is any text; repeatable")
         ->take_all()
         ->allow_extra_args(false);
+    const auto addSetup = [addSetting](const std::string& word) {
+        if (!isFile(word) || parseQuantity(word, Dimension::time)) return addSetting("--setup", "setup=" + word);
+        const loom::Result<double> time = setupOfRecordedJobs(word, kCommandLine);
+        if (!time) throw CLI::ValidationError("--setup", time.error().message().english());
+        addSetting("--setup", "setup=" + exactNumber(*time));
+    };
     command
         .add_option_function<std::string>(
-            "--setup", [addSetting](const std::string& time) { addSetting("--setup", "setup=" + time); },
-            "time that each worker needs before its first task")
+            "--setup", addSetup,
+            "time that each worker needs before its first task, or a file of GitHub's jobs whose steps show it")
         ->check(notEmpty());
 }
 

@@ -55,13 +55,14 @@ py::dict planScenario(const Scenario& scenario, const py::dict& schedulers, cons
 }
 
 py::tuple analyzeScenario(const Scenario& scenario, const py::dict& schedulers, const py::list& settings, const py::str& price,
-                          py::object progress) {
+                          const py::list& also, py::object progress) {
     Call call(std::move(progress));
     const Scenario own = call.withSchedulers(scenario, schedulers);
     const AnalysisOptions options{.settings = textsOfList(settings),
                                   .price = utf8Of(price),
                                   .threads = schedulers.empty() ? 0U : 1U,
-                                  .watcher = call.watcher()};
+                                  .watcher = call.watcher(),
+                                  .also = textsOfList(also)};
     const Analysis analysis = call.work([&] { return analyze(own, options); });
     return py::make_tuple(strOf(analysis.text), strOf(analysis.json), listOfTexts(analysis.warnings));
 }
@@ -70,7 +71,7 @@ py::tuple analyzeScenario(const Scenario& scenario, const py::dict& schedulers, 
 
 void bindPlans(py::module_& module) {
     module.def("plan", planScenario, "scenario"_a, "schedulers"_a, "options"_a, "progress"_a);
-    module.def("analyze", analyzeScenario, "scenario"_a, "schedulers"_a, "settings"_a, "price"_a, "progress"_a);
+    module.def("analyze", analyzeScenario, "scenario"_a, "schedulers"_a, "settings"_a, "price"_a, "also"_a, "progress"_a);
 }
 
 }  // namespace clusterloom::python

@@ -139,7 +139,7 @@ QString readOrder(const QCommandLineParser& parser, PictureOrder& order) {
 int runWindow(const QCommandLineParser& parser, bool picture) {
     const QStringList files = parser.positionalArguments();
     const bool takesOver = parser.isSet(QStringLiteral("take-over")) && !picture;
-    if (files.size() > 1 && !takesOver) return fail(QStringLiteral("one scenario at a time, got %1").arg(files.size()));
+    if (files.size() > 1 && picture) return fail(QStringLiteral("one scenario at a time, got %1").arg(files.size()));
     PictureOrder order;
     if (const QString wrong = readOrder(parser, order); !wrong.isEmpty()) return fail(wrong);
     if (const Status prepared = applyFeatureOptions(&FeatureOptions::prepare, parser); !prepared) return fail(prepared.error());
@@ -168,7 +168,7 @@ int runWindow(const QCommandLineParser& parser, bool picture) {
             if (!files.isEmpty() && !isApart) window.openPaths(files);
         });
     else if (!files.isEmpty())
-        window.openPaths({files.first()});
+        window.openPaths(files);
     if (const Status opened = applyFeatureOptions(&FeatureOptions::open, window, parser, language); !opened)
         return fail(opened.error());
     if (picture || (!files.isEmpty() && !takesOver) || parser.isSet(QStringLiteral("play"))) {

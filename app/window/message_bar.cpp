@@ -4,6 +4,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
+#include <QStatusBar>
 #include <QToolButton>
 
 #include "app/style/theme.h"
@@ -42,17 +43,19 @@ void MessageBar::withdraw(const QString& sentence) {
 
 void MessageBar::addButton(QWidget* button) { static_cast<QBoxLayout*>(layout())->insertWidget(1, button); }
 
-// The end of the status line stays free for the progress and Cancel.
+// The end of the status line stays free for the progress and Cancel. The line grows with the message, which so covers no control.
 void MessageBar::place() {
     const int width = parentWidget()->width() - 13 * fontMetrics().height();
     const int height = heightForWidth(width);
     setGeometry(0, parentWidget()->height() - height, width, height);
     raise();
+    if (auto* line = parentWidget()->findChild<QStatusBar*>({}, Qt::FindDirectChildrenOnly))
+        line->setMinimumHeight(isHidden() || height < 3 * fontMetrics().height() ? 0 : height);
 }
 
 bool MessageBar::event(QEvent* event) {
     if (event->type() == QEvent::LanguageChange) close_->setAccessibleName(tr("Close the message"));
-    if (event->type() == QEvent::LayoutRequest) place();
+    if (event->type() == QEvent::LayoutRequest || event->type() == QEvent::HideToParent) place();
     return QFrame::event(event);
 }
 

@@ -8,7 +8,8 @@ class QToolButton;
 
 namespace loom {
 
-// The bar is hidden until it has a message. It then lies over the beginning of the status line, so that no page moves.
+// The bar is hidden until it has a message. It then lies over the beginning of the status line, so that no page moves
+// unless the message needs more than two lines.
 class MessageBar : public QFrame {
     Q_OBJECT
 

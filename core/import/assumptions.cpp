@@ -2,11 +2,14 @@
 
 #include <cmath>
 #include <filesystem>
+#include <sstream>
 
 #include "core/base/nearest.h"
+#include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/base/portable.h"
+#include "core/import/importer.h"
 
 namespace loom {
 
@@ -14,8 +17,30 @@ double Assumptions::Demand::total() const { return portable(factor * std::pow(1 
 
 const std::vector<std::string>& assumptionKeys() {
     static const std::vector<std::string> keys{"runtime", "size", "cores", "sizeFactor", "deadline", "demand", "growth", "months",
-                                               "cancelled", "dependencies", "split"};
+                                               "cancelled", "dependencies", "split", "tests"};
     return keys;
+}
+
+// A file on each line. Of pytest's ids and of Playwright's lines, "[project] › FILE:LINE:COLUMN › title", the file counts.
+static Status readListOfTests(const std::string& path, std::vector<std::string>& files) {
+    const Result<std::string> content = readContent(path, {.bytes = 64U << 20});
+    if (!content) return failure("tests: %1", {content.error().in(path).message()});
+    std::istringstream lines(*content);
+    // pytest ends its list with sections such as "=== warnings summary ===".
+    for (std::string line; std::getline(lines, line) && (files.empty() || !line.starts_with("==="));) {
+        constexpr std::string_view kMark = " › ";
+        std::string_view name = trim(line);
+        if (name.starts_with('[') && name.find(kMark) != std::string_view::npos) name.remove_prefix(name.find(kMark) + kMark.size());
+        if (name.starts_with("./")) name.remove_prefix(2);
+        name = name.substr(0, std::min(name.find(kMark), name.find("::")));
+        // The runners' own remarks, such as "12 tests collected in 0.1s", have spaces and do not end as a file does.
+        const std::size_t space = name.rfind(' '), dot = name.rfind('.');
+        const bool isRemark = space != std::string_view::npos && (dot == std::string_view::npos || dot < space || dot + 1 == name.size() || std::isalpha(static_cast<unsigned char>(name[dot + 1])) == 0);
+        if (!name.empty() && !isRemark) files.emplace_back(name.substr(0, name.find(':', 2)));
+    }
+    std::ranges::sort(files);
+    files.erase(std::unique(files.begin(), files.end()), files.end());
+    return files.empty() ? failure("tests: '%1' lists no test file", {path}) : Status(Done{});
 }
 
 std::string wordOf(const Assumptions::RuntimeRule& rule) {
@@ -38,11 +63,12 @@ Status readAssumption(std::string_view text, Assumptions& assumptions) {
     const std::string value = typed.substr(equals + 1);
     for (const std::string& known : assumptionKeys())
         if (sameWord(known, key)) key = known;
-    if (key == "dependencies" || key == "split") {
+    if (key == "dependencies" || key == "split" || key == "tests") {
         // A name is taken as it was typed.
         const std::string name(withoutQuotes(text).substr(withoutQuotes(text).find('=') + 1));
         std::error_code failed;
         if (name.empty()) return failure("%1: a value is missing after '='", {key});
+        if (key == "tests") return readListOfTests(name, assumptions.tests);
         if (key == "split") assumptions.split.push_back(name);
         else assumptions.dependencies = name == kNoDependencies ? name : std::filesystem::absolute(name, failed).string();
         return Done{};

@@ -35,6 +35,7 @@ struct Assumptions {
     // Of a recorded run: the path of the file that states them, from the workload's folder, or kNoDependencies.
     std::string dependencies;
     std::vector<std::string> split;  // patterns of the test files whose tests are tasks of their own
+    std::vector<std::string> tests;  // today's test files; empty: those of the report
 
     [[nodiscard]] bool empty() const { return *this == Assumptions{}; }
     friend bool operator==(const Assumptions&, const Assumptions&) = default;
@@ -52,7 +53,7 @@ inline constexpr DemandKey kDemandKeys[]{{"demand", &Assumptions::Demand::factor
                                          {"growth", &Assumptions::Demand::growth, 0, 1},
                                          {"months", &Assumptions::Demand::months, 0, 240}};
 
-// The keys: runtime, size, cores, sizeFactor, deadline, demand, growth, months, cancelled, dependencies, split.
+// The keys: runtime, size, cores, sizeFactor, deadline, demand, growth, months, cancelled, dependencies, split, tests.
 const std::vector<std::string>& assumptionKeys();
 // Takes "runtime=10 s", "runtime=mean", "size=1 MB", "cores=4", "sizeFactor=1000" or "deadline=4 h".
 // The error says what is wrong with it.

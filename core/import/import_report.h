@@ -4,11 +4,32 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include <set>
 
 #include "core/base/message.h"
 #include "core/base/spec.h"
 
 namespace loom {
+
+// A part of a task that its record times by itself, such as a step of a CI job.
+struct RecordedStep {
+    std::string task, name;
+    double seconds = 0;
+};
+
+// What the tasks of a kind that asks for more have used at most.
+struct RecordedUse {
+    std::string kind;
+    std::uint32_t cores = 0;  // 0 for each of these two: it is not known, or about what was asked for
+    double memory = 0;        // B
+};
+
+// A pool of Ninja or Airflow. Each pair is a task and the one that gets its slot, which the graph has as a dependency.
+struct RecordedPool {
+    std::string name;
+    std::uint64_t slotCount = 0;
+    std::set<std::pair<std::uint32_t, std::uint32_t>> handovers = {};
+};
 
 // How a build tool, a test runner or a pipeline ran the tasks of its record.
 struct RecordedReplay {
@@ -19,6 +40,11 @@ struct RecordedReplay {
     bool hasTests = false;        // the tasks are test files or suites
     // What would state the dependencies, where they are assumed from the order of the record; else empty.
     Message missingDependencies = {};
+    std::string workersOption = {};        // how the tool is given its number of workers: "ninja -j"; may be empty
+    std::vector<RecordedStep> steps = {};  // by task, in their order
+    std::vector<RecordedUse> uses = {};
+    std::vector<RecordedPool> pools = {};
+    Message listAdvice = {};  // of tests: how their runner takes a list of the tasks, or why it cannot
 
     // Greedy, in the order of the recorded starts, which the priorities of one run's tasks hold.
     [[nodiscard]] Spec scheduler() const { return runs == 1 ? Spec{"priority-queue", {{"key", "user"}}} : Spec{"fifo", {}}; }

@@ -36,6 +36,7 @@
 #include "core/scenario/scenario_words.h"
 #include "core/scenario/workload/work_kind.h"
 #include "core/schedule/batch/batch_rules.h"
+#include "core/scenario/workload/task_changes.h"
 
 namespace loom {
 
@@ -225,19 +226,6 @@ struct WorkloadSpec {
     friend bool operator==(const WorkloadSpec&, const WorkloadSpec&) = default;
 };
 
-// The tasks whose name or kind fits a pattern take 1 / factor of their time.
-struct Speedup {
-    std::string tasks;
-    double factor = 2;
-    friend bool operator==(const Speedup&, const Speedup&) = default;
-};
-// What is changed of the tasks after their graph has been made.
-struct TaskChanges {
-    std::vector<Speedup> speedups;
-    double setup = 0;  // s that each worker needs before its first task
-    friend bool operator==(const TaskChanges&, const TaskChanges&) = default;
-};
-
 // Which of several graphs of equal priority gets a free core: the one that has fewest, or the first of the list.
 enum class GraphSharing : std::uint8_t { fair, order };
 
@@ -329,6 +317,7 @@ struct Scenario {
     bool hasStore = false;                        // a file system or an object store keeps data
     std::shared_ptr<const StoredInputs> storedInputs;  // null unless the workflow's inputs lie in that store
     ImportReport report;                          // what the importer did with the workload's file
+    double requestShare = 1;                      // of the core-seconds that its tasks asked for, what `requests` leaves
     Work work;
     TypedValues features;
     // What a feature has made of its settings, by its type; null if the scenario does not use the feature.
@@ -380,6 +369,8 @@ Result<ScenarioPtr> resolveScenario(ScenarioFile file, const Scenario& like);
 
 // The same file for another folder: relative file references and the images' path are rewritten to start there.
 ScenarioFile seenFrom(ScenarioFile file, const std::string& folder);
+// The same scenario without absolute paths, so that it can move together with its files.
+ScenarioFile withRelativePaths(ScenarioFile file);
 // Atomic: writes beside the target, syncs, renames; a failed save leaves the old file whole. Relative file references
 // are rewritten when the target is not in `file.baseFolder`.
 Status saveScenarioFile(const ScenarioFile& file, const std::string& path);

@@ -88,6 +88,20 @@ std::string relativePath(const std::string& path, const std::string& folder) {
     return relative.empty() ? path : relative.generic_string();
 }
 
+ScenarioFile withRelativePaths(ScenarioFile file) {
+    forEachWorkloadSource(file, [&](WorkloadSource& source, const std::string&) {
+        auto* record = std::get_if<FileReference>(&source);
+        if (record == nullptr || !fs::path(record->assume.dependencies).is_absolute()) return;
+        const fs::path path = absolutePath(record->path, file.baseFolder);
+        std::error_code failed;
+        record->assume.dependencies = relativePath(absolutePath(record->assume.dependencies), (fs::is_directory(path, failed) ? path : path.parent_path()).string());
+    });
+    forEachPath(file, [&](std::string& path) {
+        if (fs::path(path).is_absolute()) path = relativePath(absolutePath(path), file.baseFolder);
+    });
+    return file;
+}
+
 ScenarioFile seenFrom(ScenarioFile file, const std::string& folder) {
     if (realFolder(file.baseFolder) / "" == realFolder(folder) / "") return file;
     forEachPath(file, [&](std::string& path) {

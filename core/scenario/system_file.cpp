@@ -43,6 +43,8 @@ Status checkSystemKeys(const ScenarioFile& file) {
          {file.sharing != absent.sharing, "sharing", jobs},
          {!file.taskChanges.speedups.empty(), "speedups", Text("change the job, or the speed of the nodes")},
          {file.taskChanges.setup > 0, "setup", own},
+         {!file.taskChanges.requests.empty(), "requests", own},
+         {file.taskChanges.contention.cores > 0, "contention", own},
          {file.batch.usable != 1, "usable", Text("give it fewer nodes")},
          {file.batch != absent.batch, "queues", Text("give a dataflow 'pools'")},
          {file.schedulerHost != absent.schedulerHost, "scheduler", Text("the delays of its master are parameters of the system")},

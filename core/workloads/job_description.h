@@ -21,6 +21,9 @@ struct ArrivalProcess {
     double cores = 1;                            // mean of a job
     double span = 0;                             // s for which jobs arrive; 0: no end is stated
     Function<double(double share)> workAt = {};  // the quantiles of the work
+    double burstiness = 1;                       // the squared coefficient of variation of the gaps; 1 for Poisson arrivals
+    double cycle = 0;                            // s after which the rate repeats; 0: it is constant
+    double peak = 1;                             // the highest rate over the mean
 };
 
 class Fields;

@@ -3703,6 +3703,10 @@
         <source>“%1” set to %2</source>
         <translation>“%1”设为 %2</translation>
     </message>
+    <message>
+        <source>Workers</source>
+        <translation>工作节点</translation>
+    </message>
 </context>
 <context>
     <name>ProcessRows</name>
@@ -8680,6 +8684,10 @@
     <message>
         <source>Prediction against the size</source>
         <translation>预测值与规模</translation>
+    </message>
+    <message>
+        <source>Scaling</source>
+        <translation>扩展性</translation>
     </message>
 </context>
 <context>
@@ -16004,6 +16012,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Rank all that suit…</source>
         <translation>给适用者排名…</translation>
     </message>
+    <message>
+        <source>recorded order</source>
+        <translation>记录的顺序</translation>
+    </message>
 </context>
 <context>
     <name>loom::SchedulerEditor</name>
@@ -16816,10 +16828,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>无法读取 %1。</translation>
     </message>
     <message>
-        <source>Not opened: %1. A workload and a platform can be opened together, nothing else.</source>
-        <translation>未打开：%1。要一起打开两个文件，只能是一个工作负载加一个平台。</translation>
-    </message>
-    <message>
         <source>%1: the network is partitioned</source>
         <translation>%1：发生网络分区</translation>
     </message>
@@ -16852,6 +16860,14 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Assumed: a cluster of %1, with the network model %2. You can change both on the Build page.</source>
         <translation>假定集群有 %1，网络模型为 %2。两者都可在“搭建”中修改。</translation>
+    </message>
+    <message>
+        <source>Not opened: %1. %2</source>
+        <translation>未打开：%1。%2</translation>
+    </message>
+    <message>
+        <source>Not opened: %1. A workload and a platform, or several runs of one job, can be opened together.</source>
+        <translation>未打开：%1。可以同时打开一个工作负载和一个平台，或同一作业的多次运行。</translation>
     </message>
 </context>
 <context>

@@ -106,6 +106,8 @@
   <translation>日志中 %1% 的提示词词元命中了缓存；假定每个请求与近期的某个提示词共享这些词元，有多个副本时用 router=prefix 最能利用这一点</translation></message>
 <message><source>%1 % of the operations succeeded, and %2 % must</source>
   <translation>%1% 的操作成功，而要求是 %2%</translation></message>
+<message><source>%1 % of the tasks of this run and of %2 have no counterpart in the other</source>
+  <translation>此运行与 %2 的任务中有 %1% 在另一方没有对应任务</translation></message>
 <message><source>%1 % right%select{| by a model-labelled truth}2: %3</source>
   <translation>%select{|以模型标注的真值为准，}2正确率 %1%：%3</translation></message>
 <message><source>%1 %2</source>
@@ -232,8 +234,6 @@
   <translation>%1 个文件没有大小，按 %2 计</translation></message>
 <message><source>%1 %plural{file is listed again with the same size and counts|files are listed again with the same sizes and count}1 once</source>
   <translation>%1 个文件以相同大小重复列出，只计一次</translation></message>
-<message><source>%1 %plural{file is|files are}1 kept whole, although the runner spread %plural{its|their}1 tests over workers%hint{, as --assume 'split=*' does}</source>
-  <translation>%1 个文件保持完整，但测试程序曾把其中的测试分给多个工作节点%hint{；--assume 'split=*' 也会这样拆分}</translation></message>
 <message><source>%1 %plural{file is|files are}1 listed with two sizes; the larger one counts</source>
   <translation>%1 个文件列出了两个大小，以较大者为准</translation></message>
 <message><source>%1 %plural{file is|files are}1 read by several tasks; every reader gets one of its own</source>
@@ -246,6 +246,8 @@
   <translation>有 %1 个文件由多个任务写入；读取方得到它所依赖的第一个写入方的输出</translation></message>
 <message><source>%1 %plural{file of the folder is no report and is|files of the folder are no reports and are}1 ignored</source>
   <translation>文件夹中有 %1 个文件不是报告，已忽略</translation></message>
+<message><source>%1 %plural{file of the report is not listed and is|files of the report are not listed and are}1 left out</source>
+  <translation>报告中的 %1 个文件未列出，已略去</translation></message>
 <message><source>%1 %plural{file|files}1</source>
   <translation>%1 个文件</translation></message>
 <message><source>%1 %plural{folder names|folders name}1 no class of the model and %plural{gives|give}1 no accuracy, such as '%2'.</source>
@@ -342,6 +344,8 @@
   <translation>%1 个键重复计算过；每次算一个任务</translation></message>
 <message><source>%1 %plural{kind of task is|kinds of tasks are}1 told apart</source>
   <translation>区分了 %1 个任务类别</translation></message>
+<message><source>%1 %plural{line has a negative time, which counts|lines have negative times, which count}1 as 0 s</source>
+  <translation>%1 行的时间为负，按 0 s 计</translation></message>
 <message><source>%1 %plural{line has fewer than 18 fields and is|lines have fewer than 18 fields and are}1 ignored</source>
   <translation>%1 行少于 18 个字段，已忽略</translation></message>
 <message><source>%1 %plural{line has|lines have}1 more than 18 fields; those behind are ignored</source>
@@ -606,8 +610,8 @@
   <translation>%1 个任务</translation></message>
 <message><source>%1 %plural{task|tasks}1 lost</source>
   <translation>丢失 %1 个任务</translation></message>
-<message><source>%1 %plural{test has no time and counts|tests have no time and count}1 as 0 s</source>
-  <translation>%1 个测试没有时间，按 0 秒计</translation></message>
+<message><source>%1 %plural{test has no readable time and counts|tests have no readable time and count}1 as 0 s</source>
+  <translation>%1 个测试没有可读的时间，按 0 s 计</translation></message>
 <message><source>%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once</source>
   <translation>%1 个测试出现在多份报告中，只计一次</translation></message>
 <message><source>%1 %plural{trains|train}9 %2 weights %3 in %4 (%5 to %6), for %7%8.</source>
@@ -620,6 +624,8 @@
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
 <message><source>%1 %plural{weight is|weights are}1 ignored</source>
   <translation>忽略了 %1 个权重</translation></message>
+<message><source>%1 %plural{worker|workers}1</source><comment>plan</comment>
+  <translation>%1 个工作节点</translation></message>
 <message><source>%1 %plural{year|years}1</source>
   <translation>%1 年</translation></message>
 <message><source>%1 %select{%plural{worker|workers}1|%plural{node|nodes}1|%plural{core|cores}1}2</source>
@@ -644,6 +650,8 @@
   <translation>%1（其中 %2 在 %3 之前）</translation></message>
 <message><source>%1 (%2 of %3)</source>
   <translation>%1（%3 个中的 %2 个）</translation></message>
+<message><source>%1 (%2 times as long)</source>
+  <translation>%1（用时为 %2 倍）</translation></message>
 <message><source>%1 (%2 to %3)</source>
   <translation>%1（%2 到 %3）</translation></message>
 <message><source>%1 (%2)</source>
@@ -724,6 +732,8 @@
   <translation>%1 和 %2 的 %3 相同：%4%5。</translation></message>
 <message><source>%1 and %2 are nearly equal in %3: %4.</source>
   <translation>%1 和 %2 的 %3 几乎相同：%4。</translation></message>
+<message><source>%1 and %2 both took %3.</source>
+  <translation>%1 和 %2 都用时 %3。</translation></message>
 <message><source>%1 and '%2' has %3; only a shuffle changes their number</source>
   <translation>%1，而 '%2' 有 %3 个；只有混洗才能改变分区数</translation></message>
 <message><source>%1 and the times before it are not all dates or all seconds from the beginning</source>
@@ -910,6 +920,8 @@
   <translation>%1 已用完 %2 次尝试，循环因此终止</translation></message>
 <message><source>%1 idle or waiting</source>
   <translation>空闲或等待 %1</translation></message>
+<message><source>%1 if tasks did not slow each other</source>
+  <translation>若任务互不拖慢则为 %1</translation></message>
 <message><source>%1 in %2</source>
   <translation>%1（%2）</translation></message>
 <message><source>%1 in %2 % of %3</source><comment>judged</comment>
@@ -1076,6 +1088,8 @@
   <translation>%1 不在 %2 所在的文件夹中</translation></message>
 <message><source>%1 lines are taken for totals, not tasks (first: %2)</source>
   <translation>%1 行按合计行处理，不算任务（第一个：%2）</translation></message>
+<message><source>%1 listed %plural{file is not in the report and takes|files are not in the report and take}1 its median time</source>
+  <translation>列出的 %1 个文件不在报告中，按报告的中位时间计</translation></message>
 <message><source>%1 loses %2 %select{on the critical path|on the average core|in %4}3: %5.</source>
   <translation>%1 %select{在关键路径上|在平均每个核心上|的 %4 }3落后 %2：%5。</translation></message>
 <message><source>%1 lost</source>
@@ -1184,6 +1198,8 @@
   <translation>%2 个请求中有 %1 个被拒绝或始终未获应答</translation></message>
 <message><source>%1 of %2 rows are shown.</source>
   <translation>共 %2 行，显示 %1 行。</translation></message>
+<message><source>%1 of %2 runs do not finish: %3.</source>
+  <translation>%2 次运行中有 %1 次未完成：%3。</translation></message>
 <message><source>%1 of %2 starts agree within %3</source>
   <translation>%2 个开始时间中有 %1 个相差不到 %3</translation></message>
 <message><source>%1 of %2 tasks %plural{is|are}1 dropped</source>
@@ -1348,8 +1364,12 @@
   <translation>时间没有推进，却设置了 %1 个定时器</translation></message>
 <message><source>%1 times</source>
   <translation>%1 次</translation></message>
+<message><source>%1 times the cores made the recorded run %2 times as fast: tasks %select{hardly |}3slow each other.</source>
+  <translation>核心数为 %1 倍时，记录的运行速度为 %2 倍：任务%select{几乎不会|会}3互相拖慢。</translation></message>
 <message><source>%1 to %2</source>
   <translation>%1 到 %2</translation></message>
+<message><source>%1 to %2</source><comment>range of times</comment>
+  <translation>%1 至 %2</translation></message>
 <message><source>%1 to %2 autoscaled nodes</source>
   <translation>%1 到 %2 个自动伸缩的节点</translation></message>
 <message><source>%1 to %2 cores</source>
@@ -1362,6 +1382,8 @@
   <translation>%1，可将 %2 从 %3 降到约 %4。</translation></message>
 <message><source>%1 to meet the %plural{goal|goals}2.</source>
   <translation>%1，即可达到目标。</translation></message>
+<message><source>%1 took %2, and %3 took %4; the largest single part of the difference is %5 (%6).</source>
+  <translation>%1 用时 %2，%3 用时 %4；差异中最大的单项是%5（%6）。</translation></message>
 <message><source>%1 transfers · %2</source>
   <translation>%1 个传输 · %2</translation></message>
 <message><source>%1 trillion</source>
@@ -1478,6 +1500,8 @@
   <translation>%1，其中 %2 个由校验和发现</translation></message>
 <message><source>%1, %2 in all</source>
   <translation>%1 个，共 %2</translation></message>
+<message><source>%1, %2 times</source>
+  <translation>%1，%2 倍</translation></message>
 <message><source>%1, %2 without known label</source>
   <translation>%1，%2 张没有已知的标签</translation></message>
 <message><source>%1, %2, %3 per file</source>
@@ -1630,6 +1654,8 @@
   <translation>%1：节点各不相同，此规模保留 %2</translation></message>
 <message><source>%1: the ranks take %2 servers and `spares` asks for %3 more, but the cluster has %4</source>
   <translation>%1：各进程占用 %2 台服务器，`spares` 还要 %3 台，但集群只有 %4 台</translation></message>
+<message><source>%1: the set-up is taken to be %2, which %3 %plural{job spends|jobs typically spend}3 outside the step '%4'</source>
+  <translation>%1：准备时间取为 %2，即 %3 个作业在步骤“%4”之外通常花费的时间</translation></message>
 <message><source>%1: there are too many supersteps</source>
   <translation>%1：超步太多</translation></message>
 <message><source>%1: this declares nothing; write the table after 'program' without '='</source>
@@ -1641,6 +1667,8 @@
 <message><source>%1: zone '%2' is not directly in zone '%3'</source>
   <translation>%1：区域 '%2' 不直接位于区域 '%3' 中</translation></message>
 <message><source>%1; %2</source>
+  <translation>%1；%2</translation></message>
+<message><source>%1; %2</source><comment>list</comment>
   <translation>%1；%2</translation></message>
 <message><source>%1; '%2' had %select{completed|returned %3}4 before it began</source>
   <translation>%1；在它开始之前，“%2”已经%select{完成|返回 %3}4</translation></message>
@@ -1932,12 +1960,16 @@
   <translation>%select{“%2”的结构未知|文件未指明模型}1，因此假定为 %3；可用“model”给出 config.json 的路径</translation></message>
 <message><source>%select{truth|model-labelled truth}1</source>
   <translation>%select{真值|真值（模型标注）}1</translation></message>
-<message><source>%select{with %2 nodes|with ten times the bandwidth|without failures|with twice the speed|without the limits on users and queues}1</source>
-  <translation>%select{使用 %2 个节点|带宽提高到十倍|没有故障|速度加倍|取消对用户和队列的限额}1</translation></message>
+<message><source>%select{with %2 nodes|with ten times the bandwidth|without failures|with twice the speed|without the limits on users and queues|without the autoscaler's maximum}1</source>
+  <translation>%select{使用 %2 个节点|带宽提高到十倍|没有故障|速度加倍|取消对用户和队列的限额|取消自动扩缩器的最大节点数}1</translation></message>
 <message><source>%select{workers|nodes|cores}1</source>
   <translation>%select{工作节点|节点|核}1</translation></message>
+<message><source>%select{|Tests that were added to a split file since the report are in no list. }2Run each list with: %1</source>
+  <translation>%select{|报告生成后添加到被拆分文件中的测试不在任何列表中。}2用此命令运行每个列表：%1</translation></message>
 <message><source>%select{|starts|traffic|storage|requests|electricity|paid by the system}1</source>
   <translation>%select{|节点启动|流量|存储|存储请求|电费|系统支付}1</translation></message>
+<message><source>%select{|the new step |the dropped step |}2%1</source>
+  <translation>%select{|新增步骤 |已去掉的步骤 |}2%1</translation></message>
 <message><source>%select{|weights: }1%2</source>
   <translation>%select{|weights：}1%2</translation></message>
 <message><source>%task begins on %node, where worker %other is: the master has ordered this superstep of all workers.</source>
@@ -2800,6 +2832,8 @@
   <translation>--%1 需要 --figure</translation></message>
 <message><source>--%1: %2</source>
   <translation>--%1：%2</translation></message>
+<message><source>--also is not used: all runs kept about as many workers busy; 'clusterloom analyze' compares them</source>
+  <translation>未使用 --also：各次运行中忙碌的工作节点数大致相同；“clusterloom analyze”可比较它们</translation></message>
 <message><source>--assume runtime=%1: the file states no runtime at all; give it in seconds</source>
   <translation>--assume runtime=%1：文件中没有写明任何运行时间；请以秒为单位给出</translation></message>
 <message><source>--assume sizeFactor: %1 bytes become more than 2^64</source>
@@ -3336,6 +3370,8 @@
   <translation>与集中训练和单独训练对比</translation></message>
 <message><source>Between sites so far: %1</source>
   <translation>站点之间已传输：%1</translation></message>
+<message><source>Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; --assume 'split=*' spreads their tests}.</source>
+  <translation>只要不拆分文件，超过 %1 后再增加几乎没有帮助：最快为 %2，取决于 %3%hint{；--assume 'split=*' 可分散其中的测试}。</translation></message>
 <message><source>Beyond %1, more hardly help: the best is %2, as the longest chain is %3.</source>
   <translation>超过 %1 后再增加几乎没有帮助：最短为 %2，因为最长的任务链中%3。</translation></message>
 <message><source>Beyond %1, more hardly help: the best is %2.</source>
@@ -3684,6 +3720,8 @@
   <translation>发送方</translation></message>
 <message><source>From %1 an attempt that had timed out kept running on %2, but its result was not used.</source>
   <translation>从 %1 起，一次已超时的尝试继续在 %2 上运行，但其结果未被使用。</translation></message>
+<message><source>From %1 to %2, nearly all workers idle behind %3 %plural{task|tasks in a row}3, %4.</source>
+  <translation>从 %1 到 %2，几乎所有工作节点都处于空闲，等待依次运行的 %3 个任务，%4。</translation></message>
 <message><source>GPU utilisation</source>
   <translation>GPU 利用率</translation></message>
 <message><source>GPU-hours</source>
@@ -3736,6 +3774,8 @@
   <translation>长期来看，%1。</translation></message>
 <message><source>In the longest chain</source>
   <translation>在最长链上</translation></message>
+<message><source>In the recorded runs, tasks %select{hardly |}1slow each other.</source>
+  <translation>在记录的运行中，任务%select{几乎不会|会}1互相拖慢。</translation></message>
 <message><source>In this run the %1 is %2, and the plan says %3.</source>
   <translation>这次运行的 %1 为 %2，规划给出的是 %3。</translation></message>
 <message><source>In this run the %1 is %2, because its arrivals end.</source>
@@ -3828,6 +3868,8 @@
   <translation>它先于 %1 开始：按申请时长 %3，它会在那个作业能开始（%2）之前结束。</translation></message>
 <message><source>It takes a checkpoint every %1.</source>
   <translation>它每隔 %1 保存一次检查点。</translation></message>
+<message><source>It takes at least %1 to %2.</source>
+  <translation>至少需要 %1 才能 %2。</translation></message>
 <message><source>It turns out otherwise.</source><comment>player</comment>
   <translation>结果和你猜的不一样。</translation></message>
 <message><source>It waited from %1 until %2, when a process had finished computing on %3.</source>
@@ -4008,6 +4050,8 @@
   <translation>去掉他们后，多数投票的结果有 %1 个会变。</translation></message>
 <message><source>Make %1 twice as fast</source>
   <translation>让 %1 快一倍</translation></message>
+<message><source>Make the step '%1' twice as fast</source>
+  <translation>使步骤“%1”快一倍</translation></message>
 <message><source>Makeflow writes most file sizes in KB where the format has bytes; they count as written%hint{; see --assume sizeFactor}</source>
   <translation>Makeflow 把多数文件大小写成 KB，而格式规定为字节；按原文计%hint{；参见 --assume sizeFactor}</translation></message>
 <message><source>Makespan</source>
@@ -4068,6 +4112,8 @@
   <translation>各月长短不一，请写天数，例如“30 天”。</translation></message>
 <message><source>More %select{tensor|data}1 parallelism, up to %2 %plural{GPU|GPUs}2 for a replica, does not help. Pipeline parallelism is not simulated; it or a quantised model may fit where these do not.</source>
   <translation>提高%select{张量|数据}1并行度（每个副本最多 %2 个 GPU）也无济于事。仿真不包含流水线并行；改用它或量化模型也许能容纳得下。</translation></message>
+<message><source>More jobs were drawn than in a plain run, so that the queue settles.</source>
+  <translation>随机选取的作业多于普通运行，以使队列达到稳态。</translation></message>
 <message><source>More nodes alone will not %1: on any number, limits and downtime leave about %2.</source>
   <translation>仅靠增加节点不能 %1：无论有多少节点，限额和停机时间仍会造成约 %2。</translation></message>
 <message><source>More people do not make it fast enough: the slowest answers, and items that were abandoned, set the end. A shorter lease or a smaller batch may help.</source>
@@ -4076,6 +4122,8 @@
   <translation>增加运行次数%hint{（--runs）}可以缩小区间；更大的规模更稳妥。</translation></message>
 <message><source>More users were not tried, because they would wait for a place in a batch.</source>
   <translation>未尝试更多用户，因为他们需要等待批次中的空位。</translation></message>
+<message><source>Most is lost in %1.</source>
+  <translation>损失最多的是 %1。</translation></message>
 <message><source>Most pods of the list have finished%hint{; --goal 'p95(wait) &lt; 1 min' replays them as jobs}.</source>
   <translation>列表中的大多数 Pod 已经结束%hint{；--goal 'p95(wait) &lt; 1 min' 会把它们当作作业重放}。</translation></message>
 <message><source>My guess: </source>
@@ -4094,8 +4142,8 @@
   <translation>请至少写出两组节点，例如 n0, n1 | n2, n3。</translation></message>
 <message><source>Name: </source>
   <translation>姓名：</translation></message>
-<message><source>Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone or together.</source>
-  <translation>四倍节点、十倍带宽、两倍速度和消除随机故障，无论单独还是一起都不够。</translation></message>
+<message><source>Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone or together%select{|; another scheduler may help}1.</source>
+  <translation>四倍的节点、十倍的带宽、两倍的速度或消除随机故障，无论单独还是合用都不够%select{|；换一个调度器也许有帮助}1。</translation></message>
 <message><source>Neither more nor less of %1 is better; the least is ranked first.</source>
   <translation>%1 无所谓越大或越小越好；最小的排在最前。</translation></message>
 <message><source>Network</source>
@@ -4172,6 +4220,8 @@
   <translation>为使各方遇到相同的故障，场景中的 %1 不用于任何一方。</translation></message>
 <message><source>No run gets to its end: %1.</source>
   <translation>没有一次运行能够结束：%1。</translation></message>
+<message><source>No runner takes these lists, as the report names no file for '%1'%select{|; set JEST_JUNIT_ADD_FILE_ATTRIBUTE=true}2.</source>
+  <translation>测试运行器无法使用这些列表，因为报告没有给出“%1”的文件%select{|；请设置 JEST_JUNIT_ADD_FILE_ATTRIBUTE=true}2。</translation></message>
 <message><source>No scheduler can finish this workload on this platform in less than %1; this run took %2.</source>
   <translation>在这个平台上，任何调度器都不可能在 %1 之内完成这些任务；本次运行用了 %2。</translation></message>
 <message><source>No scheduler finished a run.</source>
@@ -4182,6 +4232,8 @@
   <translation>没有空闲的服务器：作业在等 %task 的位置（%1 个进程没有位置）。</translation></message>
 <message><source>No single winner: %1 are %select{equal in %3|equally fast}2.</source>
   <translation>没有唯一的胜者：%1 %select{的 %3 相同|一样快}2。</translation></message>
+<message><source>No step got slower</source>
+  <translation>没有步骤变慢</translation></message>
 <message><source>No trial reached step %1 of the aims before the faults ended; `search.until` gives them more time.</source>
   <translation>在故障结束之前，没有一次试验到达定向故障的第 %1 步；`search.until` 可以给它们更多时间。</translation></message>
 <message><source>No violation has been found in this run.</source>
@@ -4292,6 +4344,8 @@
   <translation>原因之一是%1。</translation></message>
 <message><source>One run per column</source>
   <translation>每列运行一次</translation></message>
+<message><source>One slowdown does not fit all runs: that on %1 cores took %2, and its simulation takes %3.</source>
+  <translation>同一个减速规律无法符合所有运行：%1 个核上的运行用时 %2，而其仿真用时 %3。</translation></message>
 <message><source>One solution</source>
   <translation>一种解法</translation></message>
 <message><source>Only %1 finished every run that counts.</source>
@@ -4510,6 +4564,8 @@
   <translation>请求 %other 太长，副本容纳不下，因此被拒绝。</translation></message>
 <message><source>Request %other joins the batch on %node, with %1 of its tokens found in the prefix cache.</source>
   <translation>请求 %other 加入 %node 上的批次，其中 %1 个词元命中前缀缓存。</translation></message>
+<message><source>Request only the cores and memory used, in %1 %plural{step|steps}1</source>
+  <translation>在 %1 个步骤中只申请实际使用的核心和内存</translation></message>
 <message><source>Requests</source>
   <translation>请求</translation></message>
 <message><source>Requests arrive faster than they are answered, so the latency grows with their number.</source>
@@ -4742,8 +4798,8 @@
   <translation>用以下命令在各自的 GPU 上启动每个副本：</translation></message>
 <message><source>Start each replica with: %1</source>
   <translation>每个副本的启动命令：%1</translation></message>
-<message><source>Start the longest %select{chains|tasks}1 first (%2)</source>
-  <translation>%select{让最长的任务链最先开始|让最长的任务最先开始}1（%2）</translation></message>
+<message><source>Start the longest %select{chains|tasks}1 first%select{ (%2)|}3</source>
+  <translation>先启动最长的%select{任务链|任务}1%select{（%2）|}3</translation></message>
 <message><source>State</source><comment>player</comment>
   <translation>状态</translation></message>
 <message><source>States of the processes</source>
@@ -4818,10 +4874,14 @@
   <translation>任务错误 %1</translation></message>
 <message><source>Task times are assumed not to change with the number of workers.</source>
   <translation>假设任务耗时不随工作节点数变化。</translation></message>
+<message><source>Task times are assumed to grow linearly with the number of workers.</source>
+  <translation>假定任务时间随工作节点数线性增长。</translation></message>
 <message><source>TaskPlacementGroupRemoved: the placement group of %1 was removed</source>
   <translation>TaskPlacementGroupRemoved：%1 的放置组已被移除</translation></message>
 <message><source>Tasks</source><comment>player</comment>
   <translation>任务</translation></message>
+<message><source>Tasks are assumed not to slow each other; a second run on another number of workers would tell%hint{ (analyze RUN RUN)}.</source>
+  <translation>假定任务不会互相拖慢；用不同数量的工作节点再运行一次即可得知%hint{（analyze RUN RUN）}。</translation></message>
 <message><source>Tasks are given to nodes ahead of time and may wait there while another core idles.</source>
   <translation>任务会提前分配给节点，可能在那里等待，而另一个核心空闲。</translation></message>
 <message><source>Tasks are released over time, the last at %1.</source>
@@ -4838,6 +4898,8 @@
   <translation>排队的任务数</translation></message>
 <message><source>Tasks keep their recorded submission times, however large or fast the cluster is.</source>
   <translation>无论集群多大多快，任务都保持记录的提交时间。</translation></message>
+<message><source>Tasks may slow each other; a second run on another number of workers would tell%hint{ (--also)}.</source>
+  <translation>任务可能互相拖慢；用不同数量的工作节点再运行一次即可得知%hint{（--also）}。</translation></message>
 <message><source>Tasks may wait for memory.</source>
   <translation>任务可能要等待内存。</translation></message>
 <message><source>Tasks on accelerators run beside those on the cores.</source>
@@ -4858,10 +4920,14 @@
   <translation>申请不足一个核心的任务会占用整个工作线程。</translation></message>
 <message><source>Tasks that were dropped: %1.</source>
   <translation>被丢弃的任务：%1。</translation></message>
+<message><source>Tasks wait for the %2 %plural{slot|slots}2 of the pool '%1', so a larger pool may help.</source>
+  <translation>任务在等待池“%1”的 %2 个槽位，因此扩大该池可能有帮助。</translation></message>
 <message><source>Term or ballot</source>
   <translation>任期或提案编号</translation></message>
 <message><source>That contradicts the answer; allow it more runs.</source>
   <translation>这与答案矛盾；请允许更多的运行次数。</translation></message>
+<message><source>That gives at best %1.</source>
+  <translation>这样最快为 %1。</translation></message>
 <message><source>That held in %1 of %2 simulated %3%select{|, which are too few to prove %5}4%6.</source>
   <translation>在仿真的 %2 个 %3 中，有 %1 个达到目标%select{|，次数太少，不足以证明 %5}4%6。</translation></message>
 <message><source>That holds even if steps take %1 longer than simulated.</source>
@@ -4916,14 +4982,18 @@
   <translation>%task 的尝试随 %node 一起丢失，不计为失败。</translation></message>
 <message><source>The autoscaler changes the parallelism of %named from %1 to %2: its true processing rate is %3 events a second, and it needs %4.</source>
   <translation>自动伸缩器把 %named 的并行度从 %1 改为 %2：它的真实处理速率为每秒 %3 个事件，而需要 %4 个。</translation></message>
-<message><source>The autoscaler's minimum must rise; a higher maximum alone is not enough.</source>
-  <translation>必须提高自动伸缩器的下限；只提高上限是不够的。</translation></message>
+<message><source>The autoscaler's %select{maximum|minimum}1 must rise.</source>
+  <translation>必须提高自动扩缩器的%select{最大|最小}1节点数。</translation></message>
+<message><source>The autoscaler's maximum is the limit: without it%1</source>
+  <translation>瓶颈是自动扩缩器的最大节点数：没有该上限 %1</translation></message>
 <message><source>The autoscaler's steps count a replica of %1 GPUs as one node.</source>
   <translation>在自动扩缩容的各步中，一个含 %1 块 GPU 的副本算作一个节点。</translation></message>
 <message><source>The benchmark has only means, so no request could be held out. A step's time is taken to be uncertain by %1.</source>
   <translation>基准测试只有均值，无法留出请求用于检验。每步耗时的不确定度按 %1 计。</translation></message>
 <message><source>The best within the other goals is %1 (%2).</source>
   <translation>只满足其余目标时，最好的结果是%1（%2）。</translation></message>
+<message><source>The budget is the limit: every size that is enough for the work costs more.</source>
+  <translation>瓶颈是预算：足以完成工作的每种规模都超出预算。</translation></message>
 <message><source>The budget is too small.</source>
   <translation>预算太少。</translation></message>
 <message><source>The busiest links first.</source>
@@ -5104,6 +5174,10 @@
   <translation>对用户和队列的限制拖住了作业：没有这些限制 %1</translation></message>
 <message><source>The links are the limit: with ten times the bandwidth%1</source>
   <translation>瓶颈是链路：有十倍带宽 %1</translation></message>
+<message><source>The lists name single tests, but this runner takes only lists of whole files or packages.</source>
+  <translation>列表给出的是单个测试，但此测试运行器只接受完整文件或包的列表。</translation></message>
+<message><source>The lists name the tests as the report does.</source>
+  <translation>列表中的测试名称与报告相同。</translation></message>
 <message><source>The load is so near the capacity that the formulas are rough.</source>
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
 <message><source>The load on the average core: %1.</source>
@@ -5206,8 +5280,8 @@
   <translation>人太少：只有 %1 人。</translation></message>
 <message><source>The placed pods request %1. The plan counts requests, not usage.</source>
   <translation>已放置的 Pod 共请求 %1。此方案按请求量计算，而不是按使用量。</translation></message>
-<message><source>The plan corrects each simulation by the further logs.</source>
-  <translation>规划按其他日志修正每次仿真。</translation></message>
+<message><source>The plan corrects each simulation by the %select{recorded runs|further logs}1.</source>
+  <translation>规划根据%select{记录的运行|其他日志}1修正每次仿真。</translation></message>
 <message><source>The plan counts with the fitted values.</source>
   <translation>规划采用拟合值。</translation></message>
 <message><source>The plan counts without them.</source>
@@ -5226,6 +5300,8 @@
   <translation>该规划依赖 `%1`，但此命令不包含这项设置。</translation></message>
 <message><source>The plan's figure holds in %1 % of %2, and this is %select{a typical|the worst}3 one.</source>
   <translation>规划的数值在 %1% 的 %2 中成立，而这是其中%select{典型|最差}3的一次。</translation></message>
+<message><source>The plan's times are corrected by that ratio.</source>
+  <translation>规划中的时间已按该比例校正。</translation></message>
 <message><source>The prediction failed: %1</source>
   <translation>预测失败：%1</translation></message>
 <message><source>The price is assumed%hint{; --price sets yours}.</source>
@@ -5280,16 +5356,14 @@
   <translation>已记录的回答（正确率 %1）已经用尽，规划不能再要新的回答。</translation></message>
 <message><source>The recorded run</source>
   <translation>实际运行记录</translation></message>
-<message><source>The recorded run did more at once than is replayed.</source>
-  <translation>记录中的运行比回放的并行度更高。</translation></message>
 <message><source>The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4</source>
   <translation>记录中的运行在 %2 个核上用了 %1，这里需要 %3；假设任务耗时不随核数变化。%select{%hint{“clusterloom analyze”会尝试其他核数。}|}4</translation></message>
-<message><source>The recorded tasks also waited for something that is not replayed, such as a queue.</source>
-  <translation>记录中的任务还等待过未回放的东西，例如队列。</translation></message>
 <message><source>The recorded waits%select{|. Limits that you have not stated are inferred, and may be chance}1:</source>
   <translation>记录的等待%select{|。未经说明的限额是推断出来的，可能只是巧合}1：</translation></message>
 <message><source>The reduces from %task on may begin: %1 of the %2 maps are done.</source>
   <translation>从 %task 起的 reduce 可以开始：%2 个 map 已完成 %1 个。</translation></message>
+<message><source>The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also waited for something that is not replayed, such as a queue}3.</source>
+  <translation>重放该记录用时 %1，而不是 %2：%select{实际运行的并行度高于重放|其任务还等待了未被重放的事物，例如队列}3。</translation></message>
 <message><source>The replica on %node computes from %1 to %2. Steps: %3, each with decodes: %4, prefills: %5, prefill tokens: %6.</source>
   <translation>%node 上的副本从 %1 计算到 %2。共 %3 步，每步解码 %4 个请求，预填充 %5 个请求的 %6 个词元。</translation></message>
 <message><source>The replica on %node is drained, and shuts down.</source>
@@ -5344,6 +5418,8 @@
   <translation>运行在 %1 时被终止：%2。</translation></message>
 <message><source>The runs differ because %1.</source>
   <translation>两次运行不同，是因为 %1。</translation></message>
+<message><source>The runs tell little about more than %1.</source>
+  <translation>这些运行难以说明超过 %1 时的情况。</translation></message>
 <message><source>The scenario checks neither clients nor invariants, so only errors could be found.</source>
   <translation>场景既不检查客户端也不检查不变式，因此只能发现运行错误。</translation></message>
 <message><source>The scenario does not say when it begins, so the time counts from %1: %2 until the deadline.%hint{ --begins 17:00 sets the clock.}</source>
@@ -5432,6 +5508,8 @@
   <translation>%task 所在阶段为作业 %other 提交，共 %1 个任务：它要读的数据都已就绪。</translation></message>
 <message><source>The stage of %task waits for that of %other, which lacks %1 of its %2 outputs.</source>
   <translation>%task 所在阶段等待 %other 所在阶段：后者的 %2 份输出还缺 %1 份。</translation></message>
+<message><source>The step '%1' of %2 takes %3.</source>
+  <translation>%2 的步骤“%1”用时 %3。</translation></message>
 <message><source>The steps do not repeat exactly. The mean of the last %1 is certain to %2 %, and stands for those that follow.</source>
   <translation>各步并不完全重复。最近 %1 步的平均值误差约为 %2%，用它代表后续各步。</translation></message>
 <message><source>The steps that were simulated, up to the first that repeats them:</source>
@@ -5448,6 +5526,8 @@
   <translation>必须先通过测试“%1”。</translation></message>
 <message><source>The tests together took longer than %1.</source>
   <translation>所有测试合计用时超过了 %1。</translation></message>
+<message><source>The time to repair has no effect, because no node fails at random.</source>
+  <translation>修复时间没有影响，因为没有节点会随机故障。</translation></message>
 <message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. Ten test models ran 2 to 7 % slower than predicted.</source>
   <translation>耗时来自 %1 处理 %2 张图像的实测，所用计算机为 %3。一个 %4 的核心代表它的一个线程。十个测试模型的实际运行比预测慢 2% 到 7%。</translation></message>
 <message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>
@@ -5506,6 +5586,8 @@
   <translation>它们完成的工作不同：被丢弃或终止的任务，%2 有 %1 个，%4 有 %3 个。</translation></message>
 <message><source>They get %1 answers a second.</source>
   <translation>这些用户每秒共得到 %1 个响应。</translation></message>
+<message><source>They have the least %1, %2.</source>
+  <translation>其 %1 最小，为 %2。</translation></message>
 <message><source>This answer is preliminary.</source>
   <translation>这是初步答案。</translation></message>
 <message><source>This answer is preliminary: nothing has been learnt from the log yet.</source>
@@ -5728,6 +5810,8 @@
   <translation>什么会改变答案：</translation></message>
 <message><source>What would change the time on these GPUs, with the parallelism chosen again:</source>
   <translation>哪些假设会改变这些 GPU 上的用时（重新选择并行方式）：</translation></message>
+<message><source>What would help, against %1</source>
+  <translation>什么会有帮助（相对于 %1）</translation></message>
 <message><source>Where %1 loses to %2</source>
   <translation>%1 在哪里落后于 %2</translation></message>
 <message><source>Where a chance by formula is outside the simulated interval, trust the simulation: the formula takes groups of nodes as independent, as Cidon et al. do, although they overlap.</source>
@@ -5744,6 +5828,8 @@
   <translation>时间花在哪里</translation></message>
 <message><source>Where the time went</source>
   <translation>时间花在哪里</translation></message>
+<message><source>Which steps got slower</source>
+  <translation>哪些步骤变慢了</translation></message>
 <message><source>Who kept whom waiting</source>
   <translation>谁让谁等待</translation></message>
 <message><source>Who pays: the whole bill, idle nodes included, is divided by the price of the cores and devices that each held.</source>
@@ -6604,6 +6690,8 @@
   <translation>任务排队 %1 后被丢弃</translation></message>
 <message><source>a task of ray has one node, and knows no `parts`, `together` or `near`: use a placement group in "calls", or a scheduler</source>
   <translation>ray 的任务只在一个节点上运行，不支持 `parts`、`together` 或 `near`：请在 "calls" 中使用放置组，或改用调度器</translation></message>
+<message><source>a task on %1</source>
+  <translation>%1 上的一个任务</translation></message>
 <message><source>a task on a device also takes a core, so node '%1' can use only %2 of its %3 streams</source>
   <translation>设备上的任务也占用一个核心，所以节点“%1”的 %3 个流只能用上 %2 个</translation></message>
 <message><source>a task runs up to %1 replicas, of which %2</source>
@@ -6728,6 +6816,8 @@
   <translation>中止</translation></message>
 <message><source>about %1, one in %2; %3; %4 to restart, %5 to repair</source>
   <translation>约 %1 次，每 %2 一次；%3；重启用时 %4，修复用时 %5</translation></message>
+<message><source>about %1, or %2</source>
+  <translation>约 %1，范围为 %2</translation></message>
 <message><source>above the bound</source>
   <translation>高出下界</translation></message>
 <message><source>accept</source><comment>protocol</comment>
@@ -6788,6 +6878,8 @@
   <translation>增加 %1</translation></message>
 <message><source>added</source>
   <translation>加入时刻</translation></message>
+<message><source>added on %1</source>
+  <translation>%1 上增加的时间</translation></message>
 <message><source>addition</source><comment>workload</comment>
   <translation>名称</translation></message>
 <message><source>additions</source>
@@ -7130,6 +7222,8 @@
   <translation>按 Young 间隔</translation></message>
 <message><source>at a checkpoint</source>
   <translation>停在检查点处</translation></message>
+<message><source>at best %1</source>
+  <translation>最快 %1</translation></message>
 <message><source>at least %1, but perhaps no number is enough</source>
   <translation>至少为 %1，也可能再多都不够</translation></message>
 <message><source>at least 0</source>
@@ -8032,6 +8126,8 @@
   <translation>各站点单独训练（时间按公式）</translation></message>
 <message><source>each task goes to a random node as it becomes ready</source>
   <translation>等概率地随机选一个节点；按就绪次序</translation></message>
+<message><source>each test is a task: whole files could not have ended in the time of the run, so the runner spread them</source>
+  <translation>每个测试都是一个任务：整个文件不可能在这次运行的时间内结束，说明测试运行器把它们分开了</translation></message>
 <message><source>each user</source>
   <translation>每个用户</translation></message>
 <message><source>each user in %1</source>
@@ -8726,6 +8822,8 @@
   <translation>没有 'values'</translation></message>
 <message><source>has no durations; give the trace that torch.profiler's export_chrome_trace() writes</source>
   <translation>没有持续时间；请给出 torch.profiler 的 export_chrome_trace() 写出的跟踪文件</translation></message>
+<message><source>has no job of GitHub Actions with a step whose name tells of tests; state the time instead</source>
+  <translation>其中没有哪个 GitHub Actions 作业含有名称表明是测试的步骤；请直接给出时间</translation></message>
 <message><source>has no object 'body'</source>
   <translation>缺少对象“body”</translation></message>
 <message><source>has no string '%1'</source>
@@ -8776,6 +8874,8 @@
   <translation>含有空文本</translation></message>
 <message><source>holds no results of a sweep or a plan</source>
   <translation>其中没有参数扫描或规划的结果</translation></message>
+<message><source>holds the times of 'dbt %1', which only compiles the models; keep the run_results.json of 'dbt build' or 'dbt run'</source>
+  <translation>记录的是“dbt %1”的时间，该命令只编译模型；请保留“dbt build”或“dbt run”的 run_results.json</translation></message>
 <message><source>hollow: held by no node</source>
   <translation>空心：没有节点持有</translation></message>
 <message><source>honest</source><comment>protocol</comment>
@@ -8982,6 +9082,8 @@
   <translation>只适用于结果</translation></message>
 <message><source>is for serving a model, such as a config.json or 'llm[model=llama3-70b]'</source>
   <translation>只用于模型服务，例如 config.json 或“llm[model=llama3-70b]”</translation></message>
+<message><source>is for the record of a build or a pipeline, or for a Spark log under the system spark</source>
+  <translation>适用于构建或流水线的记录，或在 spark 系统下运行的 Spark 日志</translation></message>
 <message><source>is for training, such as 'transformer[model=llama3-70b,tokens=15T]'%select{|; for other work, give --goal 'cost &lt; AMOUNT' or 'monthlyCost &lt; AMOUNT'}1</source>
   <translation>只用于训练，如 'transformer[model=llama3-70b,tokens=15T]'%select{|；其他工作请用 --goal 'cost &lt; AMOUNT' 或 'monthlyCost &lt; AMOUNT'}1</translation></message>
 <message><source>is in use</source>
@@ -9030,6 +9132,8 @@
   <translation>不是作业</translation></message>
 <message><source>is no manifest of dbt: it has no 'nodes'</source>
   <translation>不是 dbt 的清单：缺少“nodes”</translation></message>
+<message><source>is no run of the same job: %1</source>
+  <translation>不是同一作业的运行：%1</translation></message>
 <message><source>is no workflow of GitHub Actions: it has no 'jobs'</source>
   <translation>不是 GitHub Actions 的工作流：缺少“jobs”</translation></message>
 <message><source>is none of the tournament's seeds</source>
@@ -9056,6 +9160,8 @@
   <translation>无法读取；'mapred job -history all FILE' 会打印各任务的时间，可据此做一张含 'task'、'start' 和 'end' 列的表</translation></message>
 <message><source>is not read; give the output of 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList'</source>
   <translation>无法读取；请改用 'sacct -a -X -P -S YYYY-MM-DD -o JobID,User,Partition,Submit,Eligible,Start,End,Elapsed,Timelimit,AllocTRES,State,NodeList' 的输出</translation></message>
+<message><source>is not the record of one run of a build, a test suite or a pipeline</source>
+  <translation>不是构建、测试套件或流水线的单次运行记录</translation></message>
 <message><source>is not what the last record says</source>
   <translation>与最后一条记录不符</translation></message>
 <message><source>is one action; give several as a list</source>
@@ -9512,6 +9618,8 @@
   <translation>丢失</translation></message>
 <message><source>lost</source><comment>player</comment>
   <translation>丢失</translation></message>
+<message><source>lost as tasks slow each other</source>
+  <translation>因任务互相拖慢而损失</translation></message>
 <message><source>lost executors</source>
   <translation>丢失的执行器</translation></message>
 <message><source>lost message</source>
@@ -10512,6 +10620,8 @@
   <translation>没有名为 '%1' 的任务</translation></message>
 <message><source>no task is called '%1'%2</source>
   <translation>没有名为 '%1' 的任务 %2</translation></message>
+<message><source>no task is of the kind '%1'</source>
+  <translation>没有类别为“%1”的任务</translation></message>
 <message><source>no task makes '%1', so no node holds it more than another; name the nodes with 'on'</source>
   <translation>'%1' 不由任务产生，所以不属于哪个节点；请用 'on' 指定节点</translation></message>
 <message><source>no task of the log has ended</source>
@@ -11096,6 +11206,8 @@
   <translation>属于若干启发式方案中最短的一个；规模太大，无法搜索</translation></message>
 <message><source>part of the cheapest of %1 plans that meet the deadline, or else of the least late</source>
   <translation>属于 %1 个方案中能赶上截止时间的最便宜方案；都赶不上时取延误最少的</translation></message>
+<message><source>part of the difference</source>
+  <translation>差异的组成部分</translation></message>
 <message><source>part of the log</source>
   <translation>日志的部分</translation></message>
 <message><source>part of the shortest schedule found in %1; none is shorter by more than %2 % of the bound</source>
@@ -11456,6 +11568,8 @@
   <translation>把限额（%1）提高到 %2%select{|（另有 %4 项限额按比例提高）}3</translation></message>
 <message><source>random failures are drawn node by node: another order would be another scenario</source>
   <translation>随机故障是逐个节点生成的：换一种次序就成了另一个场景</translation></message>
+<message><source>range</source>
+  <translation>范围</translation></message>
 <message><source>range</source><comment>of a prediction</comment>
   <translation>范围</translation></message>
 <message><source>rank</source><comment>mpi</comment>
@@ -12698,6 +12812,10 @@
   <translation>检验、图和表需要每次运行的“%1”</translation></message>
 <message><source>tests, figure and table need all runs</source>
   <translation>检验、图和表需要全部运行的结果</translation></message>
+<message><source>tests: %1</source>
+  <translation>tests：%1</translation></message>
+<message><source>tests: '%1' lists no test file</source>
+  <translation>tests：“%1”没有列出测试文件</translation></message>
 <message><source>text</source>
   <translation>文本</translation></message>
 <message><source>text "%1"; write numbers without quotes</source>
@@ -12802,6 +12920,8 @@
   <translation>到达的作业需要 %1 的核心，而不是 %2</translation></message>
 <message><source>the assignment's aims and clock faults cannot reach an external program</source>
   <translation>作业的定向故障和时钟故障无法作用于外部程序</translation></message>
+<message><source>the assumed %select{split is|tests are}1 not used: the file is no report of tests</source>
+  <translation>未使用假定的%select{拆分|测试}1：该文件不是测试报告</translation></message>
 <message><source>the assumed cores are not used: every task states its own</source>
   <translation>未使用假定的核数：每个任务都已给出</translation></message>
 <message><source>the assumed demand is not used: the file has no jobs that arrive over time</source>
@@ -12818,8 +12938,6 @@
   <translation>未使用假定的已取消作业比例：没有已知在排队时放弃的作业</translation></message>
 <message><source>the assumed size is not used: no file lacks a size</source>
   <translation>未使用假定的大小：没有缺少大小的文件</translation></message>
-<message><source>the assumed split is not used: the file is no report of tests</source>
-  <translation>未使用假设的拆分：该文件不是测试报告</translation></message>
 <message><source>the attribute '%1' twice</source>
   <translation>属性 '%1' 出现了两次</translation></message>
 <message><source>the attribute 'lat' of a &lt;peer&gt; is ignored, as in SimGrid: its coordinates say how far it is</source>
@@ -12828,6 +12946,8 @@
   <translation>自动扩缩容最多只能有一个副本；上限由 `replicas` 和平台决定</translation></message>
 <message><source>the autoscaler starts and stops people as if they were machines; name the machines in its 'nodes', or write nodes=people if you intend this</source>
   <translation>自动伸缩器会把人员当作机器来启停；请在它的 'nodes' 中指明机器，若确有此意则写 nodes=people</translation></message>
+<message><source>the backlog grows without end</source>
+  <translation>积压会无限增长</translation></message>
 <message><source>the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do}2</source>
   <translation>积压会无限增长，因为负载达到%select{链路“%3”容量|核心处理能力}2的 %1%</translation></message>
 <message><source>the backlog grows, because %1</source>
@@ -13226,6 +13346,8 @@
   <translation>图像不完整</translation></message>
 <message><source>the included file %1 is not read</source>
   <translation>未读取被包含的文件 %1</translation></message>
+<message><source>the included file '%1' is missing, so its commands and pools are not known</source>
+  <translation>缺少被包含的文件“%1”，因此其中的命令和池未知</translation></message>
 <message><source>the inference engine cannot read the network: %1</source>
   <translation>推理引擎无法读取这个网络：%1</translation></message>
 <message><source>the inference engine cannot run the network: %1</source>
@@ -13632,10 +13754,14 @@
   <translation>平台的回环链路不起作用，因为“network.loopback”取代了它</translation></message>
 <message><source>the platform's routes name more than %1 links; it is too large for SimGrid XML with explicit routes (and no star)</source>
   <translation>平台的路由列出的链路超过 %1 条；对使用显式路由的 SimGrid XML 来说太大（而且不是星形网络）</translation></message>
-<message><source>the pool '%1' is not modelled: more than %2 of its %3 commands may run at once</source>
-  <translation>未对资源池“%1”建模：它的 %3 条命令中，同时运行的可能超过 %2 条</translation></message>
+<message><source>the pool '%1' has %2 %plural{slot|slots}2, which its tasks take in the recorded order</source>
+  <translation>池“%1”有 %2 个槽位，其任务按记录的顺序占用</translation></message>
+<message><source>the pool '%1' is modelled only for the record of a single run</source>
+  <translation>只有单次运行的记录才会仿真池“%1”</translation></message>
 <message><source>the pools say which nodes it manages; leave 'nodes' out</source>
   <translation>它管理哪些节点由节点池决定；请省略 'nodes'</translation></message>
+<message><source>the prediction's range</source>
+  <translation>预测范围</translation></message>
 <message><source>the predictions and truths name only one class</source>
   <translation>预测和真值中只出现了一个类别</translation></message>
 <message><source>the preprocessing's %1 must be %2, not '%3'</source>
@@ -13786,10 +13912,14 @@
   <translation>正则表达式太大</translation></message>
 <message><source>the repetition of %1 must be finite</source>
   <translation>%1 的重复间隔必须是有限值</translation></message>
+<message><source>the replay does not finish</source>
+  <translation>重放未能完成</translation></message>
 <message><source>the reply must have the type '%1_ok'%select{ and a well-formed %2|}3</source>
   <translation>回复的类别必须是“%1_ok”%select{，且带有格式正确的 %2|}3</translation></message>
 <message><source>the report has no test</source>
   <translation>报告中没有测试</translation></message>
+<message><source>the report has none of the listed tests: it has '%1', and the list has '%2'</source>
+  <translation>报告中没有列出的任何测试：报告中有“%1”，而列表中有“%2”</translation></message>
 <message><source>the request for %1 is %2, and a node offers at most %3</source>
   <translation>对 %1 的请求为 %2，而一个节点最多提供 %3</translation></message>
 <message><source>the request has no arrival time</source>
@@ -14646,8 +14776,6 @@
   <translation>等待服务器的时间</translation></message>
 <message><source>time window</source>
   <translation>时间窗口</translation></message>
-<message><source>time: %1 is no number of seconds</source>
-  <translation>time：%1 不是秒数</translation></message>
 <message><source>timeout</source>
   <translation>超时</translation></message>
 <message><source>timeout - interval / 2</source>
@@ -14914,8 +15042,12 @@
   <translation>解压后的大小超过上限</translation></message>
 <message><source>unreadable</source><comment>durability</comment>
   <translation>不可读</translation></message>
+<message><source>up to</source>
+  <translation>最多</translation></message>
 <message><source>up to %1</source><comment>queue</comment>
   <translation>最多 %1</translation></message>
+<message><source>up to %1 cores were busy, but tasks queued at about %2, which are taken to be all that they can use</source>
+  <translation>最多有 %1 个核心忙碌，但任务在约 %2 个核心时就开始排队，因此假定它们只能使用这么多</translation></message>
 <message><source>update</source>
   <translation>更新</translation></message>
 <message><source>updates missed</source>
@@ -15044,6 +15176,8 @@
   <translation>等待数据耗时 %1</translation></message>
 <message><source>waiting of a rank for late ones</source>
   <translation>每个进程等待迟到者的时间</translation></message>
+<message><source>waiting that the replays leave out</source>
+  <translation>重放未包含的等待</translation></message>
 <message><source>waits</source>
   <translation>等待时间</translation></message>
 <message><source>waits + iterations × (execution + network + classical step)</source>
@@ -15270,6 +15404,8 @@
   <translation>你的目标</translation></message>
 <message><source>your load</source>
   <translation>你的负载</translation></message>
+<message><source>your run: %1</source>
+  <translation>你的运行：%1</translation></message>
 <message><source>zip files and workbooks need the library libzip, which is not installed</source>
   <translation>读取 zip 文件和工作簿需要 libzip 库，但该库未安装</translation></message>
 <message><source>zone '%1' is routed by Dijkstra's algorithm because it is large: among equally short routes it may take another one than Floyd's</source>

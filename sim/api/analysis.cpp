@@ -11,7 +11,7 @@ namespace clusterloom {
 Result<Analysis> analyze(const Scenario& scenario, const AnalysisOptions& options) {
     return watchThreads(options.watcher, [&](WatchedWork& watched) -> Result<Analysis> {
         const StudyCall call({&scenario, 1});
-        loom::AnalysisRequest request{.price = options.price, .threads = options.threads};
+        loom::AnalysisRequest request{.price = options.price, .threads = options.threads, .also = options.also};
         request.overrides.settings = options.settings;
         const loom::Result<loom::RunAnalysis> found =
             loom::analyzeInput(call.inputs().front(), request, call.caller(), watched.progress);

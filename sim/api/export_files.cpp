@@ -46,6 +46,7 @@ loom::Result<std::vector<std::string>> saveInFormat(const Run& run, const std::s
     if (source.name.empty()) source.name = std::filesystem::path(path).stem().string();
     source.table = options.table;
     source.background = loom::backgroundOf;
+    source.answer = loom::answerOf;
     source.report = {*language, options.version, {}};
     const auto chosen = loom::chooseExporter(source, path, formatMeant(path, options), "'format'");
     if (!chosen) return chosen.error();

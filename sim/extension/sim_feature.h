@@ -17,6 +17,7 @@
 namespace loom {
 
 struct Remedy;
+struct Run;
 class RunSymptoms;
 struct Scenario;
 class Scheduler;
@@ -46,6 +47,8 @@ struct SimFeature : PlanHooks {
     // Remedies that cost nothing to own are tried first. The others are not tried under a system.
     void (*addFreeRemedies)(const Scenario&, std::vector<Remedy>&) = nullptr;
     void (*addCostlyRemedies)(const Scenario&, const RunSymptoms&, std::vector<Remedy>&) = nullptr;
+    // The sentences with which the report of a run begins.
+    Messages (*answerOfRun)(const Run&) = nullptr;
 };
 
 RowMakers<SimFeature> linkedSimFeatures();

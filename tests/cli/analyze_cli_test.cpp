@@ -35,7 +35,7 @@ TEST_F(AnalyzeCommand, ReplaysABuildAndNamesItsLimit) {
     EXPECT_EQ(run("build.ninja").status, 2);
     EXPECT_EQ(run(".ninja_log").output, run("analyze .").output);
     const nlohmann::json build = data("analyze . --price '3600 USD'");
-    EXPECT_EQ(build["curve"][0], nlohmann::json({{"workers", 1}, {"time", 14}, {"cost", 14}}));
+    EXPECT_EQ(build["curve"][0], nlohmann::json({{"workers", 1}, {"time", 14}, {"range", {14, 14}}, {"cost", 14}}));
     EXPECT_EQ(build["enoughWorkers"], 3);
     EXPECT_EQ(build["leastTime"], 10);
     EXPECT_EQ(build["criticalPath"]["work"], 10);

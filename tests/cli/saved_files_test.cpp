@@ -157,6 +157,15 @@ TEST(SavedRecordedRun, KeepsItsChanges) {
     }
 }
 
+// Two test files of 4 s hold on one core. On the two cores of this run, the one takes half as long again.
+TEST(SavedRecordedRun, KeepsItsContention) {
+    for (const std::string command : {"replay", "run"}) {
+        const json run = savedJson(command + " format-17-contention.loom --json");
+        EXPECT_EQ(run["fingerprint"], "b73b960af6a078f9");
+        EXPECT_EQ(run["makespan"], 6);
+    }
+}
+
 // The three tasks of a Nextflow trace were released at their recorded times.
 TEST(SavedRecordedRun, FromBeforeReplaysOpensWhole) {
     const json run = savedJson("replay former-pipeline.loom --check --json");

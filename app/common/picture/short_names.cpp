@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/base/ranges.h"
-#include "core/base/typed_text.h"
+#include "core/results/trace/limiting_path.h"
 
 namespace loom::picture {
 
@@ -40,26 +40,18 @@ std::string withoutSerialNumber(std::string name) {
     return name;
 }
 
-// CMake names a rule of Ninja LANGUAGE_TOOL__TARGET_CONFIGURATION, and the target tells most. Other names stay as they are.
-std::string withTargetFirst(std::string_view name) {
-    const std::string_view rule = name.substr(0, name.find("__"));
-    const std::size_t begin = name.find_first_not_of('_', rule.size());
-    if (begin == kNotInName || !(rule.ends_with("_COMPILER") || rule.ends_with("_LINKER"))) return std::string(name);
-    return std::string(name.substr(begin, name.find_last_not_of('_') + 1 - begin)) + " " +
-           lowerCase(rule.substr(rule.rfind('_') + 1));
-}
-
 }  // namespace
 
-std::string lastPartOfName(std::string_view name) {
+std::string lastPartOfName(std::string_view given) {
+    const std::string familiar = familiarStepName(given);
+    const std::string_view name = familiar;
     const std::string_view head = name.substr(0, name.find_first_of(" (["));  // arguments and parameters follow
     std::size_t begin = head.find_last_of("/:") + 1;
     if (begin == 0 && ranges::count(head, '.') > 1) {
         for (std::size_t dot = head.find('.'); dot != kNotInName; dot = head.find('.', dot + 1))
             if (isTellingWord(head.substr(dot + 1, head.find('.', dot + 1) - dot - 1))) begin = dot + 1;
     }
-    return begin > 0 && ranges::any_of(head.substr(begin), isNameLetter) ? std::string(name.substr(begin))
-                                                                         : withTargetFirst(name);
+    return begin > 0 && ranges::any_of(head.substr(begin), isNameLetter) ? std::string(name.substr(begin)) : familiar;
 }
 
 std::vector<std::string> shorterForms(const std::string& name) {

@@ -33,9 +33,16 @@ QString refuseAdvice(Studio& studio) {
 Headline headlineOfAnalysis(const RunAnalysis& analysis) {
     constexpr qsizetype kLongestPurpose = 100;  // a longer description is left to the panel Scenario
     const QString purpose = toQString(wordsIn(analysis.run->scenario->file, QLocale().name().toStdString()).description);
+    const Scenario& scenario = *analysis.run->scenario;
+    if (!analysis.contention().runs.empty() && scenario.platform->totalCores() == analysis.contention().cores &&
+        scenario.file.taskChanges.speedups.empty())
+        return {messageText(scalingSentence(scenario)),
+                messageText(joinSentences({analysis.record ? analysis.record->misfitSentence() : Message(),
+                                           misfitOfPrediction(analysis.contention()), analysisHeadline(analysis)}))};
+    const Message second = secondSentenceOf(analysis);
     return {messageText(analysisHeadline(analysis)),
-            joinedSentences(
-                {purpose.size() <= kLongestPurpose ? purpose.simplified() : QString(), messageText(limitCaption(analysis))})};
+            joinedSentences({purpose.size() <= kLongestPurpose ? purpose.simplified() : QString(),
+                             messageText(second.empty() ? limitCaption(analysis) : second)})};
 }
 
 // After a change or a failure, and with several workloads, the headline is about those.
@@ -57,6 +64,9 @@ void extendWatchForAdvice(WatchPage& page, QObject* owner) {
 Feature analysisFeature() {
     Feature feature;
     feature.extendWatch = extendWatchForAdvice;
+    feature.compareRecords = [](const std::vector<ReplayedRecord>& records) {
+        return comparisonSentence(compareRecords(records));
+    };
     feature.addParts("watch", {{.key = "advice",
                                 .english = QT_TRANSLATE_NOOP("Views", "What would help"),
                                 .kind = ViewKind::figure,
@@ -74,6 +84,18 @@ Feature analysisFeature() {
          .focus = "timeline",
          .foldsSide = true,
          .keepsMainViews = true,
+         .choosesNetwork = false,
+         .after = "throughput"},
+        {.key = "advice",
+         .english = QT_TRANSLATE_NOOP("Views", "Scaling"),
+         .main = {{"advice"}},
+         .side = {{"inspector"}},
+         .opensWith =
+             [](const Scenario& scenario) {
+                 return isAnalyzable(scenario) && !scenario.file.taskChanges.contention.runs.empty();
+             },
+         .focus = "advice",
+         .foldsSide = true,
          .choosesNetwork = false,
          .after = "throughput"}};
     feature.commands = {{"showOverview", QT_TRANSLATE_NOOP("Views", "Overview"), "", "advice"}};

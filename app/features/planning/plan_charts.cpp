@@ -50,7 +50,7 @@ CellTable PlanCharts::columns(const PlanAnswer& answer, std::size_t selected) {
     std::iota(all.begin(), all.end(), 0);
     const ReportTable cells = planCellsTable(answer, all, false);
     ReportTable table(cells.columns);
-    table.columns.front().title = formLabel(PlanLabels::axisName(answer.inputs.axis.path, *answer.basis->file));
+    table.columns.front().title = formLabel(PlanLabels::axisName(answer.inputs.axis.path, *answer.basis));
     // Scripts expect the share and the cost directly after the times, whatever other columns the question has.
     const int afterTimes = answer.steady() ? 2 : 3;
     for (ReportColumn& column : table.columns) {
@@ -72,7 +72,7 @@ CellTable PlanCharts::columns(const PlanAnswer& answer, std::size_t selected) {
 PlanSummary PlanCharts::summary(const PlanAnswer& answer) {
     PlanSummary summary =
         summaryOf(answer, answer.limit, PlanLabels::settingNames(answer), answer.tried ? &*answer.tried : nullptr);
-    summary.sizeTitle = formLabel(PlanLabels::axisName(answer.inputs.axis.path, *answer.basis->file));
+    summary.sizeTitle = formLabel(PlanLabels::axisName(answer.inputs.axis.path, *answer.basis));
     const auto relabel = [&](SummaryPoint& point) {
         if (point.source < answer.values.size())
             point.tick = formLabel(PlanLabels::tick(answer.inputs.axis, answer.values[point.source]));
@@ -114,8 +114,8 @@ HeatFigure PlanCharts::heatMap(const PlanAnswerPtr& answer) {
         {answer->question.timeMeasure().isEnd() ? tr("Median completion time")
                                                 : messageText(answer->question.titleOf(answer->question.timeMeasure())),
          tr("bold on blue: meets the goals")},
-        {PlanLabels::axisName(inputs.second.path, *answer->basis->file)},
-        {PlanLabels::axisName(inputs.axis.path, *answer->basis->file)},
+        {PlanLabels::axisName(inputs.second.path, *answer->basis)},
+        {PlanLabels::axisName(inputs.axis.path, *answer->basis)},
         time};
     for (const std::string& value : answer->secondValues) figure.rows << PlanLabels::tick(inputs.second, value);
     for (const std::string& value : answer->values) figure.columns << PlanLabels::tick(inputs.axis, value);

@@ -294,15 +294,16 @@ void PlanForm::addSchedulers() {
 }
 
 void PlanForm::listNumbers(QComboBox* combo, bool optional) const {
-    const ScenarioFile& file = *planner_->basis()->file;
+    const PlanBasis& basis = *planner_->basis();
+    const ScenarioFile& file = *basis.file;
     combo->clear();
     if (optional) combo->addItem(tr("nothing"), QString());
     for (const char* path : {kClusterNodes, kClusterBandwidth, kPlanScheduler, kClusterMttf})
-        combo->addItem(optional ? PlanLabels::axisName(path, file) : PlanLabels::axisName(path, file).toLower(), QString(path));
+        combo->addItem(optional ? PlanLabels::axisName(path, basis) : PlanLabels::axisName(path, basis).toLower(), QString(path));
     if (!defaultAxis(kDeploymentPath, planner_->inputs(), *planner_->basis()).path.empty())
-        combo->addItem(PlanLabels::axisName(kDeploymentPath, file), QString(kDeploymentPath));
+        combo->addItem(PlanLabels::axisName(kDeploymentPath, basis), QString(kDeploymentPath));
     if (const std::optional<Axis> choice = usualSystemAxis(*planner_->basis()))
-        combo->addItem(PlanLabels::axisName(choice->path, file), toQString(choice->path));
+        combo->addItem(PlanLabels::axisName(choice->path, basis), toQString(choice->path));
     addHeading(combo, tr("Numbers of the scenario"));
     for (const ScenarioNumber& number : scenarioNumbers(file))
         if (number.path != "seed" && number.path != "platform.nodes" && number.path != "platform.bandwidth")

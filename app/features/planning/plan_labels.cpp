@@ -20,6 +20,7 @@
 #include "core/scenario/sites/deployment.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/search/search_space.h"
+#include "sim/features/planning/words/sentence.h"
 
 namespace loom {
 
@@ -47,13 +48,13 @@ std::string goalWithMetricName(const std::string& goal, const PlanBasis& basis) 
 
 }  // namespace
 
-QString PlanLabels::axisName(const std::string& path, const ScenarioFile& file) {
-    if (path == kClusterNodes) return tr("Nodes");
+QString PlanLabels::axisName(const std::string& path, const PlanBasis& basis) {
+    if (path == kClusterNodes) return countsWorkers(basis) ? tr("Workers") : tr("Nodes");
     if (path == kClusterBandwidth) return tr("Links");
     if (path == kClusterMttf) return tr("A node fails every");
     if (path == kPlanScheduler) return tr("Scheduler");
     if (path == kDeploymentPath) return tr("Deployment");
-    const std::optional<ScenarioNumber> number = findNumber(file, path);
+    const std::optional<ScenarioNumber> number = findNumber(*basis.file, path);
     return number ? number->name : toQString(path);
 }
 
@@ -69,7 +70,7 @@ SettingNames PlanLabels::settingNames(const PlanAnswer& answer) {
         const PlanInputs& inputs = answer.inputs;
         const QString value = tick(setting.path == inputs.axis.path ? inputs.axis : inputs.second, setting.value);
         const std::optional<ScenarioNumber> number = findNumber(*answer.basis->file, setting.path);
-        const QString what = number ? number->nameInSentence : axisName(setting.path, *answer.basis->file);
+        const QString what = number ? number->nameInSentence : axisName(setting.path, *answer.basis);
         const QString name = setting.path == kClusterBandwidth ? tr("links of %1").arg(value)
                              : setting.path == kClusterMttf    ? tr("each node failing every %1").arg(value)
                              : setting.path == kPlanScheduler  ? value

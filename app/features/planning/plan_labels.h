@@ -14,7 +14,7 @@ class PlanLabels {
     Q_DECLARE_TR_FUNCTIONS(PlanLabels)
 
 public:
-    static QString axisName(const std::string& path, const ScenarioFile& file);
+    static QString axisName(const std::string& path, const PlanBasis& basis);
     // A value of the axis as its field shows it.
     static QString tick(const PlanAxis& axis, const std::string& value);
     // Names such as "13 nodes" and "links of 1 Gbps". The answer must outlive the result.

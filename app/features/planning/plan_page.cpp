@@ -275,7 +275,8 @@ PlanPage::Advice PlanPage::advice() const {
     const PlanAnswerPtr answer = planner_->answer();
     if (!answer || !isAnswered() || !answer->settled || answer->openGoal()) return {};
     const LimitKind limit = answer->limit.value_or(PlanLimit{}).kind;
-    if (limit == LimitKind::chain || limit == LimitKind::conflict || (answer->answer().nodes == 0 && !answer->answer().tooSmall))
+    if (limit == LimitKind::chain || limit == LimitKind::conflict || limit == LimitKind::budget ||
+        (answer->answer().nodes == 0 && !answer->answer().tooSmall))
         return {};
     if (!answer->policies.empty() && !answer->answer().enough) return {};
     const bool lacksBandwidth = limit == LimitKind::links || limit == LimitKind::transfer || answer->answer().bounds.linkLoad > 1;

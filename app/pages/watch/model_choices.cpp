@@ -68,6 +68,10 @@ QString SchedulerCombo::inDocument() const {
 }
 
 QString SchedulerCombo::withoutKeys() const {
+    if (const ScenarioPtr& scenario = studio_->scenario();
+        scenario && scenario->report.isOfOneRun() &&
+        schedulersText(*studio_->document().model().file) == scenario->report.replay->scheduler().text())
+        return tr("recorded order");
     return inDocument().replace(QRegularExpression(R"(\[[^\]]*=[^\]]*\])"), QStringLiteral(" …"));
 }
 

@@ -3,7 +3,8 @@ from __future__ import annotations
 
 import html
 import json
-from typing import Any, Optional
+import os
+from typing import Any, Optional, Sequence, Union
 
 from ._errors import warn
 from ._native import plans
@@ -40,21 +41,24 @@ class Analysis:
 
 
 def analyze(scenario: ScenarioLike, *, workers: Optional[int] = None, nodes: Optional[int] = None, cores: Optional[int] = None,
-            price: Amount = None, progress: Progress = None, **changes: Any) -> Analysis:
+            price: Amount = None, also: Sequence[Union[str, os.PathLike[str]]] = (), progress: Progress = None,
+            **changes: Any) -> Analysis:
     """Finds what limits a recorded run or any other task graph, as `clusterloom analyze` does.
 
         analyze("build")
         analyze("junit.xml", workers=8, setup="40 s", price="0.48 USD")
         analyze("montage", speedups=[{"tasks": "mProject", "factor": 2}])
 
-    `price` is that of one worker for an hour. Other arguments change the scenario as for run().
+    `price` is that of one worker for an hour, and `also` has further recorded runs of the same job. Other
+    arguments change the scenario as for run().
     """
     own = OwnSchedulers(copies=True)
     native = prepare(scenario, changes, own, check=False)
     settings = [f"cluster.{name}={_whole(count, name, 1, 1_000_000)}"
                 for name, count in (("workers", workers), ("nodes", nodes), ("cores", cores)) if count is not None]
+    runs = [os.fspath(path) for path in ([also] if isinstance(also, (str, os.PathLike)) else also)]
     with watching(progress) as watcher:
-        analysis = Analysis(*plans.analyze(native, own.makers, settings, _text(price, "price"), watcher))
+        analysis = Analysis(*plans.analyze(native, own.makers, settings, _text(price, "price"), runs, watcher))
     for text in analysis.warnings:
         warn(text)
     return analysis

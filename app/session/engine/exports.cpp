@@ -8,6 +8,7 @@ namespace loom {
 
 Exports::Write Exports::jobOf(const Exporter& exporter, ExportSource source) {
     source.background = backgroundOf;
+    source.answer = answerOf;
     return [&exporter, of = std::move(source)](const std::string& path, Progress& progress) { return exportTo(exporter, of, path, progress); };
 }
 

@@ -30,6 +30,7 @@
 #include "sim/real/image_job.h"
 #include "sim/real/kernels/image_set.h"
 #include "sim/session/overrides.h"
+#include "sim/session/recorded_runs.h"
 
 namespace loom {
 
@@ -147,6 +148,34 @@ Status openByContent(const std::string& path, const QString& platform, OpenedFil
     return own ? *own : openScenario(path, platform, opened);
 }
 
+// The files that `opened` ignores stay so unless all are further runs of its job.
+Status joinFurtherRuns(const QString& platform, OpenedFiles& opened) {
+    if (opened.ignored.isEmpty() || !opened.workload || !opened.scenario || !opened.scenario->report.isOfOneRun()) return Done{};
+    std::vector<std::string> others;
+    for (const QString& path : opened.ignored) others.push_back(path.toStdString());
+    const std::string first = opened.path.toStdString();
+    const Caller caller{false, [&](const Message& warning) { opened.remarks.push_back(warning); }};
+    const Result<JoinedRuns> joined = joinRuns({first, first, loadScenarioFile(first)}, others, {}, caller, Progress());
+    if (!joined) {
+        opened.remarks = {joined.error().message()};
+        return Done{};
+    }
+    opened.ignored.clear();
+    opened.path = QString::fromStdString(joined->input.path);
+    if (Status read = openScenario(joined->input.path, platform, opened); !read) return read;
+    if (joined->contention.empty()) {
+        opened.remarks.push_back(firstAnswer(sessionHooks(), &SessionHooks::compareRecords, joined->records));
+        return Done{};
+    }
+    ScenarioFile file = *opened.file;
+    if (Status set = applySettings({.settings = {joined->contention}}, file, caller); !set) return set;
+    const Result<ScenarioPtr> scenario = resolveScenario(file);
+    if (!scenario) return scenario.error();
+    opened.scenario = *scenario;
+    opened.file = std::make_shared<const ScenarioFile>(std::move(file));
+    return Done{};
+}
+
 }  // namespace
 
 PlatformSource assumedPlatform(const TaskGraph& tasks) {
@@ -185,6 +214,7 @@ Result<OpenedFiles> openFiles(const QStringList& paths) {
     if (!read && QFileInfo(opened.path).isDir() && imageFolder(opened.path.toStdString()))
         return Error{opened.path.toStdString(), {}, Message("a folder of images is opened together with a model (.onnx)")};
     if (!read) return read.error();
+    if (const Status joined = joinFurtherRuns(platform, opened); !joined) return joined.error();
     if (!platform.isEmpty() && opened.platform.isEmpty()) opened.ignored << platform;
     return opened;
 }

@@ -32,6 +32,7 @@ struct OpenedFiles {
     Function<void(Studio&)> show{};  // in place of all three: shows a feature's own file, on the GUI thread
     QStringList outside{};  // files that a scenario reads outside its own folder
     bool isImageJob = false;  // `file` was made of the model `path` and a folder of images
+    Messages remarks{};  // on the further runs that were opened with a recorded one
     QDateTime began{};      // taken before the first file was read
 };
 using OpenedFilesPtr = std::shared_ptr<const OpenedFiles>;
@@ -46,7 +47,7 @@ bool isOnnxFile(const QString& path);
 
 // Any thread; at least one path. A model is opened with a folder of images, and perhaps a file of labels.
 // The first file that is no platform is opened; a platform beside it is taken when it is a
-// workload, which has none of its own. One of these that cannot be read refuses everything.
+// workload, which has none of its own. Further runs of a recorded job are joined with it. One of these that cannot be read refuses everything.
 Result<OpenedFiles> openFiles(const QStringList& paths);
 
 }  // namespace loom

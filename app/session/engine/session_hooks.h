@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include <QString>
 
@@ -13,6 +14,7 @@
 namespace loom {
 
 struct OpenedFiles;
+struct ReplayedRecord;
 struct Run;
 struct Scenario;
 struct ScenarioFile;
@@ -25,6 +27,8 @@ struct SessionHooks {
     std::shared_ptr<const Scenario> (*resolveOtherWorkload)(const ScenarioFile&, const std::string& path) = nullptr;
     // A sentence that sets a simulation beside what its workload's file has recorded.
     QString (*compareWithRecord)(const Run&) = nullptr;
+    // A sentence on why recorded runs of one job on the same workers took different times.
+    Message (*compareRecords)(const std::vector<ReplayedRecord>&) = nullptr;
 };
 
 // Defined beside features().

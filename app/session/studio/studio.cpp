@@ -217,11 +217,13 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
     if (!files->outside.isEmpty())
         emit notice(tr("The scenario reads files outside its folder, and a saved run or an export holds their content: %1")
                         .arg(files->outside.join(QStringLiteral(", "))));
+    const QString remarks = messageText(joinMessages(files->remarks, Text("%1; %2", "list")));
+    if (files->ignored.isEmpty() && !remarks.isEmpty()) emit notice(remarks);
     if (files->ignored.isEmpty()) return;
     QStringList names;
     for (const QString& path : files->ignored) names << QFileInfo(path).fileName();
-    emit notice(tr("Not opened: %1. A workload and a platform can be opened together, nothing else.")
-                    .arg(names.join(QStringLiteral(", "))));
+    emit notice(!remarks.isEmpty() ? tr("Not opened: %1. %2").arg(names.join(QStringLiteral(", ")), remarks)
+                : tr("Not opened: %1. A workload and a platform, or several runs of one job, can be opened together.").arg(names.join(QStringLiteral(", "))));
 }
 
 void Studio::compareWithFile(const QString& path) {

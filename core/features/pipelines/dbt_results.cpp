@@ -15,34 +15,50 @@ namespace {
 
 bool isDbtTest(std::string_view id) { return id.starts_with("test."); }
 
+// By node, its place in an order in which parents come first. Nodes on a cycle have none.
+std::vector<std::size_t> topologicalPlaces(const StepGraph& graph, const std::vector<StepGraph::Steps>& children) {
+    std::vector<std::size_t> places(graph.size(), SIZE_MAX), missing(graph.size());
+    StepGraph::Steps order;
+    for (std::uint32_t node = 0; node < graph.size(); ++node)
+        if (missing[node] = graph.parentsOf(node).size(); missing[node] == 0) order.push_back(node);
+    for (std::size_t place = 0; place < order.size(); ++place) {
+        places[order[place]] = place;
+        for (const std::uint32_t child : children[order[place]])
+            if (--missing[child] == 0) order.push_back(child);
+    }
+    return places;
+}
+
 // `dbt build` lets a node wait for each test all of whose parents are its ancestors (Linker.add_test_edges in dbt's
-// compilation.py). The first such nodes pass that on to the others.
+// compilation.py). The first such nodes pass that on to the others. In a large project the search for them ends early: a node
+// that lies far below the parents begins long after the test.
 void gateOnTests(StepGraph& graph) {
+    constexpr std::size_t kMaxParents = 63, kVisitsOfAllTests = 2'000'000, kLeastVisits = 100;
     std::vector<StepGraph::Steps> children(graph.size());
     for (std::uint32_t node = 0; node < graph.size(); ++node)
         for (const std::uint32_t parent : graph.parentsOf(node))
             if (!isDbtTest(graph.idOf(node))) children[parent].push_back(node);
+    const std::vector<std::size_t> places = topologicalPlaces(graph, children);
     for (std::uint32_t test = 0; test < graph.size(); ++test) {
         if (!isDbtTest(graph.idOf(test))) continue;
-        const std::set<std::uint32_t> tested(graph.parentsOf(test).begin(), graph.parentsOf(test).end());
-        std::map<std::uint32_t, std::size_t> testedAbove;
-        for (const std::uint32_t parent : tested) {
-            std::set<std::uint32_t> reached;
-            for (StepGraph::Steps open{parent}; !open.empty();) {
-                const std::uint32_t node = open.back();
-                open.pop_back();
-                for (const std::uint32_t child : children[node]) {
-                    if (!reached.insert(child).second) continue;
-                    ++testedAbove[child];
-                    if (tested.size() > 1) open.push_back(child);
-                }
+        std::map<std::uint32_t, std::uint64_t> bitOfTested;
+        for (const std::uint32_t parent : graph.parentsOf(test))
+            if (bitOfTested.size() < kMaxParents) bitOfTested.emplace(parent, std::uint64_t{1} << bitOfTested.size());
+        const std::uint64_t all = (std::uint64_t{1} << bitOfTested.size()) - 1;
+        std::map<std::pair<std::size_t, std::uint32_t>, std::uint64_t> open;  // by place and node: the tested ones above it
+        for (const auto& [parent, bit] : bitOfTested) open[{places[parent], parent}] = 0;
+        for (std::size_t visits = std::max(kLeastVisits, kVisitsOfAllTests / graph.size()); !open.empty();) {
+            const auto next = open.extract(open.begin());
+            const std::uint32_t node = next.key().second;
+            const auto tested = bitOfTested.find(node);
+            if (next.mapped() == all) {
+                graph.addParent(node, test);
+            } else if (places[node] != SIZE_MAX && (tested != bitOfTested.end() || visits > 0)) {
+                for (const std::uint32_t child : children[node])
+                    open[{places[child], child}] |= next.mapped() | (tested != bitOfTested.end() ? tested->second : 0);
+                visits -= std::min(visits, children[node].size());
             }
         }
-        const auto waits = [&](std::uint32_t node) {
-            return testedAbove.contains(node) && testedAbove.at(node) == tested.size();
-        };
-        for (const auto& [node, count] : testedAbove)
-            if (count == tested.size() && ranges::none_of(graph.parentsOf(node), waits)) graph.addParent(node, test);
     }
 }
 
@@ -104,6 +120,12 @@ Status importDbtResults(std::string_view content, WorkloadDraft& draft) {
     const Result<DocumentTree> tree = DocumentTree::read(content, draft.limits());
     if (!tree) return tree.error();
     const TreeValue root = tree->firstDocument();
+    // These commands overwrite the results of the last build (dbt's task/compile.py and task/docs/generate.py).
+    if (const std::string_view command = root["args"]["which"].text();
+        command == "generate" || command == "compile" || command == "show")
+        return failure(
+            "holds the times of 'dbt %1', which only compiles the models; keep the run_results.json of 'dbt build' or 'dbt run'",
+            {command == "generate" ? "docs generate" : command});
     LogClock clock;
     CaseTally skipped, failed;
     std::set<std::string_view> threads;
@@ -137,7 +159,9 @@ Status importDbtResults(std::string_view content, WorkloadDraft& draft) {
         draft.failed() ? true : addDbtDependencies(root["args"]["which"].text() == "build", draft);
     if (!hasDependencies) return hasDependencies.error();
     const double workers = root["args"]["threads"].number().value_or(static_cast<double>(threads.size()));
-    ToolRun run{.workers = static_cast<std::uint32_t>(std::clamp(workers, 0.0, 1e4)), .readsDependencies = true};
+    ToolRun run{.workers = static_cast<std::uint32_t>(std::clamp(workers, 0.0, 1e4)),
+                .readsDependencies = true,
+                .workersOption = "dbt --threads"};
     if (!*hasDependencies) run.missingDependencies = Text("the run's manifest.json beside it would state them");
     draft.replayAs(std::move(run));
     return Done{};

@@ -2,6 +2,7 @@
 // nextflow.trace.TraceRecord; with trace.raw, times are milliseconds and sizes bytes.
 #include <array>
 #include <cmath>
+#include <map>
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
@@ -59,19 +60,30 @@ public:
         draft_.tellDropped(
             failed_,
             Text("%1 %plural{attempt failed or was aborted and is no task|attempts failed or were aborted and are no tasks}1"));
+        draft_.tellAssumed(
+            negative_, Text("%1 %plural{line has a negative time, which counts|lines have negative times, which count}1 as 0 s"));
         draft_.tellDropped(cached_, Text("%1 %plural{task was|tasks were}1 taken from the cache and did not run"));
         draft_.tellAssumed(queued_, Text("%1 %plural{task has no realtime; its duration counts,|tasks have no realtime; their "
                                          "durations count,}1 with the time in the queue"));
         draft_.tellAssumed(loaded_, Text("%1 %plural{task states no cpus and takes as many cores as it|tasks state no cpus and "
                                          "take as many cores as they}1 used"));
-        return replayPipeline(nextflow(), tasks_, draft_);
+        return replayPipeline(nextflow(), tasks_, draft_, smallerUses());
     }
 
 private:
     using Column = LogTable::Column;
+    struct Demand {
+        double cores = 0, usedCores = 0, memory = 0, usedMemory = 0;
+    };
 
     [[nodiscard]] Column timeColumn(std::string_view title) const { return {table_.column({title}).index, "ms", 1e-3}; }
     double seconds(const Column& column) {
+        // The clocks of two machines can make a short time negative.
+        if (const std::string_view cell = table_.cell(column);
+            cell.starts_with('-') && (nextflowSeconds(cell.substr(1)) || finiteNumber(cell))) {
+            negative_.add(std::to_string(table_.line()));
+            return 0;
+        }
         const std::optional<double> value = nextflowSeconds(table_.cell(column));
         return value ? *value : table_.quantity(column, Dimension::time);
     }
@@ -82,6 +94,23 @@ private:
         if (text.ends_with('B')) text.pop_back();
         const std::optional<double> value = slurmAmount(text);
         return value ? std::round(*value) : table_.quantity(column, Dimension::memory);
+    }
+
+    // A request keeps a margin above the peak of memory, which kills a task that exceeds it.
+    [[nodiscard]] std::vector<RecordedUse> smallerUses() const {
+        constexpr double kMemoryMargin = 1.25;
+        std::vector<RecordedUse> uses;
+        for (const auto& [kind, step] : demands_) {
+            const double cores = std::ceil(step.usedCores - 0.1),
+                         memory = std::ceil(kMemoryMargin * step.usedMemory / 0x1p20) * 0x1p20;
+            const RecordedUse use{kind,
+                                  step.usedCores > 0 && std::max(1.0, cores) < step.cores
+                                      ? static_cast<std::uint32_t>(std::clamp(cores, 1.0, 1e6))
+                                      : 0,
+                                  memory < step.memory ? memory : 0};
+            if (use.cores > 0 || use.memory > 0) uses.push_back(use);
+        }
+        return uses;
     }
 
     void addRow() {
@@ -106,6 +135,8 @@ private:
         job.finish = table_.moment(complete_);
         job.runtime = seconds(realtime_);
         const double duration = seconds(duration_);  // from the submission to the end
+        // A task holds its cores also while it stages files, before and after the script that `realtime` measures.
+        if (job.finish - job.start > job.runtime) job.runtime = job.finish - job.start;
         if (std::isnan(job.finish)) job.finish = job.submit + duration;
         if (std::isnan(job.submit)) job.submit = job.finish - duration;
         if (std::isnan(job.runtime) && !(job.finish >= job.start) && !std::isnan(duration)) {
@@ -116,14 +147,16 @@ private:
         if (std::isnan(job.start) && job.finish - job.runtime < job.submit) job.start = job.submit;
         job.cores = table_.quantity(cpus_, Dimension::number);
         // The default fields lack the request, but say how much was used: 100 % is one core.
-        if (const std::string_view used = table_.cell(load_); !(job.cores > 0)) {
-            const double cores = std::round(finiteNumber(used.substr(0, used.find('%'))).value_or(0) / 100);
-            if (cores > 1) {
-                job.cores = cores;
-                loaded_.add(job.name);
-            }
+        const std::string_view load = table_.cell(load_);
+        const double usedCores = finiteNumber(load.substr(0, load.find('%'))).value_or(0) / 100;
+        if (!(job.cores > 0) && std::round(usedCores) > 1) {
+            job.cores = std::round(usedCores);
+            loaded_.add(job.name);
         }
         job.memory = bytes(table_.text(memory_).empty() ? peak_ : memory_);
+        Demand& most = demands_[job.kind];
+        most = {std::fmax(most.cores, table_.quantity(cpus_, Dimension::number)), std::fmax(most.usedCores, usedCores),
+                std::fmax(most.memory, job.memory), std::fmax(most.usedMemory, bytes(peak_))};
         if (const std::string_view asked = table_.text(accelerators_); !asked.empty() && asked != "0")
             draft_.ignoreKey("accelerator");
         job.estimate = seconds(limit_);
@@ -145,7 +178,8 @@ private:
     const Column queue_ = table_.column({"queue"}), host_ = table_.column({"hostname"}), load_ = table_.column({"%cpu"});
     const Column accelerators_ = table_.column({"accelerator"});
     std::vector<PipelineTask> tasks_;
-    CaseTally failed_, cached_, queued_, loaded_;
+    std::map<std::string, Demand> demands_;  // the most of each process
+    CaseTally negative_, failed_, cached_, queued_, loaded_;
 };
 
 std::optional<SheetRows> headingOfNextflow(std::string_view text) {

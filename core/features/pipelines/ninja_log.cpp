@@ -58,12 +58,17 @@ public:
 
     Status read(std::string_view content) {
         if (Status lines = readEntries(content); !lines) return lines;
-        const std::string buildFile = fileOfDependencies(draft_, "build.ninja");
+        std::string buildFile = findBuildFile();
+        Result<NinjaManifest> manifest = buildFile.empty() ? NinjaManifest() : readNinjaManifest(buildFile, draft_);
+        if (!manifest) return manifest.error();
+        // The log's commands of a missing included file must not be lost.
+        const auto isUnknown = [&](const NinjaEntry& entry) {
+            return manifest->files.find(canonicalNinjaPath(entry.output)) == StepGraph::kNone;
+        };
+        if (manifest->isPartial && ranges::any_of(entries_, isUnknown)) buildFile.clear();
         if (buildFile.empty()) {
             findCommandsInLog();
         } else {
-            Result<NinjaManifest> manifest = readNinjaManifest(buildFile, draft_);
-            if (!manifest) return manifest.error();
             manifest_ = std::move(*manifest);
             findCommandsInManifest();
             if (commands_.empty()) return failure("no output in the log is one of '%1'", {draft_.beside->pathOf(buildFile)});
@@ -82,6 +87,28 @@ public:
     }
 
 private:
+    // The variable `builddir` puts the log into a folder below the build file. CMake's multi-configuration generator writes a
+    // build-CONFIG.ninja for each configuration, whose outputs lie in folders of that name.
+    [[nodiscard]] std::string findBuildFile() const {
+        std::string best = fileOfDependencies(draft_, "build.ninja");
+        if (!draft_.assume().dependencies.empty()) return best;
+        for (const char* above : {"../build.ninja", "../../build.ninja"})
+            if (best.empty() && draft_.beside->hasFile(above))
+                if (const Result<std::string> text = draft_.beside->read(above, draft_.limits());
+                    text && !ninjaBuildFolder(*text).empty())
+                    best = above;
+        std::ptrdiff_t most = 0;
+        for (const std::string& name : draft_.beside->filesIn("")) {
+            if (!name.starts_with("build-") || !name.ends_with(".ninja")) continue;
+            const std::string folder = "/" + name.substr(6, name.size() - 12) + "/";
+            const auto count = ranges::count_if(entries_, [&](const NinjaEntry& entry) {
+                return ("/" + canonicalNinjaPath(entry.output)).find(folder) != std::string::npos;
+            });
+            if (count > most) std::tie(best, most) = std::pair(name, count);
+        }
+        return best;
+    }
+
     Status readEntries(std::string_view content) {
         Lines lines(content);
         std::vector<std::string_view> fields;
@@ -198,16 +225,16 @@ private:
         for (std::uint32_t task = 0; task < commands_.size(); ++task) taskOfFile[commands_[task].build->outputs.front()] = task;
         for (std::uint32_t task = 0; task < commands_.size(); ++task)
             for (const std::uint32_t file : commands_[task].parents) draft_.addEdge(taskOfFile[file], task);
-        std::map<std::string, std::uint64_t> inPool;
-        for (const NinjaCommand& command : commands_) ++inPool[command.build->pool];
-        for (const auto& [pool, depth] : manifest_.poolDepths)
-            if (depth > 0 && inPool[pool] > depth)
-                draft_.tellDropped(Message("the pool '%1' is not modelled: more than %2 of its %3 commands may run at once",
-                                           {pool, depth, inPool[pool]}));
     }
 
     void replay(bool lacksManifest) {
-        ToolRun run{.readsDependencies = true};
+        ToolRun run{.readsDependencies = true, .workersOption = "ninja -j"};
+        for (const auto& [name, depth] : manifest_.poolDepths) {
+            TaskPool pool{name, depth};
+            for (std::uint32_t task = 0; task < commands_.size() && !lacksManifest; ++task)
+                if (commands_[task].build->pool == name) pool.tasks.emplace_back(task, 1);
+            if (depth > 0 && pool.tasks.size() > depth) run.pools.push_back(std::move(pool));
+        }
         if (lacksManifest) run.missingDependencies = Text("build.ninja beside the log would state them");
         std::vector<WeightedInterval> busy;
         for (std::uint32_t task = 0; task < commands_.size(); ++task) {

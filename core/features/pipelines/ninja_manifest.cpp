@@ -109,8 +109,13 @@ public:
                 addPaths(statement, manifest.defaults);
             } else if (first == "include" || first == "subninja") {
                 NinjaScope own = first == "subninja" ? scope : NinjaScope();
-                done =
-                    read((folder_ / canonicalNinjaPath(statement.word())).string(), first == "include" ? scope : own, depth + 1);
+                const std::string included = (folder_ / canonicalNinjaPath(statement.word())).string();
+                manifest.isPartial = manifest.isPartial || !draft_.beside->hasFile(included);
+                if (draft_.beside->hasFile(included))
+                    done = read(included, first == "include" ? scope : own, depth + 1);
+                else
+                    draft_.tellDropped(
+                        Message("the included file '%1' is missing, so its commands and pools are not known", {included}));
             } else if (first == "rule" || first == "pool") {
                 blockName = statement.word();
             } else {
@@ -201,6 +206,17 @@ Result<NinjaManifest> readNinjaManifest(const std::string& name, WorkloadDraft& 
     if (const Status read = reader.read(name, scope, 0); !read) return read.error();
     if (const Status read = reader.readDynamicDependencies(); !read) return read.error();
     return std::move(reader.manifest);
+}
+
+std::string ninjaBuildFolder(std::string_view content) {
+    NinjaScope scope;
+    while (!content.empty() && !scope.contains("builddir")) {
+        const std::string_view text = NinjaStatement::takeFrom(content);
+        NinjaStatement statement(text, scope);
+        if (const std::string name = statement.name(); !text.starts_with(' ') && statement.take("="))
+            scope[name] = statement.value();
+    }
+    return canonicalNinjaPath(scope["builddir"]);
 }
 
 std::string canonicalNinjaPath(std::string_view path) {

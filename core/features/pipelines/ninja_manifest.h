@@ -21,6 +21,7 @@ struct NinjaManifest {
     std::vector<Build> builds;
     StepGraph::Steps defaults;
     std::map<std::string, std::uint64_t> poolDepths{{"console", 1}};
+    bool isPartial = false;  // an included file is missing
 
     // By file, whether `ninja` without a target needs it.
     [[nodiscard]] std::vector<bool> neededByDefault() const;
@@ -28,6 +29,9 @@ struct NinjaManifest {
 
 // Reads that one of the draft's FilesBeside, and those that it includes. Errors name the file and the place.
 Result<NinjaManifest> readNinjaManifest(const std::string& name, WorkloadDraft& draft);
+
+// The variable `builddir` of a build file, where Ninja keeps its log. Empty if the file does not set it.
+std::string ninjaBuildFolder(std::string_view content);
 
 // One spelling for the paths of the manifest and of the log, which differ on Windows.
 std::string canonicalNinjaPath(std::string_view path);

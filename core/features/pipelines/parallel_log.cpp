@@ -134,7 +134,7 @@ Status importParallelLog(std::string_view content, WorkloadDraft& draft) {
                       Text("%1 %plural{command failed and counts with its time|commands failed and count with their times}1"));
     // The start and the run time are each rounded to milliseconds. Whenever no command runs, drain_job_queue() sleeps once more,
     // for up to about a second.
-    draft.replayAs({.resolution = 0.002, .longestSleep = 1.1});
+    draft.replayAs({.resolution = 0.002, .longestSleep = 1.1, .workersOption = "parallel -j"});
     return log.finish();
 }
 

@@ -114,20 +114,27 @@ private:
 
 }  // namespace
 
-Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft) {
+Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft,
+                      std::vector<RecordedUse> uses) {
     if (draft.failed()) return Done{};
     assert(tasks.size() == draft.taskCount());
     Result<std::vector<PipelineFile>> files = readPipelineFiles(tool, draft);
     if (!files) return files.error();
-    ToolRun replay{.resolution = tool.resolution, .readsDependencies = true};
+    ToolRun replay{.resolution = tool.resolution, .readsDependencies = true, .uses = std::move(uses)};
     std::map<std::uint32_t, std::uint32_t> numbers;  // runs without a task get none
     std::vector<std::vector<std::uint32_t>> runs;
+    std::map<std::string, TaskPool> pools;
     for (std::uint32_t task = 0; task < tasks.size(); ++task) {
         const std::uint32_t run = numbers.emplace(tasks[task].run, numbers.size()).first->second;
         runs.resize(numbers.size());
         runs[run].push_back(task);
         replay.runOfTask.push_back(run);
+        replay.steps.insert(replay.steps.end(), tasks[task].steps.begin(), tasks[task].steps.end());
+        if (!tasks[task].pool.empty()) pools[tasks[task].pool].tasks.emplace_back(task, tasks[task].poolSlots);
     }
+    constexpr std::uint64_t kDefaultSlots = 128;  // Airflow's default_pool_task_slot_count
+    for (auto& [name, pool] : pools)
+        replay.pools.push_back({name, name == "default_pool" ? kDefaultSlots : 0, std::move(pool.tasks)});
     const bool hasFiles = !files->empty();
     PipelineRuns pipelines(std::move(*files), tasks, draft);
     for (const std::vector<std::uint32_t>& run : runs) {

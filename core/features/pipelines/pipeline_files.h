@@ -27,9 +27,13 @@ struct PipelineTask {
     std::string pipeline;  // the name of its workflow; may be empty
     std::string sample = {};
     std::uint32_t run = 0;
+    std::string pool = {};  // may be empty
+    std::uint32_t poolSlots = 1;
+    std::vector<RecordedStep> steps = {};
 };
 
 // Gives the draft the dependencies of `tasks`, which are by task, and has it replay them.
-Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft);
+Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft,
+                      std::vector<RecordedUse> uses = {});
 
 }  // namespace loom

@@ -14,6 +14,7 @@
 #include "core/features/pipelines/pipeline_files.h"
 #include "core/features/pipelines/pipeline_formats.h"
 #include "core/features/readers/document_tree.h"
+#include "core/features/readers/table/log_clock.h"
 #include "core/features/readers/table/log_table.h"
 #include "core/io/text/recognise.h"
 
@@ -52,8 +53,11 @@ public:
         job.queue = field({"queue"});
         job.machine = field({"hostname", "runner_name"});
         job.priority = loggedNumber(field({"priority_weight"}));
-        if (loggedNumber(field({"pool_slots"})) > 1) draft_.ignoreKey("pool_slots");
-        if (const std::string_view pool = field({"pool"}); !pool.empty() && pool != "default_pool") draft_.ignoreKey("pool");
+        if (const double slots = loggedNumber(field({"pool_slots"})); slots > 1)
+            tasks_[job.name].poolSlots = static_cast<std::uint32_t>(std::min(slots, 1024.0));
+        // The default pool has 128 slots, which only tasks that take several of them fill.
+        if (const std::string_view pool = field({"pool"}); pool != "default_pool" || tasks_[job.name].poolSlots > 1)
+            tasks_[job.name].pool = pool;
         const auto moment = [&](PipelineKeys keys) {
             const std::string_view text = field(keys);
             const bool isNull = text.find_first_of("0123456789") == std::string_view::npos || text.starts_with("0001-");
@@ -78,6 +82,14 @@ public:
         if (const double waited = loggedNumber(field({"queued_duration"})); waited >= 0) job.submit = job.start - waited;
         if (std::isnan(job.submit)) job.submit = job.start;
         return job;
+    }
+
+    // A step of the job that was added last. One without readable times, such as a skipped one, is left out.
+    void addStep(std::string_view name, std::string_view started, std::string_view completed) {
+        LogClock clock;
+        const Result<double> start = clock.date(started), finish = clock.date(completed);
+        if (start && finish && *finish > *start)
+            tasks_[jobs_.back().name].steps.push_back({jobs_.back().name, std::string(name), *finish - *start});
     }
 
     Status finish(const PipelineTool& tool) {
@@ -135,6 +147,9 @@ void addPipelineItem(TreeValue item, PipelineLog& log) {
     if (job.machine.empty()) job.machine = item["runner"]["description"].text();
     for (const TreeValue& label : item[item["labels"] ? "labels" : "tag_list"].items())
         job.queue += (job.queue.empty() ? "" : "+") + std::string(label.text());
+    for (const TreeValue& step : item["steps"].items())
+        log.addStep(step["name"].text(), step[step["started_at"] ? "started_at" : "startedAt"].text(),
+                    step[step["completed_at"] ? "completed_at" : "completedAt"].text());
     if (item["conclusion"].text() == "cancelled" && item["steps"].isList() && item["steps"].items().empty() &&
         job.machine.empty())
         job.start = LoggedJob::kUnstated;  // it never got a runner

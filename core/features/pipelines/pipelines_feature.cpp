@@ -2,8 +2,10 @@
 
 #include "core/extension/core_feature.h"
 #include "core/features/jobs/log_formats.h"
+#include "core/features/pipelines/ninja_manifest.h"
 #include "core/features/pipelines/pipeline_formats.h"
 #include "core/features/readers/document_tree.h"
+#include "core/io/text/lines.h"
 #include "core/io/text/recognise.h"
 
 namespace loom {
@@ -11,7 +13,9 @@ namespace loom {
 namespace {
 
 std::optional<Result<RolledLogParts>> recordInFolder(const std::string& folder) {
-    for (const auto& [name, importer] : {std::pair(".ninja_log", &kNinjaImporter),
+    const std::string below = ninjaBuildFolder(readBeginning((std::filesystem::path(folder) / "build.ninja").string()));
+    for (const auto& [name, importer] : {std::pair((below.empty() ? "" : below + "/") + ".ninja_log", &kNinjaImporter),
+                                         {".ninja_log", &kNinjaImporter},
                                          {"run_results.json", &kDbtImporter},
                                          {"target/run_results.json", &kDbtImporter}}) {
         std::error_code failed;

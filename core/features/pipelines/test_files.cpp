@@ -1,6 +1,7 @@
 #include "core/features/pipelines/test_files.h"
 
 #include <algorithm>
+#include <set>
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
@@ -25,8 +26,105 @@ void TestFiles::addOverhead(const std::string& file, double seconds) {
     if (File& own = fileCalled(file); own.reportOfOverhead == report_) own.overhead += seconds;
 }
 
-Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) const {
+double TestFiles::timeOfTests(const File& file) {
+    double sum = 0;
+    for (const Test& test : file.tests) sum += test.seconds;
+    return sum;
+}
+
+// The report does not state its workers, so only a file that outlasts the run is proof. pytest-xdist spreads tests unless it is
+// told not to, so there it suffices that whole files miss the recorded time.
+bool TestFiles::wereSpread(std::uint32_t workers) const {
+    if (!longestWhole_) return false;
+    std::vector<double> ends(workers);
+    for (const File& file : files_) {
+        const double time = timeOfTests(file) + file.overhead, end = *std::ranges::min_element(ends) += time;
+        if (file.tests.size() > 1 &&
+            (time > *longestWhole_ + 1 || (runner == TestRunner::pytest && end > 1.1 * *longestWhole_ + 1)))
+            return true;
+    }
+    return false;
+}
+
+// A report may name a file from a lower folder than the list does, and a Java class by its package.
+Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
+    if (draft.assume().tests.empty()) return Done{};
+    std::map<std::string, std::vector<const File*>> reported;
+    std::set<std::string> projects;
+    std::vector<double> times;
+    for (const File& file : files_) {
+        const std::size_t mark = file.name.starts_with('[') ? file.name.find(kTitleMark) : std::string::npos;
+        const std::size_t begin = mark == std::string::npos ? 0 : mark + kTitleMark.size();
+        projects.insert(file.name.substr(0, begin));
+        reported[file.name.substr(begin, file.name.find('$') - begin)].push_back(&file);
+        times.push_back(std::max(0.0, timeOfTests(file) + file.overhead));
+    }
+    std::ranges::sort(times);
+    std::vector<File> kept;
+    CaseTally added, deleted;
+    for (const std::string& listed : draft.assume().tests) {
+        auto found = reported.end();
+        for (std::size_t begin = 0; found == reported.end() && begin < listed.size();
+             begin = std::min(listed.find('/', begin), listed.size()) + 1) {
+            found = reported.find(listed.substr(begin));
+            std::string className = listed.substr(begin, listed.rfind('.') - begin);
+            std::ranges::replace(className, '/', '.');
+            if (found == reported.end()) found = reported.find(className);
+        }
+        if (found == reported.end()) {
+            added.add(listed);
+            for (const std::string& project : projects)
+                kept.push_back({.name = project + listed, .overhead = times[times.size() / 2]});
+            continue;
+        }
+        for (const File* file : found->second) kept.push_back(*file);
+        reported.erase(found);
+    }
+    if (added.count() == draft.assume().tests.size())
+        return failure("the report has none of the listed tests: it has '%1', and the list has '%2'",
+                       {files_.front().name, draft.assume().tests.front()});
+    for (const auto& [name, files] : reported) deleted.add(name);
+    draft.tellAssumed(
+        added,
+        Text("%1 listed %plural{file is not in the report and takes|files are not in the report and take}1 its median time"));
+    draft.tellDropped(
+        deleted,
+        Text("%1 %plural{file of the report is not listed and is|files of the report are not listed and are}1 left out"));
+    files_ = std::move(kept);
+    return Done{};
+}
+
+// The commands are from each runner's manual. Those of pytest 9.1, Jest 30 and Playwright 1.66 have been run with such lists.
+Message TestFiles::listAdvice(bool namesSingleTests) const {
+    constexpr const char* kCommands[]{"",
+                                      "pytest @LIST",
+                                      "jest --runTestsByPath $(cat LIST)",
+                                      "playwright test --test-list LIST",
+                                      "cypress run --spec \"$(paste -sd, LIST)\"",
+                                      "mvn test -Dsurefire.includesFile=LIST",
+                                      "go test $(cat LIST)"};
+    const auto title = ranges::find_if(files_, [&](const File& file) {
+        constexpr std::string_view kEndings[]{".js",  ".jsx", ".ts",  ".tsx",    ".mjs",    ".cjs",
+                                              ".mts", ".cts", ".vue", ".coffee", ".feature"};
+        return ranges::none_of(kEndings, [&](std::string_view ending) { return file.name.ends_with(ending); });
+    });
+    if (title != files_.end() && (runner == TestRunner::jest || runner == TestRunner::cypress))
+        return Message(
+            "No runner takes these lists, as the report names no file for '%1'%select{|; set "
+            "JEST_JUNIT_ADD_FILE_ATTRIBUTE=true}2.",
+            {title->name, runner == TestRunner::jest});
+    if (runner == TestRunner::unknown) return Message("The lists name the tests as the report does.");
+    if (namesSingleTests && (runner == TestRunner::jest || runner == TestRunner::cypress || runner == TestRunner::go))
+        return Message("The lists name single tests, but this runner takes only lists of whole files or packages.");
+    return Message("%select{|Tests that were added to a split file since the report are in no list. }2Run each list with: %1",
+                   {kCommands[static_cast<std::size_t>(runner)], namesSingleTests});
+}
+
+Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
     if (files_.empty()) return failure("the report has no test");
+    const bool spread = wereSpread(run.workers);
+    if (Status listed = keepListedFiles(draft); !listed) return listed;
+    const std::string mark(runner == TestRunner::playwright ? kTitleMark : runner == TestRunner::maven ? "#" : "::");
     const std::vector<std::string>& patterns = draft.assume().split;
     UniqueNames names;
     const auto add = [&](const std::string& name, const File& file, double seconds) {
@@ -34,21 +132,18 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) const {
     };
     std::size_t tests = 0;
     bool sharesOverhead = false;
-    CaseTally spread;
     for (const File& file : files_) {
-        double sum = 0;
-        for (const Test& test : file.tests) sum += test.seconds;
+        const double sum = timeOfTests(file);
         tests += file.tests.size();
         const bool isSplit =
-            ranges::any_of(patterns, [&](const std::string& pattern) { return fitsPattern(pattern, file.name); });
+            spread || ranges::any_of(patterns, [&](const std::string& pattern) { return fitsPattern(pattern, file.name); });
         if (!isSplit || file.tests.size() < 2) {
             add(file.name, file, std::max(0.0, sum + file.overhead));
-            if (file.tests.size() > 1 && longestWhole_ && sum + file.overhead > *longestWhole_ + 1) spread.add(file.name);
             continue;
         }
         sharesOverhead = sharesOverhead || file.overhead > 0.01 * sum;
         for (const Test& test : file.tests)
-            add(file.name + "::" + test.name, file,
+            add(file.name + mark + test.name, file,
                 std::max(0.0, test.seconds + file.overhead * (file.overhead < 0 && sum > 0
                                                                   ? test.seconds / sum
                                                                   : 1.0 / static_cast<double>(file.tests.size()))));
@@ -60,11 +155,13 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) const {
     draft.fact("tests", static_cast<double>(tests));
     if (sharesOverhead)
         draft.tellAssumed(Message("the tests of a split file share its set-up time, although each worker may need all of it"));
-    draft.tellAssumed(spread, Text("%1 %plural{file is|files are}1 kept whole, although the runner spread %plural{its|their}1 "
-                                   "tests over workers%hint{, as --assume 'split=*' does}"));
+    if (spread)
+        draft.tellRead(
+            Message("each test is a task: whole files could not have ended in the time of the run, so the runner spread them"));
     draft.tellDropped(repeated_,
                       Text("%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once"));
     run.hasTests = true;
+    run.listAdvice = listAdvice(draft.taskCount() > files_.size());
     draft.replayAs(std::move(run));
     return Done{};
 }

@@ -11,18 +11,24 @@
 
 namespace loom {
 
+inline constexpr std::string_view kTitleMark = " › ";  // between the project, the file and the titles of a test of Playwright
+
+enum class TestRunner : std::uint8_t { unknown, pytest, jest, playwright, cypress, maven, go };
+
 class TestFiles {
 public:
+    TestRunner runner = TestRunner::unknown;
+
     // Later tests come from another report. One that an earlier report has too counts only there.
     void beginReport() { ++report_; }
     void addTest(const std::string& file, const std::string& test, double seconds);
     // The file has taken this much more than its tests, as for its set-up, or less because they overlapped.
     void addOverhead(const std::string& file, double seconds);
-    // The whole run took this long, so the runner must have split any longer file.
+    // The whole run took this long, so the runner has spread the tests of files if one is longer.
     void limitFilesTo(double seconds) { longestWhole_ = seconds; }
 
-    // Adds a task for each file, or for each of its tests where Assumptions::split says so.
-    Status addTasks(ToolRun run, WorkloadDraft& draft) const;
+    // Adds a task for each file, or for each of its tests where Assumptions::split says so, or the runner has spread them.
+    Status addTasks(ToolRun run, WorkloadDraft& draft);
 
 private:
     struct Test {
@@ -37,6 +43,11 @@ private:
         std::size_t reportOfOverhead = 0;
     };
     File& fileCalled(const std::string& name);
+    static double timeOfTests(const File& file);
+    // Follows Assumptions::tests. No test can be added after it.
+    [[nodiscard]] bool wereSpread(std::uint32_t workers) const;
+    Status keepListedFiles(WorkloadDraft& draft);
+    [[nodiscard]] Message listAdvice(bool namesSingleTests) const;
 
     TextTable names_;
     std::vector<File> files_;  // by number in `names_`

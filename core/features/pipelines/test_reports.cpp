@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "core/base/ranges.h"
@@ -55,21 +56,44 @@ public:
             forEachReport(content, isJunitReport, draft_, [this](std::string_view report) { return readReport(report); });
         if (!done) return done;
         takeElapsedTimes();
-        draft_.tellAssumed(untimed_, Text("%1 %plural{test has no time and counts|tests have no time and count}1 as 0 s"));
+        draft_.tellAssumed(
+            untimed_, Text("%1 %plural{test has no readable time and counts|tests have no readable time and count}1 as 0 s"));
         return files_.addTasks(run_, draft_);
     }
 
 private:
     // Surefire has written "1,234.5", and runners in other locales write "0,5".
-    Result<std::optional<double>> secondsOf(const XmlElement& element) const {
+    // None if the time is missing or unreadable. ScalaTest gives an ignored test -0.001.
+    static std::optional<double> secondsOf(const XmlElement& element) {
         std::string text(trim(element.text("time")));
-        if (text.empty()) return std::optional<double>();
         if (text.find('.') != std::string::npos) std::erase(text, ',');
         std::ranges::replace(text, ',', '.');
         const std::optional<double> seconds = finiteNumber(text);
-        if (!seconds || *seconds < 0)
-            return failureAt(element.place(), "time: %1 is no number of seconds", {shown(element.text("time"))});
-        return seconds;
+        return seconds >= 0.0 ? seconds : std::nullopt;
+    }
+
+    static TestRunner runnerOf(const XmlElement& root, const XmlElement& suite) {
+        if (suite.text("name") == "pytest") return TestRunner::pytest;
+        if (root.text("name") == "jest tests") return TestRunner::jest;
+        if (root.find("id") != nullptr && root.text("id").empty()) return TestRunner::playwright;
+        if (suite.text("name") == "Root Suite" && suite.text("file").find(".cy.") != std::string::npos)
+            return TestRunner::cypress;
+        for (const XmlElement& child : suite.children())
+            for (const XmlElement& property : child.name() == "properties" ? child.children() : std::vector<XmlElement>()) {
+                if (property.text("name") == "go.version") return TestRunner::go;
+                if (property.text("name").starts_with("surefire.")) return TestRunner::maven;
+            }
+        return TestRunner::unknown;
+    }
+
+    // Playwright runs a file once for each project, such as a browser, and writes the project as the suite's hostname.
+    static bool namesProjects(const XmlElement& root, const std::vector<XmlElement>& suites) {
+        std::map<std::string, std::string> hostOfSuite;
+        const bool isOfPlaywright = runnerOf(root, root) == TestRunner::playwright;
+        return ranges::any_of(suites, [&](const XmlElement& suite) {
+            const std::string host = suite.text("hostname");
+            return !host.empty() && hostOfSuite.emplace(isOfPlaywright ? "" : suite.text("name"), host).first->second != host;
+        });
     }
 
     Status readReport(std::string_view content) {
@@ -80,10 +104,10 @@ private:
         const auto isSuite = [](const XmlElement& each) { return each.name() == "testsuite"; };
         const bool hasOneSuite = isSuite(tree->root()) || ranges::count_if(below, isSuite) == 1;
         const XmlElement whole = hasOneSuite && !isSuite(tree->root()) ? *ranges::find_if(below, isSuite) : tree->root();
-        const Result<double> sum = readSuite(whole, {}, hasOneSuite);
-        const Result<std::optional<double>> elapsed = sum ? secondsOf(whole) : sum.error();
-        if (!elapsed) return elapsed.error();
-        reports_.push_back({elapsed->value_or(0), *sum});
+        const auto first = ranges::find_if(below, isSuite);
+        if (files_.runner == TestRunner::unknown) files_.runner = runnerOf(tree->root(), first == below.end() ? whole : *first);
+        hasProjects_ = namesProjects(tree->root(), below);
+        reports_.push_back({secondsOf(whole).value_or(0), readSuite(whole, {}, hasOneSuite)});
         return Done{};
     }
 
@@ -94,15 +118,18 @@ private:
         const auto [elapsed, sum] = reports_.front();
         if (reports_.size() > 1 || elapsed == 0) return;
         const bool isParallel = sum > 1.1 * elapsed + 1;
-        draft_.declareMakespan(elapsed);
-        run_.workers = isParallel ? static_cast<std::uint32_t>(std::min(std::ceil(sum / elapsed), 1e4)) : 1;
+        const bool isRough = isParallel && elapsed < 10 && elapsed == std::floor(elapsed);
+        if (!isRough) draft_.declareMakespan(elapsed);
+        run_.workers =
+            isParallel ? static_cast<std::uint32_t>(std::min(std::ceil(sum / (elapsed + (isRough ? 0.5 : 0))), 1e4)) : 1;
         run_.assumesWorkers = isParallel;
         if (isParallel) files_.limitFilesTo(elapsed);
     }
 
     // Returns the time of its files. Some runners put all tests into one suite, and then name the class of each.
-    Result<double> readSuite(const XmlElement& suite, const std::string& outerFile, bool isOnly) {
-        const std::string name = suite.text("name"), stated = suite.text("file", outerFile);
+    double readSuite(const XmlElement& suite, const std::string& outerFile, bool isOnly) {
+        const std::string name = suite.text("name");
+        std::string stated = suite.text("file", outerFile);
         const std::vector<XmlElement> children = suite.children();
         const auto isOfOtherClass = [&](const XmlElement& test) {
             return test.name() == "testcase" && !test.text("classname", name).starts_with(name);
@@ -110,32 +137,38 @@ private:
         const auto isOfSuite = [&](const XmlElement& test) { return test.text("classname") == name; };
         const bool namesClasses = name.empty() || name == "pytest" ||
                                   (isOnly && ranges::any_of(children, isOfOtherClass) && ranges::none_of(children, isOfSuite));
-        const std::string fileOfSuite = stated.empty() && !namesClasses ? name : stated;
+        std::string fileOfSuite = stated.empty() && !namesClasses ? name : stated;
+        if (hasProjects_ && !suite.text("hostname").empty()) fileOfSuite = "[" + suite.text("hostname") + "] › " + fileOfSuite;
+        if (name == "pytest") run_.workersOption = "pytest -n";
         double sum = 0;
         std::set<std::string> files;
         bool hasSuites = false;
         for (const XmlElement& child : children) {
             const bool isTest = child.name() == "testcase";
             if (!isTest && !child.name().starts_with("testsuite")) continue;
-            const Result<double> seconds =
-                isTest ? readTest(child, fileOfSuite, name == "pytest", files) : readSuite(child, stated, false);
-            if (!seconds) return seconds.error();
-            sum += *seconds;
+            // Cypress names the file of a report only on its first suite, which is empty.
+            if (!isTest && child.text("name") == "Root Suite") stated = child.text("file", stated);
+            sum += isTest ? readTest(child, fileOfSuite, name == "pytest", files) : readSuite(child, stated, false);
             hasSuites = hasSuites || !isTest;
         }
-        const Result<std::optional<double>> own = secondsOf(suite);
-        if (!own) return own.error();
-        if (hasSuites || files.size() != 1 || namesClasses || own->value_or(0) == 0) return sum;
-        files_.addOverhead(*files.begin(), own->value_or(0) - sum);
-        return own->value_or(0);
+        const double own = secondsOf(suite).value_or(0);
+        if (hasSuites || files.size() != 1 || namesClasses || own == 0) return sum;
+        files_.addOverhead(*files.begin(), own - sum);
+        return own;
     }
 
-    Result<double> readTest(const XmlElement& test, const std::string& fileOfSuite, bool isOfPytest,
-                            std::set<std::string>& files) {
+    double readTest(const XmlElement& test, const std::string& fileOfSuite, bool isOfPytest, std::set<std::string>& files) {
         std::string name = test.text("name"), owner = test.text("classname");
         // pytest writes tests/test_api.py::TestGet::test_ok as the class tests.test_api.TestGet.
-        for (std::size_t dot = 0; isOfPytest && (dot = owner.rfind('.')) != std::string::npos &&
-                                  std::isupper(static_cast<unsigned char>(owner[dot + 1])) != 0;
+        std::string module = test.text("file");
+        module.resize(module.ends_with(".py") ? module.size() - 3 : 0);
+        std::ranges::replace(module, '/', '.');
+        const bool isModuleStated = !module.empty() && (owner + '.').starts_with(module + '.');
+        const auto endsInClass = [&](std::size_t dot) {
+            return isModuleStated ? owner != module
+                                  : std::isupper(static_cast<unsigned char>(owner[dot + 1])) != 0 && !owner.ends_with("_test");
+        };
+        for (std::size_t dot = 0; isOfPytest && (dot = owner.rfind('.')) != std::string::npos && endsInClass(dot);
              owner.resize(dot))
             name.insert(0, owner.substr(dot + 1) + "::");
         if (isOfPytest && !owner.empty()) {
@@ -143,15 +176,14 @@ private:
             owner += ".py";
         }
         // Under pytest, "file" is where the function is defined, which may be a base class elsewhere.
-        std::string file = isOfPytest ? owner : test.text("file", fileOfSuite.empty() ? owner : fileOfSuite);
+        std::string file = isOfPytest && !isModuleStated ? owner : test.text("file", fileOfSuite.empty() ? owner : fileOfSuite);
         if (file.empty()) file = name;
-        const Result<std::optional<double>> seconds = secondsOf(test);
-        if (!seconds) return seconds.error();
+        const std::optional<double> seconds = secondsOf(test);
         const auto isSkip = [](const XmlElement& each) { return each.name() == "skipped"; };
-        if (!*seconds && ranges::none_of(test.children(), isSkip)) untimed_.add(name);
-        files_.addTest(file, name, seconds->value_or(0));
+        if (!seconds && ranges::none_of(test.children(), isSkip)) untimed_.add(name);
+        files_.addTest(file, name, seconds.value_or(0));
         files.insert(std::move(file));
-        return seconds->value_or(0);
+        return seconds.value_or(0);
     }
 
     struct ReportTimes {
@@ -163,12 +195,14 @@ private:
     TestFiles files_;
     ToolRun run_;
     CaseTally untimed_;
+    bool hasProjects_ = false;  // of the present report
 };
 
 Status importJunitReport(std::string_view content, WorkloadDraft& draft) { return JunitReader(draft).read(content); }
 
 Status importTestDurations(std::string_view content, WorkloadDraft& draft) {
     TestFiles files;
+    files.runner = TestRunner::pytest;
     const Status done = forEachReport(content, isTestDurations, draft, [&](std::string_view report) -> Status {
         const Result<DocumentTree> tree = DocumentTree::read(report, draft.limits());
         if (!tree) return tree.error();

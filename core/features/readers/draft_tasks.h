@@ -43,6 +43,8 @@ public:
     [[nodiscard]] std::uint32_t coresOf(std::uint32_t task) const {
         return cores_[task] > 0 ? cores_[task] : assume_.cores.value_or(1);
     }
+    // In s; NaN if it is not stated.
+    [[nodiscard]] double runtimeOf(std::uint32_t task) const { return work_[task] / 1e9; }
     [[nodiscard]] std::size_t taskCount() const { return work_.size(); }
     [[nodiscard]] std::string nameOf(std::uint32_t task) const;
     // See WorkloadDraft for these three.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <map>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -50,12 +51,13 @@ std::size_t mostParentsOfEach(std::size_t tasks) {
     return std::max(kLeastPairsOfTask, kMaxPairs / std::max<std::size_t>(tasks, 1));
 }
 
-void RecordedTimes::add(TaskRecord record, std::uint32_t cores) {
+void RecordedTimes::add(TaskRecord record, std::uint32_t cores, double runtime) {
     const auto task = static_cast<std::uint32_t>(records_.size());
     const std::size_t run = run_.runOfTask.empty() ? 0 : run_.runOfTask[task];
     if (run >= tasksOfRun_.size()) tasksOfRun_.resize(run + 1);
     record.submit = std::fmin(record.submit, record.start);
     records_.push_back(record);
+    ends_.push_back(record.start + runtime > record.finish + run_.resolution + 1e-6 ? record.start + runtime : record.finish);
     widest_ = std::max(widest_, cores);
     if (!record.isTimed()) return;
     tasksOfRun_[run].push_back(task);
@@ -64,6 +66,41 @@ void RecordedTimes::add(TaskRecord record, std::uint32_t cores) {
 
 std::uint32_t RecordedTimes::peakCores() const {
     return static_cast<std::uint32_t>(std::min<std::uint64_t>(greatestOverlap(busy_).weight, UINT32_MAX));
+}
+
+std::uint32_t RecordedTimes::usableCores() const {
+    std::map<double, std::pair<std::int64_t, int>> changes;  // of the busy cores and of the queued tasks
+    for (const WeightedInterval& task : busy_) {
+        changes[task.begin].first += task.weight;
+        changes[task.end].first -= task.weight;
+    }
+    for (const TaskRecord& record : records_)
+        if (record.isTimed()) {
+            ++changes[record.submit].second;
+            --changes[record.start].second;
+        }
+    std::map<std::int64_t, double> timeAtCores;  // with a queue
+    std::int64_t busy = 0, queued = 0;
+    double before = 0, all = 0;
+    for (const auto& [time, change] : changes) {
+        if (queued > 0) {
+            timeAtCores[busy] += time - before;
+            all += time - before;
+        }
+        busy += change.first;
+        queued += change.second;
+        before = time;
+    }
+    const auto quantile = [&](double share) {
+        double sum = 0;
+        return static_cast<double>(
+            ranges::find_if(timeAtCores, [&](const auto& each) { return (sum += each.second) >= share * all; })->first);
+    };
+    const std::uint32_t peak = peakCores();
+    if (all == 0 || 2 * all < before - changes.begin()->first) return peak;
+    const double plateau = quantile(0.9);
+    return plateau < 0.9 * peak && plateau > 0.6 * peak && quantile(0.25) > 0.85 * plateau ? static_cast<std::uint32_t>(plateau)
+                                                                                           : peak;
 }
 
 double RecordedTimes::beginning() const {
@@ -102,9 +139,9 @@ RecordedTimes::Releases RecordedTimes::releases(std::optional<double> elapsed) c
         double arrival = kEndOfTime, end = -kEndOfTime;
         for (const std::uint32_t task : tasksOfRun_[run]) {
             const TaskRecord& record = records_[task];
-            active.push_back({runCount() == 1 ? record.start : record.submit, record.finish});
+            active.push_back({runCount() == 1 ? record.start : record.submit, ends_[task]});
             arrival = std::min(arrival, record.submit);
-            end = std::max(end, record.finish);
+            end = std::max(end, ends_[task]);
         }
         active.push_back({arrival, arrival});
         const double pauses = pausesOf(run);
@@ -115,6 +152,29 @@ RecordedTimes::Releases RecordedTimes::releases(std::optional<double> elapsed) c
     for (std::size_t task = 0; task < records_.size(); ++task)
         releases.ofTask.push_back(ofRun[run_.runOfTask.empty() ? 0 : run_.runOfTask[task]]);
     return releases;
+}
+
+// A task takes the slots that have been free for longest, which constrains other schedules least.
+RecordedPool RecordedTimes::useOf(const TaskPool& pool) const {
+    auto tasks = pool.tasks;
+    ranges::erase_if(tasks, [&](const auto& each) { return !(records_[each.first].finish > records_[each.first].start); });
+    stableSort(tasks, {}, [&](const auto& each) { return records_[each.first].start; });
+    std::vector<WeightedInterval> taken;
+    taken.reserve(tasks.size());
+    for (const auto& [task, weight] : tasks)
+        taken.push_back({records_[task].start, records_[task].earliestFinish(run_.resolution), weight});
+    RecordedPool used{pool.name, std::max(pool.slots, greatestOverlap(taken).weight)};
+    std::uint64_t unused = used.slotCount;
+    std::multimap<double, std::uint32_t> lastOfSlot;  // by the time at which it is free
+    for (std::size_t i = 0; i < tasks.size(); ++i) {
+        const auto [task, weight] = tasks[i];
+        const std::uint64_t fresh = std::min<std::uint64_t>(unused, weight);
+        unused -= fresh;
+        for (std::uint64_t slot = fresh; slot < weight; ++slot)
+            used.handovers.emplace(lastOfSlot.extract(lastOfSlot.begin()).mapped(), task);
+        for (std::uint32_t slot = 0; slot < weight; ++slot) lastOfSlot.emplace(taken[i].end, task);
+    }
+    return used;
 }
 
 // The pairs form an interval order. A task that had ended when another of the earlier ones was submitted is implied by that one.

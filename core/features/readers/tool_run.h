@@ -3,9 +3,12 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "core/base/message.h"
+#include "core/import/import_report.h"
 #include "core/import/recorded_run.h"
 #include "core/io/fields/function_ref.h"
 
@@ -19,6 +22,13 @@ struct TaskRecord {
     [[nodiscard]] bool isTimed() const { return finish >= start; }
     // The finish, moved forward by the rounding of a file that has this resolution (s). It stays after the start.
     [[nodiscard]] double earliestFinish(double resolution) const;
+};
+
+// Tasks of which only so many may run at once, whatever workers are free.
+struct TaskPool {
+    std::string name;
+    std::uint64_t slots = 0;                                          // 0: as many as were ever taken at once
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> tasks = {};  // each with the slots that it takes
 };
 
 // What a reader knows of the run beside the records of its tasks.
@@ -37,6 +47,11 @@ struct ToolRun {
     // Only of a tool that queues no task while all its workers are idle: the seconds that it may sleep between two tasks on one
     // worker. They are no fixed part.
     std::optional<double> longestSleep = {};
+    std::vector<TaskPool> pools = {};
+    std::string workersOption = {};  // see RecordedReplay for these four
+    std::vector<RecordedStep> steps = {};
+    std::vector<RecordedUse> uses = {};
+    Message listAdvice = {};
 };
 
 struct WeightedInterval {
@@ -59,12 +74,15 @@ public:
     // `run` must outlive it.
     explicit RecordedTimes(const ToolRun& run) : run_(run) {}
 
-    // Call it for each task, in the order of their numbers.
-    void add(TaskRecord record, std::uint32_t cores);
+    // Call it for each task, in the order of their numbers. `runtime` may exceed the time between the record's start and finish.
+    void add(TaskRecord record, std::uint32_t cores, double runtime);
 
     [[nodiscard]] std::size_t runCount() const { return tasksOfRun_.size(); }
     [[nodiscard]] std::uint32_t widestTask() const { return widest_; }
     [[nodiscard]] std::uint32_t peakCores() const;
+    // The cores that were usually all that tasks could get, as wide tasks leave gaps on nodes. The peak unless there was a queue
+    // for most of the run, and the busy cores then stayed on a plateau below the peak.
+    [[nodiscard]] std::uint32_t usableCores() const;
     // The first submission or start, or 0.
     [[nodiscard]] double beginning() const;
     // The tasks that have times.
@@ -78,12 +96,14 @@ public:
     // Pairs each task with those of its run that had ended when it was submitted, except where other pairs imply that. Returns
     // false if there were too many, so that only the last to end were taken.
     bool forEachEarlierTask(FunctionRef<void(std::uint32_t earlier, std::uint32_t task)> take) const;
+    [[nodiscard]] RecordedPool useOf(const TaskPool& pool) const;
 
 private:
     [[nodiscard]] double pausesOf(std::size_t run) const;
 
     const ToolRun& run_;
     std::vector<TaskRecord> records_;  // by task; one that is timed has a submission, which is not after its start
+    std::vector<double> ends_;         // by task: when its worker was free again
     std::vector<WeightedInterval> busy_;
     std::vector<std::vector<std::uint32_t>> tasksOfRun_;  // those that are timed
     std::uint32_t widest_ = 1;

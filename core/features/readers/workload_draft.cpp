@@ -105,7 +105,7 @@ Result<std::string> WorkloadDraft::readFile(const std::string& name) {
 
 void WorkloadDraft::replay(const ToolRun& run) {
     RecordedTimes times(run);
-    for (std::uint32_t task = 0; task < taskCount(); ++task) times.add(recordOf(task), tasks_.coresOf(task));
+    for (std::uint32_t task = 0; task < taskCount(); ++task) times.add(recordOf(task), tasks_.coresOf(task), tasks_.runtimeOf(task));
     auto [releases, pauses] = times.releases(recorded_.makespan);
     tasks_.releaseFrom(times.beginning(), std::move(releases));
     std::vector<std::uint32_t> order = times.byStart();
@@ -118,22 +118,39 @@ void WorkloadDraft::replay(const ToolRun& run) {
     if (times.runCount() == 1) tasks_.prioritise(order);
 
     RecordedReplay& replay = report_.replay.emplace();
-    const std::uint32_t workers = std::max(run.workers > 0 ? run.workers : times.peakCores(), times.widestTask());
     // Tasks of several cores keep the machines that the file names.
     const bool namesMachines = !recorded_.machines.empty() || !recorded_.hosts.empty();
     const bool isPool = times.runCount() == 1 && (times.widestTask() == 1 || !namesMachines);
+    const std::uint32_t peak = times.peakCores(), usable = isPool && times.widestTask() > 1 ? times.usableCores() : peak;
+    const std::uint32_t workers = std::max(run.workers > 0 ? run.workers : usable, times.widestTask());
+    if (run.workers == 0 && usable < peak)
+        tellAssumed(Message("up to %1 cores were busy, but tasks queued at about %2, which are taken to be all that they can use", {peak, usable}));
     replay.platform = report_.cluster && !isPool ? *report_.cluster : LoggedCluster::holding(workers, times.widestTask() == 1 ? workers : 1, false).spec();
     report_.hasMixedNodes = report_.hasMixedNodes && !isPool;
     replay.assumesWorkers = run.assumesWorkers || (run.workers == 0 && order.empty());
     replay.cores = workers;
     replay.runs = times.runCount();
     replay.hasTests = run.hasTests;
+    replay.workersOption = run.workersOption;
+    replay.steps = run.steps;
+    replay.uses = run.uses;
+    replay.listAdvice = run.listAdvice;
     tellUsualAssumption(Message("the run is replayed on %1, and tasks take as long on any number of workers", {replay.platform.text()}));
 
     if (pauses > 0)
         tellAssumed(Message("nothing was queued or running for %1, as before a retry by hand; that time is left out", {formatQuantity(pauses, Dimension::time)}));
     if (contradicted_.count() > 0)
         tellUsualAssumption(contradicted_.line(Text("%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier")));
+    for (const TaskPool& pool : run.pools) {
+        if (times.runCount() > 1 || order.empty()) {
+            tellDropped(Message("the pool '%1' is modelled only for the record of a single run", {pool.name}));
+            continue;
+        }
+        const RecordedPool& used = replay.pools.emplace_back(times.useOf(pool));
+        for (const auto& [earlier, task] : used.handovers) addEdge(earlier, task);
+        const Message line("the pool '%1' has %2 %plural{slot|slots}2, which its tasks take in the recorded order", {pool.name, used.slotCount});
+        if (!used.handovers.empty()) pool.slots > 0 ? tellRead(line) : tellAssumed(line);
+    }
     if (run.missingDependencies.empty()) return;
     if (assume_.dependencies == kNoDependencies) return tellUsualAssumption(Message("all tasks are taken to be independent"));
     if (order.empty() && taskCount() > 1)
@@ -205,8 +222,8 @@ Error WorkloadDraft::withSelfLoops(const Error& error) const {
 
 Result<ImportedWorkload> WorkloadDraft::build() {
     if (toolRun_ && !error_) replay(*toolRun_);
-    if (!assume_.split.empty() && !(toolRun_ && toolRun_->hasTests))
-        tellDropped(Message("the assumed split is not used: the file is no report of tests"));
+    if ((!assume_.split.empty() || !assume_.tests.empty()) && !(toolRun_ && toolRun_->hasTests))
+        tellDropped(Message("the assumed %select{split is|tests are}1 not used: the file is no report of tests", {assume_.split.empty()}));
     if (!assume_.dependencies.empty() && !(toolRun_ && (toolRun_->readsDependencies || (assume_.dependencies == kNoDependencies && !toolRun_->missingDependencies.empty()))))
         tellDropped(Message("the assumed dependencies are not used for this file"));
     tasks_.build(builder_, result_);

@@ -31,6 +31,19 @@ public:
         if (amount > 0 && weight > entry.weight) std::tie(entry.part.task, entry.weight) = std::pair(task, weight);
     }
 
+    // From now on, the computing of each kind is a part of its own. The graphs must outlive the ledger.
+    void splitSteps(const TaskGraph& worse, const TaskGraph& better) {
+        for (const auto& [graph, side] : {std::pair(&worse, 1), {&better, 2}})
+            for (std::size_t kind = 0; kind < graph->kindCount(); ++kind) sidesOfKind_[graph->kindName(KindId(kind))] |= side;
+    }
+
+    // `name` is that of the part unless the steps are split.
+    void addComputing(const Message& name, const TaskGraph& graph, TaskId task, double amount) {
+        const std::string_view kind = graph.kindName(graph.kind(task));
+        if (sidesOfKind_.empty()) return add(name, amount);
+        add(Message("%select{|the new step |the dropped step |}2%1", {shortStepName(kind), sidesOfKind_.at(kind)}), amount);
+    }
+
     [[nodiscard]] std::vector<GapPart> parts() const {
         constexpr std::size_t kMostParts = 5;
         std::vector<GapPart> all;
@@ -38,7 +51,7 @@ public:
             if (std::abs(entry.part.amount) > 1e-9) all.push_back(entry.part);
         stableSort(all, {}, [](const GapPart& part) { return -std::abs(part.amount); });
         for (; all.size() > kMostParts; all.pop_back())
-            all[kMostParts - 1] = {Text("all else"), all[kMostParts - 1].amount + all.back().amount};
+            all[kMostParts - 1] = {kAllElse, all[kMostParts - 1].amount + all.back().amount};
         return all;
     }
 
@@ -48,6 +61,7 @@ private:
         double weight = 0;
     };
     std::map<std::string, Entry> entries_;
+    std::map<std::string_view, int> sidesOfKind_;  // 1: only the worse run has it, 2: only the better one, 3: both
 };
 
 // A name that is only a number, as in Pegasus's DAX files, follows its kind.
@@ -104,8 +118,8 @@ void splitCriticalPaths(const Run& worse, const Run& better, GapLedger& ledger) 
                                          {cause, labelOfTask(name, kindOfTaskIn(*run, task))})
                                : Message("%select{other |}2tasks wait%select{ for a core| for data|}1", {cause, named.empty()}),
                            sign * wait, task, wait);
+            ledger.addComputing(Text("computing on the path"), *run->scenario->graph, task, sign * path.times[i].work);
         }
-        ledger.add(Text("computing on the path"), sign * path.total.work);
         ledger.add(Text("failures and recovery"), sign * path.total.failures);
         const Time after = endOfWork(*run) - (path.chain.empty() ? Time::zero() : path.chain.back().end);
         ledger.add(Text("time outside the tasks"), sign * (path.total.beforeRelease + after.seconds()));
@@ -148,15 +162,24 @@ void splitCoreTime(const Run& run, int sign, GapLedger& ledger) {
         now = time;
         demanded[demand] += change;
     }
+    double computing = 0;
     for (step = 0; step < chain.size(); ++step) {
         const TaskId task = chain[step].task;
         const std::string kind = shortStepName(kindOfTaskIn(run, task));
         const Message names[]{
-            Text("computing"), Text("cores idle while data moves"), Text("cores idle although tasks are ready"),
+            Text("cores idle while data moves"), Text("cores idle although tasks are ready"),
             graph.kindCount() > 1 ? Message("cores idle until %1 ends", {kind}) : Text("cores idle as no task is ready")};
-        for (std::size_t use = 0; use <= kDemands; ++use)
-            ledger.add(names[use], sign * seconds[step][use], task, use == computes ? 0 : seconds[step][use]);
+        for (std::size_t use = fetches; use <= kDemands; ++use)
+            ledger.add(names[use - fetches], sign * seconds[step][use], task, seconds[step][use]);
+        computing += seconds[step][computes];
     }
+    const auto coreSecondsOf = [&](std::size_t task) {
+        return (tasks[task].finish - tasks[task].start).seconds() * exactJobCores(graph, TaskId(task));
+    };
+    double all = 0;
+    for (std::size_t task = 0; task < tasks.size(); ++task) all += coreSecondsOf(task);
+    for (std::size_t task = 0; task < tasks.size() && all > 0; ++task)
+        ledger.addComputing(Text("computing"), graph, TaskId(task), sign * computing * coreSecondsOf(task) / all);
 }
 
 bool isLimitedByLoad(const Run& run) {
@@ -261,12 +284,13 @@ bool mayHaveParts(const Scenario& scenario, const std::string& metric) {
                                                metric == "missedDeadlines" || metric.ends_with("RequestTime"));
 }
 
-RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric) {
+RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric, bool bySteps) {
     assert(worse.complete() && better.complete());
     RunGap gap;
     for (const Run* run : {&worse, &better})
         if (run->detail == RecordDetail::none || !mayHaveParts(*run->scenario, metric)) return gap;
     GapLedger ledger;
+    if (bySteps) ledger.splitSteps(*worse.scenario->graph, *better.scenario->graph);
     if (metric == "cost") {
         gap = {RunGap::Kind::other, RankMetric(metric, worse.scenario.get())};
         splitBill(worse, 1, ledger);

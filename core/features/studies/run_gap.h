@@ -9,6 +9,8 @@
 
 namespace loom {
 
+inline constexpr Text kAllElse("all else");  // the name of the small parts together
+
 struct GapPart {
     Message name;
     double amount = 0;  // negative where the worse run gains
@@ -29,7 +31,8 @@ struct RunGap {
 
 bool mayHaveParts(const Scenario& scenario, const std::string& metric);
 // Both runs are complete. Their tasks are matched by name. Thread-safe.
-RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric);
+// `bySteps` splits the computing of a makespan by kinds of task, for runs whose tasks differ.
+RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric, bool bySteps = false);
 // Names the largest parts; empty if the runs are equal.
 Message gapSentence(const RunGap& gap, const std::string& nameOfWorse);
 

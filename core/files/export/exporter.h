@@ -41,6 +41,7 @@ struct ExportSource {
     ReportOptions report;
     // For `player`; it simulates, which core cannot. Null: the page has no decisions.
     RunBackground (*background)(const Run& run, const Progress& progress) = nullptr;
+    Messages (*answer)(const Run& run) = nullptr;  // for `html`, which begins with it; it simulates, too
     [[nodiscard]] bool has(ExportSubject subject) const;
 };
 // Of a whole run: what is written of its workload is an execution, with its makespan. Reads the run: linear in its records.

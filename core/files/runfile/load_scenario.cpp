@@ -73,6 +73,22 @@ std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys na
     return replay;
 }
 
+Result<ScenarioPtr> replayOfRecord(const ScenarioFile& given, ImportCache& imports) {
+    const auto* workload = std::get_if<FileReference>(&given.workload);
+    ScenarioFile file;
+    file.name = given.name;
+    file.baseFolder = given.baseFolder;
+    if (workload != nullptr) {
+        FileReference record = *workload;
+        record.assume.split.clear();
+        record.assume.tests.clear();
+        file.workload = std::move(record);
+    }
+    const std::optional<RecordedReplay> replay = followRecordedRun(file, {}, &imports);
+    if (!replay || replay->runs > 1) return failure("is not the record of one run of a build, a test suite or a pipeline");
+    return resolveScenario(std::move(file), nullptr, imports);
+}
+
 std::size_t replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports) {
     const auto* workload = std::get_if<FileReference>(&file.workload);
     if (workload == nullptr) return 0;

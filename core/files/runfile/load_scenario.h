@@ -27,6 +27,8 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* impo
 void followWorkloadFile(ScenarioFile& file, std::string_view text, ImportCache* imports = nullptr);
 // Gives a recorded run the workers and the order of its record. Returns nothing for other workloads, and if both keys are named.
 std::optional<RecordedReplay> followRecordedRun(ScenarioFile& file, NamedKeys named, ImportCache* imports);
+// The scenario's workload on its recorded workers and in its recorded order, without what the scenario changes.
+Result<ScenarioPtr> replayOfRecord(const ScenarioFile& given, ImportCache& imports);
 // Replays a log of jobs as most batch systems would, on a cluster of its own size. Returns the number of its jobs, or 0 if
 // the workload is no such log.
 std::size_t replayAsJobLog(ScenarioFile& file, NamedKeys named, ImportCache& imports);

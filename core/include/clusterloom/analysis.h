@@ -15,6 +15,7 @@ struct AnalysisOptions {
     std::string price = {};                  // of a worker for an hour: "0.48 EUR"
     unsigned threads = 0;                    // 0: one a core. The answer does not depend on it.
     Watcher watcher = {};
+    std::vector<std::string> also = {};  // the paths of further recorded runs of the same job
 };
 
 struct Analysis {

@@ -8,7 +8,7 @@
 namespace loom {
 
 inline constexpr std::uint32_t kRunFileId = 0x4C4F4F4D;  // "LOOM", SQLite's application_id
-inline constexpr std::uint32_t kRunFileVersion = 16;     // SQLite's user_version
+inline constexpr std::uint32_t kRunFileVersion = 17;     // SQLite's user_version
 // Runs are written in the oldest format that holds them, so that older versions read them.
 inline constexpr std::uint32_t kPlainRuns = 4;     // one attempt of a task at a time, on neighbouring cores of one node
 inline constexpr std::uint32_t kWithPrograms = 5;  // adds programs
@@ -23,6 +23,7 @@ inline constexpr std::uint32_t kWithServing = 13;
 inline constexpr std::uint32_t kWithSlotSharing = 14;  // adds the keys and the revised models that came after 1.8.0
 inline constexpr std::uint32_t kWithLimits = 15;       // adds accounts, QOS, GPU types and fractions of cores
 inline constexpr std::uint32_t kWithSpeedups = 16;     // adds speed-ups, set-up times and assumptions about recorded runs
+inline constexpr std::uint32_t kWithContention = 17;   // adds tasks that slow each other, smaller requests and today's tests
 
 // The key in `meta` under which a saved run has its ModelRevision, if that is later than version18.
 inline constexpr const char* kModelRevisionKey = "modelRevision";

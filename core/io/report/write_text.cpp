@@ -60,7 +60,42 @@ std::string tableText(const ReportTable& table, std::string (*clean)(const std::
            (table.whereAllRowsAre.empty() ? "--json has all" : table.whereAllRowsAre.english()) + ")\n";
 }
 
+// A word joiner keeps GitHub from making links of addresses, mentions and references, which a backslash does not.
+std::string markdownText(const std::string& text) {
+    std::string out;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        const bool beginsList = (c == '-' || c == '+' || c == '=') && i == 0;
+        if (beginsList || std::string_view("\\`*_[]<>|#~&$!").find(c) != std::string_view::npos) out += '\\';
+        out += c;
+        const bool isBeforeWord = i + 1 < text.size() && text[i + 1] != ' ';
+        if (isBeforeWord && (c == '@' || c == '#' || c == ':' || out.ends_with("www."))) out += "&NoBreak;";
+    }
+    return out;
+}
+
 }  // namespace
+
+std::string writeMarkdown(const Report& report, std::string (*clean)(const std::string&)) {
+    std::string out;
+    for (const ReportSection& section : report)
+        for (const ReportBlock& block : section.blocks) {
+            const Message& text = block.table ? block.table->caption : block.text;
+            if (const std::string line = markdownText(clean(text.english())); !line.empty())
+                out += out.empty() ? "### " + line + "\n" : "\n" + line + "\n";
+            if (!block.table) continue;
+            const std::vector<std::vector<std::string>> lines = block.table->texts(block.table->maxPrintedRows, {});
+            out += '\n';
+            for (const std::vector<std::string>& cells : lines) {
+                for (const std::string& cell : cells) out += "| " + markdownText(clean(cell)) + " ";
+                out += "|\n";
+                if (&cells != lines.data()) continue;
+                for (std::size_t c = 0; c < cells.size(); ++c) out += isColumnOfFigures(lines, c) ? "| ---: " : "| --- ";
+                out += "|\n";
+            }
+        }
+    return out;
+}
 
 bool isColumnOfFigures(const std::vector<std::vector<std::string>>& lines, std::size_t column) {
     std::size_t words = 0;

@@ -12,6 +12,9 @@ namespace loom {
 // safe to print.
 std::string writeText(const Report& report, std::string (*clean)(const std::string& text));
 
+// The same in GitHub's Markdown. No text becomes markup, a link or a mention.
+std::string writeMarkdown(const Report& report, std::string (*clean)(const std::string& text));
+
 // Whether a column of ReportTable::texts() holds figures of one kind, which are aligned right.
 bool isColumnOfFigures(const std::vector<std::vector<std::string>>& lines, std::size_t column);
 

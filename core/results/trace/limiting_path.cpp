@@ -1,6 +1,7 @@
 #include "core/results/trace/limiting_path.h"
 
 #include <algorithm>
+#include <charconv>
 #include <tuple>
 
 #include "core/base/stable_sort.h"
@@ -61,7 +62,40 @@ std::vector<StepTotal> stepsOfLongestChain(const TaskGraph& graph) {
     return timesBySteps(graph, tasks);
 }
 
-std::string shortStepName(std::string_view name) {
+Message poolSentence(const Scenario& scenario) {
+    if (!scenario.report.replay || scenario.report.replay->pools.empty()) return {};
+    const auto time = [&](TaskId task) { return referenceSeconds(*scenario.graph, task); };
+    const std::vector<TaskId> chain = criticalPath(*scenario.graph, time, [](EdgeId) { return 0.0; }).tasks;
+    for (const RecordedPool& pool : scenario.report.replay->pools)
+        for (std::size_t i = 1; i < chain.size(); ++i)
+            if (pool.handovers.contains({chain[i - 1].index(), chain[i].index()}))
+                return Message("Tasks wait for the %2 %plural{slot|slots}2 of the pool '%1', so a larger pool may help.",
+                               {pool.name, pool.slotCount});
+    return {};
+}
+
+// CMake's rules are LANGUAGE_TOOL__TARGET_CONFIGURATION, with ".2e" for a dot (cmGlobalNinjaGenerator::EncodeRuleName).
+std::string familiarStepName(std::string_view name) {
+    constexpr std::size_t kDigitsOfHash = 10;
+    const std::size_t hash = name.rfind('.');
+    if (name.starts_with("test.") && hash + kDigitsOfHash + 1 == name.size() && name.find_last_not_of("0123456789abcdef") == hash)
+        return std::string(name.substr(0, hash));
+    const std::string_view rule = name.substr(0, name.find("__"));
+    const std::size_t begin = name.find_first_not_of('_', rule.size());
+    if (begin == std::string_view::npos || !(rule.ends_with("_COMPILER") || rule.ends_with("_LINKER"))) return std::string(name);
+    std::string target(name.substr(begin));
+    for (const std::string_view ending : {"Debug", "Release", "RelWithDebInfo", "MinSizeRel", "_", "_unscanned", "_scanned"})
+        if (target.size() > ending.size() && target.ends_with(ending)) target.resize(target.size() - ending.size());
+    for (std::size_t dot = target.find('.'); dot != std::string::npos && dot + 2 < target.size(); dot = target.find('.', dot + 1))
+        if (unsigned code = 0;
+            std::from_chars(&target[dot + 1], target.data() + dot + 3, code, 16).ptr == target.data() + dot + 3)
+            target.replace(dot, 3, 1, static_cast<char>(code));
+    return target + (rule.ends_with("_LINKER") ? " (link)" : " (compile)");
+}
+
+std::string shortStepName(std::string_view given) {
+    const std::string familiar = familiarStepName(given);
+    const std::string_view name = familiar;
     constexpr std::size_t kLongestWholePath = 56, kLongestWhole = 30, kLeastKept = 6;
     const bool isTitle = name.find(' ') < name.find_first_of("/:.");  // or a command
     if (isTitle || name.size() <= (name.find('/') != std::string_view::npos ? kLongestWholePath : kLongestWhole))

@@ -40,7 +40,13 @@ std::vector<StepTotal> timesBySteps(const TaskGraph& graph, std::span<const std:
 // The same for the chain that has most work.
 std::vector<StepTotal> stepsOfLongestChain(const TaskGraph& graph);
 
-// A long name without the folders or workflows before it.
+// Names the pool of a recorded run whose slots are a link of the longest chain. Empty if there is none.
+Message poolSentence(const Scenario& scenario);
+
+// The name by which people know what a tool has encoded: "shop.elf (compile)" for a rule of CMake, and a test of dbt without its
+// hash. Any other name stays.
+std::string familiarStepName(std::string_view name);
+// A long familiar name without the folders or workflows before it.
 std::string shortStepName(std::string_view name);
 // "mostly A", "mostly A and B", or "led by A and B" if these have less than half of the time. Tasks without a kind are counted.
 Message mainSteps(std::span<const StepTotal> steps);

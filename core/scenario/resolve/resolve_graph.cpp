@@ -250,7 +250,7 @@ private:
 }  // namespace
 
 bool graphFollowsPlatform(const ScenarioFile& file) {
-    bool follows = false;
+    bool follows = !file.taskChanges.contention.steps.empty();
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
         const auto* spec = std::get_if<Spec>(&source);
         follows = follows || (spec == nullptr ? !std::holds_alternative<DescribedJob>(source)

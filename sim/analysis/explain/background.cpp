@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/scenario/failures/failures_file.h"
+#include "sim/extension/sim_feature.h"
 #include "sim/session/logged_run.h"
 
 namespace loom {
@@ -86,5 +87,7 @@ RunBackground backgroundOf(const Run& run, const Progress& progress) {
         background.withoutCrashes = std::move(before);
     return background;
 }
+
+Messages answerOf(const Run& run) { return firstAnswer(simFeatures(), &SimFeature::answerOfRun, run); }
 
 }  // namespace loom

@@ -10,6 +10,7 @@
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/scheduler_choice.h"
 #include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/verdict/shards.h"
 #include "sim/features/planning/words/sentence.h"
 #include "sim/features/planning/words/wait_report.h"
 
@@ -28,17 +29,29 @@ std::uint32_t recordedCores(const Scenario& scenario) {
     return static_cast<std::uint32_t>(std::min(cores, 1e9));
 }
 
+bool hasRecordedSize(const RunAnalysis& analysis) {
+    const Scenario& scenario = *analysis.run->scenario;
+    const std::uint32_t cores = scenario.platform->totalCores();
+    return scenario.report.replay &&
+           (scenario.report.replay->cores == cores || (analysis.record && analysis.record->cores() == cores));
+}
+
 Message recordedClause(const RunAnalysis& analysis) {
     const RecordedPoint recorded = recordedPointOf(analysis);
     if (!(recorded.time > 0)) return {};
-    const Scenario& scenario = *analysis.run->scenario;
-    if (recorded.cores == 0 || (recorded.cores == scenario.platform->totalCores() && scenario.report.replay))
-        return Message(" (recorded: %1)", {analysis.timeText(recorded.time)});
+    if (recorded.cores == 0 || hasRecordedSize(analysis)) return Message(" (recorded: %1)", {analysis.timeText(recorded.time)});
     return Message(" (recorded: %1 on %2)", {analysis.timeText(recorded.time), recorded.size});
+}
+
+Message bestCaseText(const RunAnalysis& analysis, double time, bool isBestCase) {
+    return isBestCase ? Message("at best %1", {analysis.timeText(time)}) : Message::verbatim(analysis.timeText(time));
 }
 
 ReportValue workerPointData(const WorkerPoint& point) {
     ReportValue data = ReportValue::object({{"workers", point.workers}, {"time", point.time}});
+    if (point.range) data["range"] = std::vector{point.range->first, point.range->second};
+    if (point.isBestCase) data["bestCase"] = true;
+    if (point.timeWithoutSlowdown) data["timeWithoutSlowdown"] = point.timeWithoutSlowdown;
     if (point.cost) data["cost"] = point.cost;
     if (point.timeIfIndependent) data["timeIfIndependent"] = point.timeIfIndependent;
     if (!point.keptNodes.empty()) data["keptNodes"] = point.keptNodes;
@@ -49,16 +62,18 @@ ReportValue workerPointData(const WorkerPoint& point) {
 ReportSection workersSection(const RunAnalysis& analysis) {
     ReportTable table({{"", Message("%select{workers|nodes|cores}1", {static_cast<int>(analysis.unit)})}});
     ReportRow times{analysis.limit == Bottleneck::arrivals ? Text("mean response time") : Text("time")},
-        independent{Text("if independent")}, costs{Message("cost (%1)", {analysis.currency})};
+        independent{Text("if independent")}, ranges{Text("range")}, costs{Message("cost (%1)", {analysis.currency})};
     ReportSection section;
     for (const WorkerPoint& point : analysis.curve) {
         table.columns.push_back({"", Message("%1%select{| (now)}2", {point.workers, point.workers == analysis.own.workers})});
-        times.emplace_back(analysis.timeText(point.time));
+        times.emplace_back(bestCaseText(analysis, point.time, point.isBestCase));
+        ranges.emplace_back(rangeText(analysis, point));
         independent.emplace_back(point.timeIfIndependent ? analysis.timeText(*point.timeIfIndependent) : kNoFigure);
         costs.emplace_back(point.cost ? moneyDigits(*point.cost) : kNoFigure);
         section.data["curve"].add(workerPointData(point));
     }
     table.add(std::move(times));
+    if (!analysis.contention().runs.empty()) table.add(std::move(ranges));
     if (analysis.own.timeIfIndependent) table.add(std::move(independent));
     if (analysis.own.cost) table.add(std::move(costs));
     section.table(std::move(table));
@@ -157,20 +172,15 @@ ReportSection limitSection(const RunAnalysis& analysis) {
 }
 
 Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
-    constexpr double kLeastOfClose = 0.9, kMostOfClose = 1.2;
     const Scenario& scenario = *analysis.run->scenario;
-    Messages all{Text("Task times are assumed not to change with the number of workers.")};
+    Messages all{analysis.contention().cores > 0  ? Text("Task times are assumed to grow linearly with the number of workers.")
+                 : isBestCase(scenario, HUGE_VAL) ? Text("Tasks are assumed not to slow each other; a second run on another "
+                                                         "number of workers would tell%hint{ (analyze RUN RUN)}.")
+                                                  : Text("Task times are assumed not to change with the number of workers.")};
     if (scenario.system == nullptr) all.push_back(orderSentence(scenario));
     const std::optional<RecordedReplay>& replay = scenario.report.replay;
     if (!replay || scenario.platform->totalCores() != replay->cores) return all;
     if (replay->assumesWorkers) all.push_back(Message("The number of workers is assumed%hint{; set it with --workers}."));
-    const bool isAsRecorded =
-        scenario.file.scheduler == replay->scheduler() && scenario.file.taskChanges == TaskChanges() && replay->runs == 1;
-    const double recorded = isAsRecorded ? scenario.recordedMakespan.value_or(0) : 0;
-    if (analysis.own.time < kLeastOfClose * recorded)
-        all.push_back(Message("The recorded tasks also waited for something that is not replayed, such as a queue."));
-    if (recorded > 0 && analysis.own.time > kMostOfClose * recorded)
-        all.push_back(Message("The recorded run did more at once than is replayed."));
     return all;
 }
 
@@ -181,7 +191,7 @@ ReportSection changesSection(const RunAnalysis& analysis) {
         ReportValue settings;
         for (const Setting& setting : change.settings) settings[setting.path] = setting.value;
         const double gain = analysis.own.time - change.time;
-        table.add({change.what, ReportCell(change.time, analysis.timeText(change.time)),
+        table.add({change.what, ReportCell(change.time, bestCaseText(analysis, change.time, change.isBestCase)),
                    ReportCell(gain, analysis.timeText(gain)), settings});
     }
     const Scenario& scenario = *analysis.run->scenario;
@@ -223,7 +233,19 @@ Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (!analysis.enough)
         return analysis.curve.size() > 1 ? Message("Still more would help.") : Message("This cluster has no other size.");
     const Message size = workersPhrase(analysis.enough->workers, analysis.unit);
-    if (analysis.limit != Bottleneck::load)
+    if (const std::vector<TaskContention::Record>& runs = analysis.contention().runs;
+        !runs.empty() && analysis.enough->workers > analysis.curve.back().workers)
+        return Message("The runs tell little about more than %1.", {workersPhrase(analysis.curve.back().workers, analysis.unit)});
+    if (const std::string file = longestTestFile(*analysis.run->scenario); !file.empty())
+        return Message(
+            "Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; --assume 'split=*' spreads their "
+            "tests}.",
+            {size, analysis.timeText(analysis.leastTime), shortStepName(file)});
+    if (const Message pool = analysis.limit == Bottleneck::load ? poolSentence(*analysis.run->scenario) : Message();
+        !pool.empty())
+        return joinSentences(
+            {Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)}), pool});
+    if (analysis.limit != Bottleneck::load || analysis.contention().cores > 0)
         return Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)});
     return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
                    {size, analysis.timeText(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
@@ -250,6 +272,11 @@ Message limitCaption(const RunAnalysis& analysis) {
 RecordedPoint recordedPointOf(const RunAnalysis& analysis) {
     const double time = analysis.limit == Bottleneck::arrivals ? 0 : analysis.run->scenario->recordedMakespan.value_or(0);
     const std::uint32_t cores = recordedCores(*analysis.run->scenario);
+    for (const TaskContention::Record& run : analysis.contention().runs)
+        if (run.cores == analysis.run->scenario->platform->totalCores())
+            return {run.time, run.cores, analysis.sizeOfCores(run.cores)};
+    if (analysis.record && analysis.unit == RunAnalysis::Unit::nodes)
+        return {time, analysis.record->cores(), analysis.sizeOfCores(analysis.record->cores())};
     const bool areWorkers = analysis.unit == RunAnalysis::Unit::workers;
     return {time, cores, workersPhrase(cores, areWorkers ? analysis.unit : RunAnalysis::Unit::cores)};
 }
@@ -263,7 +290,9 @@ Message analysisHeadline(const RunAnalysis& analysis) {
         return Message("On %1, the simulated mean wait is %2 and the p95 wait %3.",
                        {workers, formatDuration(waits->first), formatDuration(waits->second)});
     const Message steps = mainSteps(analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps);
-    Message time = Message::verbatim(analysis.timeText(analysis.own.time));
+    Message time = bestCaseText(analysis, analysis.own.time, analysis.own.isBestCase);
+    if (!analysis.contention().runs.empty() && analysis.own.range && !hasRecordedSize(analysis))
+        time = Message("about %1, or %2", {time, rangeText(analysis, analysis.own)});
     time += recordedClause(analysis);
     if (const std::optional<double> other = analysis.own.timeIfIndependent;
         other && analysis.timeText(*other) != analysis.timeText(analysis.own.time))
@@ -277,6 +306,35 @@ Message analysisHeadline(const RunAnalysis& analysis) {
     return {kHeadlines[static_cast<std::size_t>(analysis.limit)], {workers, time, steps}};
 }
 
+Message rangeText(const RunAnalysis& analysis, const WorkerPoint& point) {
+    if (!point.range) return Message::verbatim(kNoFigure);
+    const std::string low = formatDuration(point.range->first, 2, analysis.own.time),
+                      high = formatDuration(point.range->second, 2, analysis.own.time);
+    const bool sharesUnit = low.substr(low.find(' ') + 1) == high.substr(high.find(' ') + 1);
+    return {Text("%1 to %2", "range of times"), {sharesUnit ? low.substr(0, low.find(' ')) : low, high}};
+}
+
+Message secondSentenceOf(const RunAnalysis& analysis) {
+    constexpr double kNotableShare = 0.15;
+    const Scenario& scenario = *analysis.run->scenario;
+    Messages all{analysis.record ? analysis.record->misfitSentence() : Message()};
+    if (!analysis.contention().runs.empty())
+        all.insert(all.end(),
+                   {misfitOfPrediction(analysis.contention()), scalingSentence(scenario), slowedStepsSentence(scenario)});
+    if (analysis.limit == Bottleneck::path) all.push_back(poolSentence(scenario));
+    if (const RecordedStep* step = analysis.slowStep)
+        all.push_back(
+            Message("The step '%1' of %2 takes %3.", {step->name, shortStepName(step->task), analysis.timeText(step->seconds)}));
+    // The headline of a run that its critical path limits has named the largest step already.
+    if (const RunAnalysis::SerialStretch& serial = analysis.serial;
+        sumOfSteps(serial.steps) > kNotableShare * analysis.own.time &&
+        (analysis.isOfLoad() || serial.steps.front().name != analysis.pathSteps.front().name))
+        all.push_back(
+            Message("From %1 to %2, nearly all workers idle behind %3 %plural{task|tasks in a row}3, %4.",
+                    {analysis.timeText(serial.begin), analysis.timeText(serial.end), serial.tasks, mainSteps(serial.steps)}));
+    return joinSentences(all);
+}
+
 Report analysisReport(const RunAnalysis& analysis) {
     constexpr std::array kLimits{"path", "load", "data", "outsideTasks", "arrivals"};
     constexpr std::array kUnits{"workers", "nodes", "cores"};
@@ -287,7 +345,7 @@ Report analysisReport(const RunAnalysis& analysis) {
             "The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3",
             {roughDuration(recorded->all.total() / static_cast<double>(recorded->all.jobs)), roughDuration(recorded->all.p95),
              causesOfWaitsSentence(analysis), analysis.recordedNodes > 0, analysis.recordedNodes}));
-    head.line(analysisHeadline(analysis));
+    head.lines({analysisHeadline(analysis), secondSentenceOf(analysis)});
     head.data = ReportValue::object({{"sentence", analysisHeadline(analysis)},
                                      {"limit", kLimits[static_cast<std::size_t>(analysis.limit)]},
                                      {"metric", scenario.work.timeMetric()},
@@ -302,6 +360,7 @@ Report analysisReport(const RunAnalysis& analysis) {
         head.data.merge(ReportValue::object({{"meanWait", analysis.waits->first}, {"p95Wait", analysis.waits->second}}));
     }
     if (scenario.recordedMakespan.value_or(0) > 0) head.data["recordedMakespan"] = scenario.recordedMakespan;
+    if (analysis.record) head.data["replayedMakespan"] = analysis.record->replayed();
     if (const std::uint32_t cores = recordedCores(scenario); cores > 0) head.data["recordedCores"] = cores;
     Report report{head, workersSection(analysis), limitSection(analysis), changesSection(analysis)};
     if (analysis.recordedWaits) {  // they say more than the largest jobs do
@@ -314,6 +373,10 @@ Report analysisReport(const RunAnalysis& analysis) {
         report[2].data.merge(causes.data);
     }
     report.back().data["warnings"] = scenario.warnings;
+    if (analysis.comparison) {
+        for (ReportSection& section : std::span(report).subspan(1, 2)) section.blocks.clear();
+        report.insert(report.begin(), comparisonSection(*analysis.comparison));
+    }
     return report;
 }
 

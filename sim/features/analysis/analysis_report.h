@@ -15,6 +15,10 @@ RecordedPoint recordedPointOf(const RunAnalysis& analysis);
 
 // The time and what limits it, in one sentence.
 Message analysisHeadline(const RunAnalysis& analysis);
+// What qualifies the headline: a replay that misses its record, tasks that slow each other, or a slow step. May be empty.
+Message secondSentenceOf(const RunAnalysis& analysis);
+// "5.8 to 7.5 h".
+Message rangeText(const RunAnalysis& analysis, const WorkerPoint& point);
 // The parts of the critical path or of the load, which add up to the time.
 Message limitCaption(const RunAnalysis& analysis);
 // Which nodes the smaller sizes of the curve have. Empty where the nodes are alike.

@@ -5,18 +5,19 @@
 #include <map>
 #include <set>
 #include <tuple>
+#include <utility>
 
 #include "core/base/ranges.h"
-#include "core/base/stable_sort.h"
 #include "core/features/planning/service_level.h"
 #include "core/files/runfile/load_scenario.h"
-#include "core/io/text/text_escape.h"
 #include "core/model/graph/job_cores.h"
 #include "core/results/trace/committed_spans.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/workload/contention.h"
+#include "sim/features/analysis/improvements.h"
 #include "sim/features/analysis/variants.h"
 #include "sim/features/planning/subject/goal.h"
 
@@ -34,6 +35,46 @@ Bottleneck limitOf(const PathTimes& path, const Metrics& metrics) {
                                                                                              : Bottleneck::path;
 }
 
+// The longest time in which no more than an eighth of the cores, or one task, is busy.
+RunAnalysis::SerialStretch serialStretchOf(const RunAnalysis& analysis, const std::vector<CommittedSpan>& spans) {
+    const Scenario& scenario = *analysis.run->scenario;
+    std::map<double, double> changes;  // of the busy cores
+    for (std::size_t task = 0; task < spans.size(); ++task) {
+        if (spans[task].finish.isNever()) continue;
+        changes[spans[task].start.seconds()] += exactJobCores(*scenario.graph, TaskId(task));
+        changes[spans[task].finish.seconds()] -= exactJobCores(*scenario.graph, TaskId(task));
+    }
+    const double few = std::max(1.0, scenario.platform->totalCores() / 8.0);
+    RunAnalysis::SerialStretch longest;
+    double busy = 0, begin = changes.empty() ? 0 : changes.begin()->first;
+    for (const auto& [time, change] : changes) {
+        if (busy > few) begin = time;
+        if (time - begin > longest.end - longest.begin) longest = {begin, time};
+        busy += change;
+    }
+    std::vector<std::pair<TaskId, double>> times;
+    for (const ChainStep& step : analysis.path.chain)
+        if (const CommittedSpan& span = spans[step.task.index()]; !span.finish.isNever())
+            if (const double time = std::min(span.finish.seconds(), longest.end) - std::max(span.start.seconds(), longest.begin);
+                time > 0)
+                times.emplace_back(step.task, time);
+    longest.tasks = times.size();
+    longest.steps = timesBySteps(*scenario.graph, times);
+    return longest;
+}
+
+// The longest recorded step on the critical path, if it takes a tenth of the run.
+const RecordedStep* slowStepOf(const RunAnalysis& analysis, double makespan) {
+    const Scenario& scenario = *analysis.run->scenario;
+    if (!scenario.report.replay || !scenario.file.taskChanges.speedups.empty()) return nullptr;
+    std::set<std::string_view> onPath;
+    for (const ChainStep& step : analysis.path.chain) onPath.insert(scenario.graph->name(step.task));
+    const RecordedStep* slowest = nullptr;
+    for (const RecordedStep& step : scenario.report.replay->steps)
+        if (onPath.contains(step.task) && step.seconds > (slowest != nullptr ? slowest->seconds : makespan / 10)) slowest = &step;
+    return slowest;
+}
+
 void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
     const TaskGraph& graph = *analysis.run->scenario->graph;
     analysis.path = limitingPathOf(*analysis.run);
@@ -47,11 +88,14 @@ void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
                              (spans[task].finish - spans[task].start).seconds() * exactJobCores(graph, TaskId(task)));
     analysis.pathSteps = timesBySteps(graph, onPath);
     analysis.loadSteps = timesBySteps(graph, all);
+    for (StepTotal& step : analysis.loadSteps) step.longestSeconds /= exactJobCores(graph, step.longest);
     analysis.limit =
         analysis.run->scenario->work.arrives ? Bottleneck::arrivals : limitOf(analysis.path.total, measures.metrics());
+    constexpr std::uint32_t kLeastCoresToIdle = 4;
+    if (analysis.limit <= Bottleneck::load && analysis.run->scenario->platform->totalCores() >= kLeastCoresToIdle)
+        analysis.serial = serialStretchOf(analysis, spans);
+    analysis.slowStep = slowStepOf(analysis, measures.metrics().makespan);
 }
-
-Setting workersSetting(std::uint32_t count) { return {kClusterWorkers, std::to_string(count)}; }
 
 // The time against the number of workers.
 class WorkerCurve {
@@ -76,11 +120,21 @@ public:
         std::set<std::uint32_t> shown{own};
         for (const std::uint32_t count : {1U, own / 2, 2 * own, 4 * own, 8 * own})
             if (count > 0 && count < 2 * most) shown.insert(rounded(count));
+        // Several runs are shown at their own sizes, and up to four times the largest.
+        if (const std::vector<TaskContention::Record>& runs = analysis_.contention().runs; !runs.empty()) {
+            const auto workersOf = [&](double cores) {
+                return rounded(static_cast<std::uint32_t>(std::clamp(std::round(cores / analysis_.coresOf(1)), 1.0, 1e6)));
+            };
+            shown = {own};
+            for (const TaskContention::Record& run : runs) shown.insert(workersOf(run.cores));
+            for (const double times : {1.5, 2.0, 3.0, 4.0}) shown.insert(workersOf(times * runs.back().cores));
+        }
         std::set<std::uint32_t> first = shown;
         first.insert(rounded(most));
         if (Status done = simulate(first); !done) return done;
         if (Status done = findEnough(most < demand); !done) return done;
-        if (const std::optional<WorkerPoint>& enough = analysis_.enough) {
+        if (const std::optional<WorkerPoint>& enough = analysis_.enough;
+            enough && (analysis_.contention().runs.empty() || enough->workers <= *shown.rbegin())) {
             // One point beyond it shows that the curve is flat.
             const auto beyond = shown.upper_bound(std::max(enough->workers, own));
             shown.erase(beyond == shown.end() ? beyond : std::next(beyond), shown.end());
@@ -88,12 +142,15 @@ public:
         }
         for (const std::uint32_t count : shown)
             if (const std::optional<WorkerPoint>& point = tried_[count]) analysis_.curve.push_back(*point);
-        return addIndependentTimes();
+        for (WorkerPoint& point : analysis_.curve) addRange(point);
+        addRange(analysis_.own);
+        const Status added = addIndependentTimes();
+        return added ? addTimesWithoutSlowdown() : added;
     }
 
 private:
     [[nodiscard]] std::vector<Setting> settingsOf(std::uint32_t count) const {
-        return settingsOfSize(analysis_.run->scenario->file, *variants_.variation().cluster(nullptr), workersSetting(count));
+        return settingsOfSize(analysis_.run->scenario->file, *variants_.variation().cluster(nullptr), analysis_.settingOf(count));
     }
     [[nodiscard]] std::uint32_t rounded(std::uint32_t count) const { return (count + step_ - 1) / step_ * step_; }
 
@@ -136,6 +193,45 @@ private:
         }
     }
 
+    // Beyond one record, more workers may gain nothing. A replay that misses its record may be as far off at any size.
+    void addRange(WorkerPoint& point) const {
+        const double cores = analysis_.coresOf(point.workers);
+        const std::optional<ReplayedRecord>& record = analysis_.record;
+        point.isBestCase = isBestCase(*analysis_.run->scenario, cores);
+        if (!record || !(record->replayed() > 0)) return;
+        const double ratio = record->misfitSentence().empty() ? 1 : record->recorded() / record->replayed();
+        const double factor = analysis_.contention().runs.empty()
+                                  ? 1
+                                  : errorFactorAt(analysis_.contention(), cores / analysis_.run->scenario->requestShare);
+        point.range = {point.time * std::min(1.0, ratio) / factor,
+                       std::max(point.time * std::max(1.0, ratio) * factor, point.isBestCase ? record->recorded() : 0)};
+        for (const TaskContention::Record& run : analysis_.contention().runs)
+            if (run.cores == cores && run.time > 0 && run.simulated > 0)
+                point.range = {std::min(point.range->first, point.time * run.time / run.simulated),
+                               std::max(point.range->second, point.time * run.time / run.simulated)};
+    }
+
+    // Tasks take as long as in the smallest run where the cluster seems to be of that size.
+    Status addTimesWithoutSlowdown() {
+        const TaskContention& contention = analysis_.contention();
+        if (contention.runs.empty() || contention.steps.empty()) return Done{};
+        const double load = relativeLoad(contention, contention.runs.front().cores);
+        std::vector<AnalysisVariants::Variant> all;
+        for (const WorkerPoint& point : analysis_.curve) {
+            std::vector<Setting>& settings = all.emplace_back(AnalysisVariants::Variant{point.settings}).settings;
+            settings.insert(
+                settings.end(),
+                {{"contention.most", "0"},
+                 {"contention.cores", std::to_string(std::lround(std::max(1.0, analysis_.coresOf(point.workers) / load)))}});
+        }
+        const auto outcomes = variants_.simulate(all);
+        if (!outcomes) return outcomes.error();
+        for (std::size_t i = 0; i < all.size(); ++i)
+            if (const std::optional<AnalysisVariants::Outcome>& outcome = (*outcomes)[i])
+                analysis_.curve[i].timeWithoutSlowdown = std::min(outcome->time, analysis_.curve[i].time);
+        return Done{};
+    }
+
     Status addIndependentTimes() {
         const std::optional<RecordedReplay>& replay = analysis_.run->scenario->report.replay;
         if (!replay || replay->missingDependencies.empty()) return Done{};
@@ -158,58 +254,6 @@ private:
     std::map<std::uint32_t, std::optional<WorkerPoint>> tried_;
 };
 
-std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
-    constexpr std::size_t kTriedSteps = 3;
-    const Scenario& scenario = *analysis.run->scenario;
-    std::vector<Improvement> changes;
-    const std::uint32_t own = analysis.own.workers, enough = analysis.enough ? analysis.enough->workers : UINT32_MAX;
-    if (const std::uint32_t more = std::min(2 * own, enough); more > own)
-        changes.push_back(changeOfWorkers({.workers = more, .settings = {workersSetting(more)}}, analysis.unit));
-    if (scenario.system != nullptr || analysis.recordedWaits) return changes;
-    // The step that has most work may help even if it is not on the path, whose tasks wait for it to free a core.
-    std::vector<std::string> names;
-    for (const auto& [steps, most] : {std::pair(&analysis.pathSteps, analysis.isOfLoad() ? 1 : kTriedSteps),
-                                      {&analysis.loadSteps, analysis.isOfLoad() ? kTriedSteps : 1}})
-        for (const StepTotal& step : std::span(*steps).first(std::min(steps->size(), most)))
-            if (ranges::count(names, step.name) == 0) names.push_back(step.name);
-    const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {
-        changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step});
-    };
-    for (const std::string& name : names)
-        addOfStep(Text("Make %1 twice as fast"), name, {"speedups.+", "{\"tasks\":" + jsonText(name) + ",\"factor\":2}"});
-    if (scenario.report.replay && scenario.report.replay->hasTests && !analysis.loadSteps.empty()) {
-        const std::string file(scenario.graph->kindName(
-            scenario.graph->kind(std::ranges::max(analysis.loadSteps, {}, &StepTotal::longestSeconds).longest)));
-        addOfStep(Text("Split %1 into its tests"), file, {"workload.assume.split.+", jsonText(file)});
-    }
-    if (analysis.limit == Bottleneck::arrivals) return changes;
-    // HEFT also keeps tasks near their data, but only a workflow system could follow its plan.
-    const char* order = scenario.graph->dataCount() > 0 ? "heft" : "priority-queue";
-    changes.push_back({Message("Start the longest %select{chains|tasks}1 first (%2)", {scenario.graph->edgeCount() == 0, order}),
-                       {{"scheduler", order}}});
-    return changes;
-}
-
-Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
-    constexpr double kLeastGain = 0.005;
-    constexpr std::size_t kShownChanges = 3;
-    std::vector<Improvement> changes = possibleChanges(analysis);
-    std::vector<AnalysisVariants::Variant> all;
-    all.reserve(changes.size());
-    for (const Improvement& change : changes) all.push_back({change.settings});
-    const auto outcomes = variants.simulate(all);
-    if (!outcomes) return outcomes.error();
-    for (std::size_t i = 0; i < changes.size(); ++i)
-        if (const std::optional<AnalysisVariants::Outcome>& outcome = (*outcomes)[i];
-            outcome && outcome->time < (1 - kLeastGain) * analysis.own.time) {
-            changes[i].time = outcome->time;
-            analysis.changes.push_back(std::move(changes[i]));
-        }
-    stableSort(analysis.changes, [](const Improvement& a, const Improvement& b) { return a.time < b.time; });
-    analysis.changes.resize(std::min(analysis.changes.size(), kShownChanges));
-    return Done{};
-}
-
 }  // namespace
 
 Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit) {
@@ -217,12 +261,23 @@ Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit) {
                    {count, static_cast<int>(unit)});
 }
 
-Improvement changeOfWorkers(const WorkerPoint& point, RunAnalysis::Unit unit) {
-    const Message size = workersPhrase(point.workers, unit);
-    return {Message("Use %1", {point.keptNodes.empty() ? size : Message("%1 (%2)", {size, point.keptNodes})}),
+Message RunAnalysis::sizeOfCores(std::uint32_t cores) const {
+    const double workers = cores / coresOf(1);
+    return workers == std::round(workers) ? workersPhrase(static_cast<std::uint32_t>(workers), unit)
+                                          : workersPhrase(cores, Unit::cores);
+}
+
+Improvement changeOfWorkers(const WorkerPoint& point, const RunAnalysis& analysis) {
+    const Scenario& scenario = *analysis.run->scenario;
+    const Message size = workersPhrase(point.workers, analysis.unit);
+    const std::string option =
+        scenario.report.replay && analysis.unit == RunAnalysis::Unit::workers ? scenario.report.replay->workersOption : "";
+    const Message detail = option.empty() ? point.keptNodes : Message::verbatim(option + " " + std::to_string(point.workers));
+    return {Message("Use %1", {detail.empty() ? size : Message("%1 (%2)", {size, detail})}),
             point.settings,
             {},
-            point.time};
+            point.time,
+            isBestCase(scenario, analysis.coresOf(point.workers))};
 }
 
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,
@@ -246,7 +301,13 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     const Result<MeasuredCluster>& cluster = variants.variation().cluster(imports.get());
     if (!cluster) return cluster.error();
     const ClusterMeasures& size = cluster->measures;
-    analysis.unit = size.workersAreCores()                       ? RunAnalysis::Unit::cores
+    analysis.record = replayedRecordOf(*scenario, *imports, progress);
+    // One of several recorded nodes stays a node.
+    const Platform* recorded = analysis.record ? analysis.record->replay->scenario->platform.get() : nullptr;
+    const bool countsCores = size.workersAreCores() && (recorded == nullptr || recorded->nodeCount() == 1 ||
+                                                        recorded->nodeCount() == recorded->totalCores());
+    analysis.sizePath = size.workersAreCores() && !countsCores ? kClusterNodes : kClusterWorkers;
+    analysis.unit = countsCores                                  ? RunAnalysis::Unit::cores
                     : scenario->report.replay && size.cores == 1 ? RunAnalysis::Unit::workers
                                                                  : RunAnalysis::Unit::nodes;
 
@@ -265,8 +326,8 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
         if (scenario->recorded) analysis.recordedWaits = waitSplitOf(request.past ? request.past : scenario, *imports);
         analysis.recordedNodes = request.past ? request.past->platform->nodeCount() : 0;
     }
-    WorkerCurve curve(analysis, variants, size.workersAreCores() ? 1 : size.nodeStep, price);
-    analysis.own = curve.pointOf(size.workers(), *outcome);
+    WorkerCurve curve(analysis, variants, countsCores ? 1 : size.nodeStep, price);
+    analysis.own = curve.pointOf(countsCores ? size.cores : size.nodes, *outcome);
     if (const Status traced = curve.trace(); !traced) return traced.error();
     if (const Status found = findChanges(analysis, variants); !found) return found.error();
     return analysis;
@@ -276,6 +337,16 @@ Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, c
     Overrides& overrides = request.overrides;
     if (!overrides.imports) overrides.imports = input.imports ? input.imports : std::make_shared<ImportCache>();
     overrides.keepsFastestNodes = true;
+    std::optional<RunComparison> comparison;
+    if (!request.also.empty()) {
+        Result<JoinedRuns> joined = joinRuns(std::move(input), request.also, overrides, caller, progress);
+        if (!joined) return joined.error();
+        input = std::move(joined->input);
+        if (joined->contention.empty())
+            comparison = compareRecords(joined->records);
+        else
+            overrides.settings.insert(overrides.settings.begin(), joined->contention);
+    }
     if (input.letsStudyChoose(overrides)) scheduleAsTasksCome(*input.file);
     const std::string path = input.path;
     const auto isSize = [](const std::string& word) { return word.starts_with("cluster."); };
@@ -286,7 +357,9 @@ Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, c
         if (const Result<ScenarioPtr> whole = resolveInput(std::move(input), past, none, {.warn = [](const Message&) {}}))
             request.past = *whole;
     Result<RunAnalysis> analysis = analyzeScenario(*scenario, request, caller, progress);
-    return analysis ? std::move(analysis) : analysis.error().in(path);
+    if (!analysis) return analysis.error().in(path);
+    analysis->comparison = std::move(comparison);
+    return analysis;
 }
 
 }  // namespace loom

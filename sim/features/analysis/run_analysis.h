@@ -11,6 +11,7 @@
 #include "core/base/units.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/scenario/variation.h"
+#include "sim/features/analysis/run_comparison.h"
 #include "sim/features/planning/subject/waits/wait_causes.h"
 #include "sim/session/overrides.h"
 
@@ -18,10 +19,11 @@ namespace loom {
 
 struct AnalysisRequest {
     Overrides overrides = {};
-    std::string price = {};  // of a worker for an hour, unless the scenario has prices; may be empty
-    unsigned threads = 0;    // 0: one for each core
-    RunPtr run = {};         // of the scenario, if it has been simulated already
-    ScenarioPtr past = {};   // on the cluster that its log recorded, if the scenario has another
+    std::string price = {};              // of a worker for an hour, unless the scenario has prices; may be empty
+    unsigned threads = 0;                // 0: one for each core
+    RunPtr run = {};                     // of the scenario, if it has been simulated already
+    ScenarioPtr past = {};               // on the cluster that its log recorded, if the scenario has another
+    std::vector<std::string> also = {};  // the records of further runs of the same job
 };
 
 // Times are in seconds. They are makespans, or mean response times where tasks arrive over time.
@@ -29,10 +31,13 @@ struct WorkerPoint {
     std::uint32_t workers = 0;
     double time = 0;
     std::optional<double> cost = {};
-    std::optional<double> timeIfIndependent = {};  // where the dependencies are assumed
-    std::vector<Setting> settings = {};            // give the analyzed scenario this size
-    Message keptNodes = {};                        // see keptNodesPhrase()
-    bool movesFailures = false;                    // a stated crash happens to another node
+    std::optional<double> timeIfIndependent = {};         // where the dependencies are assumed
+    std::vector<Setting> settings = {};                   // give the analyzed scenario this size
+    Message keptNodes = {};                               // see keptNodesPhrase()
+    bool movesFailures = false;                           // a stated crash happens to another node
+    bool isBestCase = false;                              // see isBestCase()
+    std::optional<std::pair<double, double>> range = {};  // of the real time, where records tell it
+    std::optional<double> timeWithoutSlowdown = {};       // if tasks took as long as in the smallest of several runs
 };
 
 struct Improvement {
@@ -40,15 +45,23 @@ struct Improvement {
     std::vector<Setting> settings;  // make it in the analyzed scenario
     std::string step = {};          // which it concerns, and whose name is then the argument of `what`; may be empty
     double time = 0;
+    bool isBestCase = false;
 };
 
 enum class Bottleneck : std::uint8_t { path, load, data, outside, arrivals };
 
 struct RunAnalysis {
     enum class Unit : std::uint8_t { workers, nodes, cores };
+    // A time in which nearly all cores idle, and the work of the critical path in it.
+    struct SerialStretch {
+        double begin = 0, end = 0;  // s
+        std::size_t tasks = 0;
+        std::vector<StepTotal> steps = {};
+    };
 
     RunPtr run = {};
     Unit unit = Unit::nodes;
+    const char* sizePath = nullptr;  // the setting that counts in that unit
     WorkerPoint own = {};
     std::string currency = {};
     Bottleneck limit = Bottleneck::path;
@@ -64,6 +77,18 @@ struct RunAnalysis {
     WaitSplitPtr recordedWaits = {};
     std::size_t recordedNodes = 0;  // of the log, if another cluster is analysed
 
+    std::optional<ReplayedRecord> record = {};
+    std::optional<RunComparison> comparison = {};  // of several runs on the same workers
+    SerialStretch serial = {};
+    const RecordedStep* slowStep = nullptr;  // of the run's scenario; it takes much of a task on the critical path
+
+    [[nodiscard]] const TaskContention& contention() const { return run->scenario->file.taskChanges.contention; }
+    [[nodiscard]] double coresOf(std::uint32_t workers) const {
+        return 1.0 * workers * run->scenario->platform->totalCores() / own.workers;
+    }
+    [[nodiscard]] Setting settingOf(std::uint32_t workers) const { return {sizePath, std::to_string(workers)}; }
+    // "4 nodes", or cores where they make no whole number of workers.
+    [[nodiscard]] Message sizeOfCores(std::uint32_t cores) const;
     // In the unit of the run's own time.
     [[nodiscard]] std::string timeText(double seconds) const { return formatDuration(seconds, 3, own.time); }
     [[nodiscard]] bool isOfLoad() const { return limit == Bottleneck::load || limit == Bottleneck::arrivals; }
@@ -71,8 +96,8 @@ struct RunAnalysis {
 
 // "8 workers".
 Message workersPhrase(std::uint32_t count, RunAnalysis::Unit unit);
-// "Use 8 workers".
-Improvement changeOfWorkers(const WorkerPoint& point, RunAnalysis::Unit unit);
+// "Use 8 workers (ninja -j 8)".
+Improvement changeOfWorkers(const WorkerPoint& point, const RunAnalysis& analysis);
 
 // Simulates the scenario about twenty times. The overrides are not applied, but the files that they have read are used.
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,

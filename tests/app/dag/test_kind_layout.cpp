@@ -87,8 +87,9 @@ private slots:
                                          {"main.cpp.obj", "main.cpp.obj"},
                                          {"RNASEQ.ALIGN_STAR.STAR_ALIGN_54", "STAR_ALIGN_54"},
                                          {"FLOW:QC:FASTQC (a/b)", "FASTQC (a/b)"},
-                                         {"test.shop.not_null_id.f80fb20aad", "not_null_id.f80fb20aad"},
-                                         {"C_COMPILER____idf_lwip_", "idf_lwip compiler"},
+                                         {"test.shop.not_null_id.f80fb20aad", "not_null_id"},
+                                         {"C_COMPILER____idf_lwip_", "idf_lwip (compile)"},
+                                         {"CXX_EXECUTABLE_LINKER__shop.2eelf_Release", "shop.elf (link)"},
                                          {"read I/O", "read I/O"},
                                          {"map/3", "map/3"}})
             QCOMPARE(picture::lastPartOfName(name), part);

@@ -102,7 +102,7 @@ private slots:
         type("planGoals", "max(wiat) < 1 h");
         QVERIFY(page_->findChild<QLabel*>("planMistakes")->text().contains("did you mean 'max(wait)'"));
         type("planGoals", "makespan = 1 s");
-        QVERIFY2(said().startsWith("No size up to 28 nodes can finish"), qPrintable(said()));
+        QVERIFY2(said().startsWith("No size up to 24 nodes can finish"), qPrintable(said()));
         QVERIFY(evidence().detail.startsWith("The limit is the longest chain of tasks"));
         type("planGoals", "cost <= 6 EUR");
         QTest::keyClick(page_->findChild<QComboBox*>("planMinimise"), Qt::Key_Down);

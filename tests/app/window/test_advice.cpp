@@ -50,6 +50,31 @@ private slots:
         QVERIFY(child<QComboBox>("sceneCombo")->findText("Throughput") >= 0);
     }
 
+    // Eight tasks take 10 s each on two workers, and 12 s on four.
+    void twoRunsOpenTogetherAndShowTheirScaling() {
+        QStringList paths;
+        for (const auto& [workers, seconds] : {std::pair(2, 10), {4, 12}}) {
+            QString log = "# ninja log v5\n";
+            for (int task = 0, start = 0; task < 8; start = ++task / workers * seconds)
+                log += QString("%1\t%2\t0\tf%3.o\t%3\n").arg(1000 * start).arg(1000 * (start + seconds)).arg(task);
+            paths << write(QString("on%1.ninja_log").arg(workers), log.toUtf8());
+        }
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths(paths);
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        QTRY_COMPARE_WITH_TIMEOUT(window_->page().sentence().text,
+                                  "2 times the cores made the recorded run 1.7 times as fast: tasks slow each other.",
+                                  test::kHangTimeout);
+        QCOMPARE(window_->page().viewsInSight().join(' '), "advice");
+        QCOMPARE(makespan(), 24);
+    }
+
+    void aLongNoticeCoversNoPartOfThePage() {
+        emit studio().notice(QString("Something has happened. ").repeated(20));
+        const auto* bar = child<QWidget>("messageBar");
+        QTRY_VERIFY(window_->page().mapTo(&*window_, QPoint(0, window_->page().height())).y() <= bar->y());
+    }
+
     void theTimelineBeginsWithThePathAndItsWaits() {
         QCOMPARE(barsOfPath(), QStringList({"runs: 2 s", "waiting for a core: 10 s", "runs: 10 s", "runs: 1 s"}));
         child<QAction>("criticalPath")->trigger();

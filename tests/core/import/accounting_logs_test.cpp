@@ -132,7 +132,7 @@ TEST(AccountingLogs, AirflowAsTableAndJson) {
     const auto table = detectedLog(corpusText("jobLog/airflow.csv"));
     ASSERT_EQ(jobsOf(table), "extract@1800+600x1 clean@1800+300x1");  // no task ran for half an hour
     EXPECT_EQ(table->recordedMakespan(), 2700);
-    EXPECT_TRUE(says(table->warnings, "these keys are not modelled and are ignored: pool"));
+    EXPECT_EQ(table->report.replay->pools.size(), 1U);
     EXPECT_EQ(jobsOf(detectedLog(R"({"task_instances": [{"task_id": "a", "dag_id": "d", "queued_when": "2026-03-02T08:00:00Z",
         "start_date": "2026-03-02T08:00:05Z", "end_date": "2026-03-02T08:01:05Z"}]})")),
               "a@5+60x1");

@@ -176,11 +176,11 @@ TEST_F(RecordedFiles, ASuiteKeepsItsInheritedTests) {
     EXPECT_EQ(jobsOf(open("a.xml")), "A@0+10x1");
 }
 
-TEST_F(RecordedFiles, AFileThatIsLongerThanItsRunIsNamed) {
+TEST_F(RecordedFiles, AFileThatIsLongerThanItsRunIsSpread) {
     write("a.xml", quoted("<testsuite name='pytest' time='10'><testcase classname='a' name='x' time='9'/>"
                           "<testcase classname='a' name='y' time='9'/></testsuite>"));
     EXPECT_EQ(replayOf(open("a.xml")).cores, 2U);
-    EXPECT_TRUE(says(open("a.xml")->warnings, "1 file is kept whole"));
+    EXPECT_EQ(jobsOf(open("a.xml")), "a.py::x@0+9x1 a.py::y@0+9x1");
 }
 
 TEST_F(RecordedFiles, TestsOfPytestCountByFileUnlessSplit) {
@@ -207,7 +207,7 @@ TEST_F(RecordedFiles, AFolderOfReportsCountsEachTestOnceAndEachSuiteWithItsSetUp
     EXPECT_TRUE(says(tests->warnings, "1 test is in several reports"));
     EXPECT_TRUE(says(tests->warnings, "1 file of the folder is no report"));
     write("b/TEST-B.xml", quoted("<testsuite name='B'>\n<testcase name='x' time='long'/></testsuite>"));
-    EXPECT_THAT(jobsOf(open("")), testing::ContainsRegex("TEST-B.xml:2:.*'long' is no number of seconds"));
+    EXPECT_TRUE(says(open("")->warnings, "1 test has no readable time and counts as 0 s"));
 }
 
 TEST_F(RecordedFiles, DurationsOfPytestSplitHaveTwoForms) {
@@ -330,7 +330,7 @@ TEST(RecordedOrder, HasOnlyThePairsThatNoOthersImply) {
     const ToolRun run;
     RecordedTimes times(run);
     for (const auto& [start, finish] : {std::pair(0.0, 1.0), {1, 2}, {0, 3}, {2, 4}, {3, 5}})
-        times.add({.start = start, .finish = finish}, 1);
+        times.add({.start = start, .finish = finish}, 1, finish - start);
     std::set<std::pair<std::uint32_t, std::uint32_t>> pairs;
     EXPECT_TRUE(times.forEachEarlierTask([&](std::uint32_t earlier, std::uint32_t task) { pairs.emplace(earlier, task); }));
     EXPECT_EQ(pairs, (std::set<std::pair<std::uint32_t, std::uint32_t>>{{0, 1}, {1, 3}, {1, 4}, {2, 4}}));

@@ -140,6 +140,7 @@ int convert(const ConvertOptions& options) {
     if (!source) return reportError(source.error().in(options.input));
     source->table = options.table;
     source->background = backgroundOf;
+    source->answer = answerOf;
     const Result<Language> language = parseReportLanguage(options.language);
     if (!language) return reportError(language.error());
     source->report = {*language, programVersion(), options.command};

@@ -35,7 +35,7 @@ ReportOptions keptPageOptions(const Run& run, const KeptFiles& files) {
 Status keepTrace(const Run& run, const std::string& path, const KeptFiles&) { return writeChromeTrace(run, path); }
 
 Status keepReport(const Run& run, const std::string& path, const KeptFiles& files) {
-    return writeFileAtomically(path, writeReport(fitToHandOn(run), keptPageOptions(run, files)));
+    return writeFileAtomically(path, writeReport(fitToHandOn(run), keptPageOptions(run, files), answerOf(run)));
 }
 
 Status keepPlayer(const Run& run, const std::string& path, const KeptFiles& files) {

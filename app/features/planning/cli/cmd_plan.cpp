@@ -44,7 +44,7 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
     const ScenarioFile& file = scenario->file;
     if (options.goals.empty() && options.minimise.empty() && file.plan.empty() && file.billing.prices.empty())
         warnOfUnused("--power", "the question has no goal on energy, and no price of electricity");
-    if (!options.also.empty() && (options.keep || !options.keepAs.empty()))
+    if (!options.also.empty() && !scenario->report.isOfOneRun() && (options.keep || !options.keepAs.empty()))
         reportWarning(Message("the logs of --also are not kept; give them again to get the same answer"));
     CommandPlanHost host(options);
     ClusterStudy study{.input = input};
@@ -159,7 +159,8 @@ CommandAction declarePlan(CLI::App& command) {
     addText(command, "--fit-share", options.fitShare, "share of the jobs used for the fit (default: 50 %)")->needs(fit);
     addList(command, "--fit-fixed", options.fitFixed, "a path that the fit leaves as it is, such as cluster.nodes; repeatable")
         ->needs(fit);
-    addList(command, "--also", options.also, "a further Spark log of the same job, on another number of executors; repeatable");
+    addList(command, "--also", options.also,
+            "a further recorded run or Spark log of the same job, on another number of workers; repeatable");
     command.add_flag("--keep", options.keep, "write question and answer into the scenario");
     command.add_option("--keep-as", options.keepAs, "write the scenario with question and answer to this file")
         ->transform(outputFile());

@@ -62,7 +62,8 @@ Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file)
     if (!std::filesystem::is_regular_file(options.input.name, failed) || isWorkloadAlone(file, options.input.name) ||
         std::filesystem::path(options.input.name).extension() != ".json")
         return failure("--keep: the input is not a scenario file; --keep-as FILE writes one");
-    if (!options.input.optionWords().empty() || options.input.overrides.seed || options.fit || !options.serving.empty())
+    if (!options.input.optionWords().empty() || options.input.overrides.seed || options.fit ||
+        (!options.also.empty() && !file.system) || !options.serving.empty())
         return failure("--keep: the options change the scenario; --keep-as FILE writes it with the answer");
     return Done{};
 }
@@ -71,7 +72,7 @@ Status keepPlan(const PlanCommandOptions& options, ScenarioFile file) {
     if ((!options.keep && options.keepAs.empty()) || !isFirstRank()) return Done{};
     file.plan["version"] = programVersion();
     const std::string path = options.keepAs.empty() ? options.input.name : options.keepAs;
-    Status saved = saveScenarioFile(file, path);
+    Status saved = saveScenarioFile(withRelativePaths(std::move(file)), path);
     if (saved && options.printsText()) std::printf("\nQuestion and answer are kept in %s.\n", oneLine(path).c_str());
     return saved;
 }

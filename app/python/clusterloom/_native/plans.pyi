@@ -42,5 +42,5 @@ def plan(scenario: Scenario, schedulers: Mapping[str, Callable[[], object]], opt
          progress: Optional[Callable[[str, int, int], object]]) -> Answer: ...
 
 
-def analyze(scenario: Scenario, schedulers: Mapping[str, Callable[[], object]], settings: list[str], price: str,
+def analyze(scenario: Scenario, schedulers: Mapping[str, Callable[[], object]], settings: list[str], price: str, also: list[str],
             progress: Optional[Callable[[str, int, int], object]]) -> tuple[str, str, list[str]]: ...

@@ -62,7 +62,8 @@ Result<Exported> platformXml(const ExportSource& source) {
 Status chrome(const ExportSource& source, const std::string& path, Progress&) { return writeChromeTrace(*source.run, path); }
 Result<Exported> paje(const ExportSource& source) { return Exported{writePaje(*source.run), {}}; }
 Result<Exported> html(const ExportSource& source) {
-    return Exported{writeReport(fitToHandOn(*source.run), fitToHandOn(source.report, *source.run)), {}};
+    const Messages answer = source.answer != nullptr ? source.answer(*source.run) : Messages();
+    return Exported{writeReport(fitToHandOn(*source.run), fitToHandOn(source.report, *source.run), answer), {}};
 }
 Status player(const ExportSource& source, const std::string& path, Progress& progress) {
     const RunBackground background = source.background != nullptr ? source.background(*source.run, progress) : RunBackground{};

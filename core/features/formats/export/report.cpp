@@ -75,7 +75,7 @@ std::string reportBody(const ReportView& view) {
 
 }  // namespace
 
-std::string writeReport(const Run& run, const ReportOptions& options) {
+std::string writeReport(const Run& run, const ReportOptions& options, const Messages& answer) {
     const ReportView view(run, options.language);
     const std::string given = wordsIn(run.scenario->file, view.say(Text("en")).substr(0, 2)).name;
     const std::string name = given.empty() ? view.say(Text("Run report")) : given;
@@ -84,6 +84,7 @@ std::string writeReport(const Run& run, const ReportOptions& options) {
                       xmlText(view.say(Message("%1: %2", {view.say(Text("Run report")), name}))) + "</title>\n<style>" + kStyle +
                       "</style></head><body>\n<h1>" + xmlText(name) + "</h1>\n<p class=\"sub\">" + xmlText(subtitle(view)) +
                       "</p>\n";
+    if (const Message lead = joinSentences(answer); !lead.empty()) out += "<p><strong>" + xmlText(view.say(lead)) + "</strong></p>\n";
     out += reportBody(view) + sectionHtml(view, scenarioSummarySection(view)) + reproduceHtml(view, options);
     return out + "</body></html>\n";
 }

@@ -10,7 +10,7 @@
 namespace loom {
 
 // The whole document, UTF-8. Tables are bounded and say what they leave out; runs of more than 2,000 attempts are drawn as
-// how busy each node or group of nodes was.
-std::string writeReport(const Run& run, const ReportOptions& options);
+// how busy each node or group of nodes was. The sentences of `answer` come first.
+std::string writeReport(const Run& run, const ReportOptions& options, const Messages& answer = {});
 
 }  // namespace loom

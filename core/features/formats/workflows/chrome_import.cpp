@@ -35,9 +35,10 @@ public:
     [[nodiscard]] SliceRole roleOf(std::uint32_t category, std::string_view name) const;
     // Whether a slice inside another of its thread is part of it. This is false for Ray's asynchronous actors.
     [[nodiscard]] bool nests() const { return program_ != Program::ray; }
+    [[nodiscard]] const char* workersOption() const { return program_ == Program::bazel ? "bazel --jobs" : ""; }
 
 private:
-    enum class Program : std::uint8_t { any, ray, pytorch };
+    enum class Program : std::uint8_t { any, ray, pytorch, bazel };
     struct Row {
         SliceRole role = SliceRole::work;
         bool mayWait = false;  // the slice's name decides whether it is a wait
@@ -68,11 +69,16 @@ constexpr std::string_view kPytorchLabels[] = {"python_function", "user_annotati
 constexpr std::string_view kPytorchIdle[] = {
     "Trace", "overhead", "cuda_sync", "cuda_event", "cuda_profiler_range", "external_correlation"};
 
+// ProfilerTask.ACTION in Bazel's profiler/ProfilerTask.java. Its other slices are phases, waits and parts of actions.
+constexpr std::string_view kBazelAction = "action processing";
+
 ChromeDialect::ChromeDialect(const TextTable& categories) {
     for (std::uint32_t c = 0; c < categories.size(); ++c) {
         const std::string category = categories.text(c);
         if (category.starts_with("task:") || isAmong(kRay, category))
             program_ = Program::ray;
+        else if (category == kBazelAction)
+            program_ = Program::bazel;
         else if (program_ == Program::any && isAmong(kPytorch, category))
             program_ = Program::pytorch;
     }
@@ -81,6 +87,7 @@ ChromeDialect::ChromeDialect(const TextTable& categories) {
 
 ChromeDialect::Row ChromeDialect::rowOf(std::string_view category) const {
     if (program_ == Program::ray) return {isRayTask(category) ? SliceRole::work : SliceRole::idle};
+    if (program_ == Program::bazel) return {category == kBazelAction ? SliceRole::work : SliceRole::idle};
     if (program_ == Program::any) return {};
     if (isAmong(kPytorchLabels, category)) return {SliceRole::label};
     if (isAmong(kPytorchIdle, category)) return {SliceRole::idle};
@@ -106,7 +113,7 @@ public:
         addTasks();
         if (!draft_.failed()) addArrows();
         say();
-        ToolRun run{.resolution = 1e-8};  // sums of microseconds are not exact
+        ToolRun run{.resolution = 1e-8, .workersOption = dialect_.workersOption()};  // sums of microseconds are not exact
         if (trace_.arrows.empty()) run.missingDependencies = Text("flow events would state them, or a table with the column 'depends on'");
         draft_.replayAs(std::move(run));
         return Done{};

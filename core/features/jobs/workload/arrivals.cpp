@@ -11,12 +11,30 @@
 namespace loom {
 namespace {
 
+double meanGapOfArrivals(const Params& params) {
+    const double offered = params.number("load") * static_cast<double>(params.integer("servers")) * params.number("speed");
+    return params.has("gap") ? params.number("gap") : params.number("work") / offered;
+}
+
+std::optional<ArrivalProcess> processOfArrivals(const Params& params) {
+    const double work = params.number("work"), spread = params.number("spread");
+    const std::string& gaps = params.text("gaps");
+    return ArrivalProcess{
+        meanGapOfArrivals(params),
+        work,
+        params.number("cores"),
+        0,
+        [work, sizes = UnitDistribution(params.text("sizes"), spread)](double share) { return work * sizes.quantile(share); },
+        gaps == "exponential" ? 1
+        : gaps == "fixed"     ? 0
+        : gaps == "uniform"   ? 1.0 / 3
+                              : spread * spread};
+}
+
 // Gap and size of every job have a stream each, so no parameter changes another's draws.
 Result<TaskGraph> buildArrivals(const Params& params, std::uint64_t seed) {
     const auto tasks = static_cast<std::size_t>(params.integer("tasks"));
-    const double work = params.number("work");
-    const double offered = params.number("load") * static_cast<double>(params.integer("servers")) * params.number("speed");
-    const double gap = params.has("gap") ? params.number("gap") : work / offered;
+    const double work = params.number("work"), gap = meanGapOfArrivals(params);
     const UnitDistribution gaps(params.text("gaps"), params.number("spread")),
         sizes(params.text("sizes"), params.number("spread"));
 
@@ -72,7 +90,8 @@ Generator arrivalsGenerator() {
                                    "standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution"),
                        integerParam("cores", "1", 1, 1e6, "cores that a job takes")}},
             .build = buildArrivals,
-            .warnings = unusedArrivalSpread};
+            .warnings = unusedArrivalSpread,
+            .arrivals = processOfArrivals};
 }
 
 }  // namespace loom

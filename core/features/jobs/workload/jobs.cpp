@@ -143,11 +143,20 @@ std::optional<ArrivalProcess> arrivalsOfDrawnJobs(const Params& params) {
     if (!widths || !times) return std::nullopt;
     const Result<JobPace> pace = paceOfJobs(params, *widths, *times);
     if (!pace) return std::nullopt;
-    return ArrivalProcess{pace->gap, times->mean(pace->scale) * params.number("speed"), widths->mean(),
+    const double daily = params.number("daily"), weekend = params.number("weekend");
+    return ArrivalProcess{pace->gap,
+                          times->mean(pace->scale) * params.number("speed"),
+                          widths->mean(),
                           params.has("span") ? params.number("span") : 0,
                           [times = *times, scale = pace->scale, speed = params.number("speed")](double share) {
                               return times.quantile(share, scale) * speed;
-                          }};
+                          },
+                          2 * params.number("burst") - 1,
+                          (weekend != 1 ? 7
+                           : daily > 0  ? 1
+                                        : 0) *
+                              kSecondsInDay,
+                          (1 + daily) * std::max(1.0, weekend) * 7 / (5 + 2 * weekend)};
 }
 
 Messages unusedParamsOfDrawnJobs(const Params& params) {

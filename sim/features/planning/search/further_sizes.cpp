@@ -31,12 +31,15 @@ public:
         const PlanOutcome &front = cells_.front(), &last = cells_.back(),
                           &before = cells_[cells_.size() - std::min<std::size_t>(cells_.size(), 2)];
         const bool isTooSmall = last.tooSmall || (last.isOverloaded && last.bounds.coreLoad >= 1);
-        if (!isTooSmall && isTooLarge(last)) {
+        if (last.fixed && question_.limitsEnd() && question_.goals.size() > 1) fill(leastByBounds(last), subject_.roomyNodes);
+        if (!more_.empty()) return more_;
+        if (!isTooSmall && isTooLarge(last) && leastByBounds(last) <= sizes_.back()) {
             if (!front.isOverloaded && front.nodes > 0) add(fewest());
             return more_;
         }
         const bool gains = last.tooSmall || last.isOverloaded != before.isOverloaded || last.share() > before.share() ||
                            shortfallOf(question_, last) < 0.99 * shortfallOf(question_, before);
+        if (last.fixed && !isTooSmall && subject_.roomyNodes <= sizes_.back()) fill(subject_.roomyNodes, subject_.roomyNodes);
         if (sizes_.back() >= largest()) return more_;
         // Where the last nodes have gained nothing, only the size with room for all tasks is left to ask.
         if (const double least = leastByBounds(last); least > sizes_.back())
@@ -62,6 +65,11 @@ public:
             add(subject_.isCostly() ? std::max(fewest(), std::floor(sizes_.front() / step_ / 2) * step_) : fewest());
         if (largerMayBeBetter && !ofCost && sizes_[leader] < largest()) add(std::min(2 * sizes_[leader], largest()));
         if (more_.empty() && ofCost && objective->name == kPlanCost) addCheaperSizes(cells_[leader]);
+        // Whether a job stays within a budget jumps with its waves of tasks too.
+        const auto isNoTime = [](const PlanGoal& goal) { return !goal.measure.isTime(); };
+        if (more_.empty() && cells_[leader].fixed && ranges::any_of(question_.goals, isNoTime))
+            largerMayBeBetter && !ofCost ? fill(sizes_[leader], subject_.roomyNodes)
+                                         : fill(leastByBounds(cells_[leader]), sizes_[leader]);
         return more_;
     }
 
@@ -128,11 +136,15 @@ private:
     // The bill of a job jumps with its waves of tasks, so bisection can miss the cheapest size, or a smaller one that costs as
     // much. No size is paid for less than the work or for less than the longest chain, which leaves few to try.
     void addCheaperSizes(const PlanOutcome& leader) {
-        if (!leader.fixed || subject_.isCostly() || subject_.isJobQueue || subject_.roomyNodes == 0) return;
-        const double paid = 0.99 * leader.nodes * leader.length,
-                     first = std::ceil(std::max(fewest(), leastByBounds(leader)) / step_) * step_;
+        const double paid = 0.99 * leader.nodes * leader.length;
         const double cheaper = leader.nodes * leader.bounds.work < paid ? paid / std::max(subject_.longestChain, 1e-9) : 0;
-        const double last = std::max<double>(leader.nodes, std::min(cheaper, subject_.roomyNodes));
+        if (leader.fixed) fill(leastByBounds(leader), std::max<double>(leader.nodes, std::min(cheaper, subject_.roomyNodes)));
+    }
+
+    // Adds the sizes of one job from `first` on, as far as they are affordable.
+    void fill(double first, double last) {
+        if (subject_.isCostly() || subject_.isJobQueue || subject_.roomyNodes == 0) return;
+        first = std::ceil(std::max(fewest(), first) / step_) * step_;
         for (std::size_t i = 0; i < std::min(kMaxFilledSizes, question_.affordableRuns / 2); ++i)
             if (const double size = first + static_cast<double>(i) * step_; size <= last) add(size);
     }

@@ -102,7 +102,8 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     outcome.tooSmall = pointRuns.tooSmall && pointRuns.nodes == 0;
     outcome.nodes = pointRuns.nodes;
     outcome.time = quantilesOfRuns(times);
-    const double longer = ModelError{.ratios = question.subject->recordedRatios}.correction(pointRuns.nodes);
+    const double longer =
+        ModelError{.ratios = question.subject->recordedRatios}.correction(meanOfFinite(valuesOf(end)), pointRuns.nodes);
     outcome.cost = longer * meanOfFinite(valuesOf({kPlanCost}));
     outcome.comparedCost = question.countsMonths() ? meanOfFinite(valuesOf(question.costMeasure())) : outcome.cost;
     outcome.length = longer * meanOfFinite(valuesOf(end));

@@ -61,8 +61,9 @@ std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t va
 std::vector<std::size_t> PlanResult::frontier() const {
     std::vector<std::size_t> order(outcomes.size()), front;
     std::iota(order.begin(), order.end(), 0);
-    ranges::erase_if(order,
-                     [&](std::size_t cell) { return outcomes[cell].runs == 0 || !std::isfinite(outcomes[cell].median()); });
+    ranges::erase_if(order, [&](std::size_t cell) {
+        return outcomes[cell].runs == 0 || outcomes[cell].isOverloaded || !std::isfinite(outcomes[cell].median());
+    });
     // Costs that differ by rounding alone are equal.
     stableSort(order, {}, [&](std::size_t cell) {
         return std::pair(static_cast<float>(outcomes[cell].comparedCost), outcomes[cell].median());

@@ -137,6 +137,16 @@ ExaminedRun examinedRun(const PlanSubject& subject, const RunMeasures& measures)
     return examined;
 }
 
+// A link's load is only a floor, because tasks also wait for their turn on it. 0 where sharing would take long to simulate.
+double timeOnSharedLinks(const Run& run, RunControl& control) {
+    constexpr std::uint64_t kMaxSharedTransfers = 5000;
+    if (run.totals.transfers > kMaxSharedTransfers) return 0;
+    auto shared = std::make_shared<Scenario>(*run.scenario);
+    shared->file.network = Spec{"max-min", {}};
+    const Result<RunPtr> again = simulate(shared, control, {}, RecordDetail::none, Baseline::skipped);
+    return again && (*again)->complete() ? (*again)->totals.lastCommit.seconds() : 0;
+}
+
 // Learning a log has simulated it on today's cluster already.
 bool hasRunOf(const PlanSubject& subject, const ResolvedRun& resolved) {
     return subject.isRunFixed && resolved.followsFile && resolved.scenario->file == subject.run->scenario->file;
@@ -178,6 +188,8 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     if (loadsLinks && detail != RecordDetail::full) return tryRun(subject, resolved, names, control, loadsLinks);
     readMeasuresInto(tried, measures, names);
     tried.sample.bounds = boundsOf(measures, subject);
+    if (const double link = tried.sample.bounds.link.seconds; link > tried.sample.makespan)
+        tried.sample.bounds.sharedTime = std::max(link, timeOnSharedLinks(run, control));
     tried.sample.steadyValues = steadyStateOf(*scenario, tried.sample.bounds, names, tried.sample.values);
     if ((subject.isLongLog() || subject.isCostly()) && run.detail <= detailForShortcomings(*scenario))
         tried.examined = examinedRun(subject, measures);
@@ -324,7 +336,7 @@ std::size_t RunCache::indexOf(const PlanMeasure& measure) const {
 
 // Nodes are paid while they wait for a link.
 double RunCache::value(const RunSample& sample, const PlanMeasure& measure, const PlanQuestion& question) const {
-    const double value = simulatedValue(sample, measure, question), link = sample.bounds.link.seconds;
+    const double value = simulatedValue(sample, measure, question), link = sample.bounds.sharedTime;
     if (std::isnan(value)) return value;
     if (measure.isEnd()) return std::max(value, link);
     if (measure.name == kPlanCost && link > sample.makespan) return value * link / sample.makespan;

@@ -13,22 +13,38 @@ namespace loom {
 
 namespace {
 
-// More nodes do not help an autoscaler that starts them too late. The question about its minimum has the least ceiling that is
-// enough if all nodes stay. None if no ceiling is, or if the user has said what to vary.
+// More nodes do not help an autoscaler that may not use them, or that starts them too late. The question about its minimum has
+// the least ceiling that is enough with today's minimum, or else if all nodes stay. None if no ceiling is, or if the user has
+// said what to vary.
 std::optional<PlanQuestion> questionOfMinimum(const PlanResult& result, PlanRunner& runner) {
     constexpr std::size_t kRunsOfCeiling = 16;
     PlanQuestion question = result.question;
     const Autoscaling& scaling = question.subject->file->autoscaling;
     if (!result.settled || result.answer().enough || !question.growsSizes || !scaling.rule || !scaling.pools.empty()) return {};
-    for (const PlanOutcome& cell : result.outcomes) {
-        if (cell.nodes < question.subject->cluster.nodes) continue;
-        PlanPoint ceiling = cell.point;
-        if (scaling.rule->find("max") != nullptr) ceiling.push_back({"autoscaler.max", settingText(cell.nodes)});
-        const std::optional<PlanOutcome> full = runner.outcomeUnlessShort(
-            changedPoint(ceiling, {{kAutoscalerMinimum, settingText(cell.nodes)}}), std::min(kRunsOfCeiling, question.maxRuns));
-        if (!full || !full->enough) continue;
-        question.settings = ceiling;
-        question.axes = {{kAutoscalerMinimum, valuesOver({1, 1.0 * cell.nodes, Dimension::number, 1}, kMaxPlanColumns / 2)}};
+    const std::string *least = scaling.rule->find("min"), *most = scaling.rule->find("max");
+    const double first = std::max(1.0, least != nullptr ? settingNumber(*least) : 1);
+    const double today = std::min<double>(question.subject->cluster.nodes, most != nullptr ? settingNumber(*most) : HUGE_VAL);
+    const auto ceilingOf = [&](double nodes) {
+        PlanPoint point = question.pointWith({{kClusterNodes, settingText(nodes)}});
+        if (most != nullptr) point.push_back({"autoscaler.max", settingText(nodes)});
+        return point;
+    };
+    for (const bool allStay : {false, true}) {
+        const auto isEnough = [&](double nodes) {
+            const std::optional<PlanOutcome> tried = runner.outcomeUnlessShort(
+                changedPoint(ceilingOf(nodes), allStay ? PlanPoint{{kAutoscalerMinimum, settingText(nodes)}} : PlanPoint()),
+                std::min(kRunsOfCeiling, question.maxRuns));
+            return tried && tried->enough;
+        };
+        double tooFew = today - 1, enough = std::max(4 * today, settingNumber(question.axes.front().values.back()));
+        if ((!allStay && most == nullptr) || !isEnough(enough)) continue;
+        while (enough - tooFew > 1) {
+            const double middle = std::floor((tooFew + enough) / 2);
+            (isEnough(middle) ? enough : tooFew) = middle;
+        }
+        question.settings = ceilingOf(enough);
+        question.axes = {
+            {kAutoscalerMinimum, valuesOver({std::min(first, enough), enough, Dimension::number, 1}, kMaxPlanColumns / 2)}};
         question.growsSizes = false;
         return question;
     }

@@ -10,6 +10,7 @@
 #include "core/scenario/json_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
+#include "sim/features/planning/subject/bounds.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/subject/waits/wait_causes.h"
 
@@ -220,8 +221,24 @@ private:
             if (wanted != settingText(input.own) && !moot) question_.settings.push_back({input.path, wanted});
         }
         if (!text("scheduler").empty()) question_.settings.push_back({kPlanScheduler, text("scheduler")});
-        limitFailingRuns();
+        limitFailingRuns(lengthenSample());
         return Done{};
+    }
+
+    // Returns the time for which jobs then arrive, or 0. Some goals and axes refer to the sample as it is.
+    double lengthenSample() {
+        const auto setsSample = [](const Axis& axis) {
+            return axis.path.ends_with("workload") || axis.path.ends_with(".tasks") || axis.path.ends_with(".span");
+        };
+        if (!question_.countsMonths() || question_.limitOn({kPlanCost, MeasureUnit::number}) > 0 ||
+            (question_.assumesGoals && subject_.defaultGoals.relative) || ranges::any_of(question_.axes, setsSample))
+            return 0;
+        const LongerSample sample = longerSampleOf(subject_, question_.goals);
+        if (sample.settings.empty()) return 0;
+        question_.settings = changedPoint(question_.settings, sample.settings);
+        if (question_.affordableRuns != SIZE_MAX)
+            question_.affordableRuns = question_.affordableRuns * subject_.tasks / static_cast<std::size_t>(sample.jobs);
+        return sample.span;
     }
 
     [[nodiscard]] bool failsAtRandom() const {
@@ -231,10 +248,10 @@ private:
 
     // Nodes that fail faster than tasks end would never let a run finish. A power of ten keeps runs of use across deadlines.
     // A run with stored data or programs goes on until its time limit even when its tasks are done, so it gets none.
-    void limitFailingRuns() {
+    void limitFailingRuns(double arrivalSpan) {
         if (!failsAtRandom() || !subject_.file->until.isNever()) return;
         if (runsWithoutTasks(*subject_.file)) return;
-        double longest = subject_.makespan * (subject_.isJobQueue ? 3 : 1);
+        double longest = std::max(subject_.makespan, arrivalSpan) * (subject_.isJobQueue ? 3 : 1);
         for (const PlanGoal& goal : question_.goals)
             if (goal.measure.isTime()) longest = std::max(longest, goal.limit);
         question_.settings.push_back({"until", settingText(std::min(std::pow(10, std::ceil(std::log10(10 * longest))), 9e9))});

@@ -3,12 +3,15 @@
 #include <algorithm>
 #include <cmath>
 #include <optional>
+#include <tuple>
 
 #include "core/base/ranges.h"
+#include "core/model/graph/job_cores.h"
 #include "core/model/laws/queueing.h"
 #include "core/results/faults/outages.h"
 #include "core/results/measures/task_statistic.h"
 #include "core/results/trace/metrics/bounds.h"
+#include "core/scenario/json_paths.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
@@ -22,10 +25,20 @@ namespace {
 // Jobs that arrive for less than so many of their run times are a batch, which may queue as long as the goals allow.
 constexpr double kRunTimesOfLastingLoad = 10;
 
+// The cores of each task, if all have the same and none spans nodes; else 0.
+std::uint32_t commonWidthOf(const TaskGraph& graph) {
+    for (std::size_t task = 0; task < graph.taskCount(); ++task)
+        if (graph.cores(TaskId(task)) != graph.cores(TaskId(0)) || graph.terms(TaskId(task)).parts > 1) return 0;
+    return graph.cores(TaskId(0));
+}
+
 // The share of the cores that take work in the long run.
 double availableShareOf(const Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
     double share = 1;
+    if (const std::uint32_t width = commonWidthOf(*scenario.graph); width > 1 && !scenario.platform->sharesCores())
+        for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+            share -= 1.0 * (scenario.platform->node(NodeId(n)).cores % width) / scenario.platform->totalCores();
     if (!file.failures.crashes.empty()) {
         Scenario crashing = scenario;
         crashing.file.failures = {};
@@ -51,6 +64,19 @@ double speedOfCores(const Platform& platform) {
     double sum = 0;
     for (std::size_t n = 0; n < platform.nodeCount(); ++n) sum += platform.node(NodeId(n)).cores * platform.node(NodeId(n)).speed;
     return sum;
+}
+
+// How many times longer stragglers and slow nodes have made the tasks than they take on the slowest cores.
+double slowdownIn(const Run& run) {
+    const Scenario& scenario = *run.scenario;
+    if (scenario.file.failures == FailurePlan{} || scenario.graph->dataCount() > 0) return 1;
+    double slowest = HUGE_VAL, work = 0;
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        if (scenario.platform->computes(NodeId(n))) slowest = std::min(slowest, scenario.platform->node(NodeId(n)).speed);
+    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task)
+        work += scenario.graph->work(TaskId(task)) * exactJobCores(*scenario.graph, TaskId(task));
+    const double factor = run.totals.busySeconds * slowest / work;
+    return factor > 1.001 && std::isfinite(factor) ? factor : 1;
 }
 
 // The generators' jobs that go on arriving. None where a speed-up of only some jobs hides their means.
@@ -84,6 +110,7 @@ double periodToKeepUp(const RunMeasures& measures, const PlanSubject& subject) {
     const double period = loadPeriodOf(measures).value_or(0);
     if (scenario.work.kind == WorkKind::requests) return period;
     if (subject.recordedStretch > 0) return period * subject.recordedStretch;
+    if (!hasOneSource(scenario.file)) return 0;  // a batch beside a steady load comes once
     double runTime = 0;
     const double speed = speedOfCores(*scenario.platform) / scenario.platform->totalCores();
     for (std::size_t task = 0; task < tasks; ++task) runTime += scenario.graph->work(TaskId(task)) / speed;
@@ -92,8 +119,9 @@ double periodToKeepUp(const RunMeasures& measures, const PlanSubject& subject) {
 }
 
 // The waits of jobs of one width that are served in order. In M/M/c, a job waits with Erlang's probability C, and then for an
-// exponential time. Run times that vary less shorten that time by (1 + their squared coefficient of variation) / 2 (Allen and
-// Cunneen). More variation is left out, so the result errs low.
+// exponential time. Other run times change that time by (1 + their squared coefficient of variation) / 2 (Allen and
+// Cunneen). That is exact for one server and in heavy traffic, and elsewhere too high above 1, so there it counts with the weight
+// C.
 class SteadyQueue {
 public:
     SteadyQueue(const ArrivalProcess& jobs, double speed, double load) : runTime_(jobs.work / speed) {
@@ -107,11 +135,21 @@ public:
         }
         const double offered = runTime_ / jobs.gap, servers = std::max(std::ceil(offered / load), std::floor(offered) + 1);
         chance_ = laws::erlangC(offered, static_cast<int>(servers));
-        wait_ = std::min(1.0, squares / (runTime_ * runTime_) / 2) * runTime_ / (servers - offered);
+        variability_ = squares / (runTime_ * runTime_) / 2;
+        if (isExponential()) variability_ = 1;
+        wait_ = std::min(variability_, 1 + (variability_ - 1) * (servers == 1 ? 1 : chance_)) * runTime_ / (servers - offered);
     }
 
-    // The statistic is one of waits or response times, and no maximum.
-    [[nodiscard]] double valueOf(const TaskStatistic& statistic) const {
+    [[nodiscard]] double variability() const { return variability_; }
+    // The mean square and the median are those of exponential times.
+    [[nodiscard]] bool isExponential() const {
+        return std::abs(variability_ - 1) < 1e-3 &&
+               std::abs(runTimes_[runTimes_.size() / 2].first / runTime_ - std::log(2)) < 0.02;
+    }
+
+    // The statistic is one of waits or response times. A maximum is that of a month's busy periods.
+    [[nodiscard]] double valueOf(TaskStatistic statistic) const {
+        if (statistic.share >= 1.0) statistic.share = 1 - 1 / std::clamp(kSecondsInMonth / (runTime_ + wait_), 2.0, 1e4);
         const bool ofResponse = statistic.quantity == TaskQuantity::response;
         if (!statistic.share) return chance_ * wait_ + (ofResponse ? runTime_ : 0);
         const double ofWait = wait_ * std::log(std::max(1.0, chance_ / (1 - *statistic.share)));
@@ -126,21 +164,41 @@ public:
     }
 
 private:
-    double runTime_, chance_ = 0, wait_ = 0;           // `wait_` is the mean of the jobs that wait
-    std::vector<std::pair<double, double>> runTimes_;  // with their probabilities
+    double runTime_, variability_ = 1, chance_ = 0, wait_ = 0;  // `wait_` is the mean of the jobs that wait
+    std::vector<std::pair<double, double>> runTimes_;           // with their probabilities
 };
 
-// Whether SteadyQueue describes the run, and the run is short beside the time in which its queue settles (Morse 1955).
-bool needsSteadyQueue(const Scenario& scenario, const ArrivalProcess& jobs, double speed, double load) {
-    constexpr double kRelaxationTimesOfLongRun = 50;
-    const TaskGraph& graph = *scenario.graph;
+// Whether jobs wait at least as long as in SteadyQueue.
+bool isServedInOrder(const Scenario& scenario, const ArrivalProcess& jobs) {
     const Spec& scheduler = scenario.file.scheduler;
-    if (scheduler.name != "fifo" && (!isBatchPolicy(scheduler) || scheduler.find("order") != nullptr)) return false;
-    for (std::size_t task = 0; task < graph.taskCount(); ++task)
-        if (graph.cores(TaskId(task)) != graph.cores(TaskId(0)) || graph.terms(TaskId(task)).parts > 1) return false;
+    return (scheduler.name == "fifo" || (isBatchPolicy(scheduler) && scheduler.find("order") == nullptr)) &&
+           jobs.burstiness >= 1 && commonWidthOf(*scenario.graph) > 0 && scenario.file.shedding == Shedding{};
+}
+
+// Whether nothing but a lack of cores delays the endless Poisson arrivals, and all cores are alike.
+bool isPlainQueue(const Scenario& scenario, const ArrivalProcess& jobs) {
+    const ScenarioFile& file = scenario.file;
+    ScenarioFile plain;
+    const auto basics = [](auto& of) {
+        return std::tie(of.name, of.description, of.question, of.translations, of.seed, of.scheduler, of.workload, of.platform,
+                        of.begins, of.billing.prices, of.plan, of.baseFolder);
+    };
+    basics(plain) = basics(file);
+    const NodeInfo& first = scenario.platform->node(NodeId(0));
+    for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
+        if (const NodeInfo& node = scenario.platform->node(NodeId(n)); node.speed != first.speed || node.memory != first.memory)
+            return false;
+    const TaskGraph& graph = *scenario.graph;
+    return plain == file && jobs.span == 0 && jobs.burstiness == 1 && jobs.cycle == 0 && graph.dataCount() == 0 &&
+           graph.memory(TaskId(0)) == 0 && graph.accelerator(TaskId(0)).empty() && !graph.terms(TaskId(0)).wholeNodes;
+}
+
+// Whether the run is short beside the time in which its queue settles (Morse 1955).
+bool endsBeforeItSettles(const Scenario& scenario, const ArrivalProcess& jobs, double speed, double load, double variability) {
+    constexpr double kRelaxationTimesOfLongRun = 50;
     const double idle = 1 - std::sqrt(load), relaxation = std::max(jobs.work / speed, jobs.gap * load / (idle * idle));
-    return scenario.file.shedding == Shedding{} &&
-           static_cast<double>(graph.taskCount()) * jobs.gap < kRelaxationTimesOfLongRun * relaxation;
+    return static_cast<double>(scenario.graph->taskCount()) * jobs.gap <
+           kRelaxationTimesOfLongRun * relaxation * std::max(1.0, variability);
 }
 
 }  // namespace
@@ -166,12 +224,16 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {
     if (!subject.isSteadyLoad || measures.run().totals.commits < scenario.graph->taskCount()) return bounds;
     const double period = periodToKeepUp(measures, subject);
     const std::vector<ArrivalProcess> arrivals = lastingArrivalsOf(scenario);
-    for (const ArrivalProcess& jobs : arrivals) bounds.coreLoad += jobs.work * jobs.cores / jobs.gap;
-    // Random arrivals need spare capacity, so a rounding error must not make a full load look like less. Even ones need none.
-    bounds.coreLoad *= (1 + 1e-9) / speedOfCores(*scenario.platform);
+    for (const ArrivalProcess& jobs : arrivals) {
+        // Random arrivals need spare capacity, so a rounding error must not make a full load look like less. Even ones need none.
+        const double rounding = jobs.burstiness > 0 ? 1 + 1e-9 : 1 - 1e-9;
+        // A sample that ends before the busiest hours cannot show how long they make jobs wait.
+        const double peak = jobs.span == 0 && measures.run().totals.lastCommit.seconds() < 0.9 * jobs.cycle ? jobs.peak : 1;
+        bounds.coreLoad += rounding * peak * jobs.work * jobs.cores / jobs.gap / speedOfCores(*scenario.platform);
+    }
     if (period > 0 && (arrivals.empty() || !hasOneSource(scenario.file)))
         bounds.coreLoad = std::max(bounds.coreLoad, (1 - 1e-6) * bounds.work / period);
-    bounds.coreLoad /= availableShareOf(scenario);
+    bounds.coreLoad *= slowdownIn(measures.run()) / availableShareOf(scenario);
     if (period > 0) bounds.linkLoad = bounds.link.seconds / period;
     return bounds;
 }
@@ -184,25 +246,58 @@ std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bou
     const ArrivalProcess& jobs = arrivals.front();
     const double speed = speedOfCores(*scenario.platform) / scenario.platform->totalCores();
     std::optional<SteadyQueue> queue;
-    if (needsSteadyQueue(scenario, jobs, speed, bounds.coreLoad)) queue.emplace(jobs, speed, bounds.coreLoad);
+    if (isServedInOrder(scenario, jobs)) queue.emplace(jobs, speed, bounds.coreLoad);
+    const bool isExact = queue && queue->isExponential() && isPlainQueue(scenario, jobs);  // it is M/M/c
+    if (queue && !isExact && !endsBeforeItSettles(scenario, jobs, speed, bounds.coreLoad, queue->variability())) queue.reset();
     for (std::size_t i = 0; i < metrics.size(); ++i) {
         // A sample fills at its beginning and drains at its end.
         if (metrics[i] == "utilisation" && jobs.span == 0 && !scenario.file.autoscaling.rule)
             values[i] = jobs.work * jobs.cores / jobs.gap / speedOfCores(*scenario.platform);
         const std::optional<TaskStatistic> statistic = parseTaskStatistic(metrics[i]);
-        if (!statistic || statistic->quantity > TaskQuantity::response || statistic->share >= 1.0 || statistic->share == 0.0)
-            continue;
+        if (!statistic || statistic->quantity > TaskQuantity::response || statistic->share == 0.0) continue;
         // Without a stated span, the luck of the sample's run times is no part of the question (a control variate).
-        if (statistic->quantity == TaskQuantity::response && jobs.span == 0) {
+        if (statistic->quantity == TaskQuantity::response && jobs.span == 0 && statistic->share != 1.0) {
             std::vector<JobTime> unloaded(scenario.graph->taskCount());
             for (std::size_t task = 0; task < unloaded.size(); ++task)
                 unloaded[task].response = scenario.graph->work(TaskId(task)) / speed;
             const double expected = (statistic->share ? jobs.workAt(*statistic->share) : jobs.work) / speed;
             values[i] = portable(std::max(0.0, values[i] + expected - statisticOf(unloaded, *statistic).value_or(expected)));
         }
-        if (queue) values[i] = std::max(values[i], queue->valueOf(*statistic));
+        if (queue && (jobs.span == 0 || statistic->share != 1.0))
+            values[i] = std::max(isExact && statistic->share != 1.0 ? 0 : values[i], queue->valueOf(*statistic));
     }
     return values;
+}
+
+LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals) {
+    constexpr double kLeastJobs = 10'000, kMostJobs = 200'000, kRunTimes = 50, kCycles = 2;
+    const Scenario& scenario = *subject.scenario;
+    const std::vector<ArrivalProcess> arrivals = lastingArrivalsOf(scenario);
+    if (arrivals.empty() || scenario.system != nullptr) return {};
+    const auto hasFormula = [](const PlanGoal& goal) {
+        const std::optional<TaskStatistic> statistic = parseTaskStatistic(goal.measure.name);
+        return statistic ? statistic->quantity <= TaskQuantity::response
+                         : goal.measure.isCost() || goal.measure.name == "nodes" || goal.measure.name == "utilisation";
+    };
+    if (const ArrivalProcess& jobs = arrivals.front();
+        hasOneSource(scenario.file) && isServedInOrder(scenario, jobs) && jobs.burstiness == 1 && jobs.cycle == 0 &&
+        scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule && ranges::all_of(goals, hasFormula))
+        return {};
+    double rate = 0, span = 0;
+    for (const ArrivalProcess& jobs : arrivals) {
+        rate += 1 / jobs.gap;
+        span = std::max({span, kCycles * jobs.cycle, kRunTimes * jobs.work / subject.cluster.speed});
+    }
+    LongerSample sample{{}, std::clamp(span, kLeastJobs / rate, kMostJobs / rate), 0};
+    forEachWorkloadSource(scenario.file, [&](const WorkloadSource& source, const std::string& place) {
+        const auto* generator = std::get_if<Spec>(&source);
+        const std::optional<ArrivalProcess> jobs = generator != nullptr ? arrivalsOfGenerator(*generator) : std::nullopt;
+        if (!jobs || jobs->span > 0 || generator->find("tasks") != nullptr) return;
+        const double count = std::ceil(sample.span / jobs->gap / 100) * 100;
+        sample.settings.push_back({canonicalPath(place + ".tasks"), settingText(count)});
+        sample.jobs += count;
+    });
+    return sample;
 }
 
 double nodesWithRoom(const Scenario& scenario, const ClusterMeasures& cluster, bool isMixed, const std::vector<bool>& ofTask) {

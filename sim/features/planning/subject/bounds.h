@@ -8,7 +8,7 @@
 
 #include "core/results/measures/measures.h"
 #include "core/results/trace/metrics/overloaded_link.h"
-#include "sim/features/planning/subject/subject.h"
+#include "sim/features/planning/subject/goal.h"
 
 namespace loom {
 
@@ -17,6 +17,7 @@ struct RunBounds {
     double work = 0;  // s that all cores need for all tasks
     double coreLoad = 0, linkLoad = 0;
     LinkLoad link{};           // empty unless a link may need longer than the run or its arrivals took
+    double sharedTime = 0;     // s that the run takes at least if it was faster than that link allows; else 0
     Message systemOverload{};  // see SystemPlan::overload()
 
     // The backlog grows for as long as the load lasts.
@@ -26,7 +27,7 @@ struct RunBounds {
 template <class Fields>
 void listFields(Fields& fields, RunBounds& bounds) {
     fields(bounds.work, bounds.coreLoad, bounds.linkLoad, bounds.link.name, bounds.link.bytes, bounds.link.seconds,
-           bounds.systemOverload);
+           bounds.sharedTime, bounds.systemOverload);
 }
 
 // Whether boundsOf() needs the run with the records of its transfers.
@@ -37,6 +38,13 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject);
 // The `values` of a run's metrics as they are in the steady state. They stay unless a generator draws all jobs.
 std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bounds, std::span<const std::string> metrics,
                                   std::vector<double> values);
+
+// The settings that draw more jobs, where a generator states no end and no formula gives the steady state of the goals.
+struct LongerSample {
+    PlanPoint settings;         // empty: the sample stays
+    double span = 0, jobs = 0;  // s of arrivals, and the jobs of the settings
+};
+LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals);
 
 // The number of nodes on which every task can start as soon as it is ready. Tasks count if they are marked, or if none is.
 double nodesWithRoom(const Scenario& scenario, const ClusterMeasures& cluster, bool isMixed,

@@ -12,6 +12,7 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/results/measures/task_statistic.h"
+#include "core/scenario/workload/contention.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/round_values.h"
@@ -192,6 +193,10 @@ Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subj
     measure->error = errorOfLog(subject, measure->name);
     if (measure->isEnd() && subject.scenario != nullptr && subject.scenario->system != nullptr)
         measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.recordedRatios};
+    else if (measure->isEnd() && !subject.recordedRatios.empty())
+        measure->error = {.factor = subject.file->taskChanges.contention.runs.empty() ? 1 : kErrorAtRecordedSize,
+                          .ratios = subject.recordedRatios,
+                          .growth = subject.file->taskChanges.contention.runs.empty() ? 1 : kErrorPerDoubling};
     return measure;
 }
 

@@ -23,6 +23,7 @@
 #include "sim/features/planning/subject/calibrate/batch_model.h"
 #include "sim/features/planning/subject/calibrate/past_replay.h"
 #include "sim/features/studies/sweep/unused_settings.h"
+#include "sim/session/recorded_runs.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -132,6 +133,18 @@ Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& fil
     Result<PlanSubject> subject = run ? planSubjectOfRun(file, *run, imports) : run.error();
     if (subject && !subject->ofPeople && !hasRecordedWaits(**scenario))
         subject->affordableRuns = affordableRunsOf((*run)->totals, drawsOfThisThread() - drawsBefore);
+    if (const std::optional<ReplayedRecord> record = subject ? replayedRecordOf(**scenario, *imports, progress) : std::nullopt) {
+        subject->misfit = record->misfitSentence();
+        // Times are never shortened, which could take them below the bounds.
+        const double ratio =
+            subject->misfit.empty() || !(record->replayed() > 0) ? 1 : std::max(1.0, record->recorded() / record->replayed());
+        subject->misfit = joinSentences({subject->misfit, misfitOfPrediction(file->taskChanges.contention)});
+        const double cores = std::max(1U, subject->cluster.cores) / (*scenario)->requestShare;
+        for (const TaskContention::Record& each : file->taskChanges.contention.runs)
+            subject->recordedRatios.push_back({each.cores / cores, ratio, each.time, each.simulated});
+        if (subject->recordedRatios.empty())
+            subject->recordedRatios = {{record->cores() / cores, ratio, record->recorded(), record->replayed()}};
+    }
     return subject;
 }
 

@@ -190,6 +190,13 @@ bool goalsExcludeEachOther(const PlanResult& result) {
     return result.question.goals.size() > 1;
 }
 
+bool missesOnlyCost(const PlanQuestion& question, const PlanOutcome& cell) {
+    for (std::size_t goal = 0; goal < cell.goals.size(); ++goal)
+        if (!question.goals[goal].measure.isCost() && !reachesShare(cell.goals[goal].met, cell.runs, question.share))
+            return false;
+    return cell.runs > 0 && cell.unfinished == 0 && !cell.isOverloaded;
+}
+
 }  // namespace
 
 Result<std::vector<PlanAssumption>> rankAssumptions(PlanResult& result, RunCache& cache, Progress& progress) {
@@ -222,10 +229,14 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     };
     const BatchRules& rules = subject.file->batch;
     const bool hasRules = !rules.users.empty() || !rules.queues.empty() || !rules.accounts.empty() || !rules.qos.empty();
+    const std::optional<Spec>& scaler = subject.file->autoscaling.rule;
     const double largest = std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes;
     std::vector<LiftedCause> remedies{
         {LimitKind::rules,
          hasRules ? PlanPoint{{"users", "[]"}, {"queues", "[]"}, {"accounts", "[]"}, {"qos", "[]"}} : PlanPoint()},
+        {LimitKind::autoscaler, scaler && scaler->find("max") != nullptr
+                                    ? PlanPoint{{kClusterNodes, settingText(largest)}, {"autoscaler.max", settingText(largest)}}
+                                    : PlanPoint()},
         {LimitKind::nodes, {{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}}},
         {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
         {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},
@@ -243,7 +254,9 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
         return limit;
     };
     for (const LiftedCause& each : remedies) {
-        if (PlanLimit alone = tried({each}); alone.lifted.enough) return alone;
+        PlanLimit alone = tried({each});
+        if (alone.lifted.enough) return alone;
+        if (each.kind == LimitKind::nodes && missesOnlyCost(question, alone.lifted)) return {LimitKind::budget};
         // Faster nodes would get round a limit and a shortage of nodes alike, and so hide both.
         PlanLimit both = hasRules && each.kind == LimitKind::nodes ? tried({remedies.front(), each}) : PlanLimit{};
         if (!both.lifted.enough) continue;

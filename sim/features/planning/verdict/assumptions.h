@@ -35,17 +35,19 @@ struct PlanAssumption {
 Result<std::vector<PlanAssumption>> rankAssumptions(PlanResult& result, RunCache& cache, Progress& progress);
 
 enum class LimitKind : std::uint8_t {
-    cannotRun,  // no configuration runs to its end
-    chain,      // tasks that wait for each other take longer than the deadline
-    conflict,   // each goal is met by some configuration, but none meets all
-    overload,   // the nearest configuration cannot keep up with the load on its links, or its system cannot
-    transfer,   // the data that crosses one link takes longer than the deadline
-    nodes,      // the nearest configuration with four times the nodes is enough
-    links,      // with ten times the bandwidth
-    failures,   // without random failures
-    speed,      // with twice the speed
-    rules,      // without the limits of users and queues
-    several,    // with several of these at once
+    cannotRun,   // no configuration runs to its end
+    chain,       // tasks that wait for each other take longer than the deadline
+    conflict,    // each goal is met by some configuration, but none meets all
+    budget,      // four times the nodes meet all goals but those on cost
+    overload,    // the nearest configuration cannot keep up with the load on its links, or its system cannot
+    transfer,    // the data that crosses one link takes longer than the deadline
+    nodes,       // the nearest configuration with four times the nodes is enough
+    links,       // with ten times the bandwidth
+    failures,    // without random failures
+    speed,       // with twice the speed
+    rules,       // without the limits of users and queues
+    autoscaler,  // without its maximum
+    several,     // with several of these at once
     unknown,
 };
 struct PlanLimit {

@@ -13,6 +13,7 @@
 #include "core/import/importer.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/node_kinds.h"
+#include "core/scenario/input_kind.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/search/policy_changes.h"
@@ -22,6 +23,7 @@
 #include "sim/features/planning/subject/subject.h"
 #include "sim/features/planning/subject/waits/wait_causes.h"
 #include "sim/session/overrides.h"
+#include "sim/session/recorded_runs.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -44,11 +46,12 @@ Result<ScenarioPtr> firstLogOn(const std::string& path, const LoggedExecutors& c
 
 // Simulates the subject on the executors of each log, and keeps how far that is from the log. Errors name the file.
 Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, Progress& progress) {
-    if (paths.empty()) return Done{};
+    if (paths.empty() || subject.scenario->report.isOfOneRun()) return Done{};
     const auto* own = std::get_if<FileReference>(&subject.file->workload);
     if (own == nullptr || !subject.file->system || subject.scenario->system == nullptr ||
         subject.scenario->system->errorFactor == 1)
-        return Error{"--also", {}, Message("is for a Spark log under the system spark")};
+        return Error{
+            "--also", {}, Message("is for the record of a build or a pipeline, or for a Spark log under the system spark")};
     std::vector<std::string> all{(std::filesystem::path(subject.file->baseFolder) / own->path).string()};
     all.insert(all.end(), paths.begin(), paths.end());
     for (const std::string& path : all) {
@@ -72,6 +75,26 @@ Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, 
         subject.recordedRatios.push_back({static_cast<double>(cluster.executors), recorded / predicted, recorded});
     }
     return Done{};
+}
+
+// The scenario of the largest of several recorded runs, with the slowdown that they show. `input` then says how to get it.
+Result<ScenarioPtr> withFurtherRuns(const ScenarioPtr& given, std::span<const std::string> paths, PlanInput& input,
+                                    PlanHost& host) {
+    if (paths.empty() || !given->report.isOfOneRun() || given->system != nullptr) return given;
+    const Caller caller{true, [&](const Message& warning) { host.warn(warning); }};
+    const bool isAlone = isWorkloadAlone(given->file, input.name);
+    Result<JoinedRuns> joined = joinRuns({input.name, input.name, isAlone ? loadScenarioFile(input.name) : given->file}, paths,
+                                         input.overrides, caller, host.progress());
+    if (!joined) return joined.error();
+    if (joined->contention.empty()) {
+        host.warn(Message("--also is not used: all runs kept about as many workers busy; 'clusterloom analyze' compares them"));
+        return given;
+    }
+    input.name = joined->input.path;
+    input.overrides.settings.insert(input.overrides.settings.begin(), joined->contention);
+    std::vector<Spec> none;
+    const Overrides added{.settings = {joined->contention}};
+    return resolveInput(std::move(joined->input), isAlone ? input.overrides : added, none, {true, [](const Message&) {}});
 }
 
 constexpr std::size_t kCellsOfSmallGrid = 40, kRunsOfRow = 16;  // so that a row of the table rests on more than one run
@@ -266,7 +289,8 @@ private:
 Status studyCluster(const PlanRequest& request, const ScenarioPtr& scenario, PlanHost& host, ClusterStudy& study,
                     const PlanListener& listener) {
     if (Status suited = checkSuitsCluster(request, *scenario); !suited) return suited;
-    return ClusterSteps(request, host, study, listener).run(scenario);
+    const Result<ScenarioPtr> joined = withFurtherRuns(scenario, request.also, study.input, host);
+    return joined ? ClusterSteps(request, host, study, listener).run(*joined) : joined.error();
 }
 
 }  // namespace loom

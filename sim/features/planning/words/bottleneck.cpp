@@ -28,7 +28,7 @@ Message remediesPhrase(const PlanLimit& limit) {
     for (const LimitKind kind : limit.together)
         phrases.push_back(
             Message("%select{with %2 nodes|with ten times the bandwidth|without failures|with twice the speed|without the limits "
-                    "on users and queues}1",
+                    "on users and queues|without the autoscaler's maximum}1",
                     {static_cast<int>(kind) - static_cast<int>(LimitKind::nodes), limit.lifted.nodes}));
     return joinAsList(phrases);
 }
@@ -57,7 +57,7 @@ Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std
 Message boundOfAnswerSentence(const PlanResult& result, std::size_t goal, const SettingNames& names) {
     const PlanQuestion& question = result.question;
     if (question.variesOnlyMinimum() && question.fillsSizes)
-        return Message("The autoscaler's minimum must rise; a higher maximum alone is not enough.");
+        return Message("The autoscaler's %select{maximum|minimum}1 must rise.", {result.chosen > 0});
     std::optional<std::size_t> ruledOut = result.rival;
     if (const PlanOutcome* today = todayIn(result)) ruledOut = static_cast<std::size_t>(today - result.outcomes.data());
     if (!ruledOut || !result.outcomes[*ruledOut].isOverloaded) return boundSentence(question, result.answer(), goal);
@@ -82,12 +82,15 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
                 return Message(
                     "The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.",
                     {file});
+            if (Message pool = poolSentence(*question.subject->scenario); !pool.empty()) return pool;
             return Message(
                 "The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.",
                 {formatDuration(question.subject->longestChain),
                  mainSteps(stepsOfLongestChain(*question.subject->scenario->graph))});
         case LimitKind::conflict:
             return Message("The goals exclude each other: each is met by some configuration, but none meets all.");
+        case LimitKind::budget:
+            return Message("The budget is the limit: every size that is enough for the work costs more.");
         case LimitKind::overload:
             return {};  // the sentence on the nearest configuration names it
         case LimitKind::transfer:
@@ -102,17 +105,22 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
             return Message("The speed of the nodes is the limit: with twice the speed%1", {met});
         case LimitKind::rules:
             return Message("The limits on users and queues hold the jobs back: without them%1", {met});
+        case LimitKind::autoscaler:
+            return Message("The autoscaler's maximum is the limit: without it%1", {met});
         case LimitKind::several:
             return Message("Several causes act together: %1,%2", {remediesPhrase(limit), met});
         case LimitKind::unknown:
             break;
     }
+    if (const PlanOutcome& best = result.answer(); best.unfinished > 0)
+        return Message("%1 of %2 runs do not finish: %3.", {best.unfinished, best.runs, best.failure});
     if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||
         !result.policies.empty())
         return {};
     return Message(
         "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
-        "or together.");
+        "or together%select{|; another scheduler may help}1.",
+        {question.subject->scenario->system == nullptr});
 }
 
 }  // namespace loom

@@ -89,7 +89,8 @@ Message independenceSentence(const ClusterStudy& study, const PlanResult& result
 Messages notesOfStudy(const ClusterStudy& study, const PlanResult& result) {
     Messages notes = notesOnAnswer(result);
     if (study.independentNodes > 0) notes.insert(notes.begin(), independenceSentence(study, result));
-    if (!study.shards.empty()) notes.emplace_back(kNodesAreShards);
+    if (!study.shards.empty())
+        notes.insert(notes.end(), {kNodesAreShards, study.result->question.subject->scenario->report.replay->listAdvice});
     if (Message kept = noteOnKeptAnswer(study, result); !kept.empty()) notes.push_back(std::move(kept));
     return notes;
 }
@@ -218,7 +219,9 @@ PlanSummary summaryOf(const ClusterStudy& study) {
     assert(study.result);
     PlanSummary summary = summaryOf(*study.result, study.limit);
     summary.trust = joinSentences({summary.trust, independenceSentence(study, *study.result)});
-    if (!study.shards.empty()) summary.warnings.insert(summary.warnings.begin(), kNodesAreShards);
+    if (!study.shards.empty())
+        summary.warnings.insert(summary.warnings.begin(),
+                                {kNodesAreShards, study.result->question.subject->scenario->report.replay->listAdvice});
     summary.warnings.insert(summary.warnings.begin(), noteOnKeptAnswer(study, *study.result));
     return summary;
 }
@@ -251,6 +254,7 @@ std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, st
         const bool ofAll = setting.path == kPlanScheduler && !subject.file->workloads.empty();
         words.insert(words.end(), {ofAll ? "--scheduler" : "--set", ofAll ? setting.value : setting.path + "=" + setting.value});
     }
+    if (cell.bounds.sharedTime > 0) words.insert(words.end(), {"--network", "max-min"});
     if (!cell.fixed) words.insert(words.end(), {"--seed", std::to_string(subject.file->seed + run)});
     return shellLine(words);
 }

@@ -27,19 +27,6 @@ namespace {
 
 constexpr Text kWithKeptNodes("%1 (%2)", "kept nodes");
 
-// The values as numbers, if all are quantities of one dimension; else empty.
-std::vector<double> numbersOfAxis(const Axis& axis) {
-    for (const Dimension dimension :
-         {Dimension::number, Dimension::time, Dimension::bandwidth, Dimension::bytes, Dimension::speed}) {
-        std::vector<double> numbers;
-        for (const std::string& value : axis.values)
-            if (const Result<double> number = parseQuantity(value, dimension); number && std::isfinite(*number))
-                numbers.push_back(*number);
-        if (numbers.size() == axis.values.size()) return numbers;
-    }
-    return {};
-}
-
 class ClusterSummariser {
 public:
     ClusterSummariser(PlanResult result, const SettingNames& names)
@@ -65,6 +52,7 @@ public:
 
 private:
     [[nodiscard]] const PlanGoal& goal() const { return question_.goals[goal_]; }
+    [[nodiscard]] bool knowsToday() const { return !subject_.assumesCluster || countsWorkers(subject_); }
     [[nodiscard]] const SummaryPoint& advised() const { return summary_.options.front().point; }
 
     [[nodiscard]] Message withKeptNodes(const Message& name, const PlanOutcome& cell) const {
@@ -88,15 +76,16 @@ private:
         const Prediction model = alone.predicted(0, goal_);
         // A size above a proven answer gets few runs, and needs no proof of its own.
         const PlanOutcome& answer = result_.answer();
-        bool isSure = cell.interval.low >= question_.share ||
-                      (cell.met == cell.runs && cell.nodes > answer.nodes && answer.interval.low >= question_.share);
+        bool isSure = !isBestCase(question_, cell) &&
+                      (cell.interval.low >= question_.share ||
+                       (cell.met == cell.runs && cell.nodes > answer.nodes && answer.interval.low >= question_.share));
         for (std::size_t i = 0; i < question_.goals.size(); ++i)
             if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
                 isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
         // The figures of an overloaded sample tell only how long it was. A log has a length of its own.
         const double judged = cell.goals[goal_].judged;
         const bool hasFigure =
-            !cell.isOverloaded || (subject_.record != nullptr && !goal().isMetBy(judged)) || !goal().measure.isTime();
+            !cell.isOverloaded || (subject_.record != nullptr && !goal().isMetBy(judged)) || goal().measure.isCost();
         const double value = hasFigure ? judged : HUGE_VAL;
         return {
             static_cast<double>(cell.nodes),
@@ -120,7 +109,8 @@ private:
         summary_.axis = ofNodes           ? PlanSummary::Axis::counts
                         : numbers.empty() ? PlanSummary::Axis::names
                                           : PlanSummary::Axis::quantities;
-        summary_.sizeTitle = ofNodes ? Text("nodes") : pathTitle(axis.path, *subject_.file);
+        summary_.sizeTitle =
+            ofNodes ? (countsWorkers(subject_) ? Text("workers") : Text("nodes")) : pathTitle(axis.path, *subject_.file);
         summary_.metricTitle = judgedTitle(result_, goal_);
         summary_.unit = goal().measure.isCost() && !question_.currency.empty() ? MeasureUnit::money : goal().measure.unit;
         summary_.currency = question_.currency;
@@ -167,7 +157,7 @@ private:
         const SummaryPoint* point = cell ? pointAt(*cell) : nullptr;
         if (point == nullptr) return;
         const PlanOutcome& runs = result_.outcomes[point->source];
-        const bool isToday = question_.variesOnlyNodes() && !subject_.assumesCluster && runs.nodes == subject_.cluster.nodes;
+        const bool isToday = question_.variesOnlyNodes() && knowsToday() && runs.nodes == subject_.cluster.nodes;
         summary_.offer({Message(isToday       ? Text("Keep today's %1")
                                 : runs.enough ? Text("Use %1")
                                               : Text("Closest: %1"),
@@ -182,7 +172,7 @@ private:
         offerCell(result_.chosen, {});
         if (const SummaryPoint* safer = saferSize()) offerCell(safer->source, Text("Its whole range meets the goal."));
         offerCell(result_.cheaper, Text("It costs less and takes no longer."));
-        if (!question_.variesOnlyNodes() || subject_.assumesCluster) return;
+        if (!question_.variesOnlyNodes() || !knowsToday()) return;
         const auto today = ranges::find(summary_.points, static_cast<double>(subject_.cluster.nodes), &SummaryPoint::size);
         if (today != summary_.points.end()) offerCell(today->source, {});
     }
@@ -262,6 +252,9 @@ private:
                 if (!cost.empty()) wordings.push_back({withCost, {subject, aim, cost}});
                 wordings.push_back({alone, {subject, aim}});
             }
+        if (isBestCase(question_, cell) && question_.variesOnlyNodes() && result_.rival)
+            wordings = {Message("It takes at least %1 to %2.", {name, goalsPhrase(question_)}),
+                        Message("It takes at least %1 to %2.", {name, meet})};
         if (!choice.empty() && question_.axes.size() == 1)
             wordings = {cost.empty() ? Message("%1.", {choice}) : Message("%1, for %2.", {choice, cost})};
         wordings.emplace_back(Text("The first option below meets the goals."));
@@ -271,7 +264,7 @@ private:
     [[nodiscard]] Message shortAnswer() const {
         Messages wordings;
         const bool onlySize = question_.axes.size() == 1 && question_.sizeAxis() != nullptr && result_.answer().nodes > 0;
-        const Message largest = nodesPhrase(std::ranges::max(result_.outcomes, {}, &PlanOutcome::nodes).nodes);
+        const Message largest = sizePhrase(subject_, std::ranges::max(result_.outcomes, {}, &PlanOutcome::nodes).nodes);
         for (const Message& goals : {goalsPhrase(question_), Message("meet the %plural{goal|goals}1", {question_.goals.size()})})
             wordings.push_back(
                 result_.settled && result_.openGoal()
@@ -292,7 +285,8 @@ private:
         const SummaryPoint* safer = point.source == result_.chosen ? saferSize() : nullptr;
         const Message safe = safer != nullptr ? Message("; %1 are safer", {safer->name}) : Message();
         if (goal().measure.error.isKnown() && !range.empty()) {
-            const bool mayGainLittle = today_ != nullptr && point.value.high > 0.8 * today_->goals[goal_].median();
+            const bool mayGainLittle =
+                today_ != nullptr && &cell != today_ && point.value.high > 0.8 * today_->goals[goal_].median();
             return Message("Expect %1, so %select{the goal has a margin|the goal may be missed|it may help only a little}2%3.",
                            {range,
                             point.verdict == PlanVerdict::sure ? 0
@@ -308,7 +302,8 @@ private:
             return Message("The log records %1.", {summary_.valueText(point.value)});
         if (!boundSentence(question_, cell, goal_).empty())
             return Message("Expect %1 or more.", {summary_.valueText(point.value)});
-        return Message("The simulation gives %1.", {summary_.valueText(point.value)});
+        return Message(isBestCase(question_, cell) ? Text("That gives at best %1.") : Text("The simulation gives %1."),
+                       {summary_.valueText(point.value)});
     }
 
     [[nodiscard]] Message whyShortSentence(const std::optional<PlanLimit>& limit) const {
@@ -326,8 +321,10 @@ private:
     // Notes that would change the decision go into the line, and the others become warnings.
     [[nodiscard]] Message trust(const std::optional<PlanLimit>& limit) {
         const bool isMet = advised().verdict != PlanVerdict::misses;
-        Messages sentences{isMet ? rangeSentence() : whyShortSentence(limit), unexplainedBacklogSentence(subject_)};
-        if (isMet) sentences.push_back(boundOfAnswerSentence(result_, goal_, names_));
+        Messages sentences{isMet ? rangeSentence() : whyShortSentence(limit), unexplainedBacklogSentence(subject_),
+                           recordSentence(question_, result_.answer())};
+        if (isMet)
+            sentences.insert(sentences.end(), {minimisedSentence(result_, goal_), boundOfAnswerSentence(result_, goal_, names_)});
         if (!isMet || advised().source == result_.chosen) sentences.push_back(shortcomingsSentence(result_));
         if (isMet && today_ != nullptr && advised().source < result_.outcomes.size())
             sentences.push_back(hiddenGroupSentence(question_, result_.outcomes[advised().source]));
@@ -369,7 +366,8 @@ private:
 
     void splitTime() {
         summary_.partsTitle = subject_.waits ? Text("Why jobs waited") : Text("Where the time goes");
-        if (!result_.answer().isOverloaded) summary_.parts = result_.usualRun.timeParts;
+        if (!result_.answer().isOverloaded && result_.answer().bounds.sharedTime == 0)
+            summary_.parts = result_.usualRun.timeParts;
         if (!subject_.waits) return;
         constexpr Text kCauses[kWaitCauses]{Text("too few nodes were free"), Text("limits on users and queues"),
                                             Text("nodes were held for a wide job"), Text("downtime"),

@@ -5,6 +5,7 @@
 #include "core/base/units.h"
 #include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/plan_summary.h"
+#include "sim/session/recorded_runs.h"
 
 namespace loom {
 
@@ -31,6 +32,42 @@ Message judgedTitle(const PlanResult& result, std::size_t goal) {
     return {Text("%1 in %2 % of %3", "judged"), {title, formatNumber(100 * question.share), runNoun(question, true)}};
 }
 
+std::vector<double> numbersOfAxis(const Axis& axis) {
+    for (const Dimension dimension :
+         {Dimension::number, Dimension::time, Dimension::bandwidth, Dimension::bytes, Dimension::speed}) {
+        std::vector<double> numbers;
+        for (const std::string& value : axis.values)
+            if (const Result<double> number = parseQuantity(value, dimension); number && std::isfinite(*number))
+                numbers.push_back(*number);
+        if (numbers.size() == axis.values.size()) return numbers;
+    }
+    return {};
+}
+
+bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
+    const PlanSubject& subject = *question.subject;
+    return isBestCase(*subject.scenario,
+                      cell.nodes * quantityAt(cell.point, kClusterCores, Dimension::number, subject.cluster.cores));
+}
+
+Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell) {
+    const std::vector<RecordedRatio>& ratios = question.subject->recordedRatios;
+    const bool isLengthened = !question.subject->misfit.empty() && ratios.front().ratio > 1;
+    return joinSentences(
+        {question.subject->misfit, isLengthened ? Text("The plan's times are corrected by that ratio.") : Message(),
+         isBestCase(question, cell)
+             ? Text("Tasks may slow each other; a second run on another number of workers would tell%hint{ (--also)}.")
+             : Message()});
+}
+
+Message minimisedSentence(const PlanResult& result, std::size_t goal) {
+    const PlanQuestion& question = result.question;
+    const std::optional<PlanMeasure>& least = question.objective;
+    if (!least || least->isCost() || least->name == "nodes" || *least == question.goals[goal].measure) return {};
+    return Message("They have the least %1, %2.",
+                   {question.titleOf(*least), planValueText(result.answer().objective, *least, question)});
+}
+
 Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::size_t goal, bool isWorst) {
     const PlanQuestion& question = result.question;
     const PlanMeasure& measure = question.goals[goal].measure;
@@ -49,8 +86,11 @@ Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::s
     if (measure.error.recordedNodes > 0)
         why = Message("The log records %1 where its replay gives %2, so the plan corrects each simulation by the record.",
                       {text(measure.error.recorded), text(measure.error.replayed)});
+    else if (!question.subject->misfit.empty())
+        why = recordSentence(question, cell);
     else if (!measure.error.ratios.empty())
-        why = Message("The plan corrects each simulation by the further logs.");
+        why = Message("The plan corrects each simulation by the %select{recorded runs|further logs}1.",
+                      {question.subject->scenario->system != nullptr});
     if (!cell.fixed && (why.empty() || figures.judged != figures.median()))
         why = joinSentences({why, Message("The plan's figure holds in %1 % of %2, and this is %select{a typical|the worst}3 one.",
                                           {formatNumber(100 * question.share), runNoun(question, true), isWorst})});

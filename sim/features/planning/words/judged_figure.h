@@ -14,5 +14,13 @@ Message judgedTitle(const PlanResult& result, std::size_t goal);
 
 // Two sentences: both figures, and why they differ. None if the usual or the worst run shows the judged figure.
 Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::size_t goal, bool isWorst);
+// The configuration is larger than the one recorded run, so its time is a best case.
+bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell);
+// What the record of a run leaves open about the configuration's time; may be empty.
+Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell);
+// The answer's value of what was minimised; empty if that is a cost, the size or the goal.
+Message minimisedSentence(const PlanResult& result, std::size_t goal);
+// The values as numbers, if all are quantities of one dimension; else empty.
+std::vector<double> numbersOfAxis(const Axis& axis);
 
 }  // namespace loom

@@ -84,7 +84,7 @@ void addWhereDifferenceLies(const PastReplay& replay, Messages& findings) {
 }
 
 void addWhatLogShows(const PastReplay& replay, Messages& findings) {
-    const RecordedUse& use = replay.use;
+    const RecordedCoreUse& use = replay.use;
     const std::string peak = std::to_string(use.peakCores), cores = std::to_string(replay.clusterCores);
     if (use.peakCores > replay.clusterCores)
         findings.push_back(Message("the log uses more than the cluster's %1 cores for %2, at least %3 at %4",

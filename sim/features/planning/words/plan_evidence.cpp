@@ -115,6 +115,7 @@ Evidence evidenceOfSubject(const PlanSubject& subject, double speed) {
     if (subject.learning) return evidenceOfLog(*subject.learning, *subject.record);
     Evidence evidence;
     if (Message model = modelSentence(*subject.file, speed); !model.empty()) evidence.assumptions.push_back(std::move(model));
+    if (subject.scenario->system == nullptr) return evidence;
     for (std::size_t i = 1; i < subject.recordedRatios.size(); ++i) {
         const RecordedRatio& log = subject.recordedRatios[i];
         evidence.assumptions.push_back(

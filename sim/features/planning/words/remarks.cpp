@@ -25,6 +25,7 @@ constexpr double kNoticeableFactor = 1.05;
 
 // "the job is done at 5:48 and p95(wait) is 7 min", of the usual run.
 Message standingClause(const PlanQuestion& question, const PlanOutcome& cell) {
+    if (cell.isOverloaded) return Message("the backlog grows without end");
     Messages parts;
     for (std::size_t i = 0; i < cell.goals.size(); ++i) {
         const PlanGoal& goal = question.goals[i];
@@ -156,6 +157,12 @@ Messages notesOnAnswer(const PlanResult& result) {
     if (question.limitsEnd() && subject.run != nullptr && subject.scenario->work.arrives &&
         subject.scenario->graph->edgeCount() == 0)
         notes.push_back(Message("Tasks keep their recorded submission times, however large or fast the cluster is."));
+    if (ranges::count(question.axes, kClusterMttr, &Axis::path) > 0 &&
+        ranges::count(question.axes, kClusterMttf, &Axis::path) == 0 &&
+        quantityAt(answer.point, kClusterMttf, Dimension::time, subject.cluster.mttf) == 0)
+        notes.push_back(Message("The time to repair has no effect, because no node fails at random."));
+    if (ranges::any_of(question.settings, [](const Setting& each) { return each.path.ends_with("workload.tasks"); }))
+        notes.push_back(Message("More jobs were drawn than in a plain run, so that the queue settles."));
     if (mayOverlookDroppedTasks(question))
         notes.push_back(
             Message("Times leave out the requests of devices that have left or run out of battery; add the goal 'dropped < 1' to "
@@ -253,7 +260,7 @@ Message assumedGoalSentence(const PlanSubject& subject) {
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {
-    if (!subject.assumesCluster) return {};
+    if (!subject.assumesCluster || subject.file->taskChanges.contention.cores > 0) return {};
     if (const double recorded = subject.scenario->recordedMakespan.value_or(0);
         recorded > 0 && subject.scenario->report.isOfOneRun())
         return Message(

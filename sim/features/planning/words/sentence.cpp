@@ -128,7 +128,7 @@ Message nothingEnoughSentence(const PlanResult& result, const SettingNames& name
     });
     return Message(
         "%select{Nothing that was tried|No size up to %2}1 %select{can|was seen to|is predicted to}3 %4%5; at best, %6 %7.",
-        {onlySize, nodesPhrase(std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes),
+        {onlySize, sizePhrase(*question.subject, std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes),
          question.subject->record != nullptr ? 2
          : doubtful                          ? 1
                                              : 0,
@@ -183,6 +183,15 @@ SettingNames usualSettingNames(const ScenarioFile& file) {
 }
 
 Message nodesPhrase(std::uint32_t nodes) { return {Text("%1 %plural{node|nodes}1", "plan"), {nodes}}; }
+
+bool countsWorkers(const PlanSubject& subject) {
+    const std::optional<RecordedReplay>& replay = subject.scenario->report.replay;
+    return replay && !replay->hasTests && subject.cluster.cores == 1;
+}
+
+Message sizePhrase(const PlanSubject& subject, std::uint32_t nodes) {
+    return countsWorkers(subject) ? Message(Text("%1 %plural{worker|workers}1", "plan"), {nodes}) : nodesPhrase(nodes);
+}
 
 Text runNoun(RunWord word, bool plural) {
     constexpr Text kRunNouns[][2]{
@@ -259,7 +268,7 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
     if (hasNoFixedSize(question)) return {Text("nodes with %1", "plan"), {settingsPhrase(varied, names)}};
     const Axis* size = question.sizeAxis();
     ranges::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });
-    if (varied.empty()) return nodesPhrase(nodes);
+    if (varied.empty()) return sizePhrase(*question.subject, nodes);
     return {Text("%1 with %2", "plan"), {nodesPhrase(nodes), settingsPhrase(varied, names)}};
 }
 
@@ -315,7 +324,7 @@ Message fewerNodesSentence(const PlanResult& result) {
     const std::optional<PlanMeasure>& objective = result.question.objective;
     if (fewest == &result.answer() || !result.question.variesOnlyNodes() || !objective || !objective->isCost()) return {};
     return Message("%1 %plural{is|are}3 enough too, %select{at a cost that is %5 % higher|for %2}4.",
-                   {nodesPhrase(fewest->nodes), costWithPeriod(result.question, *fewest), fewest->nodes,
+                   {sizePhrase(*result.question.subject, fewest->nodes), costWithPeriod(result.question, *fewest), fewest->nodes,
                     hasUsefulCost(result.question, *fewest),
                     formatNumber(100 * (fewest->comparedCost / result.answer().comparedCost - 1), 2)});
 }

@@ -24,6 +24,9 @@ Message percentPhrase(double share);
 std::string moneyDigits(double amount);
 // "13 nodes".
 Message nodesPhrase(std::uint32_t nodes);
+// The nodes are the workers of a recorded run, and sizePhrase() calls them so.
+bool countsWorkers(const PlanSubject& subject);
+Message sizePhrase(const PlanSubject& subject, std::uint32_t nodes);
 // "night", "nights".
 Text runNoun(RunWord word, bool plural);
 Text runNoun(const PlanQuestion& question, bool plural);

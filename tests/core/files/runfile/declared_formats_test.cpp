@@ -15,7 +15,7 @@ namespace {
 
 // Each line of released_names.txt has a kind of object with its keys, or a row with its parameters and choices, as of this
 // format. When the next one is released, raise the number and add the names that the tests then print.
-constexpr std::uint32_t kLastReleasedFormat = kWithLimits;
+constexpr std::uint32_t kLastReleasedFormat = kWithSpeedups;
 static_assert(kRunFileVersion <= kLastReleasedFormat + 1);
 
 class DeclaredFormats : public ::testing::Test {

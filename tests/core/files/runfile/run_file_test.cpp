@@ -165,8 +165,8 @@ TEST_F(RunFile, RefusesWhatIsNoSavedRun) {
 }
 
 TEST_F(RunFile, RefusesOtherVersions) {
-    runSql(path_, "PRAGMA user_version = 17");
-    expectRefusal(path_, "newer Clusterloom: format 17");
+    runSql(path_, "PRAGMA user_version = 18");
+    expectRefusal(path_, "newer Clusterloom: format 18");
     runSql(path_, "PRAGMA user_version = 0");
     expectRefusal(path_, "unknown format");
 }

@@ -241,7 +241,7 @@ bool fitsCluster(std::span<const PastJob> jobs, const Scenario& scenario) {
         if (const Result<Platform> own = resolvePlatform(*stated, {}, 1);
             own && own->totalCores() <= scenario.platform->totalCores())
             return true;
-    const RecordedUse use = recordedUseOf(jobs, scenario.platform->totalSlots());
+    const RecordedCoreUse use = recordedUseOf(jobs, scenario.platform->totalSlots());
     return static_cast<double>(use.peakCores) <= kMaxUseOverCluster * static_cast<double>(scenario.platform->totalSlots()) ||
            use.secondsAbove <= kMaxShareAbove * (jobs.back().recorded.finish - startOfWindow(jobs));
 }

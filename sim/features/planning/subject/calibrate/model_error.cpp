@@ -34,19 +34,26 @@ double predictedAbove(double floor, const ModelError& error, double simulated, d
 
 }  // namespace
 
-double ModelError::correction(double nodes) const {
+double ModelError::correction(double simulated, double nodes) const {
     double sum = 0, weights = 0;
+    const RecordedRatio* above = nullptr;
     for (const RecordedRatio& each : ratios) {
         const double weight = 1 / std::max(1e-9, std::pow(std::log2(std::max(1.0, nodes) / each.nodes), 2));
         sum += weight * std::log(each.ratio);
         weights += weight;
+        if (each.nodes >= nodes && (above == nullptr || each.nodes < above->nodes)) above = &each;
     }
-    return ratios.empty() ? 1 : std::exp(sum / weights);
+    const double least = above != nullptr && above->simulated > 0 ? above->recorded / std::max(simulated, above->simulated) : 0;
+    return ratios.empty() ? 1 : std::max(least, std::exp(sum / weights));
 }
 
 Prediction ModelError::predict(double simulated, double nodes) const {
-    simulated *= correction(nodes);
-    if (recordedNodes == 0 || !isKnown() || !std::isfinite(simulated)) return {simulated, simulated / factor, simulated * factor};
+    simulated *= correction(simulated, nodes);
+    double doublings = ratios.empty() ? 0 : HUGE_VAL;
+    for (const RecordedRatio& each : ratios)
+        doublings = std::min(doublings, std::abs(std::log2(std::max(1.0, nodes) / each.nodes)));
+    if (const double grown = factor * std::pow(growth, doublings); recordedNodes == 0 || !isKnown() || !std::isfinite(simulated))
+        return {simulated, simulated / grown, simulated * grown};
     if (nodes == recordedNodes && std::abs(simulated - replayed) <= 1e-6 * replayed) return {recorded, recorded, recorded};
     // Some of the unexplained waiting may be for other jobs or for nodes that are down. That widens the range, but is not
     // promised.

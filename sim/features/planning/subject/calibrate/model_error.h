@@ -12,7 +12,8 @@ struct Prediction {
 // Of a size on which the job really ran: its recorded time over the simulated one.
 struct RecordedRatio {
     double nodes = 1, ratio = 1;
-    double recorded = 0;  // s
+    double recorded = 0;   // s
+    double simulated = 0;  // s; if it is less, no smaller size is promised what the record refutes
     friend bool operator==(const RecordedRatio&, const RecordedRatio&) = default;
 };
 
@@ -33,10 +34,11 @@ struct ModelError {
         friend bool operator==(const Floors&, const Floors&) = default;
     } floors = {};
     double roomyNodes = 0;  // the size of that cluster; 0 if it is not known
+    double growth = 1;      // of the factor, with each doubling from the nearest size of `ratios`
 
     [[nodiscard]] bool isKnown() const { return factor > 1; }
-    // The geometric mean of the ratios, each weighted by 1 / doublings^2 from its size to this one.
-    [[nodiscard]] double correction(double nodes) const;
+    // The geometric mean of the ratios, each weighted by 1 / doublings^2 from its size to this one, or what a record demands.
+    [[nodiscard]] double correction(double simulated, double nodes) const;
     [[nodiscard]] Prediction predict(double simulated, double nodes = 0) const;
     friend bool operator==(const ModelError&, const ModelError&) = default;
 };

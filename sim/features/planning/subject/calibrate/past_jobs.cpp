@@ -119,7 +119,7 @@ PastFigures pastFiguresOf(std::span<const PastJob> jobs, double tolerance) {
     return figures;
 }
 
-RecordedUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCores) {
+RecordedCoreUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCores) {
     struct Change {
         double at;
         std::int64_t cores, waiting;
@@ -133,7 +133,7 @@ RecordedUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCo
         const double waitsFrom = job.recorded.ready < begin ? job.recorded.start : job.recorded.ready;
         changes.insert(changes.end(), {{waitsFrom, 0, 1}, {job.recorded.start, cores, -1}, {job.recorded.finish, -cores, 0}});
     }
-    RecordedUse use;
+    RecordedCoreUse use;
     if (changes.empty()) return use;
     std::ranges::sort(changes, {}, &Change::at);
     // Shorter overlaps come from the rounding of the log's times, shorter pauses from its scheduler's cycle.

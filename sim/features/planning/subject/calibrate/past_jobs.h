@@ -47,7 +47,7 @@ private:
 };
 PastFigures pastFiguresOf(std::span<const PastJob> jobs, double tolerance);
 
-RecordedUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCores);
+RecordedCoreUse recordedUseOf(std::span<const PastJob> jobs, std::uint64_t clusterCores);
 std::vector<PastGroup> pastGroupsOf(std::span<const PastJob> jobs, const TaskGraph& graph, double tolerance);
 
 // A part of the work that `whole` watches. With `counts` it adds the tasks to it, else nothing.

@@ -49,7 +49,7 @@ struct PastStretch {
 };
 
 // What the log alone says of the cluster.
-struct RecordedUse {
+struct RecordedCoreUse {
     std::uint64_t peakCores = 0;  // most cores in use at one time
     double peakAt = 0;
     double secondsAbove = 0;        // during which more were in use than the scenario's cluster has
@@ -70,7 +70,7 @@ struct PastReplay {
     std::uint64_t clusterCores = 0;
     bool ofSystem = false;    // whose tasks are its own, and cannot be matched with the log's
     bool lacksWaits = false;  // the log has no submission times, so its waits of 0 mean nothing
-    RecordedUse use;
+    RecordedCoreUse use;
 };
 
 // Whether its workload is a log or trace that says when tasks ran, or at least when the last ended.

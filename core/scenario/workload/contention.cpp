@@ -1,0 +1,147 @@
+#include "core/scenario/workload/contention.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "core/io/fields/fields.h"
+#include "core/model/graph/job_cores.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kMaxShare = 1.5;  // above 1, more cores make the whole run slower
+constexpr std::uint32_t kMaxCores = 100'000'000;
+
+struct KindLoad {
+    double tasks = 0, work = 0;  // the work is times the cores
+};
+
+// A test file counts as one task, because only some of its runs may have spread its tests.
+std::map<std::string_view, KindLoad> loadsOfKinds(const Scenario& run) {
+    const TaskGraph& graph = *run.graph;
+    std::map<std::string_view, KindLoad> loads;
+    for (std::size_t i = 0; i < graph.taskCount(); ++i) {
+        KindLoad& load = loads[graph.kindName(graph.kind(TaskId(i)))];
+        load.tasks = run.report.replay && run.report.replay->hasTests ? 1 : load.tasks + 1;
+        load.work += graph.work(TaskId(i)) * exactJobCores(graph, TaskId(i));
+    }
+    return loads;
+}
+
+// The most cores that are busy if every task starts as soon as its parents have ended.
+double busiestCores(const TaskGraph& graph) {
+    std::vector<double> ends(graph.taskCount());
+    std::vector<std::pair<double, double>> changes;
+    for (const TaskId task : graph.topologicalOrder()) {
+        double start = 0;
+        for (const TaskId parent : graph.predecessors(task)) start = std::max(start, ends[parent.index()]);
+        ends[task.index()] = start + graph.work(task);
+        changes.insert(changes.end(), {{start, exactJobCores(graph, task)}, {ends[task.index()], -exactJobCores(graph, task)}});
+    }
+    std::ranges::sort(changes);
+    double busy = 0, most = 1;
+    for (const auto& [time, change] : changes) most = std::max(most, busy += change);
+    return std::ceil(most);
+}
+
+}  // namespace
+
+double relativeLoad(const TaskContention& contention, double cores) {
+    const double most = contention.most > 0 ? contention.most : HUGE_VAL;
+    return std::min(cores, most) / std::min<double>(contention.cores, most);
+}
+
+void describeContention(Fields& f, TaskContention& contention) {
+    f.key("contention", "how much tasks slow each other on a larger cluster; 'clusterloom analyze RUN RUN --keep-as' writes it")
+        .since(kWithContention)
+        .writtenIf(contention != TaskContention())
+        .object("contention", contention, [](Fields& inner, TaskContention& own) {
+            inner.key("cores", "the cores of the cluster on which the workload's times hold")
+                .required()
+                .whole(own.cores, 1, kMaxCores);
+            inner.key("most", "the cores that the tasks can keep busy, beyond which they get no slower; 0 is any number")
+                .whole(own.most, 0, kMaxCores);
+            inner.key("steps", "the kinds of task that get slower")
+                .objects("slowedStep", own.steps, [](Fields& keys, TaskContention::Step& step) {
+                    keys.key("kind", "the kind of the tasks").required().text(step.kind);
+                    keys.key("share", "the share of their time that grows in proportion to the cores")
+                        .required()
+                        .quantity(step.share, Dimension::number, 0, kMaxShare);
+                });
+            inner.key("runs", "the runs from which this was learnt")
+                .mayHaveNoEffect("only the ranges and pictures of analyses and plans read it")
+                .objects("recordedRun", own.runs, [](Fields& keys, TaskContention::Record& run) {
+                    keys.key("cores", "the cores of its cluster").required().whole(run.cores, 1, kMaxCores);
+                    keys.key("time", "its makespan").required().seconds(run.time, 0, 1e9);
+                    keys.key("simulated", "the makespan that was simulated for its cluster").seconds(run.simulated, 0, 1e9);
+                });
+        });
+}
+
+Result<std::vector<double>> slowdownsOfKinds(const TaskContention& contention, const TaskGraph& graph, double cores) {
+    std::vector<double> factors(graph.kindCount(), 1);
+    std::map<std::string_view, std::size_t> kinds;
+    for (std::size_t kind = 0; kind < factors.size() && !contention.steps.empty(); ++kind)
+        kinds[graph.kindName(KindId(kind))] = kind;
+    for (std::size_t i = 0; i < contention.steps.size(); ++i) {
+        const auto& [kind, share] = contention.steps[i];
+        if (!kinds.contains(kind))
+            return failureAt("contention.steps[" + std::to_string(i) + "].kind", "no task is of the kind '%1'", {kind});
+        const double load = relativeLoad(contention, cores);
+        factors[kinds.at(kind)] = std::max(1 + share * (load - 1), std::min(1.0, load / 2));
+    }
+    return factors;
+}
+
+double errorFactorAt(const TaskContention& contention, double cores) {
+    double doublings = std::abs(std::log2(relativeLoad(contention, cores)));
+    for (const TaskContention::Record& run : contention.runs)
+        doublings =
+            std::min(doublings, std::abs(std::log2(relativeLoad(contention, cores) / relativeLoad(contention, run.cores))));
+    return kErrorAtRecordedSize * std::pow(kErrorPerDoubling, doublings);
+}
+
+// Least squares through the first run. Noise makes some slopes negative; these count as 0, and the others shrink to keep the sum.
+TaskContention learnContention(std::span<const ScenarioPtr> runs) {
+    const TaskGraph& graph = *runs.front()->graph;
+    TaskContention contention{runs.front()->platform->totalCores(), static_cast<std::uint32_t>(busiestCores(graph)), {}, {}};
+    const std::map<std::string_view, KindLoad> loads = loadsOfKinds(*runs.front());
+    std::map<std::string_view, std::pair<double, double>> sums;  // by kind: of products and of squares
+    for (const ScenarioPtr& run : runs) {
+        contention.runs.push_back({run->platform->totalCores(), run->recordedMakespan.value_or(0), 0});
+        const double change = relativeLoad(contention, run->platform->totalCores()) - 1;
+        for (const auto& [kind, other] : loadsOfKinds(*run))
+            if (const auto own = loads.find(kind); own != loads.end() && own->second.work > 0 && change != 0) {
+                sums[kind].first += change * (other.work / other.tasks / (own->second.work / own->second.tasks) - 1);
+                sums[kind].second += change * change;
+            }
+    }
+    if (sums.empty()) return {};
+    double fitted = 0, kept = 0;
+    for (const auto& [kind, sum] : sums) {
+        fitted += loads.at(kind).work * sum.first / sum.second;
+        kept += loads.at(kind).work * std::clamp(sum.first / sum.second, 0.0, kMaxShare);
+    }
+    for (const auto& [kind, sum] : sums) {
+        const double share =
+            std::clamp(sum.first / sum.second, 0.0, kMaxShare) * (kept > 0 ? std::clamp(fitted / kept, 0.0, 1.0) : 0);
+        if (share >= 0.001) contention.steps.push_back({std::string(kind), std::round(share * 1000) / 1000});
+    }
+    return contention;
+}
+
+double shareOfUnmatchedTasks(const Scenario& one, const Scenario& other) {
+    std::map<std::string_view, KindLoad> loads = loadsOfKinds(one);
+    double all = 0, unmatched = 0;
+    for (const auto& [kind, load] : loads) all += load.tasks;
+    for (const auto& [kind, load] : loadsOfKinds(other)) {
+        all += load.tasks;
+        loads[kind].tasks -= load.tasks;
+    }
+    for (const auto& [kind, load] : loads) unmatched += std::abs(load.tasks);
+    return unmatched / all;
+}
+
+}  // namespace loom

@@ -1,0 +1,33 @@
+// The key "contention": tasks take longer on a larger cluster, because they share its storage, network or memory.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "core/scenario/scenario.h"
+
+namespace loom {
+
+class Fields;
+
+void describeContention(Fields& f, TaskContention& contention);
+
+// The busy cores of a cluster over those on which the times hold.
+double relativeLoad(const TaskContention& contention, double cores);
+
+// By kind of the graph, the factor of its tasks' times on so many cores. Fails for a kind that the graph lacks.
+Result<std::vector<double>> slowdownsOfKinds(const TaskContention& contention, const TaskGraph& graph, double cores);
+
+// A real time is expected within this factor of the simulated one. resources/manual/accuracy.md has how often that held.
+inline constexpr double kErrorAtRecordedSize = 1.06, kErrorPerDoubling = 1.11;
+double errorFactorAt(const TaskContention& contention, double cores);
+
+// Fits each kind's mean time to a line over the cores. The runs are replays on their recorded clusters, and the first is the one
+// whose times the result is for; the result lists them in that order. Without runs on different numbers of busy cores, the result
+// is empty.
+TaskContention learnContention(std::span<const ScenarioPtr> runs);
+
+// The share of the tasks of two runs that have no counterpart of their kind in the other.
+double shareOfUnmatchedTasks(const Scenario& one, const Scenario& other);
+
+}  // namespace loom

@@ -1,0 +1,112 @@
+#include "sim/features/analysis/improvements.h"
+
+#include <algorithm>
+#include <cassert>
+#include <map>
+#include <set>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/io/text/text_escape.h"
+
+namespace loom {
+
+namespace {
+
+std::string speedupEntry(const std::string& tasks, double factor) {
+    return "{\"tasks\":" + jsonText(tasks) + ",\"factor\":" + exactNumber(factor) + "}";
+}
+
+std::string requestEntry(const std::string& tasks, std::uint32_t cores, double memory) {
+    return "{\"tasks\":" + jsonText(tasks) + ",\"cores\":" + std::to_string(cores) + ",\"memory\":" + exactNumber(memory) + "}";
+}
+
+// JSON holds each path once, so several entries are one setting of the whole list.
+Setting listSetting(const char* path, const std::vector<std::string>& entries) {
+    std::string list;
+    for (const std::string& entry : entries) list += (list.empty() ? "" : ",") + entry;
+    return {path, "[" + list + "]"};
+}
+
+// The step is halved in every job that has it, such as those of a matrix.
+Improvement fasterStep(const RecordedStep& slow, const Scenario& scenario) {
+    assert(scenario.file.taskChanges.speedups.empty());
+    std::vector<std::string> entries;
+    std::set<std::string_view> tasks;
+    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) tasks.insert(scenario.graph->name(TaskId(task)));
+    std::map<std::string_view, double> times;
+    for (const RecordedStep& step : scenario.report.replay->steps) times[step.task] += step.seconds;
+    for (const RecordedStep& step : scenario.report.replay->steps)
+        if (step.name == slow.name && step.seconds > 0 && tasks.contains(step.task))
+            entries.push_back(speedupEntry(step.task, times[step.task] / (times[step.task] - step.seconds / 2)));
+    return {Message("Make the step '%1' twice as fast", {slow.name}), {listSetting("speedups", entries)}};
+}
+
+Improvement smallerRequests(const RunAnalysis& analysis) {
+    const Scenario& scenario = *analysis.run->scenario;
+    std::vector<std::string> entries;
+    for (const RecordedUse& use : scenario.report.replay->uses) entries.push_back(requestEntry(use.kind, use.cores, use.memory));
+    const Message what("Request only the cores and memory used, in %1 %plural{step|steps}1", {entries.size()});
+    for (const auto& [tasks, cores, memory] : scenario.file.taskChanges.requests)
+        entries.push_back(requestEntry(tasks, cores, memory));
+    // More tasks then run at once, and only several runs tell how that slows them.
+    return {.what = what, .settings = {listSetting("requests", entries)}, .isBestCase = analysis.contention().cores == 0};
+}
+
+std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
+    constexpr std::size_t kTriedSteps = 3;
+    const Scenario& scenario = *analysis.run->scenario;
+    std::vector<Improvement> changes;
+    const std::uint32_t own = analysis.own.workers, enough = analysis.enough ? analysis.enough->workers : UINT32_MAX;
+    if (const std::uint32_t more = std::min(2 * own, enough); more > own)
+        changes.push_back(changeOfWorkers({.workers = more, .settings = {analysis.settingOf(more)}}, analysis));
+    if (scenario.system != nullptr || analysis.recordedWaits) return changes;
+    // The step that has most work may help even if it is not on the path, whose tasks wait for it to free a core.
+    std::vector<std::string> names;
+    for (const auto& [steps, most] : {std::pair(&analysis.pathSteps, analysis.isOfLoad() ? 1 : kTriedSteps),
+                                      {&analysis.loadSteps, analysis.isOfLoad() ? kTriedSteps : 1}})
+        for (const StepTotal& step : std::span(*steps).first(std::min(steps->size(), most)))
+            if (ranges::count(names, step.name) == 0) names.push_back(step.name);
+    const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {
+        changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step});
+    };
+    for (const std::string& name : names) addOfStep(Text("Make %1 twice as fast"), name, {"speedups.+", speedupEntry(name, 2)});
+    if (analysis.slowStep != nullptr) changes.push_back(fasterStep(*analysis.slowStep, scenario));
+    if (scenario.report.replay && !scenario.report.replay->uses.empty()) changes.push_back(smallerRequests(analysis));
+    if (scenario.report.replay && scenario.report.replay->hasTests && !analysis.loadSteps.empty()) {
+        const std::string file(scenario.graph->kindName(
+            scenario.graph->kind(std::ranges::max(analysis.loadSteps, {}, &StepTotal::longestSeconds).longest)));
+        addOfStep(Text("Split %1 into its tests"), file, {"workload.assume.split.+", jsonText(file)});
+    }
+    if (analysis.limit == Bottleneck::arrivals) return changes;
+    // HEFT also keeps tasks near their data, but only a workflow system could follow its plan.
+    const char* order = scenario.graph->dataCount() > 0 ? "heft" : "priority-queue";
+    changes.push_back({Message("Start the longest %select{chains|tasks}1 first%select{ (%2)|}3",
+                               {scenario.graph->edgeCount() == 0, order, scenario.file.scheduler.name == order}),
+                       {{"scheduler", order}}});
+    return changes;
+}
+
+}  // namespace
+
+Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
+    constexpr double kLeastGain = 0.005;
+    constexpr std::size_t kShownChanges = 3;
+    std::vector<Improvement> changes = possibleChanges(analysis);
+    std::vector<AnalysisVariants::Variant> all;
+    all.reserve(changes.size());
+    for (const Improvement& change : changes) all.push_back({change.settings});
+    const auto outcomes = variants.simulate(all);
+    if (!outcomes) return outcomes.error();
+    for (std::size_t i = 0; i < changes.size(); ++i)
+        if (const std::optional<AnalysisVariants::Outcome>& outcome = (*outcomes)[i];
+            outcome && outcome->time < (1 - kLeastGain) * analysis.own.time) {
+            changes[i].time = outcome->time;
+            analysis.changes.push_back(std::move(changes[i]));
+        }
+    stableSort(analysis.changes, [](const Improvement& a, const Improvement& b) { return a.time < b.time; });
+    analysis.changes.resize(std::min(analysis.changes.size(), kShownChanges));
+    return Done{};
+}
+
+}  // namespace loom

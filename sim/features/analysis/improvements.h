@@ -1,0 +1,11 @@
+// The changes that an analysis tries.
+#pragma once
+
+#include "sim/features/analysis/variants.h"
+
+namespace loom {
+
+// Sets the `changes` of an analysis that has its limit and its curve.
+Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants);
+
+}  // namespace loom

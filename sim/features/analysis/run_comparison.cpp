@@ -1,0 +1,112 @@
+#include "sim/features/analysis/run_comparison.h"
+
+#include <algorithm>
+#include <cassert>
+#include <cmath>
+#include <functional>
+#include <map>
+
+#include "core/base/stable_sort.h"
+#include "core/base/units.h"
+#include "core/model/graph/job_cores.h"
+#include "core/results/trace/limiting_path.h"
+#include "core/scenario/workload/contention.h"
+
+namespace loom {
+
+namespace {
+
+double timeOfRecord(const ReplayedRecord& record) { return record.recorded() > 0 ? record.recorded() : record.replayed(); }
+
+}  // namespace
+
+RunComparison compareRecords(std::span<const ReplayedRecord> records) {
+    const auto [faster, slower] = std::ranges::minmax(records, {}, timeOfRecord);
+    RunComparison comparison{slower.name, faster.name, timeOfRecord(slower), timeOfRecord(faster),
+                             gapBetween(*slower.replay, *faster.replay, "makespan", true)};
+    RunGap& gap = comparison.gap;
+    const double total = comparison.slowerTime - comparison.fasterTime;
+    if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
+        gap.parts.push_back({Text("waiting that the replays leave out"), total - gap.total});
+    gap.total = total;
+    return comparison;
+}
+
+Message comparisonSentence(const RunComparison& comparison) {
+    const RunGap& gap = comparison.gap;
+    const std::string time = formatDuration(comparison.fasterTime);
+    if (gap.total < 0.001 * comparison.fasterTime || gap.parts.empty())
+        return Message("%1 and %2 both took %3.", {comparison.slower, comparison.faster, time});
+    const GapPart& largest =
+        *std::ranges::max_element(gap.parts, {}, [](const GapPart& part) { return part.name.is(kAllElse) ? 0 : part.amount; });
+    return Message("%1 took %2, and %3 took %4; the largest single part of the difference is %5 (%6).",
+                   {comparison.slower, formatDuration(comparison.slowerTime, 3, comparison.fasterTime), comparison.faster, time,
+                    largest.name, gap.signedText(largest.amount)});
+}
+
+ReportSection comparisonSection(const RunComparison& comparison) {
+    const RunGap& gap = comparison.gap;
+    ReportTable table({{"part", Text("part of the difference")}, {"time", Text("time")}});
+    for (const GapPart& part : gap.parts) table.add({part.name, ReportCell(part.amount, gap.signedText(part.amount))});
+    ReportSection section;
+    section.line(comparisonSentence(comparison));
+    section.table(table);
+    section.data["comparison"] = ReportValue::object({{"slower", comparison.slower},
+                                                      {"faster", comparison.faster},
+                                                      {"slowerTime", comparison.slowerTime},
+                                                      {"fasterTime", comparison.fasterTime},
+                                                      {"difference", gap.total},
+                                                      {"parts", table.data()}});
+    return section;
+}
+
+std::vector<SlowedStep> slowedStepsOf(const Scenario& scenario) {
+    const TaskContention& contention = scenario.file.taskChanges.contention;
+    assert(!contention.runs.empty());
+    const TaskGraph& graph = *scenario.graph;
+    const auto at = [&](double cores) { return *slowdownsOfKinds(contention, graph, cores); };
+    const std::vector<double> now = at(scenario.platform->totalCores() / scenario.requestShare),
+                              before = at(contention.runs.front().cores), after = at(contention.runs.back().cores);
+    // A pipeline may call one step in several places, which count together.
+    std::map<std::string, std::pair<SlowedStep, double>> sums;  // by name, with the number of tasks
+    std::vector<std::pair<SlowedStep, double>*> sumOfKind;
+    for (std::size_t kind = 0; kind < graph.kindCount(); ++kind)
+        sumOfKind.push_back(&sums[shortStepName(graph.kindName(KindId(kind)))]);
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) {
+        const std::size_t kind = graph.kind(TaskId(task)).index();
+        const double time = graph.work(TaskId(task)) / scenario.platform->node(NodeId(0)).speed / now[kind];
+        auto& [step, tasks] = *sumOfKind[kind];
+        ++tasks;
+        step.before += time * before[kind];
+        step.after += time * after[kind];
+        step.lost += time * (after[kind] - before[kind]) * exactJobCores(graph, TaskId(task));
+    }
+    std::vector<SlowedStep> steps;
+    for (const auto& [name, sum] : sums)
+        if (const auto& [step, tasks] = sum; tasks > 0)
+            steps.push_back({name, step.before / tasks, step.after / tasks, step.lost});
+    std::erase_if(steps, [](const SlowedStep& step) { return !(step.after > 1.05 * step.before); });
+    stableSort(steps, std::greater(), &SlowedStep::lost);
+    return steps;
+}
+
+Message scalingSentence(const Scenario& scenario) {
+    const std::vector<TaskContention::Record>& runs = scenario.file.taskChanges.contention.runs;
+    const bool slows = !slowedStepsOf(scenario).empty();
+    if (!(runs.front().time > 0 && runs.back().time > 0))
+        return Message("In the recorded runs, tasks %select{hardly |}1slow each other.", {slows});
+    return Message("%1 times the cores made the recorded run %2 times as fast: tasks %select{hardly |}3slow each other.",
+                   {formatNumber(1.0 * runs.back().cores / runs.front().cores, 2),
+                    formatNumber(runs.front().time / runs.back().time, 2), slows});
+}
+
+Message slowedStepsSentence(const Scenario& scenario) {
+    Messages names;
+    for (const SlowedStep& step : slowedStepsOf(scenario))
+        if (names.size() < 2)
+            names.push_back(
+                Message("%1 (%2 times as long)", {shortStepName(step.name), formatNumber(step.after / step.before, 2)}));
+    return names.empty() ? Message() : Message("Most is lost in %1.", {joinAsList(names)});
+}
+
+}  // namespace loom

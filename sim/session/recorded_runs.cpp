@@ -1,0 +1,164 @@
+#include "sim/session/recorded_runs.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
+#include "core/base/typed_text.h"
+#include "core/base/units.h"
+#include "core/import/importer.h"
+#include "core/io/text/lines.h"
+#include "core/scenario/input_kind.h"
+#include "core/scenario/variation.h"
+#include "core/scenario/workload/contention.h"
+#include "core/scenario/workload/import_cache.h"
+#include "sim/session/session.h"
+
+namespace loom {
+
+namespace {
+
+Result<RunPtr> simulateRecord(const Result<ScenarioPtr>& scenario, const Progress& progress) {
+    RunControl control;
+    control.progress.isPartOf(progress);
+    Result<RunPtr> run = scenario ? simulate(*scenario, control, {}, RecordDetail::tasks, Baseline::skipped) : scenario.error();
+    if (run && !(*run)->complete()) return failure("the replay does not finish");
+    return run;
+}
+
+Result<ReplayedRecord> replayRecord(const ScenarioFile& file, const std::string& name, ImportCache& imports,
+                                    const Progress& progress) {
+    const Result<RunPtr> run = simulateRecord(replayOfRecord(file, imports), progress);
+    if (!run) return run.error().in(name);
+    return ReplayedRecord{name, *run};
+}
+
+constexpr double kMostMisfit = 0.1;
+
+}  // namespace
+
+Message ReplayedRecord::misfitSentence() const {
+    if (!(recorded() > 0) || std::abs(replayed() / recorded() - 1) <= kMostMisfit) return {};
+    return Message(
+        "The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also "
+        "waited "
+        "for something that is not replayed, such as a queue}3.",
+        {formatDuration(replayed(), 3, recorded()), formatDuration(recorded()), replayed() < recorded()});
+}
+
+Message misfitOfPrediction(const TaskContention& contention) {
+    for (const auto& [cores, time, simulated] : contention.runs)
+        if (time > 0 && simulated > 0 && std::abs(simulated / time - 1) > kMostMisfit)
+            return Message("One slowdown does not fit all runs: that on %1 cores took %2, and its simulation takes %3.",
+                           {cores, formatDuration(time), formatDuration(simulated, 3, time)});
+    return {};
+}
+
+std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportCache& imports, const Progress& progress) {
+    if (!scenario.report.isOfOneRun() || scenario.system != nullptr || !scenario.recordedMakespan) return std::nullopt;
+    Result<ReplayedRecord> record = replayRecord(scenario.file, scenario.file.name, imports, progress);
+    return record ? std::optional(std::move(*record)) : std::nullopt;
+}
+
+bool isBestCase(const Scenario& scenario, double cores) {
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    if (!replay || replay->runs > 1 || replay->hasTests || scenario.file.taskChanges.contention.cores > 0) return false;
+    // The recorded nodes may have more cores than were ever busy.
+    const auto count = [&](const char* key) {
+        return replay->platform.find(key) ? finiteNumber(*replay->platform.find(key)).value_or(1) : 1;
+    };
+    return cores / scenario.requestShare > std::max<double>(replay->cores, count("nodes") * count("cores"));
+}
+
+Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> others, const Overrides& overrides,
+                            const Caller& caller, const Progress& progress) {
+    constexpr double kLeastGrowth = 1.15;  // the busiest moments of two runs on the same workers differ by less
+    constexpr double kMostUnmatched = 0.5, kNoticedUnmatched = 0.05;
+    const std::shared_ptr<ImportCache> imports = overrides.imports ? overrides.imports : std::make_shared<ImportCache>();
+    std::vector<ScenarioInput> inputs{std::move(first)};
+    for (const std::string& path : others) inputs.push_back({path, path, loadScenarioFile(path, imports.get()), {}, imports});
+    std::vector<ReplayedRecord> records;
+    std::size_t base = 0;
+    for (const ScenarioInput& input : inputs) {
+        if (!input.file) return input.file.error().in(input.path);
+        ScenarioFile file = *input.file;
+        if (const Status assumed = applyAssumptions(overrides.assume, file, caller); !assumed) return assumed.error();
+        Result<ReplayedRecord> record = replayRecord(file, input.path, *imports, progress);
+        if (!record) return record.error();
+        records.push_back(std::move(*record));
+        if (kLeastGrowth * records.back().cores() > records[base].cores() &&
+            isWorkloadAlone(*inputs.front().file, inputs.front().path))
+            base = records.size() - 1;
+    }
+    std::rotate(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(base),
+                records.begin() + static_cast<std::ptrdiff_t>(base) + 1);
+    const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
+    const bool differInSize = most.cores() >= kLeastGrowth * fewest.cores();
+    std::vector<ScenarioPtr> replays;
+    for (const ReplayedRecord& record : records) {
+        replays.push_back(record.replay->scenario);
+        const double unmatched = shareOfUnmatchedTasks(*replays.front(), *replays.back());
+        const Message differs("%1 % of the tasks of this run and of %2 have no counterpart in the other",
+                              {std::lround(100 * unmatched), records.front().name});
+        if (unmatched > kMostUnmatched) return failure("is no run of the same job: %1", {differs}).in(record.name);
+        if (unmatched > kNoticedUnmatched && differInSize) caller.warn(Message("%1: %2", {record.name, differs}));
+        if (const Message misfit = record.misfitSentence(); !misfit.empty() && differInSize && replays.size() > 1)
+            caller.warn(Message("%1: %2", {record.name, misfit}));
+    }
+    ScenarioFile learnt = replays.front()->file;
+    if (differInSize) learnt.taskChanges.contention = learnContention(replays);
+    JoinedRuns joined{std::move(inputs[base]), std::move(records), {}};
+    if (learnt.taskChanges.contention.cores == 0) return joined;
+    for (std::size_t i = 0; i < replays.size(); ++i) {
+        learnt.platform = replays[i]->file.platform;
+        const Result<RunPtr> run = simulateRecord(resolveScenario(learnt, nullptr, *imports), progress);
+        learnt.taskChanges.contention.runs[i].simulated = run ? (*run)->totals.lastCommit.seconds() : 0;
+    }
+    stableSort(learnt.taskChanges.contention.runs, {}, &TaskContention::Record::cores);
+    const Result<std::string> text = ScenarioVariation(learnt).valueAt("contention");
+    if (!text) return text.error();
+    joined.contention = "contention=" + *text;
+    return joined;
+}
+
+Result<double> setupOfRecordedJobs(const std::string& path, const Caller& caller) {
+    const Result<ScenarioFile> file = loadScenarioFile(path);
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(*file) : file.error();
+    if (!scenario) return scenario.error().in(path);
+    struct Job {
+        double all = 0;
+        RecordedStep tests;
+    };
+    std::map<std::string, Job> jobs;
+    const RecordedReplay replay = (*scenario)->report.replay.value_or(RecordedReplay{});
+    for (const RecordedStep& step : replay.steps) {
+        Job& job = jobs[step.task];
+        job.all += step.seconds;
+        const auto has = [name = lowerCase(step.name)](const char* word) { return name.find(word) != std::string::npos; };
+        if (ranges::any_of(std::array{"test", "jest", "playwright", "cypress", "rspec", "e2e", "tox", "nox"}, has) &&
+            ranges::none_of(std::array{"install", "upload", "set up", "setup", "cache", "latest", "report", "build"}, has) &&
+            step.seconds > job.tests.seconds)
+            job.tests = step;
+    }
+    std::erase_if(jobs, [](const auto& job) { return job.second.tests.name.empty(); });
+    if (jobs.empty())
+        return failure("has no job of GitHub Actions with a step whose name tells of tests; state the time instead").in(path);
+    // Jobs with other steps of tests, such as a quick check of the docs, are no shards.
+    const std::string name =
+        std::ranges::max_element(jobs, {}, [](const auto& job) { return job.second.tests.seconds; })->second.tests.name;
+    const auto beginning = [](const std::string& text) { return text.substr(0, text.find_first_of("0123456789")); };
+    std::vector<double> times;
+    for (const auto& [task, job] : jobs)
+        if (beginning(job.tests.name) == beginning(name)) times.push_back(job.all - job.tests.seconds);
+    std::ranges::sort(times);
+    const double median = (times[times.size() / 2] + times[(times.size() - 1) / 2]) / 2;
+    caller.warn(
+        Message("%1: the set-up is taken to be %2, which %3 %plural{job spends|jobs typically spend}3 outside the step '%4'",
+                {path, formatDuration(median), times.size(), name}));
+    return median;
+}
+
+}  // namespace loom

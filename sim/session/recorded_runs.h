@@ -1,0 +1,49 @@
+// What the records of a build, a test suite or a pipeline say beside their replay.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "core/base/progress.h"
+#include "core/results/trace/run.h"
+#include "sim/session/overrides.h"
+
+namespace loom {
+
+// A record against its replay on the recorded workers.
+struct ReplayedRecord {
+    std::string name;
+    RunPtr replay;  // with the records of its tasks
+
+    [[nodiscard]] double recorded() const { return replay->scenario->recordedMakespan.value_or(0); }  // s; 0: not known
+    [[nodiscard]] double replayed() const { return replay->totals.lastCommit.seconds(); }
+    [[nodiscard]] std::uint32_t cores() const { return replay->scenario->platform->totalCores(); }
+    // Empty unless the two differ by more than 10 %.
+    [[nodiscard]] Message misfitSentence() const;
+};
+
+// The same for the runs from which a slowdown was learnt.
+Message misfitOfPrediction(const TaskContention& contention);
+
+// None unless the scenario's workload is the record of one run.
+std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportCache& imports, const Progress& progress);
+
+// Whether the scenario has more cores than its one record, so that tasks may slow each other by an unknown amount. Tests are
+// shared out to machines of their own.
+bool isBestCase(const Scenario& scenario, double cores);
+
+// Several runs of one job. The overrides' assumptions hold for each.
+struct JoinedRuns {
+    ScenarioInput input;                  // the run to simulate: the last of the largest, unless the first is a scenario
+    std::vector<ReplayedRecord> records;  // that of `input` first
+    std::string contention;               // the setting of what was learnt; empty if all had about as many busy cores
+};
+Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> others, const Overrides& overrides,
+                            const Caller& caller, const Progress& progress);
+
+// The median s that the CI jobs in a file spend outside their step of tests. The caller hears which steps those are.
+Result<double> setupOfRecordedJobs(const std::string& path, const Caller& caller);
+
+}  // namespace loom
