@@ -13754,6 +13754,8 @@
   <translation>平台的回环链路不起作用，因为“network.loopback”取代了它</translation></message>
 <message><source>the platform's routes name more than %1 links; it is too large for SimGrid XML with explicit routes (and no star)</source>
   <translation>平台的路由列出的链路超过 %1 条；对使用显式路由的 SimGrid XML 来说太大（而且不是星形网络）</translation></message>
+<message><source>the pool '%1' has %2 %plural{slot|slots}2 in %3 and %4 in %5</source>
+  <translation>池“%1”在 %3 中有 %2 个槽位，在 %5 中有 %4 个</translation></message>
 <message><source>the pool '%1' has %2 %plural{slot|slots}2, which its tasks take in the recorded order</source>
   <translation>池“%1”有 %2 个槽位，其任务按记录的顺序占用</translation></message>
 <message><source>the pool '%1' is modelled only for the record of a single run</source>

@@ -96,7 +96,15 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
     std::rotate(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(base),
                 records.begin() + static_cast<std::ptrdiff_t>(base) + 1);
     const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
-    const bool differInSize = most.cores() >= kLeastGrowth * fewest.cores();
+    bool differInSize = most.cores() >= kLeastGrowth * fewest.cores();
+    // A larger pool keeps more workers busy, too, and says nothing of their number.
+    for (const RecordedPool& one : fewest.replay->scenario->report.replay->pools)
+        for (const RecordedPool& other : most.replay->scenario->report.replay->pools)
+            if (one.name == other.name && one.slotCount != other.slotCount) {
+                caller.warn(Message("the pool '%1' has %2 %plural{slot|slots}2 in %3 and %4 in %5",
+                                    {one.name, one.slotCount, fewest.name, other.slotCount, most.name}));
+                differInSize = differInSize && (one.slotCount >= fewest.cores() || other.slotCount >= most.cores());
+            }
     std::vector<ScenarioPtr> replays;
     for (const ReplayedRecord& record : records) {
         replays.push_back(record.replay->scenario);

@@ -47,8 +47,10 @@ public:
     [[nodiscard]] std::vector<GapPart> parts() const {
         constexpr std::size_t kMostParts = 5;
         std::vector<GapPart> all;
+        double largest = 0;
+        for (const auto& [name, entry] : entries_) largest = std::max(largest, std::abs(entry.part.amount));
         for (const auto& [name, entry] : entries_)
-            if (std::abs(entry.part.amount) > 1e-9) all.push_back(entry.part);
+            if (std::abs(entry.part.amount) > std::max(1e-9, 1e-7 * largest)) all.push_back(entry.part);
         stableSort(all, {}, [](const GapPart& part) { return -std::abs(part.amount); });
         for (; all.size() > kMostParts; all.pop_back())
             all[kMostParts - 1] = {kAllElse, all[kMostParts - 1].amount + all.back().amount};

@@ -58,13 +58,13 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     std::vector<Improvement> changes;
     const std::uint32_t own = analysis.own.workers, enough = analysis.enough ? analysis.enough->workers : UINT32_MAX;
-    if (const std::uint32_t more = std::min(2 * own, enough); more > own)
+    if (const std::uint32_t more = std::min(2 * own, enough); more != own)
         changes.push_back(changeOfWorkers({.workers = more, .settings = {analysis.settingOf(more)}}, analysis));
     if (scenario.system != nullptr || analysis.recordedWaits) return changes;
     // The step that has most work may help even if it is not on the path, whose tasks wait for it to free a core.
     std::vector<std::string> names;
-    for (const auto& [steps, most] : {std::pair(&analysis.pathSteps, analysis.isOfLoad() ? 1 : kTriedSteps),
-                                      {&analysis.loadSteps, analysis.isOfLoad() ? kTriedSteps : 1}})
+    for (const auto& [steps, most] :
+         {std::pair(&analysis.pathSteps, kTriedSteps), {&analysis.loadSteps, analysis.isOfLoad() ? kTriedSteps : 1}})
         for (const StepTotal& step : std::span(*steps).first(std::min(steps->size(), most)))
             if (ranges::count(names, step.name) == 0) names.push_back(step.name);
     const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {

@@ -27,6 +27,15 @@ public:
     std::set<double> withoutLeader() {
         for (std::size_t upper = 1; upper < cells_.size(); ++upper)
             if (missOtherGoals(cells_[upper - 1], cells_[upper])) bisectBelow(upper);
+        // Where more nodes make the job slower again, the best size may lie on either side of the best that was tried.
+        const auto shortfall = [&](const PlanOutcome& cell) { return cell.nodes > 0 ? shortfallOf(question_, cell) : HUGE_VAL; };
+        const auto best = static_cast<std::size_t>(std::ranges::min_element(cells_, {}, shortfall) - cells_.begin());
+        if (cells_[best].fixed && question_.limitsEnd() && !subject_.isCostly() &&
+            shortfall(cells_.back()) > shortfall(cells_[best]) + 0.01)
+            for (const std::size_t upper : {best, best + 1}) bisectBelow(upper);
+        const auto firstStable =
+            static_cast<std::size_t>(ranges::find(cells_, false, &PlanOutcome::isOverloaded) - cells_.begin());
+        if (more_.empty() && question_.growsSizes && firstStable < cells_.size()) addBelowOverloadedSystem(firstStable);
         if (!more_.empty() || !question_.growsSizes) return more_;
         const PlanOutcome &front = cells_.front(), &last = cells_.back(),
                           &before = cells_[cells_.size() - std::min<std::size_t>(cells_.size(), 2)];
@@ -61,6 +70,7 @@ public:
         bisectBelow(leader);
         if (largerMayBeBetter) bisectBelow(leader + 1);
         if (!question_.growsSizes) return more_;
+        if (more_.empty()) addBelowOverloadedSystem(leader);
         if (leader == 0 && !(question_.choosesKinds() && subject_.isJobQueue))
             add(subject_.isCostly() ? std::max(fewest(), std::floor(sizes_.front() / step_ / 2) * step_) : fewest());
         if (largerMayBeBetter && !ofCost && sizes_[leader] < largest()) add(std::min(2 * sizes_[leader], largest()));
@@ -131,6 +141,12 @@ private:
         if (upper == 0 || upper >= sizes_.size()) return;
         const double half = std::floor((sizes_[upper] - sizes_[upper - 1]) / step_ / 2) * step_;
         if (2 * half > sizeResolutionAt(sizes_[upper - 1], subject_)) add(sizes_[upper - 1] + half);
+    }
+
+    // A system's partitions spread unevenly over some sizes, so one that is overloaded does not rule out the next smaller ones.
+    void addBelowOverloadedSystem(std::size_t stable) {
+        if (stable == 0 || cells_[stable - 1].bounds.systemOverload.empty() || subject_.isCostly()) return;
+        for (int fewer = 1; fewer <= std::min(4.0, sizes_[stable] / step_ / 4); ++fewer) add(sizes_[stable] - fewer * step_);
     }
 
     // The bill of a job jumps with its waves of tasks, so bisection can miss the cheapest size, or a smaller one that costs as

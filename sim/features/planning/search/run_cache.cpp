@@ -188,8 +188,10 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     if (loadsLinks && detail != RecordDetail::full) return tryRun(subject, resolved, names, control, loadsLinks);
     readMeasuresInto(tried, measures, names);
     tried.sample.bounds = boundsOf(measures, subject);
-    if (const double link = tried.sample.bounds.link.seconds; link > tried.sample.makespan)
-        tried.sample.bounds.sharedTime = std::max(link, timeOnSharedLinks(run, control));
+    if (const double link = tried.sample.bounds.link.seconds;
+        link > std::min(tried.sample.makespan, noticeableLinkTime(run, subject)))
+        if (const double time = std::max(link, timeOnSharedLinks(run, control)); time > tried.sample.makespan)
+            tried.sample.bounds.sharedTime = time;
     tried.sample.steadyValues = steadyStateOf(*scenario, tried.sample.bounds, names, tried.sample.values);
     if ((subject.isLongLog() || subject.isCostly()) && run.detail <= detailForShortcomings(*scenario))
         tried.examined = examinedRun(subject, measures);

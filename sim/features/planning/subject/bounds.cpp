@@ -203,13 +203,18 @@ bool endsBeforeItSettles(const Scenario& scenario, const ArrivalProcess& jobs, d
 
 }  // namespace
 
+double noticeableLinkTime(const Run& run, const PlanSubject& subject) {
+    if (run.scenario->file.network.name != "unshared") return HUGE_VAL;
+    const double makespan = run.totals.lastCommit.seconds();
+    return subject.isSteadyLoad ? makespan : std::min(makespan, std::max(subject.longestChain, makespan / 10));
+}
+
 bool mayOverloadLink(const RunMeasures& measures, const PlanSubject& subject) {
     const Run& run = measures.run();
     const double seconds = run.scenario->system == nullptr ? longestLinkLoad(run) : 0;
     if (seconds == 0) return false;
     const double period = periodToKeepUp(measures, subject);
-    return (period > 0 && seconds > period) ||
-           (run.scenario->file.network.name == "unshared" && seconds > run.totals.lastCommit.seconds());
+    return (period > 0 && seconds > period) || seconds > noticeableLinkTime(run, subject);
 }
 
 RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {

@@ -162,9 +162,9 @@ ReportSection commandsOfAnswer(const ClusterStudy& study, const PlanResult& resu
     section.line(
         Message("%select{A typical %2 and the worst of %3|This opens it as a run}1%hint{ (--csv has the command of every "
                 "configuration)}:",
-                {answer.fixed, runNoun(result.question, false), answer.runs}));
+                {answer.worstRun == answer.usualRun, runNoun(result.question, false), answer.runs}));
     section.command(commandOfCell(study, answer, answer.usualRun));
-    if (!answer.fixed) section.command(commandOfCell(study, answer, answer.worstRun));
+    if (answer.worstRun != answer.usualRun) section.command(commandOfCell(study, answer, answer.worstRun));
     for (const PolicyChange& change : result.policies) {
         section.line(Message("If you %1:", {policyPhrase(change)}));
         section.command(commandOfCell(study, change.outcome, change.outcome.usualRun));

@@ -2,6 +2,7 @@
 
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/plan_summary.h"
@@ -52,7 +53,8 @@ bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
 
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell) {
     const std::vector<RecordedRatio>& ratios = question.subject->recordedRatios;
-    const bool isLengthened = !question.subject->misfit.empty() && ratios.front().ratio > 1;
+    const bool isLengthened =
+        !question.subject->misfit.empty() && ranges::any_of(ratios, [](const RecordedRatio& each) { return each.ratio > 1; });
     return joinSentences(
         {question.subject->misfit, isLengthened ? Text("The plan's times are corrected by that ratio.") : Message(),
          isBestCase(question, cell)
