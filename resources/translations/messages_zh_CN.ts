@@ -4234,6 +4234,8 @@
   <translation>没有唯一的胜者：%1 %select{的 %3 相同|一样快}2。</translation></message>
 <message><source>No step got slower</source>
   <translation>没有步骤变慢</translation></message>
+<message><source>No step took notably longer.</source>
+  <translation>没有步骤的用时明显变长。</translation></message>
 <message><source>No trial reached step %1 of the aims before the faults ended; `search.until` gives them more time.</source>
   <translation>在故障结束之前，没有一次试验到达定向故障的第 %1 步；`search.until` 可以给它们更多时间。</translation></message>
 <message><source>No violation has been found in this run.</source>
@@ -5544,6 +5546,8 @@
   <translation>连续超时的检查点超过了容许的数量，整个作业重启。</translation></message>
 <message><source>The work begins %1, %2 before the deadline.</source>
   <translation>工作从%1 开始，距截止 %2。</translation></message>
+<message><source>The work of %1 grew most, from %2 to %3.</source>
+  <translation>%1 的计算量增加最多，从 %2 增至 %3。</translation></message>
 <message><source>The worker is a rank of </source>
   <translation>工作进程是 MPI 进程，所用的库为 </translation></message>
 <message><source>The workload names no items, so every task classifies one image.</source>

@@ -65,7 +65,8 @@ std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportC
 
 bool isBestCase(const Scenario& scenario, double cores) {
     const std::optional<RecordedReplay>& replay = scenario.report.replay;
-    if (!replay || replay->runs > 1 || replay->hasTests || scenario.file.taskChanges.contention.cores > 0) return false;
+    if (!replay || replay->runs > 1 || (replay->hasTests && replay->cores == 1) || scenario.file.taskChanges.contention.cores > 0)
+        return false;
     // The recorded nodes may have more cores than were ever busy.
     const auto count = [&](const char* key) {
         return replay->platform.find(key) ? finiteNumber(*replay->platform.find(key)).value_or(1) : 1;

@@ -30,8 +30,8 @@ Message misfitOfPrediction(const TaskContention& contention);
 // None unless the scenario's workload is the record of one run.
 std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportCache& imports, const Progress& progress);
 
-// Whether the scenario has more cores than its one record, so that tasks may slow each other by an unknown amount. Tests are
-// shared out to machines of their own.
+// Whether the scenario has more cores than its one record, so that tasks may slow each other by an unknown amount. Tests that
+// ran one by one are shared out to machines of their own.
 bool isBestCase(const Scenario& scenario, double cores);
 
 // Several runs of one job. The overrides' assumptions hold for each.

@@ -57,6 +57,7 @@ TEST_F(SeveralRuns, TwoSizesGiveTheSlowdownInAnyOrder) {
         EXPECT_NEAR(eight["time"], 2 * 16, 0.05);
         EXPECT_NEAR(eight["range"][1].get<double>() / eight["time"].get<double>(), 1.06 * 1.11, 1e-6);
         EXPECT_NEAR(data("analyze " + runs + " --workers 2")["time"], 80, 0.1);
+        EXPECT_NEAR(data("analyze " + runs + " --workers 1")["time"], 160, 0.2);  // no faster than in the smaller run
     }
 }
 
@@ -74,6 +75,7 @@ TEST_F(SeveralRuns, TheSameWorkersGiveTheDifferenceInPartsThatAddUp) {
     writeBuild("later", 4, 14, true);
     const nlohmann::json comparison = data("analyze four later")["comparison"];
     EXPECT_EQ(comparison["slower"], "later");
+    EXPECT_THAT(run("analyze four later").output, HasSubstr("The work of copy grew most, from 192 s to 224 s."));
     EXPECT_EQ(comparison["difference"], 4 * 2 + 5);
     double sum = 0;
     for (const nlohmann::json& part : comparison["parts"]) sum += part["time"].get<double>();
@@ -89,7 +91,7 @@ TEST_F(SeveralRuns, ASerialStretchIsNamed) {
 }
 
 TEST_F(SeveralRuns, NoPlanPromisesWhatARecordRefutes) {
-    writeBuild("one", 1, 12);  // 192 s, where the line through the other two gives 144 s
+    writeBuild("one", 1, 12);  // 192 s, which no line through all three gives
     EXPECT_THAT(run("plan four --also two --also one --deadline 185s --minimise nodes").output, StartsWith("2 workers"));
 }
 

@@ -62,6 +62,7 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
     std::ranges::sort(times);
     std::vector<File> kept;
     CaseTally added, deleted;
+    std::string root;  // Jest lists absolute paths
     for (const std::string& listed : draft.assume().tests) {
         auto found = reported.end();
         for (std::size_t begin = 0; found == reported.end() && begin < listed.size();
@@ -69,6 +70,7 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
             found = reported.find(listed.substr(begin));
             std::string className = listed.substr(begin, listed.rfind('.') - begin);
             std::ranges::replace(className, '/', '.');
+            if (found != reported.end() && listed.starts_with('/')) root = listed.substr(0, begin);
             if (found == reported.end()) found = reported.find(className);
         }
         if (found == reported.end()) {
@@ -80,6 +82,8 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
         for (const File* file : found->second) kept.push_back(*file);
         reported.erase(found);
     }
+    for (File& file : kept)
+        if (file.name.starts_with(root)) file.name.erase(0, root.size());
     if (added.count() == draft.assume().tests.size())
         return failure("the report has none of the listed tests: it has '%1', and the list has '%2'",
                        {files_.front().name, draft.assume().tests.front()});

@@ -71,7 +71,7 @@ void describeContention(Fields& f, TaskContention& contention) {
                         .quantity(step.share, Dimension::number, 0, kMaxShare);
                 });
             inner.key("runs", "the runs from which this was learnt")
-                .mayHaveNoEffect("only the ranges and pictures of analyses and plans read it")
+                .mayHaveNoEffect("a simulation reads only the cores of the smallest, below which tasks get no faster")
                 .objects("recordedRun", own.runs, [](Fields& keys, TaskContention::Record& run) {
                     keys.key("cores", "the cores of its cluster").required().whole(run.cores, 1, kMaxCores);
                     keys.key("time", "its makespan").required().seconds(run.time, 0, 1e9);
@@ -89,7 +89,12 @@ Result<std::vector<double>> slowdownsOfKinds(const TaskContention& contention, c
         const auto& [kind, share] = contention.steps[i];
         if (!kinds.contains(kind))
             return failureAt("contention.steps[" + std::to_string(i) + "].kind", "no task is of the kind '%1'", {kind});
-        const double load = relativeLoad(contention, cores);
+        // No run has shown that tasks get still faster below the smallest one.
+        const double load = relativeLoad(
+            contention,
+            std::max<double>(cores, contention.runs.empty()
+                                        ? 0
+                                        : std::ranges::min(contention.runs, {}, &TaskContention::Record::cores).cores));
         factors[kinds.at(kind)] = std::max(1 + share * (load - 1), std::min(1.0, load / 2));
     }
     return factors;

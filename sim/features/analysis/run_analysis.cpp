@@ -131,6 +131,9 @@ public:
         }
         std::set<std::uint32_t> first = shown;
         first.insert(rounded(most));
+        // Tasks that slow each other may be fastest anywhere below that size.
+        for (double count = most / 1.5; !analysis_.contention().steps.empty() && count > std::max(1.0, most / 64.0); count /= 1.5)
+            first.insert(rounded(static_cast<std::uint32_t>(count)));
         if (Status done = simulate(first); !done) return done;
         if (Status done = findEnough(most < demand); !done) return done;
         if (const std::optional<WorkerPoint>& enough = analysis_.enough;
@@ -206,7 +209,7 @@ private:
         point.range = {point.time * std::min(1.0, ratio) / factor,
                        std::max(point.time * std::max(1.0, ratio) * factor, point.isBestCase ? record->recorded() : 0)};
         for (const TaskContention::Record& run : analysis_.contention().runs)
-            if (run.cores == cores && run.time > 0 && run.simulated > 0)
+            if ((run.cores == cores || !misfitOfPrediction(analysis_.contention()).empty()) && run.time > 0 && run.simulated > 0)
                 point.range = {std::min(point.range->first, point.time * run.time / run.simulated),
                                std::max(point.range->second, point.time * run.time / run.simulated)};
     }
@@ -222,6 +225,7 @@ private:
             settings.insert(
                 settings.end(),
                 {{"contention.most", "0"},
+                 {"contention.runs", "[]"},
                  {"contention.cores", std::to_string(std::lround(std::max(1.0, analysis_.coresOf(point.workers) / load)))}});
         }
         const auto outcomes = variants_.simulate(all);
@@ -277,7 +281,8 @@ Improvement changeOfWorkers(const WorkerPoint& point, const RunAnalysis& analysi
             point.settings,
             {},
             point.time,
-            isBestCase(scenario, analysis.coresOf(point.workers))};
+            isBestCase(scenario, analysis.coresOf(point.workers)) ||
+                (!option.empty() && analysis.contention().cores == 0 && point.workers > scenario.report.replay->cores)};
 }
 
 Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisRequest& request, const Caller& caller,

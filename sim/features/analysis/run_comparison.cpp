@@ -1,6 +1,7 @@
 #include "sim/features/analysis/run_comparison.h"
 
 #include <algorithm>
+#include <array>
 #include <cassert>
 #include <cmath>
 #include <functional>
@@ -18,6 +19,25 @@ namespace {
 
 double timeOfRecord(const ReplayedRecord& record) { return record.recorded() > 0 ? record.recorded() : record.replayed(); }
 
+// The parts of a gap follow the schedule, and so may hide the task whose own time has caused it.
+Message changedStepSentence(const Scenario& slower, const Scenario& faster, double gap) {
+    using Times = std::map<std::string_view, std::array<double, 2>>;  // s in the faster and in the slower run
+    Times tasks, kinds;
+    for (const Scenario* run : {&faster, &slower})
+        for (std::size_t i = 0; i < run->graph->taskCount(); ++i) {
+            const double time = run->graph->work(TaskId(i)) / run->platform->node(NodeId(0)).speed;
+            tasks[run->graph->name(TaskId(i))][run == &slower ? 1 : 0] += time;
+            kinds[run->graph->kindName(run->graph->kind(TaskId(i)))][run == &slower ? 1 : 0] += time;
+        }
+    const auto growth = [](const Times::value_type& each) { return each.second[1] - each.second[0]; };
+    const auto &task = *std::ranges::max_element(tasks, {}, growth), &kind = *std::ranges::max_element(kinds, {}, growth);
+    if (growth(kind) < gap / 10) return Message("No step took notably longer.");
+    // A task without a counterpart may only have another name.
+    const auto& [name, times] = 2 * growth(task) > growth(kind) && task.second[0] > 0 ? task : kind;
+    return Message("The work of %1 grew most, from %2 to %3.",
+                   {shortStepName(name), formatDuration(times[0], 3, times[1]), formatDuration(times[1])});
+}
+
 }  // namespace
 
 RunComparison compareRecords(std::span<const ReplayedRecord> records) {
@@ -29,6 +49,7 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
         gap.parts.push_back({Text("waiting that the replays leave out"), total - gap.total});
     gap.total = total;
+    comparison.changedStep = changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total);
     return comparison;
 }
 
@@ -39,9 +60,10 @@ Message comparisonSentence(const RunComparison& comparison) {
         return Message("%1 and %2 both took %3.", {comparison.slower, comparison.faster, time});
     const GapPart& largest =
         *std::ranges::max_element(gap.parts, {}, [](const GapPart& part) { return part.name.is(kAllElse) ? 0 : part.amount; });
-    return Message("%1 took %2, and %3 took %4; the largest single part of the difference is %5 (%6).",
-                   {comparison.slower, formatDuration(comparison.slowerTime, 3, comparison.fasterTime), comparison.faster, time,
-                    largest.name, gap.signedText(largest.amount)});
+    return joinSentences({Message("%1 took %2, and %3 took %4; the largest single part of the difference is %5 (%6).",
+                                  {comparison.slower, formatDuration(comparison.slowerTime, 3, comparison.fasterTime),
+                                   comparison.faster, time, largest.name, gap.signedText(largest.amount)}),
+                          comparison.changedStep});
 }
 
 ReportSection comparisonSection(const RunComparison& comparison) {

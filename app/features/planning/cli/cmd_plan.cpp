@@ -69,6 +69,8 @@ int runClusterPlan(const PlanCommandOptions& options, const PlanInput& input, co
         return reportError(kept.error(), kRunFailed);
     if (const Status written = options.shards.empty() ? Done{} : writeShards(study.shards, options.shards); !written)
         return reportError(written.error(), kRunFailed);
+    if (!options.shards.empty() && !study.shards.empty() && options.printsText())
+        std::printf("The lists are written to %s.\n", oneLine(options.shards).c_str());
     return study.result->answer().enough && (!study.check || study.check->holds) ? kDone : kRunFailed;
 }
 
