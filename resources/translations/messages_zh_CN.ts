@@ -4346,8 +4346,8 @@
   <translation>原因之一是%1。</translation></message>
 <message><source>One run per column</source>
   <translation>每列运行一次</translation></message>
-<message><source>One slowdown does not fit all runs: that on %1 cores took %2, and its simulation takes %3.</source>
-  <translation>同一个减速规律无法符合所有运行：%1 个核上的运行用时 %2，而其仿真用时 %3。</translation></message>
+<message><source>One slowdown does not fit all runs: it gives %2 for the run of %1, so task times are scaled to match.</source>
+  <translation>同一个减速规律无法符合所有运行：对用时 %1 的运行，它给出 %2，因此任务用时已按比例调整。</translation></message>
 <message><source>One solution</source>
   <translation>一种解法</translation></message>
 <message><source>Only %1 finished every run that counts.</source>
@@ -4878,6 +4878,8 @@
   <translation>假设任务耗时不随工作节点数变化。</translation></message>
 <message><source>Task times are assumed to grow linearly with the number of workers.</source>
   <translation>假定任务时间随工作节点数线性增长。</translation></message>
+<message><source>Task times are scaled to match the runs.</source>
+  <translation>任务用时已按比例调整，以符合这些运行。</translation></message>
 <message><source>TaskPlacementGroupRemoved: the placement group of %1 was removed</source>
   <translation>TaskPlacementGroupRemoved：%1 的放置组已被移除</translation></message>
 <message><source>Tasks</source><comment>player</comment>
@@ -5522,6 +5524,8 @@
   <translation>表中列出 %2 个分组中等待最多的 %1 个%hint{；--json 包含全部}。</translation></message>
 <message><source>The tasks do not divide evenly over the cores.</source>
   <translation>任务不能均匀分给各个核心。</translation></message>
+<message><source>The tasks of a pool keep their recorded turns, so a change may gain more than is shown.</source>
+  <translation>池中的任务保持记录的先后顺序，因此改动的实际收益可能大于所示。</translation></message>
 <message><source>The tasks of the stage of %task are offered %1 later, as in the log.</source>
   <translation>%task 所在阶段的任务按日志推迟 %1 才开始分配。</translation></message>
 <message><source>The test '%1' must pass first.</source>
@@ -5862,8 +5866,8 @@
   <translation>使用 %1 时，达标比例在 %2 到 %3 之间（95% 置信区间）。</translation></message>
 <message><source>With %1, %2.</source>
   <translation>使用 %1 时，%2。</translation></message>
-<message><source>With %1, it costs %2 % less and takes no longer.</source>
-  <translation>使用 %1 时费用低 %2%，用时也不更长。</translation></message>
+<message><source>With %1, it %select{uses %2 % fewer node-hours|costs %2 % less}3 and takes no longer.</source>
+  <translation>使用 %1 时，%select{节点小时数|成本}3减少 %2 %，且用时不会更长。</translation></message>
 <message><source>With %1, the %plural{node|nodes}2</source><comment>plan</comment>
   <translation>当 %1 时，节点</translation></message>
 <message><source>With %1: %2</source><comment>plan</comment>
@@ -7774,6 +7778,8 @@
   <translation>一致性模型</translation></message>
 <message><source>constant</source>
   <translation>常量</translation></message>
+<message><source>contention.steps: no task is of the kind '%1'</source>
+  <translation>contention.steps：没有类别为“%1”的任务</translation></message>
 <message><source>context parallel</source>
   <translation>上下文并行度</translation></message>
 <message><source>context ring</source>
@@ -10624,8 +10630,6 @@
   <translation>没有名为 '%1' 的任务</translation></message>
 <message><source>no task is called '%1'%2</source>
   <translation>没有名为 '%1' 的任务 %2</translation></message>
-<message><source>no task is of the kind '%1'</source>
-  <translation>没有类别为“%1”的任务</translation></message>
 <message><source>no task makes '%1', so no node holds it more than another; name the nodes with 'on'</source>
   <translation>'%1' 不由任务产生，所以不属于哪个节点；请用 'on' 指定节点</translation></message>
 <message><source>no task of the log has ended</source>

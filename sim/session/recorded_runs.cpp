@@ -36,12 +36,10 @@ Result<ReplayedRecord> replayRecord(const ScenarioFile& file, const std::string&
     return ReplayedRecord{name, *run};
 }
 
-constexpr double kMostMisfit = 0.1;
-
 }  // namespace
 
 Message ReplayedRecord::misfitSentence() const {
-    if (!(recorded() > 0) || std::abs(replayed() / recorded() - 1) <= kMostMisfit) return {};
+    if (!isMisfit(recorded(), replayed())) return {};
     return Message(
         "The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also "
         "waited "
@@ -49,12 +47,16 @@ Message ReplayedRecord::misfitSentence() const {
         {formatDuration(replayed(), 3, recorded()), formatDuration(recorded()), replayed() < recorded()});
 }
 
-Message misfitOfPrediction(const TaskContention& contention) {
-    for (const auto& [cores, time, simulated] : contention.runs)
-        if (time > 0 && simulated > 0 && std::abs(simulated / time - 1) > kMostMisfit)
-            return Message("One slowdown does not fit all runs: that on %1 cores took %2, and its simulation takes %3.",
-                           {cores, formatDuration(time), formatDuration(simulated, 3, time)});
-    return {};
+Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record) {
+    Message replay = record.misfitSentence();
+    for (const auto& [cores, time, simulated] : scenario.file.taskChanges.contention.runs)
+        if (isMisfit(time, simulated))
+            return replay.empty() ? Message(
+                                        "One slowdown does not fit all runs: it gives %2 for the run of %1, so task times are "
+                                        "scaled to match.",
+                                        {formatDuration(time), formatDuration(simulated, 3, time)})
+                                  : joinSentences({replay, Text("Task times are scaled to match the runs.")});
+    return replay;
 }
 
 std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportCache& imports, const Progress& progress) {
@@ -121,12 +123,14 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
     if (differInSize) learnt.taskChanges.contention = learnContention(replays);
     JoinedRuns joined{std::move(inputs[base]), std::move(records), {}};
     if (learnt.taskChanges.contention.cores == 0) return joined;
+    std::vector<TaskContention::Record> runs = learnt.taskChanges.contention.runs;
     for (std::size_t i = 0; i < replays.size(); ++i) {
         learnt.platform = replays[i]->file.platform;
         const Result<RunPtr> run = simulateRecord(resolveScenario(learnt, nullptr, *imports), progress);
-        learnt.taskChanges.contention.runs[i].simulated = run ? (*run)->totals.lastCommit.seconds() : 0;
+        runs[i].simulated = run ? (*run)->totals.lastCommit.seconds() : 0;
     }
-    stableSort(learnt.taskChanges.contention.runs, {}, &TaskContention::Record::cores);
+    stableSort(runs, {}, &TaskContention::Record::cores);
+    learnt.taskChanges.contention.runs = std::move(runs);
     const Result<std::string> text = ScenarioVariation(learnt).valueAt("contention");
     if (!text) return text.error();
     joined.contention = "contention=" + *text;

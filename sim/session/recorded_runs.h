@@ -24,8 +24,8 @@ struct ReplayedRecord {
     [[nodiscard]] Message misfitSentence() const;
 };
 
-// The same for the runs from which a slowdown was learnt.
-Message misfitOfPrediction(const TaskContention& contention);
+// That of the scenario's one record, or the same for the runs from which its slowdown was learnt.
+Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record);
 
 // None unless the scenario's workload is the record of one run.
 std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportCache& imports, const Progress& progress);

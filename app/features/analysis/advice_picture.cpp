@@ -29,22 +29,26 @@ void drawChange(picture::Drawing& out, const picture::Rect& row, const Improveme
     drawChangeText(out, room, change);
 }
 
+void drawLegend(picture::Drawing& out, picture::Rect room, std::initializer_list<std::pair<picture::Fill, Message>> entries) {
+    const double line = out.lineHeight();
+    for (const auto& [fill, text] : entries) {
+        out.box(room.takeLeft(line).inset(0.1 * line, 0.4 * line), fill);
+        out.text(room.takeLeft(out.widthOf(out.say(text)) + line).inset(0.25 * line, 0), text, {picture::Ink::muted});
+    }
+}
+
 // The mean time of a task in the smallest run, and what the largest adds.
 void drawSlowedSteps(picture::Drawing& out, picture::Rect room, const RunAnalysis& analysis) {
     const double line = out.lineHeight();
-    std::vector<SlowedStep> steps = slowedStepsOf(*analysis.run->scenario);
+    std::vector<SlowedStep> steps = analysis.slowedSteps;
     out.text(room.takeTop(1.5 * line), steps.empty() ? Text("No step got slower") : Text("Which steps got slower"),
              {picture::Ink::text, 0, true});
     if (steps.empty()) return;
     const std::vector<TaskContention::Record>& runs = analysis.contention().runs;
     const picture::Fill before{picture::Ink::muted, 0.4}, added{picture::Ink::warning, 0.8};
-    picture::Rect legend = room.takeTop(1.5 * line);
-    for (const auto& [fill, text] :
-         {std::pair(before, out.say(Message("a task on %1", {analysis.sizeOfCores(runs.front().cores)}))),
-          {added, out.say(Message("added on %1", {analysis.sizeOfCores(runs.back().cores)}))}}) {
-        out.box(legend.takeLeft(line).inset(0.1 * line, 0.4 * line), fill);
-        out.text(legend.takeLeft(out.widthOf(text) + line).inset(0.3 * line, 0), text, {picture::Ink::muted});
-    }
+    drawLegend(out, room.takeTop(1.5 * line),
+               {{before, Message("a task on %1", {analysis.sizeOfCores(runs.front().cores)})},
+                {added, Message("added on %1", {analysis.sizeOfCores(runs.back().cores)})}});
     steps.resize(std::min({steps.size(), std::size_t{12}, static_cast<std::size_t>(std::max(1.0, room.h / (1.7 * line)))}));
     const double pitch = std::min(2.6 * line, room.h / static_cast<double>(steps.size())),
                  longest = std::ranges::max(steps, {}, &SlowedStep::after).after;
@@ -73,7 +77,8 @@ public:
         for (const WorkerPoint& point : points_)
             longest_ = std::max(longest_, hasRuns() && point.range ? point.range->second : point.time);
         if (hasRuns())
-            drawLegend(room.takeTop(1.5 * line_));
+            drawLegend(out, room.takeTop(1.5 * line_),
+                       {{kRange, Text("the prediction's range")}, {kLost, Text("lost as tasks slow each other")}});
         else if (recorded_.time > 0)
             drawRecordedLine(room.takeTop(1.3 * line_));
         if (recorded_.time <= kMostOfOwn * analysis.own.time) longest_ = std::max(longest_, recorded_.time);
@@ -138,17 +143,6 @@ private:
             const std::string text = out_.say(Message("%1 if tasks did not slow each other", {analysis_.timeText(best(last))}));
             drawCentred(plot_.right(), std::min(ideal.back().y + 0.9 * line_, plot_.bottom() - 0.6 * line_), text,
                         {picture::Ink::muted, 0.5});
-        }
-    }
-
-    void drawLegend(picture::Rect room) {
-        const auto entry = [&](const Text& text) {
-            out_.text(room.takeLeft(out_.widthOf(out_.say(text)) + line_).inset(0.2 * line_, 0), text, {picture::Ink::muted});
-        };
-        for (const auto& [fill, text] :
-             {std::pair(kRange, Text("the prediction's range")), {kLost, Text("lost as tasks slow each other")}}) {
-            out_.box(room.takeLeft(line_).inset(0.1 * line_, 0.4 * line_), fill);
-            entry(text);
         }
     }
 

@@ -36,9 +36,8 @@ Headline headlineOfAnalysis(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     if (!analysis.contention().runs.empty() && scenario.platform->totalCores() == analysis.contention().cores &&
         scenario.file.taskChanges.speedups.empty())
-        return {messageText(scalingSentence(scenario)),
-                messageText(joinSentences({analysis.record ? analysis.record->misfitSentence() : Message(),
-                                           misfitOfPrediction(analysis.contention()), analysisHeadline(analysis)}))};
+        return {messageText(scalingSentence(analysis.contention(), analysis.slowedSteps)),
+                messageText(joinSentences({analysis.misfit, analysisHeadline(analysis)}))};
     const Message second = secondSentenceOf(analysis);
     return {messageText(analysisHeadline(analysis)),
             joinedSentences({purpose.size() <= kLongestPurpose ? purpose.simplified() : QString(),
@@ -48,14 +47,15 @@ Headline headlineOfAnalysis(const RunAnalysis& analysis) {
 // After a change or a failure, and with several workloads, the headline is about those.
 void extendWatchForAdvice(WatchPage& page, QObject* owner) {
     const auto* view = qobject_cast<AdviceView*>(page.view("advice"));
-    page.setSceneTexts("advice", [view, &studio = page.studio()]() -> Headline {
+    const auto headline = [view, &studio = page.studio()]() -> Headline {
         const RunAnalysis* analysis = view->analysis();
         const DigestPtr digest = studio.digest();
         if (analysis == nullptr || studio.view().ghost() || !digest || digest->failures || studio.document().problem())
             return runHeadline(studio);
         const ScenarioFile& file = analysis->run->scenario->file;
         return file.failures.empty() && file.workloads.size() < 2 ? headlineOfAnalysis(*analysis) : runHeadline(studio);
-    });
+    };
+    for (const char* scene : {"advice", "recordedRuns"}) page.setSceneTexts(scene, headline);
     QObject::connect(view, &AdviceView::analysisChanged, owner, [&page] { page.showSentence(); });
 }
 
@@ -86,7 +86,7 @@ Feature analysisFeature() {
          .keepsMainViews = true,
          .choosesNetwork = false,
          .after = "throughput"},
-        {.key = "advice",
+        {.key = "recordedRuns",
          .english = QT_TRANSLATE_NOOP("Views", "Scaling"),
          .main = {{"advice"}},
          .side = {{"inspector"}},
@@ -97,7 +97,7 @@ Feature analysisFeature() {
          .focus = "advice",
          .foldsSide = true,
          .choosesNetwork = false,
-         .after = "throughput"}};
+         .after = "advice"}};
     feature.commands = {{"showOverview", QT_TRANSLATE_NOOP("Views", "Overview"), "", "advice"}};
     return feature;
 }

@@ -155,7 +155,8 @@ Status joinFurtherRuns(const QString& platform, OpenedFiles& opened) {
     for (const QString& path : opened.ignored) others.push_back(path.toStdString());
     const std::string first = opened.path.toStdString();
     const Caller caller{false, [&](const Message& warning) { opened.remarks.push_back(warning); }};
-    const Result<JoinedRuns> joined = joinRuns({first, first, loadScenarioFile(first)}, others, {}, caller, Progress());
+    const auto imports = std::make_shared<ImportCache>();
+    const Result<JoinedRuns> joined = joinRuns({first, first, loadScenarioFile(first, imports.get())}, others, {.imports = imports}, caller, Progress());
     if (!joined) {
         opened.remarks = {joined.error().message()};
         return Done{};
@@ -169,7 +170,7 @@ Status joinFurtherRuns(const QString& platform, OpenedFiles& opened) {
     }
     ScenarioFile file = *opened.file;
     if (Status set = applySettings({.settings = {joined->contention}}, file, caller); !set) return set;
-    const Result<ScenarioPtr> scenario = resolveScenario(file);
+    const Result<ScenarioPtr> scenario = resolveScenario(file, nullptr, *imports);
     if (!scenario) return scenario.error();
     opened.scenario = *scenario;
     opened.file = std::make_shared<const ScenarioFile>(std::move(file));

@@ -44,8 +44,8 @@ private:
     };
     File& fileCalled(const std::string& name);
     static double timeOfTests(const File& file);
-    // Follows Assumptions::tests. No test can be added after it.
     [[nodiscard]] bool wereSpread(std::uint32_t workers) const;
+    // Follows Assumptions::tests. No test can be added after it.
     Status keepListedFiles(WorkloadDraft& draft);
     [[nodiscard]] Message listAdvice(bool namesSingleTests) const;
 

@@ -138,7 +138,8 @@ private:
         const bool namesClasses = name.empty() || name == "pytest" ||
                                   (isOnly && ranges::any_of(children, isOfOtherClass) && ranges::none_of(children, isOfSuite));
         std::string fileOfSuite = stated.empty() && !namesClasses ? name : stated;
-        if (hasProjects_ && !suite.text("hostname").empty()) fileOfSuite = "[" + suite.text("hostname") + "] › " + fileOfSuite;
+        if (hasProjects_ && !suite.text("hostname").empty())
+            fileOfSuite = "[" + suite.text("hostname") + "]" + std::string(kTitleMark) + fileOfSuite;
         if (name == "pytest") run_.workersOption = "pytest -n";
         double sum = 0;
         std::set<std::string> files;

@@ -55,17 +55,21 @@ std::vector<StepTotal> timesBySteps(const TaskGraph& graph, std::span<const std:
     return steps;
 }
 
+static std::vector<TaskId> longestChainOf(const TaskGraph& graph) {
+    return criticalPath(
+               graph, [&](TaskId task) { return referenceSeconds(graph, task); }, [](EdgeId) { return 0.0; })
+        .tasks;
+}
+
 std::vector<StepTotal> stepsOfLongestChain(const TaskGraph& graph) {
-    const auto time = [&](TaskId task) { return referenceSeconds(graph, task); };
     std::vector<std::pair<TaskId, double>> tasks;
-    for (const TaskId task : criticalPath(graph, time, [](EdgeId) { return 0.0; }).tasks) tasks.emplace_back(task, time(task));
+    for (const TaskId task : longestChainOf(graph)) tasks.emplace_back(task, referenceSeconds(graph, task));
     return timesBySteps(graph, tasks);
 }
 
 Message poolSentence(const Scenario& scenario) {
     if (!scenario.report.replay || scenario.report.replay->pools.empty()) return {};
-    const auto time = [&](TaskId task) { return referenceSeconds(*scenario.graph, task); };
-    const std::vector<TaskId> chain = criticalPath(*scenario.graph, time, [](EdgeId) { return 0.0; }).tasks;
+    const std::vector<TaskId> chain = longestChainOf(*scenario.graph);
     for (const RecordedPool& pool : scenario.report.replay->pools)
         for (std::size_t i = 1; i < chain.size(); ++i)
             if (pool.handovers.contains({chain[i - 1].index(), chain[i].index()}))

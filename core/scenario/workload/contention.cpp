@@ -4,8 +4,10 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/portable.h"
 #include "core/io/fields/fields.h"
 #include "core/model/graph/job_cores.h"
+#include "core/model/graph/peak_demand.h"
 
 namespace loom {
 
@@ -28,22 +30,6 @@ std::map<std::string_view, KindLoad> loadsOfKinds(const Scenario& run) {
         load.work += graph.work(TaskId(i)) * exactJobCores(graph, TaskId(i));
     }
     return loads;
-}
-
-// The most cores that are busy if every task starts as soon as its parents have ended.
-double busiestCores(const TaskGraph& graph) {
-    std::vector<double> ends(graph.taskCount());
-    std::vector<std::pair<double, double>> changes;
-    for (const TaskId task : graph.topologicalOrder()) {
-        double start = 0;
-        for (const TaskId parent : graph.predecessors(task)) start = std::max(start, ends[parent.index()]);
-        ends[task.index()] = start + graph.work(task);
-        changes.insert(changes.end(), {{start, exactJobCores(graph, task)}, {ends[task.index()], -exactJobCores(graph, task)}});
-    }
-    std::ranges::sort(changes);
-    double busy = 0, most = 1;
-    for (const auto& [time, change] : changes) most = std::max(most, busy += change);
-    return std::ceil(most);
 }
 
 }  // namespace
@@ -71,7 +57,7 @@ void describeContention(Fields& f, TaskContention& contention) {
                         .quantity(step.share, Dimension::number, 0, kMaxShare);
                 });
             inner.key("runs", "the runs from which this was learnt")
-                .mayHaveNoEffect("a simulation reads only the cores of the smallest, below which tasks get no faster")
+                .mayHaveNoEffect("a simulation reads only the smallest, and those that are over 10 % from their simulations")
                 .objects("recordedRun", own.runs, [](Fields& keys, TaskContention::Record& run) {
                     keys.key("cores", "the cores of its cluster").required().whole(run.cores, 1, kMaxCores);
                     keys.key("time", "its makespan").required().seconds(run.time, 0, 1e9);
@@ -80,38 +66,45 @@ void describeContention(Fields& f, TaskContention& contention) {
         });
 }
 
-Result<std::vector<double>> slowdownsOfKinds(const TaskContention& contention, const TaskGraph& graph, double cores) {
+std::vector<double> slowdownsOfKinds(const TaskContention& contention, const TaskGraph& graph, double cores) {
     std::vector<double> factors(graph.kindCount(), 1);
-    std::map<std::string_view, std::size_t> kinds;
-    for (std::size_t kind = 0; kind < factors.size() && !contention.steps.empty(); ++kind)
-        kinds[graph.kindName(KindId(kind))] = kind;
-    for (std::size_t i = 0; i < contention.steps.size(); ++i) {
-        const auto& [kind, share] = contention.steps[i];
-        if (!kinds.contains(kind))
-            return failureAt("contention.steps[" + std::to_string(i) + "].kind", "no task is of the kind '%1'", {kind});
-        // No run has shown that tasks get still faster below the smallest one.
-        const double load = relativeLoad(
-            contention,
-            std::max<double>(cores, contention.runs.empty()
-                                        ? 0
-                                        : std::ranges::min(contention.runs, {}, &TaskContention::Record::cores).cores));
-        factors[kinds.at(kind)] = std::max(1 + share * (load - 1), std::min(1.0, load / 2));
-    }
+    if (contention.steps.empty()) return factors;
+    // No run has shown that tasks get still faster below the smallest one.
+    const double load =
+        relativeLoad(contention, std::max<double>(cores, contention.runs.empty() ? 0 : contention.runs.front().cores));
+    std::map<std::string_view, double> shares;
+    for (const auto& [kind, share] : contention.steps) shares[kind] = share;
+    for (std::size_t kind = 0; kind < factors.size(); ++kind)
+        if (const auto share = shares.find(graph.kindName(KindId(kind))); share != shares.end())
+            factors[kind] = std::max(1 + share->second * (load - 1), std::min(1.0, load / 2));
     return factors;
 }
 
-double errorFactorAt(const TaskContention& contention, double cores) {
-    double doublings = std::abs(std::log2(relativeLoad(contention, cores)));
-    for (const TaskContention::Record& run : contention.runs)
-        doublings =
-            std::min(doublings, std::abs(std::log2(relativeLoad(contention, cores) / relativeLoad(contention, run.cores))));
-    return kErrorAtRecordedSize * std::pow(kErrorPerDoubling, doublings);
+bool isMisfit(double recorded, double simulated) {
+    return recorded > 0 && simulated > 0 && std::abs(simulated / recorded - 1) > 0.1;
+}
+
+// Between the runs, each counts with 1 / the square of its logarithmic distance.
+double correctionOfTimes(const TaskContention& contention, double fixed, double cores) {
+    if (contention.runs.empty()) return 1;
+    cores = std::clamp<double>(cores, contention.runs.front().cores, contention.runs.back().cores);
+    double sum = 0, weights = 0;
+    for (const auto& [size, time, simulated] : contention.runs) {
+        const double distance = portableLog(cores / size), weight = 1 / std::max(1e-12, distance * distance);
+        sum +=
+            weight * (isMisfit(time, simulated) && std::min(time, simulated) > fixed ? (time - fixed) / (simulated - fixed) : 1);
+        weights += weight;
+    }
+    return sum / weights;
 }
 
 // Least squares through the first run. Noise makes some slopes negative; these count as 0, and the others shrink to keep the sum.
 TaskContention learnContention(std::span<const ScenarioPtr> runs) {
     const TaskGraph& graph = *runs.front()->graph;
-    TaskContention contention{runs.front()->platform->totalCores(), static_cast<std::uint32_t>(busiestCores(graph)), {}, {}};
+    const double most = peakDemand(
+        graph, [&](TaskId task) { return graph.work(task) / 1e9; }, [&](TaskId task) { return exactJobCores(graph, task); });
+    TaskContention contention{
+        runs.front()->platform->totalCores(), static_cast<std::uint32_t>(std::ceil(std::max(1.0, most))), {}, {}};
     const std::map<std::string_view, KindLoad> loads = loadsOfKinds(*runs.front());
     std::map<std::string_view, std::pair<double, double>> sums;  // by kind: of products and of squares
     for (const ScenarioPtr& run : runs) {

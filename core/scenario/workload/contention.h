@@ -15,12 +15,15 @@ void describeContention(Fields& f, TaskContention& contention);
 // The busy cores of a cluster over those on which the times hold.
 double relativeLoad(const TaskContention& contention, double cores);
 
-// By kind of the graph, the factor of its tasks' times on so many cores. Fails for a kind that the graph lacks.
-Result<std::vector<double>> slowdownsOfKinds(const TaskContention& contention, const TaskGraph& graph, double cores);
+// By kind of the graph, the factor of its tasks' times on so many cores. The runs must be sorted by their cores, as those of a
+// resolved scenario are.
+std::vector<double> slowdownsOfKinds(const TaskContention& contention, const TaskGraph& graph, double cores);
 
-// A real time is expected within this factor of the simulated one. resources/manual/accuracy.md has how often that held.
-inline constexpr double kErrorAtRecordedSize = 1.06, kErrorPerDoubling = 1.11;
-double errorFactorAt(const TaskContention& contention, double cores);
+// Whether a recorded time and its simulation are both known, and differ by more than 10 %.
+bool isMisfit(double recorded, double simulated);
+// A further factor of all tasks' times, with which the runs that the slowdown does not fit take their recorded times. `fixed` is
+// the s before the first task.
+double correctionOfTimes(const TaskContention& contention, double fixed, double cores);
 
 // Fits each kind's mean time to a line over the cores. The runs are replays on their recorded clusters, and the first is the one
 // whose times the result is for; the result lists them in that order. Without runs on different numbers of busy cores, the result

@@ -1,11 +1,16 @@
 #include "core/scenario/workload/task_changes.h"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "core/base/nearest.h"
+#include "core/base/ranges.h"
+#include "core/base/stable_sort.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/fields.h"
 #include "core/model/graph/graph_builder.h"
+#include "core/model/graph/graph_measures.h"
 #include "core/model/graph/job_cores.h"
 #include "core/scenario/workload/contention.h"
 
@@ -15,7 +20,7 @@ namespace {
 
 void describeSpeedup(Fields& f, Speedup& speedup) {
     f.title(Text("%1"), {speedup.tasks});
-    f.key("tasks", "name or kind of the tasks; * stands for any text")
+    f.key("tasks", "name or kind of the tasks, or else a step of recorded CI jobs; * stands for any text")
         .names(Referent::taskPattern, IfDeleted::keep)
         .required()
         .notEmpty()
@@ -39,9 +44,11 @@ void describeRequestLimit(Fields& f, RequestLimit& limit) {
 
 // Calls apply(entry, task) for the tasks that fit the pattern of each entry of the list `key`. Fails if none fits one.
 template <class Entry, class Apply>
-Status forEachFittingTask(const TaskGraph& graph, const std::string& key, const std::vector<Entry>& entries, Apply apply) {
+Status forEachFittingTask(const TaskGraph& graph, const std::string& key, const std::vector<Entry>& entries, Apply apply,
+                          const std::vector<bool>& isSettled = {}) {
     constexpr std::size_t kMaxComparedKinds = 1000;
     for (std::size_t i = 0; i < entries.size(); ++i) {
+        if (i < isSettled.size() && isSettled[i]) continue;
         const std::string& pattern = entries[i].tasks;
         bool isUsed = false;
         for (std::size_t t = 0; t < graph.taskCount(); ++t) {
@@ -59,6 +66,49 @@ Status forEachFittingTask(const TaskGraph& graph, const std::string& key, const 
                          {pattern, didYouMean(pattern, kinds)});
     }
     return Done{};
+}
+
+// A pattern that fits no task may fit recorded steps, which are then faster in every task that has them. Returns which entries
+// do.
+std::vector<bool> speedUpSteps(const Scenario& scenario, std::vector<double>& factors) {
+    if (!scenario.report.replay || scenario.report.replay->steps.empty()) return {};
+    const TaskGraph& graph = *scenario.graph;
+    const std::vector<RecordedStep>& steps = scenario.report.replay->steps;
+    std::vector<double> faster(steps.size(), 1);
+    std::vector<bool> fitsSteps;
+    for (const Speedup& speedup : scenario.file.taskChanges.speedups) {
+        const bool fitsTasks =
+            static_cast<bool>(forEachFittingTask(graph, "", std::vector{speedup}, [](const Speedup&, std::size_t) {}));
+        fitsSteps.push_back(false);
+        for (std::size_t i = 0; i < steps.size() && !fitsTasks; ++i)
+            if (fitsPattern(speedup.tasks, steps[i].name)) {
+                faster[i] *= speedup.factor;
+                fitsSteps.back() = true;
+            }
+    }
+    std::map<std::string_view, std::pair<double, double>> times;  // by task: s of its steps, and what is left of them
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        times[steps[i].task].first += steps[i].seconds;
+        times[steps[i].task].second += steps[i].seconds / faster[i];
+    }
+    for (const auto& [name, time] : times)
+        if (const std::optional<TaskId> task = graph.find(name); task && time.second > 0) {
+            const double whole = std::max(time.first, referenceSeconds(graph, *task));
+            factors[task->index()] = whole / (whole - (time.first - time.second));
+        }
+    return fitsSteps;
+}
+
+// Today's list of tests may lack files that the runs had.
+void warnOfUnknownKinds(Scenario& scenario) {
+    const std::vector<TaskContention::Step>& steps = scenario.file.taskChanges.contention.steps;
+    const auto* record = std::get_if<FileReference>(&scenario.file.workload);
+    if (steps.empty() || (record != nullptr && !record->assume.tests.empty())) return;
+    std::set<std::string_view> kinds;
+    for (std::size_t kind = 0; kind < scenario.graph->kindCount(); ++kind) kinds.insert(scenario.graph->kindName(KindId(kind)));
+    for (const TaskContention::Step& step : steps)
+        if (!kinds.contains(step.kind))
+            addOnce(scenario.warnings, Message("contention.steps: no task is of the kind '%1'", {step.kind}));
 }
 
 }  // namespace
@@ -79,12 +129,16 @@ void describeTaskChanges(Fields& f, TaskChanges& changes) {
 }
 
 Status applyTaskChanges(Scenario& scenario) {
-    const TaskChanges& changes = scenario.file.taskChanges;
+    TaskChanges& changes = scenario.file.taskChanges;
     if (changes == TaskChanges()) return Done{};
+    stableSort(changes.contention.runs, {}, &TaskContention::Record::cores);
+    warnOfUnknownKinds(scenario);
     std::vector<double> factors(scenario.graph->taskCount(), 1);
     std::vector<const RequestLimit*> limits(factors.size());
     const auto speedUp = [&](const Speedup& speedup, std::size_t task) { factors[task] *= speedup.factor; };
-    if (Status found = forEachFittingTask(*scenario.graph, "speedups", changes.speedups, speedUp); !found) return found;
+    const std::vector<bool> fitsSteps = speedUpSteps(scenario, factors);
+    if (Status found = forEachFittingTask(*scenario.graph, "speedups", changes.speedups, speedUp, fitsSteps); !found)
+        return found;
     const auto limit = [&](const RequestLimit& request, std::size_t task) { limits[task] = &request; };
     if (Status found = forEachFittingTask(*scenario.graph, "requests", changes.requests, limit); !found) return found;
     // Smaller requests let more tasks run at once, and these slow each other as on a larger cluster.
@@ -96,17 +150,17 @@ Status applyTaskChanges(Scenario& scenario) {
             work * (limits[task] != nullptr && limits[task]->cores > 0 ? std::min<double>(cores, limits[task]->cores) : cores);
     }
     scenario.requestShare = asked > 0 ? left / asked : 1;
-    const Result<std::vector<double>> slowdowns =
-        slowdownsOfKinds(changes.contention, *scenario.graph, scenario.platform->totalCores() / scenario.requestShare);
-    if (!slowdowns) return slowdowns.error();
+    const double busyCores = scenario.platform->totalCores() / scenario.requestShare;
+    const std::vector<double> slowdowns = slowdownsOfKinds(changes.contention, *scenario.graph, busyCores);
     const std::shared_ptr<const TaskGraph> whole = scenario.graph;
     // All workers begin their set-up together, when the first task is released.
     const std::span<const double> releases = scenario.graph->releases();
-    const double ready = changes.setup + (releases.empty() ? 0 : std::ranges::min(releases));
+    const double first = releases.empty() ? 0 : std::ranges::min(releases), ready = changes.setup + first;
+    const double correction = correctionOfTimes(changes.contention, first, busyCores);
     const auto change = [&](std::shared_ptr<const TaskGraph>& graph, std::size_t firstTask) -> Status {
         Result<TaskGraph> changed = withChangedTasks(*graph, [&](TaskId task, TaskAttributes& attributes) {
             const TaskId inWhole(firstTask + task.index());
-            const double factor = factors[inWhole.index()] / (*slowdowns)[whole->kind(inWhole).index()];
+            const double factor = factors[inWhole.index()] / slowdowns[whole->kind(inWhole).index()] / correction;
             attributes.work /= factor;
             for (double& runtime : attributes.runtimes) runtime /= factor;
             if (const RequestLimit* request = limits[inWhole.index()]) {

@@ -73,7 +73,7 @@ ReportSection workersSection(const RunAnalysis& analysis) {
         section.data["curve"].add(workerPointData(point));
     }
     table.add(std::move(times));
-    if (!analysis.contention().runs.empty()) table.add(std::move(ranges));
+    if (!analysis.contention().runs.empty() || !analysis.misfit.empty()) table.add(std::move(ranges));
     if (analysis.own.timeIfIndependent) table.add(std::move(independent));
     if (analysis.own.cost) table.add(std::move(costs));
     section.table(std::move(table));
@@ -138,7 +138,7 @@ ReportSection limitSection(const RunAnalysis& analysis) {
     const bool hasKinds = !ranges::all_of(steps.first(shown), isOneTask);
     ReportTable table({{"", Text("step")},
                        {"", Text("tasks")},
-                       {"", Text("work")},
+                       {"", analysis.isOfLoad() && !graph.coreCounts().empty() ? Text("core time") : Text("work")},
                        {"", Text("share")},
                        {"", titleIf(hasKinds, Text("longest task"))}});
     const auto share = [&](double time) { return all > 0 ? formatNumber(std::round(100 * time / all)) + " %" : kNoFigure; };
@@ -179,6 +179,8 @@ Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
                                                   : Text("Task times are assumed not to change with the number of workers.")};
     if (scenario.system == nullptr) all.push_back(orderSentence(scenario));
     const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    if (replay && ranges::any_of(replay->pools, [](const RecordedPool& pool) { return !pool.handovers.empty(); }))
+        all.push_back(Message("The tasks of a pool keep their recorded turns, so a change may gain more than is shown."));
     if (!replay || scenario.platform->totalCores() != replay->cores) return all;
     if (replay->assumesWorkers) all.push_back(Message("The number of workers is assumed%hint{; set it with --workers}."));
     return all;
@@ -317,10 +319,10 @@ Message rangeText(const RunAnalysis& analysis, const WorkerPoint& point) {
 Message secondSentenceOf(const RunAnalysis& analysis) {
     constexpr double kNotableShare = 0.15;
     const Scenario& scenario = *analysis.run->scenario;
-    Messages all{analysis.record ? analysis.record->misfitSentence() : Message()};
+    Messages all{analysis.misfit};
     if (!analysis.contention().runs.empty())
         all.insert(all.end(),
-                   {misfitOfPrediction(analysis.contention()), scalingSentence(scenario), slowedStepsSentence(scenario)});
+                   {scalingSentence(analysis.contention(), analysis.slowedSteps), slowedStepsSentence(analysis.slowedSteps)});
     if (analysis.limit == Bottleneck::path) all.push_back(poolSentence(scenario));
     if (const RecordedStep* step = analysis.slowStep)
         all.push_back(

@@ -1,9 +1,6 @@
 #include "sim/features/analysis/improvements.h"
 
 #include <algorithm>
-#include <cassert>
-#include <map>
-#include <set>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -26,20 +23,6 @@ Setting listSetting(const char* path, const std::vector<std::string>& entries) {
     std::string list;
     for (const std::string& entry : entries) list += (list.empty() ? "" : ",") + entry;
     return {path, "[" + list + "]"};
-}
-
-// The step is halved in every job that has it, such as those of a matrix.
-Improvement fasterStep(const RecordedStep& slow, const Scenario& scenario) {
-    assert(scenario.file.taskChanges.speedups.empty());
-    std::vector<std::string> entries;
-    std::set<std::string_view> tasks;
-    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) tasks.insert(scenario.graph->name(TaskId(task)));
-    std::map<std::string_view, double> times;
-    for (const RecordedStep& step : scenario.report.replay->steps) times[step.task] += step.seconds;
-    for (const RecordedStep& step : scenario.report.replay->steps)
-        if (step.name == slow.name && step.seconds > 0 && tasks.contains(step.task))
-            entries.push_back(speedupEntry(step.task, times[step.task] / (times[step.task] - step.seconds / 2)));
-    return {Message("Make the step '%1' twice as fast", {slow.name}), {listSetting("speedups", entries)}};
 }
 
 Improvement smallerRequests(const RunAnalysis& analysis) {
@@ -71,7 +54,9 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
         changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step});
     };
     for (const std::string& name : names) addOfStep(Text("Make %1 twice as fast"), name, {"speedups.+", speedupEntry(name, 2)});
-    if (analysis.slowStep != nullptr) changes.push_back(fasterStep(*analysis.slowStep, scenario));
+    if (analysis.slowStep != nullptr)
+        changes.push_back({Message("Make the step '%1' twice as fast", {analysis.slowStep->name}),
+                           {{"speedups.+", speedupEntry(analysis.slowStep->name, 2)}}});
     if (scenario.report.replay && !scenario.report.replay->uses.empty()) changes.push_back(smallerRequests(analysis));
     if (scenario.report.replay && scenario.report.replay->hasTests && !analysis.loadSteps.empty()) {
         const std::string file(scenario.graph->kindName(

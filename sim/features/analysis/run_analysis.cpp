@@ -95,6 +95,7 @@ void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
     if (analysis.limit <= Bottleneck::load && analysis.run->scenario->platform->totalCores() >= kLeastCoresToIdle)
         analysis.serial = serialStretchOf(analysis, spans);
     analysis.slowStep = slowStepOf(analysis, measures.metrics().makespan);
+    if (!analysis.contention().runs.empty()) analysis.slowedSteps = slowedStepsOf(*analysis.run->scenario);
 }
 
 // The time against the number of workers.
@@ -202,16 +203,12 @@ private:
         const std::optional<ReplayedRecord>& record = analysis_.record;
         point.isBestCase = isBestCase(*analysis_.run->scenario, cores);
         if (!record || !(record->replayed() > 0)) return;
-        const double ratio = record->misfitSentence().empty() ? 1 : record->recorded() / record->replayed();
-        const double factor = analysis_.contention().runs.empty()
-                                  ? 1
-                                  : errorFactorAt(analysis_.contention(), cores / analysis_.run->scenario->requestShare);
-        point.range = {point.time * std::min(1.0, ratio) / factor,
-                       std::max(point.time * std::max(1.0, ratio) * factor, point.isBestCase ? record->recorded() : 0)};
-        for (const TaskContention::Record& run : analysis_.contention().runs)
-            if ((run.cores == cores || !misfitOfPrediction(analysis_.contention()).empty()) && run.time > 0 && run.simulated > 0)
-                point.range = {std::min(point.range->first, point.time * run.time / run.simulated),
-                               std::max(point.range->second, point.time * run.time / run.simulated)};
+        const Prediction real =
+            errorOfRecords(*analysis_.run->scenario, *record, analysis_.coresOf(1)).predict(point.time, point.workers);
+        const bool misfits = analysis_.contention().runs.empty() && isMisfit(record->recorded(), record->replayed());
+        point.range = {
+            std::min({real.low, point.time, misfits ? point.time * record->recorded() / record->replayed() : HUGE_VAL}),
+            std::max(real.high, point.isBestCase ? record->recorded() : 0)};
     }
 
     // Tasks take as long as in the smallest run where the cluster seems to be of that size.
@@ -306,7 +303,8 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     const Result<MeasuredCluster>& cluster = variants.variation().cluster(imports.get());
     if (!cluster) return cluster.error();
     const ClusterMeasures& size = cluster->measures;
-    analysis.record = replayedRecordOf(*scenario, *imports, progress);
+    analysis.record = request.record ? request.record : replayedRecordOf(*scenario, *imports, progress);
+    if (analysis.record) analysis.misfit = misfitOfRecords(*scenario, *analysis.record);
     // One of several recorded nodes stays a node.
     const Platform* recorded = analysis.record ? analysis.record->replay->scenario->platform.get() : nullptr;
     const bool countsCores = size.workersAreCores() && (recorded == nullptr || recorded->nodeCount() == 1 ||
@@ -347,6 +345,7 @@ Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, c
         Result<JoinedRuns> joined = joinRuns(std::move(input), request.also, overrides, caller, progress);
         if (!joined) return joined.error();
         input = std::move(joined->input);
+        if (joined->records.front().recorded() > 0) request.record = joined->records.front();
         if (joined->contention.empty())
             comparison = compareRecords(joined->records);
         else

@@ -19,11 +19,12 @@ namespace loom {
 
 struct AnalysisRequest {
     Overrides overrides = {};
-    std::string price = {};              // of a worker for an hour, unless the scenario has prices; may be empty
-    unsigned threads = 0;                // 0: one for each core
-    RunPtr run = {};                     // of the scenario, if it has been simulated already
-    ScenarioPtr past = {};               // on the cluster that its log recorded, if the scenario has another
-    std::vector<std::string> also = {};  // the records of further runs of the same job
+    std::string price = {};                     // of a worker for an hour, unless the scenario has prices; may be empty
+    unsigned threads = 0;                       // 0: one for each core
+    RunPtr run = {};                            // of the scenario, if it has been simulated already
+    ScenarioPtr past = {};                      // on the cluster that its log recorded, if the scenario has another
+    std::vector<std::string> also = {};         // the records of further runs of the same job
+    std::optional<ReplayedRecord> record = {};  // of the scenario, if it has been replayed already
 };
 
 // Times are in seconds. They are makespans, or mean response times where tasks arrive over time.
@@ -79,6 +80,8 @@ struct RunAnalysis {
 
     std::optional<ReplayedRecord> record = {};
     std::optional<RunComparison> comparison = {};  // of several runs on the same workers
+    Message misfit = {};                           // see misfitOfRecords()
+    std::vector<SlowedStep> slowedSteps = {};      // of several runs on different workers
     SerialStretch serial = {};
     const RecordedStep* slowStep = nullptr;  // of the run's scenario; it takes much of a task on the critical path
 

@@ -86,9 +86,14 @@ std::vector<SlowedStep> slowedStepsOf(const Scenario& scenario) {
     const TaskContention& contention = scenario.file.taskChanges.contention;
     assert(!contention.runs.empty());
     const TaskGraph& graph = *scenario.graph;
-    const auto at = [&](double cores) { return *slowdownsOfKinds(contention, graph, cores); };
+    const auto at = [&](double cores) { return slowdownsOfKinds(contention, graph, cores); };
     const std::vector<double> now = at(scenario.platform->totalCores() / scenario.requestShare),
                               before = at(contention.runs.front().cores), after = at(contention.runs.back().cores);
+    const double speed =
+        scenario.platform->node(NodeId(0)).speed *
+        correctionOfTimes(contention,
+                          graph.releases().empty() ? 0 : std::ranges::min(graph.releases()) - scenario.file.taskChanges.setup,
+                          scenario.platform->totalCores() / scenario.requestShare);
     // A pipeline may call one step in several places, which count together.
     std::map<std::string, std::pair<SlowedStep, double>> sums;  // by name, with the number of tasks
     std::vector<std::pair<SlowedStep, double>*> sumOfKind;
@@ -96,7 +101,7 @@ std::vector<SlowedStep> slowedStepsOf(const Scenario& scenario) {
         sumOfKind.push_back(&sums[shortStepName(graph.kindName(KindId(kind)))]);
     for (std::size_t task = 0; task < graph.taskCount(); ++task) {
         const std::size_t kind = graph.kind(TaskId(task)).index();
-        const double time = graph.work(TaskId(task)) / scenario.platform->node(NodeId(0)).speed / now[kind];
+        const double time = graph.work(TaskId(task)) / speed / now[kind];
         auto& [step, tasks] = *sumOfKind[kind];
         ++tasks;
         step.before += time * before[kind];
@@ -112,9 +117,9 @@ std::vector<SlowedStep> slowedStepsOf(const Scenario& scenario) {
     return steps;
 }
 
-Message scalingSentence(const Scenario& scenario) {
-    const std::vector<TaskContention::Record>& runs = scenario.file.taskChanges.contention.runs;
-    const bool slows = !slowedStepsOf(scenario).empty();
+Message scalingSentence(const TaskContention& contention, std::span<const SlowedStep> steps) {
+    const std::vector<TaskContention::Record>& runs = contention.runs;
+    const bool slows = !steps.empty();
     if (!(runs.front().time > 0 && runs.back().time > 0))
         return Message("In the recorded runs, tasks %select{hardly |}1slow each other.", {slows});
     return Message("%1 times the cores made the recorded run %2 times as fast: tasks %select{hardly |}3slow each other.",
@@ -122,9 +127,9 @@ Message scalingSentence(const Scenario& scenario) {
                     formatNumber(runs.front().time / runs.back().time, 2), slows});
 }
 
-Message slowedStepsSentence(const Scenario& scenario) {
+Message slowedStepsSentence(std::span<const SlowedStep> steps) {
     Messages names;
-    for (const SlowedStep& step : slowedStepsOf(scenario))
+    for (const SlowedStep& step : steps)
         if (names.size() < 2)
             names.push_back(
                 Message("%1 (%2 times as long)", {shortStepName(step.name), formatNumber(step.after / step.before, 2)}));

@@ -31,8 +31,8 @@ struct SlowedStep {
 // The scenario has the runs of a contention. Steps that lose most come first.
 std::vector<SlowedStep> slowedStepsOf(const Scenario& scenario);
 // How much faster the largest run was than the smallest, and whether tasks slow each other.
-Message scalingSentence(const Scenario& scenario);
+Message scalingSentence(const TaskContention& contention, std::span<const SlowedStep> steps);
 // Names the steps that lose most; may be empty.
-Message slowedStepsSentence(const Scenario& scenario);
+Message slowedStepsSentence(std::span<const SlowedStep> steps);
 
 }  // namespace loom

@@ -112,8 +112,14 @@ int runPlanCommand(PlanCommandOptions& options) {
     if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
         reportWarning(warning);
     input.overrides.variesCores = input.overrides.keepsFastestNodes = true;
-    Result<ScenarioPtr> scenario =
-        loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
+    const auto load = [&] {
+        return loadScenario(input.name, input.overrides, holdingUnusedSettings(kCommandLine, options.unusedSettings));
+    };
+    Result<ScenarioPtr> scenario = load();
+    if (!scenario && assumeLeastSize(input, opened)) {
+        reportWarning(Message("%1; the plan starts from the least size that can run the job", {scenario.error().message()}));
+        scenario = load();
+    }
     if (scenario) scenario = underSchedulerOfPlan(*scenario, opened, input.overrides);
     if (!scenario) return reportError(scenario.error());
     // The answer's commands are those of `run`, which would keep the first nodes.

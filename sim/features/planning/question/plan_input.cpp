@@ -68,4 +68,22 @@ Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> v
                            : Message("%1: the log is taken to have run with %2", {input.name, joinSentences(assumed)});
 }
 
+bool assumeLeastSize(PlanInput& input, const ScenarioInput& opened) {
+    const auto withNodes = [&](std::uint32_t nodes) {
+        Overrides overrides = input.overrides;
+        overrides.settings.push_back(std::string(kClusterNodes) + "=" + std::to_string(nodes));
+        return overrides;
+    };
+    const auto runsOn = [&](std::uint32_t nodes) {
+        std::vector<Spec> schedulers;
+        return static_cast<bool>(resolveInput(opened, withNodes(nodes), schedulers, {.warn = [](const Message&) {}}));
+    };
+    // A failure that the smallest cluster does not have, such as a mistyped size, has another cause.
+    std::uint32_t tooFew = 1, enough = 1024;
+    if (!opened.file || runsOn(tooFew) || !runsOn(enough)) return false;
+    while (enough - tooFew > 1) (runsOn((tooFew + enough) / 2) ? enough : tooFew) = (tooFew + enough) / 2;
+    input.overrides = withNodes(enough);
+    return input.assumesSize = true;
+}
+
 }  // namespace loom

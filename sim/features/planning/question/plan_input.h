@@ -13,6 +13,7 @@ namespace loom {
 struct PlanInput {
     std::string name{};  // a file or a generator's text; may be empty
     Overrides overrides{};
+    bool assumesSize = false;  // see assumeLeastSize()
 
     // "clusterloom", "run" and the name, or else "SCENARIO".
     [[nodiscard]] std::vector<std::string> runWords() const;
@@ -29,5 +30,9 @@ Result<ScenarioPtr> underSchedulerOfPlan(const ScenarioPtr& scenario, const Scen
 // Puts the cluster and the policy of a log into the overrides, so that the plan's commands state them. Gives the warning that
 // says so, or else the empty text. A Spark log gets its system.
 Message assumeSurroundingsOfLog(PlanInput& input, std::span<const std::string> vary, const Progress& progress);
+
+// Where the input fails only because its cluster is too small for the job, puts the least size that can run it into the
+// overrides. Returns whether it has.
+bool assumeLeastSize(PlanInput& input, const ScenarioInput& opened);
 
 }  // namespace loom

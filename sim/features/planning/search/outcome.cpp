@@ -60,6 +60,17 @@ bool reachesShare(std::size_t met, std::size_t runs, double share) {
 PlanRunner::PlanRunner(const PlanQuestion& question, RunCache& cache, Progress& progress)
     : question_(&question), cache_(&cache), progress_(&progress) {}
 
+double PlanRunner::valueOf(const PlanPoint& point, const PointRuns& runs, std::size_t run, const PlanMeasure& measure) const {
+    const PlanSubject& subject = *question_->subject;
+    const RunSample& sample = runs.at(run);
+    const double value = cache_->value(sample, measure, *question_);
+    if (std::isnan(value)) return value;
+    if (measure.name == kPlanCost)
+        return value * observedShareOf(subject, point, sample.makespan) *
+               subject.errorOfEnd.correction(sample.makespan, runs.nodes);
+    return predictionAt(subject, point, runs.nodes, measure.error, value).value;
+}
+
 PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     const PlanQuestion& question = *question_;
     const PointRuns& pointRuns = cache_->pointRuns(request.point);
@@ -67,13 +78,10 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     const auto valuesOf = [&](const PlanMeasure& measure, bool predicts = true) {
         std::vector<double> values;
         for (std::size_t i = 0; i < outcome.runs; ++i) {
-            const RunSample& sample = pointRuns.at(outcome.firstRun + i);
-            double value = cache_->value(sample, measure, question);
-            if (measure.name == kPlanCost) value *= observedShareOf(*question.subject, request.point, sample.makespan);
-            values.push_back(std::isnan(value) ? PlanOutcome::kNone
-                             : predicts
-                                 ? predictionAt(*question.subject, request.point, pointRuns.nodes, measure.error, value).value
-                                 : value);
+            const double value = predicts || measure.isCost()
+                                     ? valueOf(request.point, pointRuns, outcome.firstRun + i, measure)
+                                     : cache_->value(pointRuns.at(outcome.firstRun + i), measure, question);
+            values.push_back(std::isnan(value) ? PlanOutcome::kNone : value);
         }
         return values;
     };
@@ -102,11 +110,10 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     outcome.tooSmall = pointRuns.tooSmall && pointRuns.nodes == 0;
     outcome.nodes = pointRuns.nodes;
     outcome.time = quantilesOfRuns(times);
-    const double longer =
-        ModelError{.ratios = question.subject->recordedRatios}.correction(meanOfFinite(valuesOf(end)), pointRuns.nodes);
-    outcome.cost = longer * meanOfFinite(valuesOf({kPlanCost}));
+    outcome.cost = meanOfFinite(valuesOf({kPlanCost}));
     outcome.comparedCost = question.countsMonths() ? meanOfFinite(valuesOf(question.costMeasure())) : outcome.cost;
-    outcome.length = longer * meanOfFinite(valuesOf(end));
+    outcome.length = meanOfFinite(valuesOf(end));
+    outcome.length *= question.subject->errorOfEnd.correction(outcome.length, pointRuns.nodes);
     outcome.length *= observedShareOf(*question.subject, request.point, outcome.length);
     if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
     for (const PlanMeasure& measure : question.observed)

@@ -83,6 +83,10 @@ public:
     // The configuration's usual run, without the shortcomings that a goal limits.
     [[nodiscard]] ExaminedRun examine(const PlanOutcome& cell);
 
+    // The value by which one of the point's `runs` is judged: corrected by the formulas and the record. NaN if it has none.
+    [[nodiscard]] double valueOf(const PlanPoint& point, const PointRuns& runs, std::size_t run,
+                                 const PlanMeasure& measure) const;
+
     [[nodiscard]] bool stopped() const { return !status_ || progress_->cancelled(); }
     [[nodiscard]] const Status& status() const { return status_; }
     [[nodiscard]] const PlanQuestion& question() const { return *question_; }

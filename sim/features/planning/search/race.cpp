@@ -126,8 +126,8 @@ private:
         const std::size_t runs = a.fixed || b.fixed ? std::max(cell.runs, other.runs) : std::min(cell.runs, other.runs);
         std::vector<double> differences;
         for (std::size_t run = 0; run < runs; ++run) {
-            const double mine = cache.value(a.at(cell.firstRun + run), measure, question());
-            const double difference = mine - cache.value(b.at(other.firstRun + run), measure, question());
+            const double mine = runner_.valueOf(cell.point, a, cell.firstRun + run, measure);
+            const double difference = mine - runner_.valueOf(other.point, b, other.firstRun + run, measure);
             if (!std::isnan(difference)) differences.push_back(std::abs(difference) < 1e-9 * std::abs(mine) ? 0 : difference);
         }
         return {mean(differences), halfWidth95(differences)};

@@ -95,8 +95,12 @@ private:
     Status readGoals() {
         if (!text("deadline").empty()) {
             const Result<DueTime> due = parseDeadline(text("deadline"));
+            // The hour at which a record happened to begin does not make a duration a time of day.
+            const bool isDuration = due && due->from == DueTime::From::beginning && !subject_.file->begins &&
+                                    question_.begins == subject_.scenario->recordedBegin;
             const Result<PlanGoal> goal =
-                due ? withDueTime({*planMeasureOf(kPlanEnd, subject_)}, *due, question_.begins) : due.error();
+                due ? withDueTime({*planMeasureOf(kPlanEnd, subject_)}, *due, isDuration ? std::nullopt : question_.begins)
+                    : due.error();
             if (!goal) return failureAt("deadline", goal.error().cause);
             if (goal->limit > 0) question_.goals.push_back(*goal);
         }

@@ -7,6 +7,7 @@
 
 #include "core/base/ranges.h"
 #include "core/model/graph/job_cores.h"
+#include "core/model/graph/peak_demand.h"
 #include "core/model/laws/queueing.h"
 #include "core/results/faults/outages.h"
 #include "core/results/measures/task_statistic.h"
@@ -308,25 +309,17 @@ LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal
 double nodesWithRoom(const Scenario& scenario, const ClusterMeasures& cluster, bool isMixed, const std::vector<bool>& ofTask) {
     const TaskGraph& graph = *scenario.graph;
     const std::vector<Time> times = fastestTimes(graph, *scenario.platform);
-    std::vector<double> ends(graph.taskCount());
-    std::vector<std::pair<double, double>> steps;  // a time, and the change of the busy nodes
-    for (const TaskId task : graph.topologicalOrder()) {
-        double start = graph.release(task);
-        for (const TaskId earlier : graph.predecessors(task)) start = std::max(start, ends[earlier.index()]);
-        ends[task.index()] = start + (times[task.index()].isNever() ? 0 : times[task.index()].seconds());
-        if (!ofTask.empty() && !ofTask[task.index()]) continue;
+    const auto seconds = [&](TaskId task) { return times[task.index()].isNever() ? 0 : times[task.index()].seconds(); };
+    const auto nodes = [&](TaskId task) {
+        if (!ofTask.empty() && !ofTask[task.index()]) return 0.0;
         // The parts that fit on one node. Where that depends on the node or on its devices, one is sure to.
         double fitting = std::floor(cluster.cores / graph.exactCores(task));
         if (cluster.memory > 0 && graph.memory(task) > 0)
             fitting = std::min(fitting, std::floor(cluster.memory / graph.memory(task)));
         if (isMixed || graph.terms(task).wholeNodes || !graph.accelerator(task).empty()) fitting = 1;
-        const double nodes = graph.terms(task).parts / std::max(1.0, fitting);
-        steps.insert(steps.end(), {{start, nodes}, {ends[task.index()], -nodes}});
-    }
-    std::ranges::sort(steps);
-    double busy = 0, most = 1;
-    for (const auto& [time, change] : steps) most = std::max(most, busy += change);
-    return std::ceil(most / scenario.file.batch.usable - 1e-6);
+        return graph.terms(task).parts / std::max(1.0, fitting);
+    };
+    return std::ceil(std::max(1.0, peakDemand(graph, seconds, nodes)) / scenario.file.batch.usable - 1e-6);
 }
 
 }  // namespace loom

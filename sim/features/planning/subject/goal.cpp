@@ -12,7 +12,6 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/results/measures/task_statistic.h"
-#include "core/scenario/workload/contention.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/round_values.h"
@@ -191,12 +190,9 @@ Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subj
     if (measure->isMonthlyCost() && !subject.isSteadyLoad)
         return failure("a plan has a monthly cost only for requests of devices, streams and job queues; use 'cost'");
     measure->error = errorOfLog(subject, measure->name);
+    if (measure->isEnd() && !subject.errorOfEnd.ratios.empty()) measure->error = subject.errorOfEnd;
     if (measure->isEnd() && subject.scenario != nullptr && subject.scenario->system != nullptr)
-        measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.recordedRatios};
-    else if (measure->isEnd() && !subject.recordedRatios.empty())
-        measure->error = {.factor = subject.file->taskChanges.contention.runs.empty() ? 1 : kErrorAtRecordedSize,
-                          .ratios = subject.recordedRatios,
-                          .growth = subject.file->taskChanges.contention.runs.empty() ? 1 : kErrorPerDoubling};
+        measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.errorOfEnd.ratios};
     return measure;
 }
 

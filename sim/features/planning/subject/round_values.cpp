@@ -104,4 +104,16 @@ double tenNodesMore(const PlanSubject& subject) {
     return subject.cluster.nodes + std::ceil(10 / step) * step;
 }
 
+std::vector<double> numbersOfAxis(const Axis& axis) {
+    for (const Dimension dimension :
+         {Dimension::number, Dimension::time, Dimension::bandwidth, Dimension::bytes, Dimension::speed}) {
+        std::vector<double> numbers;
+        for (const std::string& value : axis.values)
+            if (const Result<double> number = parseQuantity(value, dimension); number && std::isfinite(*number))
+                numbers.push_back(*number);
+        if (numbers.size() == axis.values.size()) return numbers;
+    }
+    return {};
+}
+
 }  // namespace loom

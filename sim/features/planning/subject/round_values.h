@@ -32,5 +32,7 @@ std::vector<std::string> sizesOver(double from, double to, std::size_t most, con
 double sizeResolutionAt(double size, const PlanSubject& subject);
 // Ten nodes more than today, in whole racks.
 double tenNodesMore(const PlanSubject& subject);
+// The values as numbers, if all are quantities of one dimension; else empty.
+std::vector<double> numbersOfAxis(const Axis& axis);
 
 }  // namespace loom

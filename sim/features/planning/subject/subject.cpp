@@ -134,19 +134,8 @@ Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& fil
     if (subject && !subject->ofPeople && !hasRecordedWaits(**scenario))
         subject->affordableRuns = affordableRunsOf((*run)->totals, drawsOfThisThread() - drawsBefore);
     if (const std::optional<ReplayedRecord> record = subject ? replayedRecordOf(**scenario, *imports, progress) : std::nullopt) {
-        subject->misfit = record->misfitSentence();
-        // Times are never shortened, which could take them below the bounds.
-        const double ratio =
-            subject->misfit.empty() || !(record->replayed() > 0) ? 1 : std::max(1.0, record->recorded() / record->replayed());
-        subject->misfit = joinSentences({subject->misfit, misfitOfPrediction(file->taskChanges.contention)});
-        const double cores = std::max(1U, subject->cluster.cores) / (*scenario)->requestShare;
-        const bool fits = misfitOfPrediction(file->taskChanges.contention).empty();
-        for (const TaskContention::Record& each : file->taskChanges.contention.runs)
-            subject->recordedRatios.push_back({each.cores / cores,
-                                               fits || each.simulated == 0 ? ratio : std::max(1.0, each.time / each.simulated),
-                                               each.time, each.simulated});
-        if (subject->recordedRatios.empty())
-            subject->recordedRatios = {{record->cores() / cores, ratio, record->recorded(), record->replayed()}};
+        subject->misfit = misfitOfRecords(**scenario, *record);
+        subject->errorOfEnd = errorOfRecords(**scenario, *record, std::max(1U, subject->cluster.cores));
     }
     return subject;
 }

@@ -63,7 +63,7 @@ Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, 
             return Error{path, {}, Message("is not a Spark log of a whole application with its executors")};
         const LoggedExecutors& cluster = *logged;
         if (&path == all.data()) {
-            subject.recordedRatios.push_back({static_cast<double>(cluster.executors), 1});
+            subject.errorOfEnd.ratios.push_back({static_cast<double>(cluster.executors), 1});
             continue;
         }
         const Result<ScenarioPtr> scenario = firstLogOn(all.front(), cluster, *subject.file->system);
@@ -72,7 +72,7 @@ Status addFurtherLogs(PlanSubject& subject, std::span<const std::string> paths, 
         const double predicted = (*run)->trace->end().seconds();
         if (!(*run)->complete() || !(predicted > 0))
             return Error{path, {}, Message("the first log does not run to its end on the executors of this one")};
-        subject.recordedRatios.push_back({static_cast<double>(cluster.executors), recorded / predicted, recorded});
+        subject.errorOfEnd.ratios.push_back({static_cast<double>(cluster.executors), recorded / predicted, recorded});
     }
     return Done{};
 }
@@ -159,6 +159,7 @@ private:
             host_.step("simulating", [&] { return planSubjectOf(file, progress_, imports_, scenario); });
         if (!subject) return subject.error().in(request_.input.name);
         subject->waits = study_.waits;
+        subject->assumesCluster = subject->assumesCluster || study_.input.assumesSize;
         return subject;
     }
 

@@ -17,6 +17,7 @@
 #include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/cluster_summary.h"
 #include "sim/features/planning/words/first_answers.h"
+#include "sim/features/planning/words/judged_figure.h"
 #include "sim/features/planning/words/past_report.h"
 #include "sim/features/planning/words/plan_evidence.h"
 #include "sim/features/planning/words/plan_tables.h"
@@ -165,6 +166,8 @@ ReportSection commandsOfAnswer(const ClusterStudy& study, const PlanResult& resu
                 {answer.worstRun == answer.usualRun, runNoun(result.question, false), answer.runs}));
     section.command(commandOfCell(study, answer, answer.usualRun));
     if (answer.worstRun != answer.usualRun) section.command(commandOfCell(study, answer, answer.worstRun));
+    if (const std::size_t goal = chartedGoal(result); answer.fixed || answer.isOverloaded || answer.goals[goal].isByFormula)
+        section.line(joinSentences(runBesidePlan(result, answer, goal, false)));
     for (const PolicyChange& change : result.policies) {
         section.line(Message("If you %1:", {policyPhrase(change)}));
         section.command(commandOfCell(study, change.outcome, change.outcome.usualRun));

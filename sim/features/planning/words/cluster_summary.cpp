@@ -12,6 +12,7 @@
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/subject/calibrate/log_record.h"
 #include "sim/features/planning/subject/default_question.h"
+#include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/words/advice.h"
 #include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/deployment_choice.h"
@@ -356,11 +357,7 @@ private:
                 sentences.push_back(caveat);
             else if (!(hasPolicy || leadsWithOrder) || caveat != orderOfPlan(result_))
                 summary_.warnings.push_back(caveat);
-        for (const SummaryPoint& point : summary_.points)
-            if (point.source < result_.outcomes.size() && result_.outcomes[point.source].nodes == 0 &&
-                !result_.outcomes[point.source].tooSmall)
-                summary_.warnings.push_back(
-                    Message(Text("With %1: %2", "plan"), {point.name, result_.outcomes[point.source].failure}));
+        for (const Message& each : cannotRunSentences(result_, summary_)) summary_.warnings.push_back(each);
         return joinSentences(sentences);
     }
 

@@ -33,18 +33,6 @@ Message judgedTitle(const PlanResult& result, std::size_t goal) {
     return {Text("%1 in %2 % of %3", "judged"), {title, formatNumber(100 * question.share), runNoun(question, true)}};
 }
 
-std::vector<double> numbersOfAxis(const Axis& axis) {
-    for (const Dimension dimension :
-         {Dimension::number, Dimension::time, Dimension::bandwidth, Dimension::bytes, Dimension::speed}) {
-        std::vector<double> numbers;
-        for (const std::string& value : axis.values)
-            if (const Result<double> number = parseQuantity(value, dimension); number && std::isfinite(*number))
-                numbers.push_back(*number);
-        if (numbers.size() == axis.values.size()) return numbers;
-    }
-    return {};
-}
-
 bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
     const PlanSubject& subject = *question.subject;
     return isBestCase(*subject.scenario,
@@ -52,7 +40,7 @@ bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
 }
 
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell) {
-    const std::vector<RecordedRatio>& ratios = question.subject->recordedRatios;
+    const std::vector<RecordedRatio>& ratios = question.subject->errorOfEnd.ratios;
     const bool isLengthened =
         !question.subject->misfit.empty() && ranges::any_of(ratios, [](const RecordedRatio& each) { return each.ratio > 1; });
     return joinSentences(

@@ -20,7 +20,5 @@ bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell);
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell);
 // The answer's value of what was minimised; empty if that is a cost, the size or the goal.
 Message minimisedSentence(const PlanResult& result, std::size_t goal);
-// The values as numbers, if all are quantities of one dimension; else empty.
-std::vector<double> numbersOfAxis(const Axis& axis);
 
 }  // namespace loom

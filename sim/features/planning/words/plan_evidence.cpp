@@ -116,14 +116,14 @@ Evidence evidenceOfSubject(const PlanSubject& subject, double speed) {
     Evidence evidence;
     if (Message model = modelSentence(*subject.file, speed); !model.empty()) evidence.assumptions.push_back(std::move(model));
     if (subject.scenario->system == nullptr) return evidence;
-    for (std::size_t i = 1; i < subject.recordedRatios.size(); ++i) {
-        const RecordedRatio& log = subject.recordedRatios[i];
+    for (std::size_t i = 1; i < subject.errorOfEnd.ratios.size(); ++i) {
+        const RecordedRatio& log = subject.errorOfEnd.ratios[i];
         evidence.assumptions.push_back(
             Message("Backtest on this job (executors: %1): the first log predicts %2, and %3 were recorded. Sizes near it are "
                     "corrected by that.",
                     {formatNumber(log.nodes), roughDuration(log.recorded / log.ratio), roughDuration(log.recorded)}));
     }
-    if (!subject.recordedRatios.empty())
+    if (!subject.errorOfEnd.ratios.empty())
         evidence.assumptions.push_back(Message("Assumed: all logs are of the same job on the same data."));
     return evidence;
 }

@@ -69,7 +69,8 @@ ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, cons
     return table;
 }
 
-// The options' own points, and then those that lie furthest from any that is taken.
+// The options' own points, the size just below the first if that is too small, and then those that lie furthest from any that is
+// taken.
 PlanSummary withFewPoints(PlanSummary summary) {
     const std::vector<SummaryPoint> points = std::exchange(summary.points, {});
     std::vector<double> distance(points.size(), HUGE_VAL);
@@ -80,6 +81,10 @@ PlanSummary withFewPoints(PlanSummary summary) {
     for (std::size_t i = 0; i < points.size(); ++i)
         for (const SummaryOption& option : summary.options)
             if (option.point.source == points[i].source) take(i);
+    for (std::size_t i = 1; i < points.size() && summary.axis == PlanSummary::Axis::counts; ++i)
+        if (points[i].source == summary.options.front().point.source && points[i].verdict != PlanVerdict::misses &&
+            points[i - 1].verdict == PlanVerdict::misses)
+            take(i - 1);
     while (static_cast<std::size_t>(ranges::count(distance, 0.0)) < std::min(kMaxSummaryRows, points.size()))
         take(static_cast<std::size_t>(std::ranges::max_element(distance) - distance.begin()));
     for (std::size_t i = 0; i < points.size(); ++i)

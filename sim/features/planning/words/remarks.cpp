@@ -255,6 +255,19 @@ Messages caveatsOnAnswer(const PlanResult& result) {
     return all;
 }
 
+// Of several sizes that cannot run, the largest says what is lacking.
+Messages cannotRunSentences(const PlanResult& result, const PlanSummary& summary) {
+    Messages all;
+    for (const SummaryPoint& point : summary.points) {
+        if (point.source >= result.outcomes.size()) continue;
+        const PlanOutcome& cell = result.outcomes[point.source];
+        if (cell.nodes > 0 || cell.tooSmall) continue;
+        if (result.question.sizeAxis() != nullptr) all.clear();
+        all.push_back(Message(Text("With %1: %2", "plan"), {point.name, cell.failure}));
+    }
+    return all;
+}
+
 Message assumedGoalSentence(const PlanSubject& subject) {
     return Message("No goal was given, so this assumes %hint{--goal }'%1'.", {usualGoal(subject)});
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/io/report/report.h"
+#include "sim/features/planning/words/plan_summary.h"
 #include "sim/features/planning/words/sentence.h"
 
 namespace loom {
@@ -29,5 +30,7 @@ Message orderOfPlan(const PlanResult& result);
 Message assumedGoalSentence(const PlanSubject& subject);
 // Empty unless the cluster is a default, or was inferred from a log.
 Message assumedClusterSentence(const PlanSubject& subject);
+// Why points of the summary have no figures.
+Messages cannotRunSentences(const PlanResult& result, const PlanSummary& summary);
 
 }  // namespace loom

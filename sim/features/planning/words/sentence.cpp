@@ -313,8 +313,9 @@ Message shortcomingsSentence(const PlanResult& result) {
 Message cheaperSentence(const PlanResult& result, const SettingNames& names) {
     if (!result.cheaper) return {};
     const double saving = 1 - result.outcomes[*result.cheaper].comparedCost / result.answer().comparedCost;
-    return Message("With %1, it costs %2 % less and takes no longer.",
-                   {cellLabel(result, *result.cheaper, names), formatNumber(100 * saving, 2)});
+    return Message("With %1, it %select{uses %2 % fewer node-hours|costs %2 % less}3 and takes no longer.",
+                   {cellLabel(result, *result.cheaper, names), formatNumber(100 * saving, 2),
+                    hasUsefulCost(result.question, result.answer())});
 }
 
 Message fewerNodesSentence(const PlanResult& result) {

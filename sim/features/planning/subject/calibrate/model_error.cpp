@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/scenario/workload/contention.h"
+#include "sim/session/recorded_runs.h"
+
 namespace loom {
 
 namespace {
@@ -48,12 +51,21 @@ double ModelError::correction(double simulated, double nodes) const {
 }
 
 Prediction ModelError::predict(double simulated, double nodes) const {
-    simulated *= correction(simulated, nodes);
-    double doublings = ratios.empty() ? 0 : HUGE_VAL;
-    for (const RecordedRatio& each : ratios)
-        doublings = std::min(doublings, std::abs(std::log2(std::max(1.0, nodes) / each.nodes)));
-    if (const double grown = factor * std::pow(growth, doublings); recordedNodes == 0 || !isKnown() || !std::isfinite(simulated))
-        return {simulated, simulated / grown, simulated * grown};
+    const double corrected = simulated * correction(simulated, nodes);
+    if (recordedNodes == 0 || !isKnown() || !std::isfinite(simulated)) {
+        const auto busy = [&](double size) { return std::clamp(size, 1.0, roomyNodes >= 1 ? roomyNodes : HUGE_VAL); };
+        double doublings = ratios.empty() ? 0 : HUGE_VAL;
+        for (const RecordedRatio& each : ratios)
+            doublings = std::min(doublings, std::abs(std::log2(busy(nodes) / busy(each.nodes))));
+        const double grown = factor * std::pow(growth, doublings);
+        Prediction range{corrected, corrected / grown, corrected * grown};
+        // The range of a recorded size holds its record.
+        for (const RecordedRatio& each : ratios)
+            if (const double real = simulated * each.recorded / each.simulated;
+                each.nodes == nodes && isKnown() && real > 0 && std::isfinite(real))
+                range = {corrected, std::min(range.low, real), std::max(range.high, real)};
+        return range;
+    }
     if (nodes == recordedNodes && std::abs(simulated - replayed) <= 1e-6 * replayed) return {recorded, recorded, recorded};
     // Some of the unexplained waiting may be for other jobs or for nodes that are down. That widens the range, but is not
     // promised.
@@ -71,6 +83,23 @@ Prediction ModelError::predict(double simulated, double nodes) const {
     const double hidden = simulated < std::min(floors.ofLimits, replayed) ? std::min(recorded, 2 * value) : 0;
     return {value, std::max(sure, std::min({hopeful, (value + offset) / spread - offset})),
             std::max({hopeful, hidden, (value + offset) * spread - offset})};
+}
+
+ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record, double coresOfNode) {
+    // resources/manual/accuracy.md has how often real times were within these factors.
+    constexpr double kErrorAtRecordedSize = 1.06, kErrorPerDoubling = 1.11;
+    const TaskContention& contention = scenario.file.taskChanges.contention;
+    const double cores = coresOfNode / scenario.requestShare;
+    if (contention.runs.empty()) {
+        // Times are never shortened, which could take them below the bounds.
+        const double ratio =
+            isMisfit(record.recorded(), record.replayed()) ? std::max(1.0, record.recorded() / record.replayed()) : 1;
+        return {.ratios = {{record.cores() / cores, ratio, record.recorded(), record.replayed()}}};
+    }
+    ModelError error{.factor = kErrorAtRecordedSize, .roomyNodes = contention.most / cores, .growth = kErrorPerDoubling};
+    for (const auto& [size, time, simulated] : contention.runs)
+        error.ratios.push_back({size / cores, 1, time, isMisfit(time, simulated) ? time : simulated});  // see correctionOfTimes()
+    return error;
 }
 
 }  // namespace loom

@@ -5,6 +5,9 @@
 
 namespace loom {
 
+struct ReplayedRecord;
+struct Scenario;
+
 struct Prediction {
     double value = 0, low = 0, high = 0;
 };
@@ -42,5 +45,8 @@ struct ModelError {
     [[nodiscard]] Prediction predict(double simulated, double nodes = 0) const;
     friend bool operator==(const ModelError&, const ModelError&) = default;
 };
+
+// Of the makespan of a scenario whose workload is this record. Sizes count in nodes of so many cores.
+ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record, double coresOfNode);
 
 }  // namespace loom
