@@ -47,15 +47,14 @@ Headline headlineOfAnalysis(const RunAnalysis& analysis) {
 // After a change or a failure, and with several workloads, the headline is about those.
 void extendWatchForAdvice(WatchPage& page, QObject* owner) {
     const auto* view = qobject_cast<AdviceView*>(page.view("advice"));
-    const auto headline = [view, &studio = page.studio()]() -> Headline {
+    page.setSceneTexts("advice", [view, &studio = page.studio()]() -> Headline {
         const RunAnalysis* analysis = view->analysis();
         const DigestPtr digest = studio.digest();
         if (analysis == nullptr || studio.view().ghost() || !digest || digest->failures || studio.document().problem())
             return runHeadline(studio);
         const ScenarioFile& file = analysis->run->scenario->file;
         return file.failures.empty() && file.workloads.size() < 2 ? headlineOfAnalysis(*analysis) : runHeadline(studio);
-    };
-    for (const char* scene : {"advice", "recordedRuns"}) page.setSceneTexts(scene, headline);
+    });
     QObject::connect(view, &AdviceView::analysisChanged, owner, [&page] { page.showSentence(); });
 }
 
@@ -86,7 +85,7 @@ Feature analysisFeature() {
          .keepsMainViews = true,
          .choosesNetwork = false,
          .after = "throughput"},
-        {.key = "recordedRuns",
+        {.key = "advice",
          .english = QT_TRANSLATE_NOOP("Views", "Scaling"),
          .main = {{"advice"}},
          .side = {{"inspector"}},
@@ -97,7 +96,7 @@ Feature analysisFeature() {
          .focus = "advice",
          .foldsSide = true,
          .choosesNetwork = false,
-         .after = "advice"}};
+         .after = "throughput"}};
     feature.commands = {{"showOverview", QT_TRANSLATE_NOOP("Views", "Overview"), "", "advice"}};
     return feature;
 }

@@ -102,7 +102,7 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
 Message TestFiles::listAdvice(bool namesSingleTests) const {
     constexpr const char* kCommands[]{"",
                                       "pytest @LIST",
-                                      "jest --runTestsByPath $(cat LIST)",
+                                      R"(tr '\n' '\0' < LIST | xargs -0 jest --runTestsByPath)",
                                       "playwright test --test-list LIST",
                                       "cypress run --spec \"$(paste -sd, LIST)\"",
                                       "mvn test -Dsurefire.includesFile=LIST",
