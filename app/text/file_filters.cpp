@@ -84,6 +84,7 @@ QString openFilters() {
             {FileFilters::tr("Argo workflows"), {QStringLiteral("*.yaml"), QStringLiteral("*.yml"), QStringLiteral("*.json")}},
             {FileFilters::tr("Task graphs in DOT"), {QStringLiteral("*.dot"), QStringLiteral("*.gv")}},
             {FileFilters::tr("Task graphs in GraphML"), one("*.graphml")},
+            {FileFilters::tr("Mermaid flowcharts"), one("*.mmd")},
             {FileFilters::tr("Standard Task Graphs"), one("*.stg")},
             {FileFilters::tr("Workflows of the Cloud Workflow Simulator"), one("*.dag")},
             {FileFilters::tr("Edge lists and other graphs of vertices"),

@@ -59,6 +59,7 @@ FORMATS = {
                         '<child ref="t$i"><parent ref="t$parent"/></child>', "</adag>"),
     "Cloud Workflow Simulator .dag": rows("FILE f0 9", "FILE f$i 9", "TASK t0 x 1", "TASK t$i x 1", "OUTPUTS t$i f$i",
                                           "INPUTS t$i f$parent", "EDGE t$parent t$i"),
+    "Mermaid flowchart": rows("flowchart LR", "t$parent -->|9 MB| t$i"),
     "Standard Task Graph": lambda n: rows("$n\n0 0 0", "$i 4 1 $parent", f"{n + 1} 0 1 $n")(n),
     "Alibaba batch_task": rows("M1,2,j_$i,1,Terminated,$submit,$start,100,0.3\nR2_1,1,j_$i,1,Terminated,$start,$end,100,0.3"),
     "Spark event log": rows(

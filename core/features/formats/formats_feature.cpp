@@ -33,7 +33,7 @@ CoreFeature formatsCoreFeature() {
                  {&kWfformatImporter, &kDaxImporter, &kSimulatorDagImporter, &kDotImporter, &kGraphmlImporter, &kStgImporter});
         list.add("Spark event log", {&kDaskImporter, &kChromeImporter});
         list.add(kBatsimImporter.name, {&kPegasusImporter});
-        list.add(kKubernetesPodsImporter.name, {&kArgoImporter});
+        list.add(kKubernetesPodsImporter.name, {&kArgoImporter, &kMermaidImporter});
         // The task list is last, because its first line alone is just a number.
         list.add(kAtEnd, {&kTaskTableImporter, &kRuntimeMatrixImporter, &kTaskListImporter});
     };

@@ -11,6 +11,7 @@ extern const WorkloadImporter kDaskImporter;
 extern const WorkloadImporter kDaxImporter;
 extern const WorkloadImporter kDotImporter;
 extern const WorkloadImporter kGraphmlImporter;
+extern const WorkloadImporter kMermaidImporter;
 extern const WorkloadImporter kPegasusImporter;
 extern const WorkloadImporter kSimulatorDagImporter;
 extern const WorkloadImporter kStgImporter;
