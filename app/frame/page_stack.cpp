@@ -29,6 +29,7 @@ PageStack::PageStack(Studio* studio, QWidget* parent) : QWidget(parent), studio_
 QString PageStack::whyNotListed(const ViewInfo& view) const {
     const ViewInfo& holder = pageOf(view);
     if (isMade(view) && pages_.at(&holder)->viewsInSight().contains(view.key)) return {};
+    if (holder.isUnlisted && &holder != current_) return tr("It opens from the page “%1”.").arg(tabTitle(holder.tab));
     if (QString why = view.whyAbsent(*studio_); !why.isEmpty()) return why;
     if (!view.isOffered(*studio_)) return tr("It has nothing to show for this scenario.");
     const bool isOpen = &holder == &view || &holder == firstPageOf(MainTab::watch) || isMade(view);
@@ -38,7 +39,7 @@ QString PageStack::whyNotListed(const ViewInfo& view) const {
 const ViewInfo& PageStack::lastPage(MainTab tab) const {
     const ViewInfo* last = lastPages_[static_cast<std::size_t>(tab)];
     assert(firstPageOf(tab) != nullptr);
-    const bool isOpen = last != nullptr && (last->isClosed == nullptr || !last->isClosed(*studio_));
+    const bool isOpen = last != nullptr && !last->isUnlisted && (last->isClosed == nullptr || !last->isClosed(*studio_));
     return isOpen ? *last : *firstPageOf(tab);
 }
 
@@ -68,8 +69,9 @@ QList<Page*> PageStack::madePages() const {
 void PageStack::addPageSwitch(Page* page, const ViewInfo& info) {
     if (info.tab == MainTab::start || info.tab == MainTab::watch) return;  // the course and a lesson are entered by links
     QList<const ViewInfo*> siblings = pagesOf(info.tab);
-    siblings.removeIf([first = siblings.front()](const ViewInfo* each) { return each->hasOwnSwitch && each != first; });
-    if (siblings.size() < 2 || info.hasOwnSwitch) return;
+    siblings.removeIf(
+        [first = siblings.front()](const ViewInfo* each) { return (each->hasOwnSwitch || each->isUnlisted) && each != first; });
+    if (siblings.size() < 2 || info.hasOwnSwitch || info.isUnlisted) return;
     QStringList titles;
     for (const ViewInfo* sibling : siblings) titles << sibling->title();
     auto* segments = new Segments(titles);

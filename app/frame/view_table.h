@@ -56,6 +56,7 @@ struct ViewInfo {
     bool (*isClosed)(Studio&) = nullptr;       // the tab then does not return to this page
     bool isStandalone = false;                 // the page shows runs of its own, and the document's commands are hidden
     bool hasOwnSwitch = false;  // it leads to the tab's other pages itself; their switch has only the first such page
+    bool isUnlisted = false;    // links, files and --view open it, but no switch, menu or search does
     bool playsRun = false;      // the page has the time cursor, so the commands of playback work on it
 
     const char* manual = nullptr;  // the file of resources/manual that F1 opens; a part without one uses that of its page

@@ -50,7 +50,7 @@ void MessageBar::place() {
     setGeometry(0, parentWidget()->height() - height, width, height);
     raise();
     if (auto* line = parentWidget()->findChild<QStatusBar*>({}, Qt::FindDirectChildrenOnly))
-        line->setMinimumHeight(isHidden() || height < 3 * fontMetrics().height() ? 0 : height);
+        line->setMinimumHeight(isHidden() || height < 2 * fontMetrics().height() ? 0 : height);
 }
 
 bool MessageBar::event(QEvent* event) {

@@ -184,6 +184,19 @@ void declareCapacityQuestion(FieldDef field, std::map<std::string, std::string>&
         field.map(plan, [](FieldDef& each, std::string& value) { each.text(value); });
 }
 
+void describeManualSchedule(Fields& f, ManualSchedule& manual) {
+    f.key("scheduler", "the scheduler whose schedule was changed").required().text(manual.scheduler);
+    f.key("tasks", "the tasks in the order of the plan")
+        .objects("manualPlacement", manual.tasks, [](Fields& keys, ManualSchedule::Entry& entry) {
+            keys.key("task", "the task's name").required().names(Referent::taskPattern, IfDeleted::keep).text(entry.task);
+            keys.key("node", "the node on which it is planned")
+                .required()
+                .names(Referent::place, IfDeleted::keep)
+                .text(entry.node);
+            keys.key("moved", "whether the user has dragged it there").boolean(entry.isMoved);
+        });
+}
+
 void describeComparisonChoices(Fields& f, ComparisonChoices& choices) {
     f.key("rankBy",
           "the metric by which schedulers are ranked, and after a comma one for the Pareto front; default: one that suits the "
@@ -191,6 +204,10 @@ void describeComparisonChoices(Fields& f, ComparisonChoices& choices) {
         .text(choices.rankBy);
     f.key("schedulers", "the schedulers that are compared; a system is written 'system NAME'").texts(choices.schedulers);
     f.key("against", "the axis of the window's curves").choice(choices.against, {"nodes", "bandwidth", "load"});
+    f.key("manual", "a schedule that was changed by hand; only the window shows it")
+        .since(kWithContention)
+        .writtenIf(choices.manual != ManualSchedule())
+        .object("manualSchedule", choices.manual, describeManualSchedule);
 }
 
 void describeComparison(Fields& f, ComparisonChoices& choices) {

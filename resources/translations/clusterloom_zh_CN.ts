@@ -320,7 +320,7 @@
     <message numerus="yes">
         <source>%Ln worker(s)</source>
         <translation>
-            <numerusform>%Ln 个工作进程</numerusform>
+            <numerusform>%Ln 个工作线程</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -850,8 +850,8 @@
         <translation>这个作业的题目由系统 %1 交给标注员。请通过参数修改它。</translation>
     </message>
     <message>
-        <source>Schedulers cannot run crowd jobs, so tick another workflow. The page Ranking compares labelling strategies.</source>
-        <translation>调度器无法处理众包任务，请勾选其他工作流。“排名”页可以比较各种标注策略。</translation>
+        <source>Schedulers cannot run crowd jobs, so tick another workflow. The page Compare ranks labelling strategies.</source>
+        <translation>调度器无法处理众包任务，请勾选其他工作流。“比较”页可以给各种标注策略排名。</translation>
     </message>
 </context>
 <context>
@@ -2197,6 +2197,10 @@
         <source>ONNX models</source>
         <translation>ONNX 模型</translation>
     </message>
+    <message>
+        <source>Mermaid flowcharts</source>
+        <translation>Mermaid 流程图</translation>
+    </message>
 </context>
 <context>
     <name>FrontierScene</name>
@@ -3184,6 +3188,10 @@
         <source>%L1 cores</source>
         <translation>%L1 个核心</translation>
     </message>
+    <message>
+        <source>slow link</source>
+        <translation>慢速链路</translation>
+    </message>
 </context>
 <context>
     <name>NoteRows</name>
@@ -4120,8 +4128,8 @@
         <translation>这个作业训练一个模型，由系统 %1 分布到集群上。请通过参数修改它。</translation>
     </message>
     <message>
-        <source>No scheduler can run ranks, so tick another workflow. The page Ranking compares their systems.</source>
-        <translation>调度器无法运行多进程作业，请勾选其他工作流。“排名”页可以比较它们的系统。</translation>
+        <source>No scheduler can run ranks, so tick another workflow. The page Compare ranks their systems.</source>
+        <translation>调度器无法运行多进程作业，请勾选其他工作流。“比较”页可以给它们的系统排名。</translation>
     </message>
 </context>
 <context>
@@ -5399,6 +5407,22 @@
         <source>“Add…” sets another run beside it.</source>
         <translation>用“添加…”可以把另一次运行放在旁边。</translation>
     </message>
+    <message>
+        <source>Your move gains %4: %1, where %2 has %3.</source>
+        <translation>你的移动赢得了 %4：结果为 %1，而 %2 为 %3。</translation>
+    </message>
+    <message>
+        <source>Your move costs %4: %1, where %2 has %3.</source>
+        <translation>你的移动损失了 %4：结果为 %1，而 %2 为 %3。</translation>
+    </message>
+    <message>
+        <source>Your move gains nothing: %1, as under %2.</source>
+        <translation>你的移动没有带来收益：结果为 %1，与 %2 相同。</translation>
+    </message>
+    <message>
+        <source>Your schedule is a fixed plan, and does not react as %1 does.</source>
+        <translation>你的调度方案是固定的，不会像 %1 那样随情况调整。</translation>
+    </message>
 </context>
 <context>
     <name>RunMenus</name>
@@ -6320,6 +6344,34 @@
     <message>
         <source>checkpoint</source>
         <translation>检查点</translation>
+    </message>
+    <message>
+        <source>pale: not on the critical path</source>
+        <translation>浅色：不在关键路径上</translation>
+    </message>
+    <message>
+        <source>idle for %1</source>
+        <translation>空闲 %1</translation>
+    </message>
+    <message>
+        <source>%1 is slower here</source>
+        <translation>%1 在这里更慢</translation>
+    </message>
+    <message>
+        <source>%1 waits for data</source>
+        <translation>%1 等待数据</translation>
+    </message>
+    <message>
+        <source>%1 starts late</source>
+        <translation>%1 开始得晚</translation>
+    </message>
+    <message>
+        <source>one task after the other</source>
+        <translation>任务逐个运行</translation>
+    </message>
+    <message>
+        <source>%1 waits</source>
+        <translation>%1 在等待</translation>
     </message>
 </context>
 <context>
@@ -8642,10 +8694,6 @@
         <translation>此视图需要由调度器运行的任务图。</translation>
     </message>
     <message>
-        <source>Ranking</source>
-        <translation>排名</translation>
-    </message>
-    <message>
         <source>Schedules</source>
         <translation>调度方案</translation>
     </message>
@@ -8688,6 +8736,14 @@
     <message>
         <source>Scaling</source>
         <translation>扩展性</translation>
+    </message>
+    <message>
+        <source>Table of edges</source>
+        <translation>边表</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>比较</translation>
     </message>
 </context>
 <context>
@@ -10043,10 +10099,6 @@ Click for the other formulas.</source>
         <translation>自动排列</translation>
     </message>
     <message>
-        <source>copy %1</source>
-        <translation>复制 %1</translation>
-    </message>
-    <message>
         <source>Stock: %1</source>
         <translation>内置：%1</translation>
     </message>
@@ -10109,6 +10161,10 @@ Click for the other formulas.</source>
     <message>
         <source>cut %1</source>
         <translation>切断 %1</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <translation>创建 %1 的副本</translation>
     </message>
 </context>
 <context>
@@ -10258,6 +10314,10 @@ Click for the other formulas.</source>
         <source>Drag a task to try another node or place.</source>
         <translation>拖动任务，试试别的节点或位置。</translation>
     </message>
+    <message>
+        <source>Why?</source>
+        <translation>为什么？</translation>
+    </message>
 </context>
 <context>
     <name>loom::CompareView</name>
@@ -10287,6 +10347,10 @@ Click for the other formulas.</source>
     <message>
         <source>%1, changed by hand</source>
         <translation>%1（手动调整）</translation>
+    </message>
+    <message>
+        <source>move %1 to %2</source>
+        <translation>把 %1 移到 %2</translation>
     </message>
 </context>
 <context>
@@ -11168,10 +11232,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>复制</translation>
     </message>
     <message>
-        <source>copy %1</source>
-        <translation>复制 %1</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>删除</translation>
     </message>
@@ -11196,10 +11256,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>使用文件</translation>
     </message>
     <message>
-        <source>Read from %1. Edits go into the scenario; that file is never written.</source>
-        <translation>来自 %1。修改保存在场景中，原文件保持不变。</translation>
-    </message>
-    <message>
         <source>Start from one of these, or double-click an empty place.</source>
         <translation>选一个模板开始，或双击空白处。</translation>
     </message>
@@ -11212,12 +11268,25 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>没有任何改动。</translation>
     </message>
     <message>
-        <source>Made by %1. The first direct edit writes it into the scenario as an explicit list.</source>
-        <translation>由 %1 生成。第一次直接编辑时，会逐项写入场景。</translation>
+        <source>Cut</source>
+        <translation>剪切</translation>
     </message>
     <message>
-        <source>Written in the scenario as an explicit list. Starting from something else replaces it.</source>
-        <translation>已逐项写在场景中。选择模板会替换现有内容。</translation>
+        <source>cut %1</source>
+        <comment>to the clipboard</comment>
+        <translation>剪切 %1</translation>
+    </message>
+    <message>
+        <source>Duplicate</source>
+        <translation>创建副本</translation>
+    </message>
+    <message>
+        <source>duplicate %1</source>
+        <translation>创建 %1 的副本</translation>
+    </message>
+    <message>
+        <source>paste %1</source>
+        <translation>粘贴 %1</translation>
     </message>
 </context>
 <context>
@@ -12090,6 +12159,17 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>There is no difference that can be split into parts.</source>
         <translation>没有可以分解的差距。</translation>
+    </message>
+</context>
+<context>
+    <name>loom::GraphPanel</name>
+    <message>
+        <source>The run that the task graph shows</source>
+        <translation>任务图显示的运行</translation>
+    </message>
+    <message>
+        <source>The task graph under</source>
+        <translation>任务图，调度器为</translation>
     </message>
 </context>
 <context>
@@ -13701,10 +13781,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>选择文件夹…</translation>
     </message>
     <message>
-        <source>Draw a cluster</source>
-        <translation>绘制集群</translation>
-    </message>
-    <message>
         <source>Workflow</source>
         <translation>工作流</translation>
     </message>
@@ -13741,6 +13817,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Model and images</source>
         <translation>模型和图像</translation>
     </message>
+    <message>
+        <source>Draw your own scenario</source>
+        <translation>绘制自己的场景</translation>
+    </message>
 </context>
 <context>
     <name>loom::Page</name>
@@ -13758,6 +13838,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>It is on the page “%1”.</source>
         <translation>它在“%1”页面上。</translation>
+    </message>
+    <message>
+        <source>It opens from the page “%1”.</source>
+        <translation>它从“%1”页打开。</translation>
     </message>
 </context>
 <context>
@@ -14881,6 +14965,29 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>different</source>
         <translation>各不相同</translation>
+    </message>
+</context>
+<context>
+    <name>loom::PropertyTable</name>
+    <message>
+        <source>Edge</source>
+        <translation>边</translation>
+    </message>
+    <message>
+        <source>The clipboard has %1 rows, and the table has %2 from this cell on.</source>
+        <translation>剪贴板有 %1 行，而表格从此单元格起只有 %2 行。</translation>
+    </message>
+    <message>
+        <source>Row %1 of the clipboard has a cell that the table cannot take.</source>
+        <translation>剪贴板第 %1 行有表格无法接受的单元格。</translation>
+    </message>
+    <message>
+        <source>%1 in row %2 of the clipboard</source>
+        <translation>剪贴板第 %2 行的%1</translation>
+    </message>
+    <message>
+        <source>paste into %1</source>
+        <translation>粘贴到 %1</translation>
     </message>
 </context>
 <context>
@@ -16491,6 +16598,18 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Use a file…</source>
         <translation>使用文件…</translation>
     </message>
+    <message>
+        <source>Made by %1. The first direct edit writes it into the scenario as an explicit list.</source>
+        <translation>由 %1 生成。第一次直接编辑时，会逐项写入场景。</translation>
+    </message>
+    <message>
+        <source>Written in the scenario as an explicit list. Starting from something else replaces it.</source>
+        <translation>已逐项写在场景中。选择模板会替换现有内容。</translation>
+    </message>
+    <message>
+        <source>Read from %1. Edits go into the scenario; that file is never written.</source>
+        <translation>来自 %1。修改保存在场景中，原文件保持不变。</translation>
+    </message>
 </context>
 <context>
     <name>loom::SpecEditor</name>
@@ -17530,8 +17649,12 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>继续</translation>
     </message>
     <message>
-        <source>A tournament is among schedulers: they run the job as plain tasks, without the system %1. The page Ranking compares the systems.</source>
-        <translation>比赛在调度器之间进行：它们把作业当作普通任务运行，不使用系统 %1。各系统可在“排名”页比较。</translation>
+        <source>Out of date: the choices have changed since this tournament ran.</source>
+        <translation>已过时：这场比赛运行之后，选项已经改变。</translation>
+    </message>
+    <message>
+        <source>A tournament is among schedulers: they run the job as plain tasks, without the system %1. The page Compare ranks the systems.</source>
+        <translation>比赛在调度器之间进行：它们把作业当作普通任务运行，不使用系统 %1。各系统可在“比较”页排名。</translation>
     </message>
 </context>
 <context>
@@ -18039,6 +18162,14 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Baseline…</source>
         <translation>基线…</translation>
     </message>
+    <message>
+        <source>this run</source>
+        <translation>本次运行</translation>
+    </message>
+    <message>
+        <source>the baseline</source>
+        <translation>基线</translation>
+    </message>
 </context>
 <context>
     <name>loom::WhatIfPanel</name>
@@ -18210,10 +18341,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>重做(&amp;R)</translation>
     </message>
     <message>
-        <source>&amp;Paste tasks from a spreadsheet</source>
-        <translation>从电子表格粘贴任务(&amp;P)</translation>
-    </message>
-    <message>
         <source>&amp;Find a command, task or node…</source>
         <translation>查找命令、任务或节点(&amp;F)…</translation>
     </message>
@@ -18264,6 +18391,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>&amp;New scenario</source>
         <translation>新建场景(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Paste tasks or nodes</source>
+        <translation>粘贴任务或节点(&amp;P)</translation>
     </message>
 </context>
 <context>

@@ -366,8 +366,12 @@
   <translation>%1 行不是含 %2 个字段的作业任务，已忽略</translation></message>
 <message><source>%1 %plural{link changes|links change}1 over time</source>
   <translation>%1 条链路随时间变化</translation></message>
+<message><source>%1 %plural{link has no arrow and is|links have no arrow and are}1 read in the written order</source>
+  <translation>%1 条连线没有箭头，按书写顺序读取</translation></message>
 <message><source>%1 %plural{loop gets its items during the run and counts|loops get their items during the run and count}1 once</source>
   <translation>%1 个循环的条目在运行时才确定，按一次计</translation></message>
+<message><source>%1 %plural{loses|lose}2 work and %plural{runs|run}2 again</source>
+  <translation>%1 丢失了已做的工作并重新运行</translation></message>
 <message><source>%1 %plural{machine states no cores and has one|machines state no cores and have one each}1</source>
   <translation>%1 个节点没有写明核心数，各按一个计</translation></message>
 <message><source>%1 %plural{meets|meet}2 the goals%3.</source>
@@ -478,6 +482,10 @@
   <translation>%1 行没有节点名；属于多个分区的节点会被重复计算</translation></message>
 <message><source>%1 %plural{row stands|rows stand}1 for unlike nodes, which all count as the smallest; sinfo -N tells them apart</source>
   <translation>%1 行代表配置不同的节点，均按最小的计；sinfo -N 可以区分它们</translation></message>
+<message><source>%1 %plural{runs|run}2 again, because %3 fails at %4</source>
+  <translation>%1 重新运行，因为 %3 在 %4 时发生故障</translation></message>
+<message><source>%1 %plural{runs|run}2 on %select{slower nodes like|the slower node}5 %3, taking %4</source>
+  <translation>%1 在较慢的节点 %3%select{ 等|}5 上运行，用时 %4</translation></message>
 <message><source>%1 %plural{runtime is negative and counts|runtimes are negative and count}1 as unknown</source>
   <translation>有 %1 个运行时间为负，按未知处理</translation></message>
 <message><source>%1 %plural{server|servers}1 of %2 GPUs and %3 spare; %4/s inside, %5 x %6 between them</source>
@@ -508,8 +516,6 @@
   <translation>%1 个步骤使用其他文件中的模板，各算一个任务</translation></message>
 <message><source>%1 %plural{takes|take}2 about %3, for %4.</source>
   <translation>%1 约需 %3，费用 %4。</translation></message>
-<message><source>%1 %plural{takes|take}3 %2</source>
-  <translation>%1 耗时 %2</translation></message>
 <message><source>%1 %plural{task asks for a part of a core, which is rounded up to a whole one|tasks ask for parts of cores, which are rounded up to whole ones}1</source>
   <translation>%1 个任务请求的核数不是整数，已向上取整</translation></message>
 <message><source>%1 %plural{task asks|tasks ask}1 for a fraction of a core</source>
@@ -622,6 +628,8 @@
   <translation>%1 处文件使用没有方向，已忽略</translation></message>
 <message><source>%1 %plural{use of a file is optional and counts|uses of files are optional and count}1 as any other</source>
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
+<message><source>%1 %plural{waits|wait}2 %3 for data over %select{links of %5|the slow link %6}4</source>
+  <translation>%1 等待经%select{ %5 的链路|慢速链路 %6 }4传输的数据，共 %3</translation></message>
 <message><source>%1 %plural{weight is|weights are}1 ignored</source>
   <translation>忽略了 %1 个权重</translation></message>
 <message><source>%1 %plural{worker|workers}1</source><comment>plan</comment>
@@ -634,8 +642,8 @@
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
 <message><source>%1 %select{less|more}2 a month</source>
   <translation>每月%select{少|多}2花 %1</translation></message>
-<message><source>%1 %select{more |}2%plural{task runs|tasks run}1 again</source>
-  <translation>%select{又有|有}2 %1 个任务重新运行</translation></message>
+<message><source>%1 %select{|long |short |wide }2jobs</source>
+  <translation>%1 个%select{|长|短|宽}2作业</translation></message>
 <message><source>%1 '%2' %plural{node|nodes}1%select{| (assumed to have the GPU type '%4')}3</source>
   <translation>%1 个“%2”节点%select{|（假定其 GPU 型号为“%4”）}3</translation></message>
 <message><source>%1 '%2' is not supported; known: SHARED, FATPIPE, SPLITDUPLEX</source>
@@ -646,8 +654,6 @@
   <translation>%1 '%2'：%3</translation></message>
 <message><source>%1 (%2 %plural{thread|threads}2, %3)</source>
   <translation>%1（%2 个线程，%3）</translation></message>
-<message><source>%1 (%2 before %3)</source>
-  <translation>%1（其中 %2 在 %3 之前）</translation></message>
 <message><source>%1 (%2 of %3)</source>
   <translation>%1（%3 个中的 %2 个）</translation></message>
 <message><source>%1 (%2 times as long)</source>
@@ -710,6 +716,8 @@
   <translation>%1 个 GPU 更好划分，既更快又更便宜：用时 %2，费用 %3。</translation></message>
 <message><source>%1 It has not completed %2 of %3 requests.</source>
   <translation>%1%3 个请求中有 %2 个未完成。</translation></message>
+<message><source>%1 That is for the first seed.</source>
+  <translation>%1 这是第一个种子的情况。</translation></message>
 <message><source>%1 a %2</source><comment>cost</comment>
   <translation>每 %2 %1</translation></message>
 <message><source>%1 a GPU (MFU %2)%select{|, %4 with recomputation}3; products at %5 of the peak%select{|, fitted to the measurement}6</source>
@@ -746,8 +754,12 @@
   <translation>%1 平均为 %2，而日志中为 %3</translation></message>
 <message><source>%1 are %2%select{ too long| too short}3</source>
   <translation>%1 %select{偏长|偏短}3 %2</translation></message>
+<message><source>%1 are held up, such as %2 for %3 behind %4</source>
+  <translation>%1 被阻塞，例如 %2 在 %4 之后等待了 %3</translation></message>
 <message><source>%1 are not enough%select{. At the least cost, |: }2</source>
   <translation>%1 不够%select{。费用最低的情况是：|：}2</translation></message>
+<message><source>%1 are passed over, such as %2, which waits %3</source>
+  <translation>%1 被后来的作业超越，例如 %2 等待了 %3</translation></message>
 <message><source>%1 are right on average</source>
   <translation>%1 的平均值相符</translation></message>
 <message><source>%1 asks for %2 %plural{node|nodes}2</source>
@@ -784,6 +796,10 @@
   <translation>无法读取 %1，所以缺少没有边的顶点</translation></message>
 <message><source>%1 cannot go on: %2</source>
   <translation>%1 无法继续：%2</translation></message>
+<message><source>%1 cannot run on %2, which %select{is gone|lacks what it needs}3.</source>
+  <translation>%1 无法在 %2 上运行，该节点%select{已不存在|缺少它所需的资源}3。</translation></message>
+<message><source>%1 cannot stay on %2: a failure sends it to %3.</source>
+  <translation>%1 无法留在 %2 上：故障使它转到了 %3。</translation></message>
 <message><source>%1 cannot take %2</source>
   <translation>%1 不能用于 %2</translation></message>
 <message><source>%1 cannot take a range; put it into a function such as rate() or avg_over_time()</source>
@@ -968,10 +984,12 @@
   <translation>平均来看 %1 最好：其次是 %2，用时多 %3。</translation></message>
 <message><source>%1 is cut off for %2</source>
   <translation>%1 与网络隔离 %2</translation></message>
-<message><source>%1 is cut off, and counts as lost only at %2, after a transfer has stalled for %3</source>
-  <translation>%1 与网络隔离，在一次传输停滞 %3 之后，到 %2 才被视为丢失</translation></message>
+<message><source>%1 is cut off, and counts as lost only at %2</source>
+  <translation>%1 的连接被切断，直到 %2 才被判定为丢失</translation></message>
 <message><source>%1 is cut off; run sacctmgr with -P</source>
   <translation>%1 被截断；请在运行 sacctmgr 时加上 -P</translation></message>
+<message><source>%1 is down for %2, so its work waits or moves to other nodes</source>
+  <translation>%1 宕机 %2，其工作只能等待或转到其他节点</translation></message>
 <message><source>%1 is left out: %2</source>
   <translation>%1 已略去：%2</translation></message>
 <message><source>%1 is missing here</source>
@@ -1244,8 +1262,6 @@
   <translation>%1 个已关闭或正在启动</translation></message>
 <message><source>%1 on %2</source><comment>player</comment>
   <translation>%1 在 %2 上</translation></message>
-<message><source>%1 on %2</source><comment>tasks on a node</comment>
-  <translation>%1（在 %2 上）</translation></message>
 <message><source>%1 or %2</source>
   <translation>%1 或 %2</translation></message>
 <message><source>%1 or the end of the line</source>
@@ -1302,6 +1318,8 @@
   <translation>%1 在 %2 上重新运行</translation></message>
 <message><source>%1 runs in the placement group '%2', and so can have no `on` or `strategy`</source>
   <translation>%1 在放置组 '%2' 中运行，所以不能有 `on` 或 `strategy`</translation></message>
+<message><source>%1 runs on %2 from %3, as soon as its inputs and a core are there.</source>
+  <translation>%1 从 %3 起在 %2 上运行，此时其输入和核心刚好就绪。</translation></message>
 <message><source>%1 s</source>
   <translation>%1 s</translation></message>
 <message><source>%1 says which nodes are added; cluster.nodes says how many there are then</source>
@@ -1316,6 +1334,8 @@
   <translation>%1，分散到各机架</translation></message>
 <message><source>%1 stands where JSON has %2</source>
   <translation>这里写的是 %1，而 JSON 要用 %2</translation></message>
+<message><source>%1 starts at %2%select{|, behind other tasks}3%select{|, and runs alone}4</source>
+  <translation>%1 的开始时间是 %2%select{|，排在其他任务之后}3%select{|，而且独自运行}4</translation></message>
 <message><source>%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier</source>
   <translation>%1 条依赖已略去，因为任务开始得更早</translation></message>
 <message><source>%1 states</source>
@@ -1400,8 +1420,14 @@
   <translation>等待核 %1</translation></message>
 <message><source>%1 waiting for data</source>
   <translation>等待数据 %1</translation></message>
+<message><source>%1 waits %2 behind %3</source>
+  <translation>%1 在 %3 之后等待了 %2</translation></message>
+<message><source>%1 waits %2 on a mostly idle node, planned behind %3</source>
+  <translation>%1 被安排在 %3 之后，在基本空闲的节点上等待了 %2</translation></message>
 <message><source>%1 waits %2%3</source>
   <translation>%1 %3%2</translation></message>
+<message><source>%1 waits %2, while %3 later %plural{job passes|jobs pass}3 it%select{| instead of %5}4</source>
+  <translation>%1 等待了 %2，其间被 %3 个后来的作业超越%select{|，而不是 %5 个}4</translation></message>
 <message><source>%1 waits at its barrier</source>
   <translation>%1 在屏障同步处等待</translation></message>
 <message><source>%1 waits for its arguments</source>
@@ -1480,6 +1506,8 @@
   <translation>%1%select{|（当前）}2</translation></message>
 <message><source>%1%select{| of %3}2 on the fullest GPU: weights %4, gradients %5, optimiser %6, activations %7</source>
   <translation>最满的 GPU 占用 %1%select{| / %3}2：权重 %4，梯度 %5，优化器 %6，激活值 %7</translation></message>
+<message><source>%1%select{| on %3}5 %plural{takes|take}2 %4</source>
+  <translation>%1 %select{|在 %3 上}5用时 %4</translation></message>
 <message><source>%1() takes %2 %plural{argument, not|arguments, not}2 %3</source>
   <translation>%1() 需要 %2 个参数，而不是 %3 个</translation></message>
 <message><source>%1() takes %2 here, not %3</source>
@@ -1508,8 +1536,6 @@
   <translation>%1，共 %2，每个文件用时 %3</translation></message>
 <message><source>%1, %2: the run failed: %3</source>
   <translation>%1，%2：运行失败：%3</translation></message>
-<message><source>%1, although %2</source>
-  <translation>%1，尽管%2</translation></message>
 <message><source>%1, and %2</source><comment>reasons</comment>
   <translation>%1，并且%2</translation></message>
 <message><source>%1, and also %2</source>
@@ -1738,6 +1764,8 @@
   <translation>速度为 1/%1</translation></message>
 <message><source>%1× speed</source>
   <translation>%1× 速度</translation></message>
+<message><source>%2 depends on %1, so they run one after the other</source>
+  <translation>%2 依赖 %1，所以它们只能先后运行</translation></message>
 <message><source>%2 jobs of lower priority are stopped for it, among them %1.</source>
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
 <message><source>%2 waits%select{ for a core| for data|}1</source>
@@ -1924,8 +1952,8 @@
   <translation>%select{最多的是|主要是}1 %2</translation></message>
 <message><source>%select{mean|median|p95|p99|longest}1 %select{end-to-end latency|time to first token|time per output token|inter-token latency}2</source>
   <translation>%select{端到端延迟|首词元延迟|每输出词元耗时|词元间延迟}2的%select{平均值|中位数|第 95 百分位数|第 99 百分位数|最大值}1</translation></message>
-<message><source>%select{mean|p%2}1 %select{wait|response time|slowdown|bounded slowdown}3</source>
-  <translation>%select{平均|p%2 }1%select{等待时间|响应时间|减速比|有界减速比}3</translation></message>
+<message><source>%select{mean|p%2|maximum}1 %select{wait|response time|slowdown|bounded slowdown}3</source>
+  <translation>%select{平均|p%2 |最大}1%select{等待时间|响应时间|减速比|有界减速比}3</translation></message>
 <message><source>%select{meets the goal|should meet the goal|misses the goal}1</source>
   <translation>%select{达到目标|预计达到目标|达不到目标}1</translation></message>
 <message><source>%select{meet|meets}1 the %plural{goal|goals}2</source>
@@ -1968,6 +1996,8 @@
   <translation>%select{|报告生成后添加到被拆分文件中的测试不在任何列表中。}2用此命令运行每个列表：%1</translation></message>
 <message><source>%select{|starts|traffic|storage|requests|electricity|paid by the system}1</source>
   <translation>%select{|节点启动|流量|存储|存储请求|电费|系统支付}1</translation></message>
+<message><source>%select{|the fast node }2%1 stays idle for %3%select{, although tasks wait| after its repair}4</source>
+  <translation>%select{|快速节点 }2%1 %select{在有任务等待时|在修复后}4仍空闲了 %3</translation></message>
 <message><source>%select{|the new step |the dropped step |}2%1</source>
   <translation>%select{|新增步骤 |已去掉的步骤 |}2%1</translation></message>
 <message><source>%select{|weights: }1%2</source>
@@ -2962,6 +2992,8 @@
   <translation>；没有哪个运行中的工作进程能接收 %1</translation></message>
 <message><source>; of its dependencies only those are known that its records tell</source>
   <translation>；依赖关系只有其记录能说明的那些</translation></message>
+<message><source>; only a size such as 50 MB is read, and every branch runs</source>
+  <translation>；只读取 50 MB 这样的大小，且每个分支都会运行</translation></message>
 <message><source>; r = 0: no single exit task reduces or gathers</source>
   <translation>；r = 0：没有唯一的归约或汇总出口任务</translation></message>
 <message><source>; r = time of '%1'</source>
@@ -3032,6 +3064,8 @@
   <translation>磁盘可以故障或损坏数据，但不会暂停或变慢。</translation></message>
 <message><source>A failure does not end the job here: only the lost work is repeated.</source>
   <translation>此处故障不会终止作业：只重做丢失的工作。</translation></message>
+<message><source>A failure places the other tasks anew.</source>
+  <translation>故障发生后，其他任务会被重新放置。</translation></message>
 <message><source>A hint</source><comment>player</comment>
   <translation>提示</translation></message>
 <message><source>A larger configuration is safer.</source>
@@ -3770,6 +3804,8 @@
   <translation>在%select{典型的一|这}2次运行中，%1。</translation></message>
 <message><source>In superstep %1 no worker waited for another's computing: each took %2.</source>
   <translation>超步 %1 中没有工作进程等待别人计算：每个都用了 %2。</translation></message>
+<message><source>In the baseline, %1.</source>
+  <translation>在基线中，%1。</translation></message>
 <message><source>In the long run, %1.</source>
   <translation>长期来看，%1。</translation></message>
 <message><source>In the longest chain</source>
@@ -4050,6 +4086,8 @@
   <translation>去掉他们后，多数投票的结果有 %1 个会变。</translation></message>
 <message><source>Make %1 twice as fast</source>
   <translation>让 %1 快一倍</translation></message>
+<message><source>Make all “%1” tasks twice as fast</source>
+  <translation>让所有“%1”任务快一倍</translation></message>
 <message><source>Make the step '%1' twice as fast</source>
   <translation>使步骤“%1”快一倍</translation></message>
 <message><source>Makeflow writes most file sizes in KB where the format has bytes; they count as written%hint{; see --assume sizeFactor}</source>
@@ -5154,6 +5192,8 @@
   <translation>拐点在每秒 %1 个请求附近；超过之后，平均%select{延迟|首词元延迟}2比负载增长得更快。</translation></message>
 <message><source>The labels are those of %1.</source>
   <translation>标签来自 %1。</translation></message>
+<message><source>The largest loss of %1 is this: %2 (%3).</source>
+  <translation>%1 最大的损失是：%2（%3）。</translation></message>
 <message><source>The largest loss: %1 (%2).</source>
   <translation>最大的损耗是 %1，占 %2。</translation></message>
 <message><source>The largest term: %1 (%2 of the time).</source>
@@ -5744,8 +5784,8 @@
   <translation>周二</translation></message>
 <message><source>Type a number, such as 2.5</source><comment>player</comment>
   <translation>请输入数字，例如 2.5</translation></message>
-<message><source>Under the first seed, %1</source>
-  <translation>在第一个种子下，%1</translation></message>
+<message><source>Under %1, %2.</source>
+  <translation>使用 %1 时，%2。</translation></message>
 <message><source>Undo my changes</source><comment>player</comment>
   <translation>撤销我的改动</translation></message>
 <message><source>Up to %1 GPUs of a replica share a server, whatever the platform states.</source>
@@ -5760,6 +5800,8 @@
   <translation>接近结束时为每个剩余任务启动推测执行</translation></message>
 <message><source>Use speculative execution for slow tasks</source>
   <translation>为慢任务启动推测执行</translation></message>
+<message><source>Use the scheduler %1</source>
+  <translation>使用调度器 %1</translation></message>
 <message><source>User %1</source>
   <translation>用户 %1</translation></message>
 <message><source>Usually %1.</source><comment>plan</comment>
@@ -5867,7 +5909,7 @@
 <message><source>With %1, %2.</source>
   <translation>使用 %1 时，%2。</translation></message>
 <message><source>With %1, it %select{uses %2 % fewer node-hours|costs %2 % less}3 and takes no longer.</source>
-  <translation>使用 %1 时，%select{节点小时数|成本}3减少 %2 %，且用时不会更长。</translation></message>
+  <translation>使用 %1 时，%select{节点小时数|成本}3减少 %2%，且用时不会更长。</translation></message>
 <message><source>With %1, the %plural{node|nodes}2</source><comment>plan</comment>
   <translation>当 %1 时，节点</translation></message>
 <message><source>With %1: %2</source><comment>plan</comment>
@@ -5962,6 +6004,8 @@
   <translation>你的程序</translation></message>
 <message><source>Your run</source><comment>player</comment>
   <translation>你的运行</translation></message>
+<message><source>Your schedule lacks %1, which goes where it finishes first.</source>
+  <translation>你的调度方案中没有 %1，它被放到最早完成的位置。</translation></message>
 <message><source>ZeRO stage</source>
   <translation>ZeRO 阶段</translation></message>
 <message><source>ZeRO stage</source><comment>megatron</comment>
@@ -8130,6 +8174,8 @@
   <translation>每个节点的核数和 GPU 数取日志中它同时用到的最大值；'sinfo' 或 'scontrol show node' 的输出给出真实数值</translation></message>
 <message><source>each node lacks one of the resources, or runs a daemon that conflicts</source>
   <translation>每个节点都缺少其中某项资源，或运行着与之冲突的守护进程</translation></message>
+<message><source>each process of Nextflow is one task, and its channels are dependencies</source>
+  <translation>Nextflow 的每个流程是一个任务，其通道是依赖</translation></message>
 <message><source>each row is taken for an item, and each column for a worker</source>
   <translation>每行按一道题目读取，每列按一名标注员读取</translation></message>
 <message><source>each site alone (time by formula)</source>
@@ -8830,6 +8876,8 @@
   <translation>已离开</translation></message>
 <message><source>has no 'values'</source>
   <translation>没有 'values'</translation></message>
+<message><source>has no Mermaid flowchart</source>
+  <translation>没有 Mermaid 流程图</translation></message>
 <message><source>has no durations; give the trace that torch.profiler's export_chrome_trace() writes</source>
   <translation>没有持续时间；请给出 torch.profiler 的 export_chrome_trace() 写出的跟踪文件</translation></message>
 <message><source>has no job of GitHub Actions with a step whose name tells of tests; state the time instead</source>
@@ -12304,6 +12352,8 @@
   <translation>槽位</translation></message>
 <message><source>slots for roots</source>
   <translation>根任务槽位</translation></message>
+<message><source>slow link: %1</source>
+  <translation>慢速链路：%1</translation></message>
 <message><source>smallest sufficient size</source>
   <translation>所需规模</translation></message>
 <message><source>snapshot</source><comment>protocol</comment>
@@ -12784,6 +12834,8 @@
   <translation>排过队的任务</translation></message>
 <message><source>tasks to repay a setup</source>
   <translation>抵消一次配置的任务数</translation></message>
+<message><source>tasks wait %3 for a core, while %select{|the fast node }2%1 stays idle</source>
+  <translation>任务等待核心 %3，而%select{节点|快速节点}2 %1 却空闲着</translation></message>
 <message><source>tasks with recorded times</source>
   <translation>记有时间的任务</translation></message>
 <message><source>tasks × perTask</source>
@@ -13234,6 +13286,8 @@
   <translation>队首任务；随机选取的若干节点中队列最短的一个</translation></message>
 <message><source>the first wins</source>
   <translation>最先完成的胜出</translation></message>
+<message><source>the flowchart has more than %1 links</source>
+  <translation>流程图的连线超过 %1 条</translation></message>
 <message><source>the folder cannot be read: %1</source>
   <translation>无法读取文件夹：%1</translation></message>
 <message><source>the folder has more than %1 files</source>
@@ -14082,6 +14136,8 @@
   <translation>其中的场景已损坏</translation></message>
 <message><source>the scenario is empty; it holds a scenario's JSON, or 'file: PATH'</source>
   <translation>场景是空的；这里应写场景的 JSON，或 'file: PATH'</translation></message>
+<message><source>the schedule that was changed by hand is left out; the window's page Compare shows it</source>
+  <translation>手动调整的调度方案未参与比较；窗口的“比较”页会显示它</translation></message>
 <message><source>the scheduler %1 only places tasks; %2 %3 runs the system itself</source>
   <translation>调度器 %1 只分配任务；用 %2 %3 才会运行系统本身</translation></message>
 <message><source>the scheduler on %1 and node %2 cannot reach each other</source>
@@ -14290,6 +14346,8 @@
   <translation>'%1' 组的任务永远无法同时开始：%2</translation></message>
 <message><source>the tasks on the critical path run at the same times as before</source>
   <translation>关键路径上各任务的起止时间与之前相同</translation></message>
+<message><source>the tasks share %1 %plural{core|cores}1 instead of %2</source>
+  <translation>任务共用 %1 个核心，而不是 %2 个</translation></message>
 <message><source>the templates make more tasks and dependencies than are accepted</source>
   <translation>模板生成的任务和依赖关系过多</translation></message>
 <message><source>the tempting answer %1 is too near the right one, %2: nobody would be surprised</source>
@@ -14316,6 +14374,8 @@
   <translation>文本不是 UTF-8 编码；请把文件存为 UTF-8</translation></message>
 <message><source>the text is read as '%1'</source>
   <translation>文本按 '%1' 编码读取</translation></message>
+<message><source>the text of %1 %plural{link is|links is}1 ignored</source>
+  <translation>%1 条连线的文字被忽略</translation></message>
 <message><source>the text says %1 where %2%3; 'lesson fill' updates it</source>
   <translation>文中写的是 %1，而 %2%3；可用 'lesson fill' 修正</translation></message>
 <message><source>the text that begins here is not closed on its line</source>
@@ -14470,6 +14530,8 @@
   <translation>这样它就必须排在“%1”之前，而后者在它开始之前就已完成</translation></message>
 <message><source>then it takes</source>
   <translation>届时需要</translation></message>
+<message><source>there are %1 tasks instead of %2</source>
+  <translation>任务有 %1 个，而不是 %2 个</translation></message>
 <message><source>there are fewer helpers than wanted</source>
   <translation>协助探测的成员少于要求的数量</translation></message>
 <message><source>there are more lines than vertices</source>
@@ -14584,6 +14646,8 @@
   <translation>这是部署文件（用于启动 actor），不是平台：其中没有区域</translation></message>
 <message><source>this is a part of an OTF2 archive; open its anchor, NAME.otf2</source>
   <translation>这是 OTF2 档案的一部分；请打开它的锚文件 NAME.otf2</translation></message>
+<message><source>this is no node or link of a Mermaid flowchart: %1</source>
+  <translation>这不是 Mermaid 流程图的节点或连线：%1</translation></message>
 <message><source>this is no value</source>
   <translation>这不是一个值</translation></message>
 <message><source>this is not Prometheus's response to a range query: that has a list under data.result</source>
@@ -15168,8 +15232,6 @@
   <translation>等待</translation></message>
 <message><source>waiting</source><comment>protocol</comment>
   <translation>等待中</translation></message>
-<message><source>waiting for a core or a device takes %1</source>
-  <translation>等待核心或设备耗时 %1</translation></message>
 <message><source>waiting for a core takes %1</source>
   <translation>等待核心耗时 %1</translation></message>
 <message><source>waiting for a late receiver</source>

@@ -166,6 +166,12 @@ TEST(SavedRecordedRun, KeepsItsContention) {
     }
 }
 
+TEST(SavedScheduleByHand, IsKeptWithItsRun) {
+    for (const std::string command : {"replay", "run"})
+        EXPECT_EQ(savedJson(command + " format-17-manual.loom --json")["fingerprint"], "522e340fbbcd9c40");
+    EXPECT_NE(clusterloom("compare format-17-manual.loom", saved()).errors.find("changed by hand"), std::string::npos);
+}
+
 // The three tasks of a Nextflow trace were released at their recorded times.
 TEST(SavedRecordedRun, FromBeforeReplaysOpensWhole) {
     const json run = savedJson("replay former-pipeline.loom --check --json");

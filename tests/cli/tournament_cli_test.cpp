@@ -73,9 +73,10 @@ TEST(CompareCommand, SetsTheBestAgainstTheScenariosOwnScheduler) {
     folder.write("chain.json", R"({"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=2,latency=0]",
         "workload": {"tasks": [{"id": "s1", "work": 2e9}, {"id": "s2", "work": 2e9}, {"id": "long", "work": 10e9},
                                {"id": "tail", "work": 1e9}], "edges": [{"from": "long", "to": "tail"}]}})");
-    EXPECT_THAT(clusterloom("compare chain.json", folder.path()).output,
-                testing::AllOf(testing::StartsWith("heft ends after 11 s, and no scheduler can be faster. fifo needs 2 s more."),
-                               testing::HasSubstr("fifo loses 2 s on the critical path: long waits for a core (+2 s).")));
+    EXPECT_THAT(
+        clusterloom("compare chain.json", folder.path()).output,
+        testing::AllOf(testing::StartsWith("heft ends after 11 s, and no scheduler can be faster. fifo needs 2 s more."),
+                       testing::HasSubstr("Under fifo, long starts at 2 s instead of 0 s, behind other tasks, and runs alone.")));
     EXPECT_THAT(clusterloom("compare chain.json --schedulers fastest-node,fifo,heft", folder.path()).output,
                 testing::HasSubstr("fifo needs 2 s more."));
 }

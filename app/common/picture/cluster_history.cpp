@@ -195,7 +195,8 @@ std::optional<double> ClusterHistory::secondsOfSimilar(const CoreUse& use) const
 double ClusterHistory::secondsWorked(NodeId node, Time begin, Time end) const {
     const Records& speeds = nodes_[node.index()].speeds;
     double seconds = 0;
-    for (auto at = ranges::lower_bound(speeds, position_); at != speeds.begin() && end > begin;) {
+    for (auto at = ranges::lower_bound(speeds, end, {}, [this](auto record) { return (*run_.trace)[record].time; });
+         at != speeds.begin() && end > begin;) {
         const Record change = (*run_.trace)[*--at];
         const Time from = std::max(begin, change.time);
         seconds += (std::exchange(end, from) - from).seconds() * change.a / 1e6;

@@ -203,6 +203,11 @@ void drawFooter(const ClusterFrame& frame, const Rect& footer, const Message& ma
 
 }  // namespace
 
+bool isLocalRun(const Scenario& scenario) {
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    return replay && (replay->hasTests || !replay->workersOption.empty());
+}
+
 ClusterPicture::ClusterPicture(RunPtr run)
     : run_(std::move(run)), wiring_(*run_->scenario), history_(*run_), layout_(wiring_, {}) {}
 
@@ -234,7 +239,8 @@ Drawing ClusterPicture::draw(const ClusterMoment& moment, const Viewport& viewpo
     drawGroups(frame);
     drawQueue(frame);
     drawAddButton(frame);
-    const std::vector<LoadLabel> loads = drawCables(frame);
+    const std::vector<LoadLabel> loads =
+        isLocalRun(scenario) && !viewport.showsWiring ? std::vector<LoadLabel>() : drawCables(frame);
     const std::size_t unnamed = drawNodes(frame);
     if (history_.processes() != nullptr) history_.processes()->drawSets(frame);
     drawCutsInBundles(frame);

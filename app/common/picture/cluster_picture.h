@@ -37,4 +37,7 @@ private:
     Message notice_;
 };
 
+// A build or a test run, whose workers are processes of one computer. They have no network, and nobody asks how they crash.
+bool isLocalRun(const Scenario& scenario);
+
 }  // namespace loom::picture

@@ -6,6 +6,7 @@
 #include "app/common/picture/recovery_arrows.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/model/platform/slow_links.h"
 
 namespace loom::picture {
 
@@ -160,13 +161,18 @@ std::vector<LoadLabel> drawCables(const ClusterFrame& frame) {
         if (state.isCut) frame.out.cross(pathUntil(path, 0.5).back(), 0.5 * frame.line(), {state.link});
     }
     drawSwitches(frame, all);
+    constexpr std::size_t kMaxCablesWithSpeeds = 16;
+    const double slow = all.size() <= kMaxCablesWithSpeeds && !frame.wiring.sites ? slowBandwidthOf(frame.platform()) : 0;
     std::vector<LoadLabel> labels;
     for (auto state = shown.rbegin(); state != shown.rend() && labels.size() < kMaxLoadLabels && all.size() <= kMaxCables;
          ++state) {
-        if (!isContended(state->load)) continue;
+        const double bandwidth = frame.platform().link(state->link).bandwidth;
+        if (!isContended(state->load) && (bandwidth > slow || state->isCut)) continue;
         const Path path = frame.layout.path(state->cable->a, state->cable->b);
         const Point middle = path.size() > 4 ? pathUntil(path, 0.5).back() : (path.back() + path[path.size() - 2]) * 0.5;
-        const Message text("%1 transfers · %2", {state->load.flows, roundedPercent(state->load.utilisation)});
+        const Message text = isContended(state->load)
+                                 ? Message("%1 transfers · %2", {state->load.flows, roundedPercent(state->load.utilisation)})
+                                 : Message("slow link: %1", {roundedQuantity(bandwidth, Dimension::bandwidth)});
         labels.push_back({middle, text, state->link});
     }
     return labels;

@@ -10,7 +10,8 @@ namespace loom::picture {
 
 namespace {
 
-// The share of its time that has passed. For an attempt that will be lost, or that still runs for real, the time is estimated.
+// The share of its work that is done, so a later slowdown does not change it. For an attempt that will be lost, or that still
+// runs for real, the work is estimated.
 std::optional<double> progressOf(const ClusterFrame& frame, CoreUse use) {
     const SystemPlan* system = frame.run.scenario->system.get();
     if (!use.computes || (system != nullptr && !system->replicas.empty())) return std::nullopt;  // a service never finishes
@@ -18,8 +19,10 @@ std::optional<double> progressOf(const ClusterFrame& frame, CoreUse use) {
     if (const HeldAttempt* parts = frame.replay.held().running(use.task); parts != nullptr && parts->lanes.size() > 1)
         use.node = parts->lanes.front().node;
     if (const auto end = frame.history.endOf(use);
-        end && (end->kind == RecordKind::computeEnd || end->kind == RecordKind::resultChecked))
-        return frame.shareOf(use.since, end->time);
+        end && (end->kind == RecordKind::computeEnd || end->kind == RecordKind::resultChecked)) {
+        const double all = frame.history.secondsWorked(use.node, use.since, end->time);
+        return all > 0 ? std::min(1.0, frame.history.secondsWorked(use.node, use.since, frame.now()) / all) : 1;
+    }
     const TaskGraph& graph = frame.graph();
     if (system != nullptr || !graph.accelerator(use.task).empty()) return std::nullopt;
     if (frame.run.world == WorldKind::real) {  // the time of a kernel does not follow from the stated speeds

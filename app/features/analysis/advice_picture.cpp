@@ -5,6 +5,7 @@
 
 #include "app/common/picture/short_names.h"
 #include "core/base/units.h"
+#include "core/scenario/scheduler_choice.h"
 #include "sim/features/analysis/analysis_report.h"
 
 namespace loom {
@@ -13,6 +14,11 @@ namespace {
 
 // The name of the step is shortened, so that the sentence stays whole.
 void drawChangeText(picture::Drawing& out, const picture::Rect& room, const Improvement& change) {
+    // The other pages spell out the names of some schedulers.
+    if (change.what.is(kUseScheduler))
+        if (const Message words = schedulerInWords({change.settings.front().value, {}});
+            out.text(room, Message(kUseScheduler, {words})) || out.text(room, Message("Use %1", {words})))
+            return;
     for (const std::string& form :
          picture::shorterForms(change.step.empty() ? out.say(change.what) : picture::lastPartOfName(change.step)))
         if (out.text(room, change.step.empty() ? form : out.say(Message(change.what.pattern(), {form})))) return;

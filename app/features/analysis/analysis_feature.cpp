@@ -11,6 +11,7 @@
 #include "app/text/marks.h"
 #include "app/text/run_messages.h"
 #include "app/text/text.h"
+#include "app/views/timeline/timeline_view.h"
 #include "core/results/measures/measures.h"
 #include "sim/features/analysis/analysis_report.h"
 
@@ -55,6 +56,14 @@ void extendWatchForAdvice(WatchPage& page, QObject* owner) {
         const ScenarioFile& file = analysis->run->scenario->file;
         return file.failures.empty() && file.workloads.size() < 2 ? headlineOfAnalysis(*analysis) : runHeadline(studio);
     });
+    // Without a baseline, the cause in the headline is that of the analysis.
+    QObject::connect(
+        &page, &WatchPage::sentenceShown, owner,
+        [view, &page] {
+            if (view->analysis() != nullptr && view->isVisible() && !page.studio().view().ghost())
+                static_cast<TimelineView*>(page.view("timeline"))->canvas()->setCause(stretchOfSecondSentence(*view->analysis()));
+        },
+        Qt::QueuedConnection);
     QObject::connect(view, &AdviceView::analysisChanged, owner, [&page] { page.showSentence(); });
 }
 

@@ -24,7 +24,7 @@ public:
         return tr("The items of this job go to people under the system %1. Change it by its parameters.");
     }
     [[nodiscard]] QString whyNoTournament() const override {
-        return tr("Schedulers cannot run crowd jobs, so tick another workflow. The page Ranking compares labelling strategies.");
+        return tr("Schedulers cannot run crowd jobs, so tick another workflow. The page Compare ranks labelling strategies.");
     }
     [[nodiscard]] std::vector<std::string> sliderKeys(const ScenarioFile& file) const override;
 };

@@ -7,7 +7,10 @@
 #include <QFile>
 #include <QGuiApplication>
 #include <QMimeData>
+#include <numeric>
 
+#include "app/features/editor/drawing/editor_page.h"
+#include "app/features/editor/drawing/workflow_draft.h"
 #include "app/features/editor/editor_hooks.h"
 #include "app/features/editor/pasted_workflow.h"
 #include "app/features/editor/script/script_panel.h"
@@ -65,7 +68,7 @@ EditorCommands::EditorCommands(const Navigator& navigator, DocumentSaver& saver,
 
 void EditorCommands::addActions(MenuSection section, WindowMenus& menus, QMenu* menu) {
     if (section == MenuSection::paste)
-        menus.add(menu, "pasteWorkflow", WindowMenus::tr("&Paste tasks from a spreadsheet"), {QKeySequence::Paste},
+        menus.add(menu, "pasteWorkflow", WindowMenus::tr("&Paste tasks or nodes"), {QKeySequence::Paste},
                   [this] { pasteWorkflow(); });
 }
 
@@ -89,18 +92,41 @@ bool EditorCommands::mayReplaceDocument() {
 
 bool EditorCommands::mayClose() { return !studio_.script().modified() || scriptPanelOf(navigator_).mayDiscard(); }
 
+void EditorCommands::add(const CopiedParts& copied) {
+    navigator_.showView(copied.areTasks() ? "workflow-drawing" : "cluster-drawing");
+    auto* page = qobject_cast<EditorPage*>(&navigator_.page());
+    assert(page != nullptr);
+    page->paste(copied);
+}
+
+// Tasks from another program join a scenario that is being built or has drawn tasks. Otherwise they open as a file does.
+bool EditorCommands::addsPastedTasks() const {
+    if (studio_.document().empty() || *studio_.document().effective() == *Document::blank()) return false;
+    return navigator_.tab() == MainTab::build ||
+           (navigator_.tab() != MainTab::start &&
+            std::holds_alternative<InlineWorkload>(studio_.document().effective()->workload));
+}
+
 void EditorCommands::pasteWorkflow() {
     const QMimeData* copied = QGuiApplication::clipboard()->mimeData();
+    if (const auto* own = dynamic_cast<const CopiedPartsData*>(copied)) return add(own->copied);
     if (copied != nullptr && !FileOpener::localFiles(copied).isEmpty()) return opener_.openPaths(FileOpener::localFiles(copied));
     if (QGuiApplication::clipboard()->text().isEmpty())
         return navigator_.say(FileOpener::tr("Not pasted: the clipboard holds no text."));
-    const auto take = [this](const Result<PastedWorkflow>& pasted) {
+    const auto take = [this](const Result<PastedWorkflow>& pasted, const DraftPtr& drawn) {
         if (!pasted) {
             const Error& error = pasted.error();
             const QString lead = toQString(error.place).toInt() > 0
                                      ? FileOpener::tr("Not pasted, line %1").arg(toQString(error.place))
                                      : FileOpener::tr("Not pasted");
             return navigator_.say(labelled(lead, messageText(error.cause)));
+        }
+        if (drawn) {
+            if (drawn->items.empty()) return navigator_.say(labelled(FileOpener::tr("Not pasted"), drawn->problem));
+            ItemList tasks(drawn->tableRows);
+            std::iota(tasks.begin(), tasks.end(), 0U);
+            add({drawn, drawn->partsOf(tasks)});
+            return navigator_.say(importWarningsText(pasted->warnings));
         }
         if (!studio_.document().empty() && !saver_.mayDiscard()) return;
         auto file = std::make_shared<ScenarioFile>(*pasted->file);
@@ -110,8 +136,11 @@ void EditorCommands::pasteWorkflow() {
         emit studio_.opened({});
         navigator_.say(importWarningsText(pasted->warnings));
     };
-    pasting_.start([take, text = QGuiApplication::clipboard()->text()](Progress&, const BackgroundJob::Post& post) {
-        post([take, pasted = readPastedWorkflow(text.toStdString())] { take(pasted); });
+    pasting_.start([take, text = QGuiApplication::clipboard()->text(), adds = addsPastedTasks()](
+                       Progress&, const BackgroundJob::Post& post) {
+        const Result<PastedWorkflow> pasted = readPastedWorkflow(text.toStdString());
+        const DraftPtr drawn = pasted && adds ? std::make_shared<WorkflowDraft>(pasted->file, 0) : nullptr;
+        post([take, pasted, drawn] { take(pasted, drawn); });
     });
 }
 

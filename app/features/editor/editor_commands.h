@@ -9,6 +9,7 @@ namespace loom {
 class DocumentSaver;
 class FileOpener;
 class ScriptPanel;
+struct CopiedParts;
 
 // Makes the panel's page if necessary, but does not show it.
 ScriptPanel& scriptPanelOf(const Navigator& navigator, const QString& key = "script");
@@ -25,6 +26,8 @@ public:
 
 private:
     void pasteWorkflow();
+    [[nodiscard]] bool addsPastedTasks() const;
+    void add(const CopiedParts& copied);
 
     DocumentSaver& saver_;
     FileOpener& opener_;

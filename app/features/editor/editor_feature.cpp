@@ -61,6 +61,7 @@ void addBuildPages(Feature& feature) {
                      .manual = "how-to/draw-a-scenario.md"},
                     {figureRow("workflow-drawing", QT_TRANSLATE_NOOP("Views", "Drawing of the workflow")),
                      panelRow("tasks", QT_TRANSLATE_NOOP("Views", "Table of tasks")),
+                     panelRow("edges", QT_TRANSLATE_NOOP("Views", "Table of edges")),
                      panelRow("workflow-changes", QT_TRANSLATE_NOOP("Views", "Changes")),
                      panelRow("templates", QT_TRANSLATE_NOOP("Views", "Template and parameters"))});
     feature.addPage(MainTab::build,

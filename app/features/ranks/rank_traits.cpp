@@ -36,7 +36,7 @@ public:
                    : tr("This job trains a model, which the system %1 spreads over the cluster. Change it by its parameters.");
     }
     [[nodiscard]] QString whyNoTournament() const override {
-        return tr("No scheduler can run ranks, so tick another workflow. The page Ranking compares their systems.");
+        return tr("No scheduler can run ranks, so tick another workflow. The page Compare ranks their systems.");
     }
 };
 

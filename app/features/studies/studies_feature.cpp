@@ -4,15 +4,21 @@
 #include <utility>
 
 #include <QDir>
+#include <QLabel>
+#include <QLayout>
 
 #include "app/features/formats/export_hooks.h"
 #include "app/features/formats/figure_inputs.h"
 #include "app/features/studies/compare/comparison_rows.h"
 #include "app/features/studies/tournament_page.h"
 #include "app/features/studies/tournament_study.h"
+#include "app/frame/controls.h"
 #include "app/frame/feature.h"
 #include "app/pages/start/door_pictures.h"
+#include "app/pages/watch/watch_page.h"
 #include "app/session/studio/studio.h"
+#include "app/text/text.h"
+#include "core/features/studies/run_gap.h"
 #include "core/features/studies/tournament_file.h"
 
 namespace loom {
@@ -55,6 +61,32 @@ QString takeTournamentInput(FigureOrder& order, FigureFiles& beside) {
     });
 }
 
+// The parts of the difference between the displayed run and its baseline, below the cause in Watch.
+void addPartsOfChange(WatchPage& page, QWidget& box, QObject* owner) {
+    QLabel* parts = mutedLabel();
+    parts->setObjectName("changeParts");
+    box.layout()->addWidget(parts);
+    auto* job = new BackgroundJob;
+    job->setParent(parts);
+    QObject::connect(&page, &WatchPage::sentenceShown, owner, [&page, &box, parts, job] {
+        const RunPtr run = page.studio().view().run(), baseline = page.studio().view().ghost();
+        job->cancel();
+        parts->hide();
+        if (box.isHidden() || !run || !baseline || run->scenario->system || baseline->scenario->system) return;
+        job->compute([run, baseline, parts](RunControl&, const BackgroundJob::Post&) -> BackgroundJob::Action {
+            const std::string& metric = run->scenario->work.metric;
+            RunGap gap = gapBetween(*run, *baseline, metric);
+            const bool isWorse = gap.total > 0;
+            if (!isWorse) gap = gapBetween(*baseline, *run, metric);
+            return [gap, isWorse, parts] {
+                const QString worse = isWorse ? WatchPage::tr("this run") : WatchPage::tr("the baseline");
+                parts->setText(messageText(gapSentence(gap, worse.toStdString())));
+                parts->setVisible(!parts->text().isEmpty());
+            };
+        });
+    });
+}
+
 }  // namespace
 
 Feature studiesFeature() {
@@ -64,6 +96,7 @@ Feature studiesFeature() {
                     {.key = "tournament",
                      .english = QT_TRANSLATE_NOOP("Views", "Tournament"),
                      .make = makeWithStudio<TournamentPage>,
+                     .isUnlisted = true,
                      .manual = "explanations/tournaments.md"},
                     {figureRow("tournament-ranks", QT_TRANSLATE_NOOP("Views", "Ranks of schedulers")),
                      figureRow("tournament-cases", QT_TRANSLATE_NOOP("Views", "Who wins where")),
@@ -73,6 +106,7 @@ Feature studiesFeature() {
     feature.doors = {{"compare", QT_TRANSLATE_NOOP("Views", "Compare schedulers"),
                       QT_TRANSLATE_NOOP("Views", "See which one wins and why, or write your own."), drawComparingDoor}};
     feature.questions = {{.key = "compare", .english = QT_TRANSLATE_NOOP("Views", "See a comparison"), .door = "compare"}};
+    feature.extendReason = addPartsOfChange;
     feature.readOwnFile = openTournament;
     ExportHooks& exports = feature.of<ExportHooks>();
     exports.takeInput = takeTournamentInput;

@@ -57,7 +57,10 @@ TournamentPage::TournamentPage(Studio* studio)
     addView("tournament-cases", cases_);
     makePanels();
     connect(study_, &TournamentStudy::changed, this, &TournamentPage::refresh);
-    connect(form_, &TournamentForm::edited, this, &TournamentPage::refresh);
+    connect(form_, &TournamentForm::edited, this, [this] {
+        formerAnswer_ = shown_;
+        refresh();
+    });
     connect(cases_, &HeatMap::selectionChanged, this, &TournamentPage::refresh);
     connect(cases_, &HeatMap::cellOpened, this, [this](int caseIndex, int place) {
         study_->watch(shown_, TournamentText::runToOpen(shown_->tournament, caseIndex, shown_->ranking.overall.order[place]));
@@ -72,6 +75,7 @@ void TournamentPage::makeTools() {
     start_ = addTool("startTournament", tr("Find the best scheduler"), [this] {
         if (!ranges::all_of(form_->findChildren<FieldEdit*>(), &FieldEdit::commit)) return;
         cases_->selectTwinRow(-1);
+        formerAnswer_ = nullptr;
         study_->start();
     });
     setPrimary(start_);
@@ -198,6 +202,7 @@ Headline TournamentPage::headline() const {
                 "⚠ " + tr("Out of date: %1 has changed or is missing.").arg(QFileInfo(toQString(input->file)).fileName())};
     if (shown_) {
         Headline said = TournamentText::headline(shown_);
+        if (shown_ == formerAnswer_) said.detail = "⚠ " + tr("Out of date: the choices have changed since this tournament ran.");
         if (const QString stale = staleFile(); !stale.isEmpty())
             said.detail = joinedSentences({"⚠ " + tr("%1 still holds the former result.").arg(stale), said.detail});
         return said;
@@ -206,7 +211,7 @@ Headline TournamentPage::headline() const {
         return {tr("Which scheduler is best here?"), jobTraitsOf(open->workload).whyNoTournament()};
     if (const FilePtr open = studio().original(); open && open->system && !study_->busy())
         return {tr("Which scheduler is best here?"), tr("A tournament is among schedulers: they run the job as plain tasks, "
-                                                        "without the system %1. The page Ranking compares the systems.")
+                                                        "without the system %1. The page Compare ranks the systems.")
                                                          .arg(toQString(open->system->name))};
     return {tr("Which scheduler is best here?"),
             study_->busy() ? tr("Reading the inputs…")
@@ -221,7 +226,7 @@ void TournamentPage::refresh() {
     start_->setEnabled(!busy && form_->objection().isEmpty());
     for (QAction* action : {save_, cite_, resume_, reversal_}) action->setEnabled(shown_ && !busy);
     stop_->setVisible(busy);
-    again_->setVisible(study_->outdated() && !busy);
+    again_->setVisible((study_->outdated() || (shown_ && shown_ == formerAnswer_)) && !busy);
     resume_->setVisible(shown_ && !complete && !busy && !study_->outdated());
     reversal_->setVisible(complete && shown_->ranking.reversal && !selected && !study_->error() && !study_->outdated());
     const bool stale = !staleFile().isEmpty();

@@ -45,6 +45,7 @@ private:
 
     TournamentStudy* study_;
     std::shared_ptr<const TournamentReport> shown_;
+    std::shared_ptr<const TournamentReport> formerAnswer_;  // the one that was shown when the form was last edited
     TournamentForm* form_;
     RankChart* ranks_;
     HeatMap* cases_;

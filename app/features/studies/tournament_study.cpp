@@ -20,6 +20,7 @@
 #include "core/scenario/scenario_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/own_schedulers.h"
 #include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/sweep/axis.h"
 #include "sim/features/studies/sweep/tournament_run.h"
@@ -286,10 +287,17 @@ void TournamentStudy::watch(const TournamentReportPtr& report, const TournamentC
         forEachPath(*file, [&](std::string& path) {
             if (const std::string below = relativePath(path, file->baseFolder); !below.starts_with("..")) path = below;
         });
+        // Compare then shows the run beside that of the case's winner.
+        if (const std::size_t winner = report->ranking.cases[cell.caseIndex].order.front(); winner != cell.scheduler)
+            if (const Result<ScenarioFile> best = question.scenarioOf({cell.caseIndex, winner, cell.repetition});
+                best && namesBuiltInScheduler(best->scheduler))
+                file->of<ComparisonChoices>().schedulers = {file->scheduler.text(), best->scheduler.text()};
         const QString title =
             tr("%1, seed %2").arg(withSchedulerTitles(question.schedulerName(cell.scheduler)), QString::number(file->seed));
         post([this, of, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
             studio_->showVariant(made, of, title);
+            if (!made->of<ComparisonChoices>().schedulers.empty() && *studio_->document().effective() == *made)
+                emit studio_->viewWanted("compare");
         });
     });
 }

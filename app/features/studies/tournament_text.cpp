@@ -67,7 +67,8 @@ QString TournamentText::ownClusterNote(const TournamentQuestion& question) {
     const std::vector<OwnCluster> clusters = ownClusters(question);
     QStringList parts;
     for (const OwnCluster& own : clusters) {
-        const QString name = toQString(own.name).left(kLongestName);
+        const QString whole = toQString(own.name);
+        const QString name = (whole.size() > kLongestName ? whole.section(u'[', 0, 0) : whole).left(kLongestName);
         const QString whose = own.workflows.size() == 1 ? toQString(own.workflows.front()).left(kLongestName)
                                                         : tr("%1 workflows").arg(own.workflows.size());
         parts << (clusters.size() == 1 ? name : tr("%1 for %2").arg(name, whose));

@@ -84,7 +84,8 @@ QBoxLayout* OwnFiles::makeChoices() {
     };
     add("openWorkflow", new QPushButton(tr("Choose a file…")), [this] { choose(false); });
     add("openFolder", new QPushButton(tr("Choose a folder…")), [this] { choose(true); });
-    if (findView("build") != nullptr) add("drawCluster", linkButton(tr("Draw a cluster")), [this] { emit drawRequested(); });
+    if (findView("build") != nullptr)
+        add("drawCluster", new QPushButton(tr("Draw your own scenario")), [this] { emit drawRequested(); });
     for (const Feature& feature : features())
         for (const OpenMenu& own : feature.openMenus) {
             QPushButton* button = linkButton(viewText(own.english) + u'…');

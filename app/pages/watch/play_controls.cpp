@@ -125,6 +125,9 @@ void PlayControls::showTime() {
     time_->setToolTip(begins ? tr("Type a time of day such as 6:00, or a time since the beginning such as 90 min (G)")
                              : tr("Type a time, for instance 12.5 s or 300 ms (G)"));
     if (!time_->hasFocus()) time_->setText(begins ? clockText(view.cursor(), begins) : momentOnAxis(view.cursor(), visible));
+    // The width does not follow the number, so that the controls beside it stay in place.
+    end_->setMinimumWidth(
+        fontMetrics().horizontalAdvance(begins ? tr("%1 in total").arg("00.0 days") : tr("of %1").arg("00.00 min")));
     end_->setText(begins ? tr("%1 in total").arg(briefSeconds(view.end().seconds())) : tr("of %1").arg(momentText(view.end())));
 }
 

@@ -9,6 +9,7 @@
 #include "app/session/studio/change_explainer.h"
 #include "app/session/studio/studio.h"
 #include "app/text/text.h"
+#include "app/views/timeline/timeline_view.h"
 
 namespace loom {
 
@@ -22,9 +23,11 @@ QWidget* withReasonAbove(QWidget* inspector, WatchPage& page, QObject* listener)
     lines->addWidget(sentence);
     QObject::connect(&page, &WatchPage::sentenceShown, listener, [&page, box, sentence] {
         const bool wasAsked = page.sideColumn().hasInspectorButton && !page.sceneHasOwnSentence();
-        const ChangeReason reason = wasAsked ? page.studio().part<ChangeExplainer>().reason() : ChangeReason();
-        sentence->setText(messageText(reason.sentence));
-        box->setVisible(!reason.sentence.empty());
+        const ChangeReason reason = page.sceneHasOwnSentence() ? ChangeReason() : page.studio().part<ChangeExplainer>().reason();
+        sentence->setText(wasAsked ? messageText(reason.sentence) : QString());
+        box->setVisible(wasAsked && !reason.sentence.empty());
+        const bool isSaid = wasAsked || page.sentence().detail.contains(messageText(reason.sentence));
+        static_cast<TimelineView*>(page.view("timeline"))->canvas()->setCause(isSaid ? reason.cause : GapCause());
     });
     callEach(features(), &Feature::extendReason, page, *box, listener);
     auto* whole = new QWidget;

@@ -36,6 +36,17 @@ QString expectedInField(Dimension dimension) {
     return FieldPhrases::tr("Write a number, such as 4 or 1.5.");
 }
 
+// A field that shows 0 or a word has no telling unit, and nobody means single bytes or flops there.
+QString unitOfBareNumber(Dimension dimension, const QString& shown) {
+    static const QRegularExpression withUnit("^[0-9.]+ ?([^0-9.]+)$");
+    QString unit = withUnit.match(shown).captured(1);
+    if (shown.isEmpty() || (!unit.isEmpty() && !shown.startsWith("0 "))) return unit;
+    return dimension == Dimension::bytes    ? "MB"
+           : dimension == Dimension::memory ? "GB"
+           : dimension == Dimension::work   ? "Gflop"
+                                            : unit;
+}
+
 }  // namespace
 
 double twoDigits(double value) { return QString::number(value, 'e', 1).toDouble(); }
@@ -54,7 +65,7 @@ QString fieldText(double value, const NumberRange& range) {
 }
 
 Result<double> readField(const QString& typed, const NumberRange& range, const QString& shown) {
-    static const QRegularExpression bare("^[0-9.]+$"), withUnit("^[0-9.]+ ?([^0-9.]+)$");
+    static const QRegularExpression bare("^[0-9.]+$");
     const auto refuse = [](const QString& sentence) { return failureOf(sentence); };
     QString text = toQString(plainTyped(typed.toStdString())).trimmed();
     if (range.dimension == Dimension::time && text.startsWith("every ")) text.remove(0, 6);  // "a node fails every 3 days"
@@ -65,7 +76,7 @@ Result<double> readField(const QString& typed, const NumberRange& range, const Q
     text.replace(decimalComma, R"(\1.\2)");
     if (range.dimension == Dimension::time && !shown.isEmpty())
         text.replace(clock, shown.endsWith(" s") ? R"(\1min\2s)" : R"(\1h\2min)");
-    if (bare.match(text).hasMatch()) text += withUnit.match(shown).captured(1);
+    if (bare.match(text).hasMatch()) text += unitOfBareNumber(range.dimension, shown);
     const Result<double> size = parseQuantity(text.toStdString(), range.dimension);
     if (!size && range.percent) return refuse(FieldPhrases::tr("Write a percentage, such as 95 %."));
     if (!size) return refuse(expectedInField(range.dimension));

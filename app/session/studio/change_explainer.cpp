@@ -3,24 +3,24 @@
 #include "app/session/engine/change_factors.h"
 #include "app/session/studio/studio.h"
 #include "app/text/job_traits.h"
-#include "app/text/run_messages.h"
 #include "core/systems/system.h"
 
 namespace loom {
 
 namespace {
 
-bool isExplainedByPath(const Run& run, const Digest& digest) {
+const char* explainedMetric(const Run& run, const Digest& digest) {
     const auto& system = run.scenario->system;
-    return !digest.jobs && (!digest.feature || digest.feature->isJudgedByMakespan()) &&
-           jobTraitsOf(*run.scenario).isJudgedByTasks && !(system && system->system->runsContinuously);
+    const bool isByMakespan = (!digest.feature || digest.feature->isJudgedByMakespan()) &&
+                              jobTraitsOf(*run.scenario).isJudgedByTasks && !(system && system->system->runsContinuously);
+    return digest.jobs ? "meanWait" : isByMakespan ? "makespan" : nullptr;
 }
 
-ChangeReason reasonBetweenRuns(const Run& run, const Run& baseline, bool comparesPaths) {
+ChangeReason reasonBetweenRuns(const Run& run, const Run& baseline, const char* metric) {
     for (const Run* each : {&run, &baseline})
         if (each->world != WorldKind::simulated || !each->complete() || each->detail != RecordDetail::full) return {};
-    if (Message own = featureReasonOf(run, baseline); !own.empty() || !comparesPaths) return {std::move(own)};
-    return changeReasonOf(run, baseline, [](double seconds, double other) { return briefSeconds(seconds, other).toStdString(); });
+    if (Message own = featureReasonOf(run, baseline); !own.empty() || metric == nullptr) return {std::move(own)};
+    return changeReasonOf(run, baseline, metric);
 }
 
 }  // namespace
@@ -41,11 +41,11 @@ ChangeReason ChangeExplainer::reason() {
     if (run == run_.lock() && baseline == baseline_.lock()) return reason_;
     run_ = run;
     baseline_ = baseline;
-    comparesPaths_ = isExplainedByPath(*run, *entry->digest) && isExplainedByPath(*baseline, *baselineDigest);
+    metric_ = explainedMetric(*baseline, *baselineDigest) != nullptr ? explainedMetric(*run, *entry->digest) : nullptr;
     job_.cancel();
     rest_.stop();
     if (run->trace->size() + baseline->trace->size() <= kRecordsAtOnce)
-        return reason_ = reasonBetweenRuns(*run, *baseline, comparesPaths_);
+        return reason_ = reasonBetweenRuns(*run, *baseline, metric_);
     rest_.start();
     return reason_ = {};
 }
@@ -54,8 +54,8 @@ void ChangeExplainer::compareInBackground() {
     const RunPtr run = run_.lock(), baseline = baseline_.lock();
     if (!run || !baseline) return;
     if (studio_->engine().busy()) return rest_.start();
-    job_.compute([this, run, baseline, comparesPaths = comparesPaths_](RunControl&, const BackgroundJob::Post&) {
-        return [this, made = reasonBetweenRuns(*run, *baseline, comparesPaths)] {
+    job_.compute([this, run, baseline, metric = metric_](RunControl&, const BackgroundJob::Post&) {
+        return [this, made = reasonBetweenRuns(*run, *baseline, metric)] {
             reason_ = made;
             emit found();
         };

@@ -7,7 +7,7 @@
 #include <QTimer>
 
 #include "app/session/engine/background_job.h"
-#include "core/results/trace/explain/change_reason.h"
+#include "core/results/causes/change_reason.h"
 
 namespace loom {
 
@@ -33,7 +33,7 @@ private:
     Studio* studio_;
     std::weak_ptr<const Run> run_, baseline_;  // what `reason_` and the job are about
     ChangeReason reason_;
-    bool comparesPaths_ = false;  // both runs are judged by when their tasks end
+    const char* metric_ = nullptr;  // by which both runs are judged; null if only a feature can explain them
     QTimer rest_;
     BackgroundJob job_;
 };

@@ -22,16 +22,16 @@ namespace loom {
 
 namespace {
 
-// Empty for a recorded run that is replayed on the workers that it states.
+bool namesMachines(const Scenario& scenario) { return scenario.recorded && !scenario.recorded->machines.empty(); }
+
+// Empty for a recorded run or a log of jobs that runs on the machines that it states.
 QString assumedCluster(const Scenario& scenario) {
-    if (scenario.report.replay && !scenario.report.replay->assumesWorkers) return {};
+    if (scenario.report.replay ? !scenario.report.replay->assumesWorkers : scenario.report.cluster && namesMachines(scenario)) return {};
     const QString nodes = Studio::tr("%Ln node(s)", nullptr, computingNodeCount(*scenario.platform));
     if (scenario.graph->dataCount() == 0) return Studio::tr("Assumed: a cluster of %1. You can change it on the Build page.").arg(nodes);
     return Studio::tr("Assumed: a cluster of %1, with the network model %2. You can change both on the Build page.")
         .arg(nodes, toQString(scenario.file.network.name));
 }
-
-bool namesMachines(const Scenario& scenario) { return scenario.recorded && !scenario.recorded->machines.empty(); }
 
 }  // namespace
 

@@ -52,6 +52,8 @@ QColor groupColor(std::uint8_t group) {
     return group < kGroupColors ? QColor(theme.isDark() ? kDark[group] : picture::kLightSeries[group]) : theme.colors().ghost;
 }
 
+QColor paleColor(const QColor& color) { return mixRgb(Theme::instance().colors().panel.rgb(), color.rgb(), 75); }
+
 std::uint8_t waitGroup(double seconds) {
     return static_cast<std::uint8_t>(ranges::lower_bound(kWaitLimits, seconds) - std::begin(kWaitLimits));
 }

@@ -25,6 +25,8 @@ inline constexpr std::uint8_t kOtherGroup = kGroupColors;  // all the others sha
 inline constexpr std::uint8_t kNoGroup = 255;
 // Of the present theme; told apart by every kind of colour vision, and from what failed.
 [[nodiscard]] QColor groupColor(std::uint8_t group);
+// For a task beside the critical path.
+[[nodiscard]] QColor paleColor(const QColor& color);
 
 // How long a job waited, as a group: 0 for not at all, then by rising limits. Its colours run from cool to hot.
 [[nodiscard]] std::uint8_t waitGroup(double seconds);

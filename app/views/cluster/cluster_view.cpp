@@ -74,7 +74,7 @@ picture::Drawing ClusterView::draw(const QRect& area, Purpose purpose) const {
         moment.selected = state()->selection();
 moment.selectedOn = selectedOn_;
         moment.hovered = state()->hovered();
-        moment.offersFaults = offersFaults();
+        moment.offersFaults = offersFaults() && !picture::isLocalRun(*run->scenario);
         moment.offersCuts = offersCuts();
         moment.offersNode = addNode_ && addNode_->isEnabled() && run->world == WorldKind::simulated;
         viewport.zoom = camera_.scale;

@@ -18,11 +18,43 @@ LayoutOptions optionsForNames(const DagScene& scene) {
     for (std::size_t task = 0; task < scene.graph->taskCount(); ++task) letters = std::max(letters, scene.labelOf(TaskId(task)).size());
     LayoutOptions options;
     options.nodeWidth = static_cast<float>(kGlyphRoom + kLetterWidth * static_cast<double>(std::min(letters, kLongestName)));
-    options.rowStep = kNodeHeight + 2;
+    // An edge that skips a layer needs room between the boxes.
+    std::uint32_t layers = 0;
+    const std::vector<std::uint32_t> layer = assignLayers(*scene.graph, layers);
+    bool skips = false;
+    for (std::size_t e = 0; e < scene.graph->edgeCount(); ++e)
+        skips = skips || layer[scene.graph->target(EdgeId(e)).index()] > layer[scene.graph->source(EdgeId(e)).index()] + 1;
+    options.rowStep = kNodeHeight + (skips ? 6 : 2);
     options.columnStep = options.nodeWidth + 8;
     options.layerGap = options.nodeWidth + 28;
     if (scene.blocks.empty()) options.aspect = scene.aspect;
     return options;
+}
+
+// Gives a small graph its diagram, in the user's drawing or else in the scene's layout, and makes the layout agree with it.
+void drawSmallGraph(DagScene& scene) {
+    if (!scene.isSmall()) return;
+    const TaskGraph& graph = *scene.graph;
+    LayeredLayout& layout = scene.layout;
+    scene.diagram = {};
+    Diagram diagram = scene.isAsDrawn() ? drawnDiagram(graph, scene.corners, scene.aspect) : Diagram();
+    if (!scene.isAsDrawn()) {
+        for (std::size_t task = 0; task < graph.taskCount(); ++task)
+            diagram.boxes.push_back({.rect = scene.boxOf(TaskId(task)), .title = QString::fromStdString(scene.labelOf(TaskId(task)))});
+        for (std::size_t e = 0; e < graph.edgeCount(); ++e)
+            diagram.lines.push_back({DiagramLine::Look::arrow, graph.source(EdgeId(e)).index(), graph.target(EdgeId(e)).index(), {}, {}, 1});
+        diagram.routeLines();
+    }
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) {
+        layout.x[task] = static_cast<float>(diagram.boxes[task].rect.center().x());
+        layout.y[task] = static_cast<float>(diagram.boxes[task].rect.center().y());
+    }
+    const QRectF all = diagram.bounds();
+    layout.left = static_cast<float>(all.left());
+    layout.top = static_cast<float>(all.top());
+    layout.right = static_cast<float>(all.right());
+    layout.bottom = static_cast<float>(all.bottom());
+    scene.diagram = std::move(diagram);
 }
 
 }  // namespace
@@ -60,8 +92,10 @@ int NodeGrid::rowOf(double y) const {
 }
 
 TaskId DagScene::taskAt(QPointF world) const {
+    for (std::size_t task = 0; task < diagram.boxes.size(); ++task)
+        if (diagram.boxes[task].rect.contains(world)) return TaskId(task);
     TaskId found;
-    grid.query(QRectF(world, QSizeF(0, 0)), [&](TaskId task, float x, float y) {
+    if (diagram.boxes.empty()) grid.query(QRectF(world, QSizeF(0, 0)), [&](TaskId task, float x, float y) {
         const bool inside = std::abs(world.x() - x) <= layout.nodeWidth / 2 && std::abs(world.y() - y) <= kNodeHeight / 2;
         if (inside) found = task;
     });
@@ -85,6 +119,7 @@ DagScenePtr DagScene::reweighted(std::shared_ptr<const TaskGraph> other) const {
     auto scene = std::make_shared<DagScene>(*this);
     scene->workOfKind = workOfKinds(*other);
     scene->graph = std::move(other);
+    if (isAsDrawn()) drawSmallGraph(*scene);
     return scene;
 }
 
@@ -93,15 +128,16 @@ DagScenePtr DagScene::fittedTo(QSizeF area) const {
     if (!blocks.empty() || area.isEmpty()) return scene;
     scene->aspect = area.width() / area.height();
     scene->layout = layOut(*graph, optionsForNames(*scene));
+    drawSmallGraph(*scene);
     scene->grid.build(scene->layout);
     return scene;
 }
 
 Camera DagScene::wholeIn(const QRectF& area) const {
-    constexpr double kLargestFit = 2.4, kPieceNameHeight = 18;  // the names of workloads and additions stand above their frames
+    constexpr double kLargestFit = 2.4, kLargestDrawing = 1.5, kPieceNameHeight = 18;  // the names of workloads and additions stand above their frames
     const QRectF room = blocks.empty() ? area : area.adjusted(6, kPieceNameHeight, -6, -6);
     Camera camera;
-    camera.fit(bounds(), room.size().toSize(), 0, kLargestFit);
+    camera.fit(bounds(), room.size().toSize(), 0, isAsDrawn() ? kLargestDrawing : kLargestFit);
     camera.pan(room.topLeft());
     return camera;
 }
@@ -113,16 +149,18 @@ std::string DagScene::labelOf(KindId kind) const {
 }
 
 DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks,
-                       picture::Aliases aliases) {
+                       picture::Aliases aliases, std::vector<QPointF> corners) {
     auto scene = std::make_shared<DagScene>();
     scene->graph = std::move(graph);
     scene->aliases = std::move(aliases);
     scene->blocks = std::move(blocks);
+    scene->corners = std::move(corners);
     scene->names = picture::ShortNames(*scene->graph);
     const TaskGraph& tasks = *scene->graph;
     const LayoutOptions options = scene->isSmall() ? optionsForNames(*scene) : LayoutOptions();
     scene->layout = scene->blocks.empty() ? layOut(tasks, options, progress) : layOutBlocks(tasks, scene->blocks, scene->frames, options, progress);
     if (scene->layout.cancelled) return nullptr;
+    drawSmallGraph(*scene);
     scene->grid.build(scene->layout);
     scene->edgeSource.resize(tasks.edgeCount());
     scene->edgeTarget.resize(tasks.edgeCount());

@@ -13,6 +13,7 @@
 #include "app/views/dag/kind_graph.h"
 #include "app/views/dag/layered_layout.h"
 #include "core/scenario/aliases.h"
+#include "app/views/dag/task_diagram.h"
 
 namespace loom {
 
@@ -76,9 +77,12 @@ struct DagScene {
     std::shared_ptr<const KindGraph> kinds;             // scenes of the same shape share it
     std::vector<double> workOfKind;
     picture::ShortNames names;
+    std::vector<QPointF> corners;  // see drawnCorners()
+    Diagram diagram;               // of a small graph; its boxes are the tasks, and its lines the edges
 
     // Small graphs have boxes as wide as their names, and are painted as shapes.
     [[nodiscard]] bool isSmall() const { return graph->taskCount() <= 120 && graph->edgeCount() <= 300; }
+    [[nodiscard]] bool isAsDrawn() const { return isSmall() && !corners.empty(); }
     // Short names, without what the frame of a workload or addition says.
     [[nodiscard]] std::string labelOf(TaskId task) const {
         return names.of(aliases.nameOf(graph->name(task)), graph->kindName(graph->kind(task)));
@@ -86,6 +90,7 @@ struct DagScene {
     // That of its only task, if this says something else.
     [[nodiscard]] std::string labelOf(KindId kind) const;
     [[nodiscard]] QRectF boxOf(TaskId task) const {
+        if (!diagram.boxes.empty()) return diagram.boxes[task.index()].rect;
         return {layout.x[task.index()] - layout.nodeWidth / 2, layout.y[task.index()] - kNodeHeight / 2, layout.nodeWidth, kNodeHeight};
     }
     [[nodiscard]] QRectF bounds() const { return QRectF(QPointF(layout.left, layout.top), QPointF(layout.right, layout.bottom)); }
@@ -104,6 +109,6 @@ using DagScenePtr = std::shared_ptr<const DagScene>;
 
 // Any thread. Null when cancelled.
 DagScenePtr buildScene(std::shared_ptr<const TaskGraph> graph, const Progress* progress, std::vector<TaskBlock> blocks = {},
-                       picture::Aliases aliases = {});
+                       picture::Aliases aliases = {}, std::vector<QPointF> corners = {});
 
 }  // namespace loom

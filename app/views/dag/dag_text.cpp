@@ -129,21 +129,40 @@ void DagText::paintLegend(QPainter& painter, const GraphFrame& now, QRectF line)
     const ThemeColors& colors = Theme::instance().colors();
     painter.setFont(detailFontOf(now.font));
     painter.setPen(colors.mutedText);
-    const auto add = [&](const QString& text, TaskState shown, std::uint8_t group) {
-        if (!paintTextIfFits(painter, line.adjusted(24, 0, 0, 0), Qt::AlignLeft, text)) return;
-        paintState(painter, QRectF(line.left(), line.center().y() - 7, 19, 14), groupStyle(colors, shown, group), shown,
-                   colors.panel, group == kNoGroup);
-        line.adjust(painter.fontMetrics().horizontalAdvance(text) + 40, 0, 0, 0);
+    struct Entry {
+        QString name, count;
+        TaskState state;
+        std::uint8_t group;
     };
+    std::vector<Entry> entries;
     if (now.colors != nullptr)
         for (const TaskGroups::Entry& entry : now.colors->legend())
-            add(nameOf(entry.name.toStdString()), TaskState::done, entry.group);
+            entries.push_back({nameOf(entry.name.toStdString()), {}, TaskState::done, entry.group});
     const std::array<std::size_t, kTaskStates> counts = now.states.counts();
-    for (std::size_t i = 0; i < kTaskStates; ++i) {
-        const auto shown = static_cast<TaskState>(i);
-        const std::size_t count = counts[i];
-        if (count > 0 && (now.colors == nullptr || shown == TaskState::notAdded))
-            add(stateName(shown) + u' ' + countText(count), shown, kNoGroup);
+    for (std::size_t i = 0; i < kTaskStates; ++i)
+        if (const auto shown = static_cast<TaskState>(i);
+            counts[i] > 0 && (now.colors == nullptr || shown == TaskState::notAdded))
+            entries.push_back({stateName(shown), u' ' + countText(counts[i]), shown, kNoGroup});
+    // Where room is short, the counts go first, and then the longest names are cut.
+    constexpr int kSample = 23;
+    const QFontMetrics metrics = painter.fontMetrics();
+    int longest = static_cast<int>(line.width());
+    const auto widthOfAll = [&](int gap) {
+        int sum = 0;
+        for (const Entry& entry : entries)
+            sum += kSample + gap + std::min(longest, metrics.horizontalAdvance(entry.name + entry.count));
+        return sum;
+    };
+    const int gap = widthOfAll(16) <= line.width() ? 16 : 7;
+    if (widthOfAll(gap) > line.width())
+        for (Entry& entry : entries) entry.count.clear();
+    while (widthOfAll(gap) > line.width() && longest > 2 * kSample) longest -= 4;
+    for (const Entry& entry : entries) {
+        const QString text = metrics.elidedText(entry.name + entry.count, Qt::ElideRight, longest + 1);
+        if (!paintTextIfFits(painter, line.adjusted(kSample, 0, 0, 0), Qt::AlignLeft, text)) break;
+        paintState(painter, QRectF(line.left(), line.center().y() - 7, 19, 14), groupStyle(colors, entry.state, entry.group),
+                   entry.state, colors.panel, entry.group == kNoGroup);
+        line.adjust(metrics.horizontalAdvance(text) + kSample + gap, 0, 0, 0);
     }
     if (!now.flows.empty()) paintTextIfFits(painter, line, Qt::AlignLeft, tr("Dots: data passed between tasks"));
 }

@@ -66,10 +66,11 @@ void DagView::followRun() {
     const auto graph = scenario().graph;
     const std::vector<TaskBlock> blocks = taskBlocks(scenario());
     const picture::Aliases& aliases = state()->aliases();
-    if (!scene() || scene()->blocks != blocks || scene()->aliases != aliases || !scene()->sameShape(*graph)) {
+    const std::vector<QPointF> corners = blocks.empty() ? drawnCorners(scenario()) : std::vector<QPointF>();
+    if (!scene() || scene()->blocks != blocks || scene()->corners != corners || scene()->aliases != aliases || !scene()->sameShape(*graph)) {
         takeScene(nullptr);
         return sceneJob_.request(
-            [graph, blocks, aliases](const Progress* progress) { return buildScene(graph, progress, blocks, aliases); }, true);
+            [graph, blocks, aliases, corners](const Progress* progress) { return buildScene(graph, progress, blocks, aliases, corners); }, true);
     }
     view_.setScene(run_->scenario, scene()->graph == graph ? scene() : scene()->reweighted(graph));
     arrange();
@@ -270,7 +271,7 @@ void DagView::keyPressEvent(QKeyEvent* event) {
 }
 
 GraphFrame DagView::frame() {
-    return {scenario(), *state()->replay(), colors_.of(scenario(), colorBy()), font(), state()->path().get(), &state()->failures()};
+    return {scenario(), *state()->replay(), colors_.of(scenario(), colorBy()), font(), state()->path().get(), &state()->failures(), stressesPath_ && colorBy() == ColorBy::node};
 }
 
 void DagView::paintCanvas(QPainter& painter) {

@@ -34,6 +34,8 @@ public:
     void centreOn(TaskId task);
     // A run is on its way: an empty canvas says so.
     void setAwaited(bool awaited);
+    // Where tasks have the colours of their nodes, all but those of the critical path are pale.
+    void stressPath() { stressesPath_ = true; }
     // Blocks until scene and edges are exact; for pictures and tests.
     void finishRendering();
 
@@ -104,7 +106,7 @@ private:
     GraphViewport view_;
     int currentBox_ = -1;  // a kind is no Selection: it exists in this view only
     GroupsOnShow colors_;
-    bool awaited_ = false;
+    bool awaited_ = false, stressesPath_ = false;
     bool clickHasOpened_ = false;  // so the second click of a double click selects nothing
     mutable std::optional<QSize> hint_;
     QToolButton *modeButton_, *backButton_;

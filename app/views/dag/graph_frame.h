@@ -19,6 +19,7 @@ struct GraphFrame {
     QFont font{};
     const LimitingPath* path = nullptr;  // null: the critical path is not shown
     const FailureHistory* failures = nullptr;
+    bool stressesPath = false;
     TaskId selected{}, hovered{};
     std::vector<EdgeFlow> flows{};  // empty in an exported figure
     ShownStates states{scenario, replay};

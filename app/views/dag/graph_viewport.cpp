@@ -82,16 +82,19 @@ QRectF GraphViewport::areaIn(QSize size) const {
 
 // The boxes are wider than most names, so that they still hold them at a smaller scale.
 bool GraphViewport::namesFit(const QRectF& area) const {
-    constexpr double kLeastScale = 0.78;
+    const double leastScale = scene_->isAsDrawn() ? 0.45 : 0.78;  // the boxes of a drawing are larger than their names need
     if (!scene_->isSmall() || scene_->graph->edgeCount() > 4 * scene_->graph->taskCount()) return false;
     const DagScenePtr fitted = scene_->aspect == area.width() / area.height() ? scene_ : scene_->fittedTo(area.size());
-    return fitted->wholeIn(area).scale * kNamePixelSize >= kLeastScale * detailFontOf(widget_.font()).pixelSize();
+    return fitted->wholeIn(area).scale * kNamePixelSize >= leastScale * detailFontOf(widget_.font()).pixelSize();
 }
 
 // Under a system, the kinds of task are its stages, supersteps or actors.
 bool GraphViewport::suitsMap(const QRectF& area) const {
     if (mode_ == GraphMode::tasks || !map_.fitted()) return true;
-    return mode_ == GraphMode::automatic && !opened_ && (namesFit(area) || !(scenario().system || scene_->kinds->isTelling()));
+    constexpr std::size_t kKnownByPlace = 40;  // users find so many tasks of their own drawing even where names are cut
+    const bool isKnown = scene_->isAsDrawn() && scene_->graph->taskCount() <= kKnownByPlace;
+    return mode_ == GraphMode::automatic && !opened_ &&
+           (isKnown || namesFit(area) || !(scenario().system || scene_->kinds->isTelling()));
 }
 
 int GraphViewport::suitedHeight(int width) const {

@@ -19,7 +19,8 @@ Message foldedKindsPhrase(const KindBox& box) { return Message("%1 other kinds",
 
 picture::Ink inkOfKindBox(const DagScene& scene, const KindBox& box, const GraphFrame& frame) {
     if (box.kinds.size() > 1) return picture::Ink::edge;
-    if (frame.colors == nullptr || colorBy() == ColorBy::node) return picture::Ink::done;
+    if (colorBy() == ColorBy::node) return picture::Ink::edge;  // its tasks run on many nodes
+    if (frame.colors == nullptr) return picture::Ink::done;
     const std::uint8_t group = frame.colorOf(scene.kinds->tasksOf(box.kinds.front()).front());
     return group < kGroupColors ? picture::seriesInk(group) : picture::Ink::edge;
 }

@@ -57,7 +57,7 @@ void TimeCanvas::setEmptyText(const QString& text) {
 
 std::vector<TimeLegendEntry> TimeCanvas::legendAt(QSizeF area, bool isFigure) const {
     if (source().outline().rows.empty()) return {};
-    return view_.layoutFor(area, isFigure).legendEntries(source(), isFigure);
+    return view_.layoutFor(area, isFigure).legendEntries(source());
 }
 
 QPointF TimeCanvas::position(std::uint32_t row, Time time, std::uint32_t lane) const {

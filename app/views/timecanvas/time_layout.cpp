@@ -21,7 +21,9 @@ constexpr double kMinimapWidth = 180;
 double weightOf(const TimeRow& row) { return 0.45 + 0.55 * std::max({1u, row.lanes, row.thinLanes}); }
 
 // A chart has its name above it, and only its scale beside it.
-QString gutterTextOf(const TimeRow& row) { return row.isChart ? QString() : row.name; }
+QString gutterTextOf(const TimeRow& row) {
+    return row.isChart ? QString() : row.isNote || row.detail.isEmpty() ? row.name : row.name + u' ' + row.detail;
+}
 QString gutterTextOf(const TimeGroup& group) { return group.name; }
 
 template <class Named>
@@ -51,6 +53,7 @@ TimeLayout::TimeLayout(const TimeSource& source, const TimeOptions& options, Tim
       outline_(&source.outline()) {
     // A pane without the axis is laid out like the one below it that has it.
     const double withAxis = size.height() + (options.showsLegend || options.showsAxis ? 0 : QFontMetrics(base).height() + 9);
+    isFigure = options.isFigure;
     isRoomy = withAxis >= (options.isFigure ? 200 : 280) && size.width() >= (options.isFigure ? 300 : 520);
     boldFont = isRoomy ? font : smallFont;
     boldFont.setBold(true);
@@ -72,7 +75,7 @@ TimeLayout::TimeLayout(const TimeSource& source, const TimeOptions& options, Tim
     if (hasLegend) {
         if (!options.isFigure && isRoomy)
             minimap = QRectF(scale.right - kMinimapWidth, bottom - lineHeight - 7, kMinimapWidth, lineHeight + 2);
-        bottom -= placeLegend(legendEntries(source, options.isFigure), scale.left, scale.right - minimap.width());
+        bottom -= placeLegend(legendEntries(source), scale.left, scale.right - minimap.width());
     }
     if (options.heldAxis > 0 && !options.isFigure) {
         bottom = options.heldAxis + axisHeight;
@@ -99,7 +102,7 @@ double TimeLayout::widestGutter(const TimeOutline& outline, const QFont& base, d
     return std::max(gutterFor(outline.rows, base, width), gutterFor(outline.groups, base, width));
 }
 
-std::vector<TimeLegendEntry> TimeLayout::legendEntries(const TimeSource& source, bool isFigure) const {
+std::vector<TimeLegendEntry> TimeLayout::legendEntries(const TimeSource& source) const {
     std::vector<TimeLegendEntry> entries = source.legend({!isFigure, isGrouped && ranges::none_of(bands_, &TimeBand::isOpen)});
     if (isGrouped) entries.insert(entries.begin(), TimeLegendEntry{outline_->groupedText});
     return entries;

@@ -50,7 +50,7 @@ public:
     // The width that the names of rows and groups need, whether the rows are grouped or not.
     [[nodiscard]] static double widestGutter(const TimeOutline& outline, const QFont& base, double width);
 
-    [[nodiscard]] std::vector<TimeLegendEntry> legendEntries(const TimeSource& source, bool isFigure) const;
+    [[nodiscard]] std::vector<TimeLegendEntry> legendEntries(const TimeSource& source) const;
     // Places the legend at the bottom and returns its height.
     double placeLegend(const std::vector<TimeLegendEntry>& entries, double left, double right);
 
@@ -71,6 +71,7 @@ public:
     double lineHeight = 0;
     double usualTime = 0;  // see TimeOptions
     bool isRoomy = false;  // large enough for legend, minimap and callouts
+    bool isFigure = false;
     bool isGrouped = false, hasThin = false;
     QRectF plot, axis, minimap;  // the last two may be empty
     TimeScale scale;

@@ -103,7 +103,8 @@ void TimePainter::paintPlates() {
                 paintCurve(placed.origin, layout_.boxOf(target));
     paintRepeats(scene_.repeats);
     paintNames();
-    if (outline_.claim) paintClaim(*outline_.claim);
+    // The cause belongs to the headline, which a figure lacks.
+    if (outline_.claim && !(isFigure_ && outline_.claim->isCause)) paintClaim(*outline_.claim);
     for (const TimeScene::PlacedCallout& placed : scene_.callouts) paintCallout(placed);
 }
 
@@ -168,6 +169,12 @@ void TimePainter::paintGutter() {
         const QFont& font = isDown ? layout_.boldFont : !isTall || row.isNote ? layout_.smallFont : usual;
         const QString name = isDown ? colors_.down.glyph + QLatin1Char(' ') + row.name : row.name;
         const QColor& ink = isDown ? failureInk() : row.isNote || row.lanes == 0 ? colors_.mutedText : colors_.text;
+        if (const double wide = QFontMetricsF(layout_.smallFont).horizontalAdvance(row.detail) + 6;
+            !row.isNote && !row.detail.isEmpty() && wide + QFontMetricsF(font).horizontalAdvance(name) <= box.width()) {
+            paintText(box, name, ink, font, Qt::AlignLeft);
+            paintText(box, row.detail, colors_.mutedText, layout_.smallFont, Qt::AlignRight);
+            continue;
+        }
         // The gutter grows with the names up to a third of the picture; only names longer than that are shortened.
         const QFont& fitting = QFontMetricsF(font).horizontalAdvance(name) <= box.width() ? font : layout_.smallFont;
         paintText(box, QFontMetricsF(fitting).elidedText(name, Qt::ElideMiddle, box.width()), ink, fitting, Qt::AlignRight);
@@ -288,15 +295,27 @@ void TimePainter::paintClaim(const TimeClaim& claim) {
         boxes.back() |= box;
     }
     if (boxes.empty()) return;
-    painter_.setPen(QPen(colors_.accent, 1.5, Qt::DashLine));
-    painter_.setBrush(withOpacity(colors_.accent, 0.2));
+    const QColor& ink = claim.isCause ? colors_.warning : colors_.accent;
+    painter_.setPen(claim.isCause ? QPen(ink, 2) : QPen(ink, 1.5, Qt::DashLine));
+    painter_.setBrush(withOpacity(ink, claim.isCause ? 0.12 : 0.2));
     for (const QRectF& box : boxes) painter_.drawRect(box);
+    if (claim.text.isEmpty()) return;
     const QFontMetricsF metrics(layout_.boldFont);
     const QString text = metrics.elidedText(claim.text, Qt::ElideLeft, layout_.plot.width() - 20);
     QRectF plate(0, 0, std::ceil(metrics.horizontalAdvance(text)) + 14, layout_.lineHeight + 4);
     plate.moveTo(std::max(layout_.plot.left(), std::min(left, layout_.plot.right() - plate.width())),
                  std::max(0.0, boxes.front().top() - plate.height()));
-    paintPlate(plate, text, colors_.accent);
+    if (!claim.isCause) return paintPlate(plate, text, ink);
+    // The words of a cause repeat the headline, so they cover no bar.
+    const QRectF& box = boxes.front();
+    const QRectF inside(box.center().x() - plate.width() / 2, box.top(), plate.width(), box.height());
+    const double aside = (box.width() + plate.width()) / 2;
+    for (const QRectF& place : {inside, inside.translated(aside, 0), inside.translated(-aside, 0)}) {
+        const auto isCovered = [&](const TimeScene::PlacedBar& bar) { return bar.box.intersects(place.adjusted(2, 2, -2, -2)); };
+        if (place.left() >= layout_.plot.left() && place.right() <= layout_.plot.right() && place.height() >= metrics.ascent() &&
+            ranges::none_of(scene_.bars, isCovered))
+            return paintText(place, text, ink, layout_.boldFont);
+    }
 }
 
 // Paints an arrow to the left edge of a bar, from the callout's right edge if there is room, else from its top or bottom.

@@ -147,6 +147,7 @@ void TimeScene::placeArrows() {
         if (!band.isGroup && !source.outline().rows[band.index].isHead) rows.push_back(band.index);
     std::vector<PlacedTimeArrow> placed;
     isCrowded = !source.arrows(layout.scale, rows, most, found) || !source.placeArrows(layout, most, placed);
+    if (layout.isFigure) std::erase_if(found, [](const TimeArrow& arrow) { return arrow.isOfSelection; });
     if (isCrowded) return;
     const auto pointOf = [&](std::uint32_t row, Time time) {
         return QPointF(layout.scale.x(time), layout.laneBox({row}, layout.laneCount(row, TimeTrack::main)).center().y());

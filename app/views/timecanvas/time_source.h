@@ -28,7 +28,7 @@ struct TimeRow {
     std::uint32_t thinLanes = 0;  // the baseline's lanes, drawn above
     bool isNote = false;          // one line high, in no group
     bool isCurve = false;         // a note row that shows TimeSource::curve, and is higher
-    QString detail{};             // the scale of a curve, shown beneath its name
+    QString detail{};             // the scale of a curve, or what sets a node apart
     bool isHead = false;          // a note row that stands above all others
     bool isChart = false;         // it shows TimeSource::chart, beneath its name
 };
@@ -130,7 +130,8 @@ struct TimeArrow {
     std::uint8_t look = 0;
     bool lost = false;  // the message never arrived
     Selection thing{};
-    bool isDuplicate = false;  // another copy of the message has ended before
+    bool isDuplicate = false;    // another copy of the message has ended before
+    bool isOfSelection = false;  // figures leave it out
 };
 
 struct PlacedTimeArrow {
@@ -151,11 +152,12 @@ struct TimeRegion {
     QString text{};
 };
 
-// Rows that are kept free for a stretch of time; drawn over their bars.
+// Rows that are kept free for a stretch of time, or that show why a run loses; drawn over their bars.
 struct TimeClaim {
     std::vector<std::uint32_t> rows{};  // ascending
     Time begin{}, end{};
     QString text{};
+    bool isCause = false;
     friend bool operator==(const TimeClaim&, const TimeClaim&) = default;
 };
 

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string_view>
 
 #include "app/text/text.h"
+#include "core/model/platform/slow_links.h"
 
 namespace loom {
 
@@ -32,6 +34,24 @@ std::vector<NamedNodes> racksOf(const Platform& platform) {
 }
 
 QString nodeCountText(std::size_t nodes) { return NodeRows::tr("%Ln node(s)", nullptr, static_cast<int>(nodes)); }
+
+// By node: its speed where speeds differ, and whether its link is slow. The rows of a large cluster have no room for that.
+QStringList traitsOfNodes(const Platform& platform) {
+    constexpr std::size_t kMostNodes = 64;
+    if (platform.nodeCount() > kMostNodes) return {};
+    std::set<double> speeds;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n)
+        if (platform.computes(NodeId(n)) && !platform.node(NodeId(n)).person) speeds.insert(platform.node(NodeId(n)).speed);
+    QStringList traits;
+    for (std::size_t n = 0; const double slowLink : slowLinksOfNodes(platform)) {
+        const NodeInfo& node = platform.node(NodeId(n++));
+        QStringList own;
+        if (slowLink > 0) own << NodeRows::tr("slow link");
+        if (speeds.size() > 1 && !node.person) own << quantityText(node.speed, Dimension::speed);
+        traits << own.join(QStringLiteral(" · "));
+    }
+    return traits;
+}
 
 void indexSide(NodeRows::Side& side, const Platform& platform, const TimeOutline& outline) {
     side.nodeOfRow.resize(outline.rows.size());
@@ -84,12 +104,14 @@ NodeRows::NodeRows(const Platform& platform, const Platform* second, const pictu
     const auto nameOfUnit = [&](std::size_t unit) {
         return units[unit].name.empty() ? tr("no rack") : toQString(aliases.nameOf(units[unit].name));
     };
+    const QStringList traits = traitsOfNodes(platform);
     for (std::size_t first = 0; first < units.size(); first += perGroup) {
         const std::size_t last = std::min(units.size(), first + perGroup) - 1, firstRow = outline.rows.size();
         for (std::size_t unit = first; unit <= last; ++unit) {
             for (const NodeId node : units[unit].nodes) {
                 outline.rows.push_back({toQString(aliases.nameOf(platform.node(node).name)), node,
                                         static_cast<std::uint32_t>(outline.groups.size()), platform.lanes(node)});
+                outline.rows.back().detail = traits.value(node.value);
                 main.nodeOfRow.push_back(node);
             }
         }

@@ -71,6 +71,7 @@ void ScheduleCanvas::followRuns() {
     setSource(shown != nullptr ? &shown->source() : schedule_.get());
     schedule_->setRuns(shown != nullptr ? nullptr : state()->run(), state()->ghost(), state()->aliases(),
                        hasPathRow(*state()) ? state()->path() : nullptr);
+    if (runOfCause_.lock() == state()->run()) schedule_->showCause(cause_);
     for (const auto& rows : featureRows_) rows->followRuns();
     reading_.restart();
     followJob();
@@ -90,6 +91,18 @@ void ScheduleCanvas::finishRendering() {
 void ScheduleCanvas::setReasons(TaskReasonsPtr reasons) {
     reasons_ = std::move(reasons);
     followJob();
+}
+
+void ScheduleCanvas::setCause(const GapCause& cause) {
+    if (cause.kind == GapCause::Kind::none && cause_.kind == cause.kind) return;
+    cause_ = cause;
+    runOfCause_ = state()->run();
+    followRuns();
+}
+
+void ScheduleCanvas::showGraph() {
+    schedule_->showGraph();
+    followRuns();
 }
 
 void ScheduleCanvas::followJob() {

@@ -7,6 +7,7 @@
 #include "app/state/catch_up.h"
 #include "app/views/timecanvas/time_canvas.h"
 #include "core/base/function.h"
+#include "core/results/causes/cause.h"
 #include "core/results/trace/explain/task_reasons.h"
 
 namespace loom {
@@ -26,6 +27,10 @@ public:
     [[nodiscard]] const GanttModel* model() const;  // null without a run, and while it shows a feature's rows
     // Of the selected task; null while they are not known.
     void setReasons(TaskReasonsPtr reasons);
+    // Marks why the run on show is worse than another, until the run changes.
+    void setCause(const GapCause& cause);
+    // See ScheduleSource::showGraph().
+    void showGraph();
     using TimeCanvas::position;
     // The node must have cores.
     [[nodiscard]] QPointF position(NodeId node, std::uint32_t lane, Time time) const;
@@ -73,6 +78,8 @@ private:
 
     std::unique_ptr<ScheduleSource> schedule_;
     TaskReasonsPtr reasons_;
+    GapCause cause_;
+    std::weak_ptr<const Run> runOfCause_;
     CatchUp reading_;
     std::vector<std::unique_ptr<TimelineRows>> featureRows_;
     TaskId dragged_;

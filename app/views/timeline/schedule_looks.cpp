@@ -47,6 +47,7 @@ std::vector<BarLook> ScheduleLooks::all(const StageBand* stages, const QueueRows
     for (std::uint8_t group = 0; group <= kOtherGroup; ++group) {
         const QColor color = colorBy() == ColorBy::wait ? waitColor(group) : groupColor(group);
         looks[std::size_t{kGroupLooks} + group] = {color, {}, BarShape::box, {}, pale(color, jobs != nullptr ? 150 : 80)};
+        looks[std::size_t{kPaleGroupLooks} + group] = {paleColor(color)};
         looks[std::size_t{kAdditionGroupLooks} + group] = {groupColor(group), {}, BarShape::triangle};
     }
     if (jobs != nullptr)

@@ -17,7 +17,8 @@ struct ScheduleLooks {
     static constexpr std::uint8_t kLostMessageLook = kSchedulerDownLook + 1;  // the id indexes the lost messages
     static constexpr std::uint8_t kAdditionLook = kLostMessageLook + 1;       // the id indexes the additions
     static constexpr std::uint8_t kGroupLooks = kAdditionLook + 1, kAdditionGroupLooks = kGroupLooks + kOtherGroup + 1;
-    static constexpr std::uint8_t kWrongLook = kAdditionGroupLooks + kOtherGroup + 1;
+    static constexpr std::uint8_t kPaleGroupLooks = kAdditionGroupLooks + kOtherGroup + 1,
+                                  kWrongLook = kPaleGroupLooks + kOtherGroup + 1;
     static constexpr std::uint8_t kPathWaitLooks = kWrongLook + 1;                    // of PathRow
     static constexpr std::uint8_t kPhaseLooks = kPathWaitLooks + 3;                   // by AttemptPhase
     static constexpr std::uint8_t kStageLooks = kPhaseLooks + kAttemptPhases;         // of StageBand

@@ -27,6 +27,9 @@ void ScheduleSource::setRuns(const RunPtr& run, const RunPtr& baseline, const pi
     stages_.reset();
     troubles_.reset();
     runs_.setRuns(run, baseline, aliases, outline_);
+    cause_.reset();
+    isOnPath_.assign(run && path && showsGraph_ ? run->scenario->graph->taskCount() : 0, false);
+    for (std::size_t i = 0; !isOnPath_.empty() && i < path->chain.size(); ++i) isOnPath_[path->chain[i].task.index()] = true;
     if (!run) return;
     outline_.clock = run->scenario->begins();
     notes_ = std::make_unique<NoteRows>(*runs_.main(), outline_);
@@ -54,7 +57,11 @@ void ScheduleSource::bars(std::uint32_t row, const TimeScale& range, Time shorte
     if (isStageRow(row)) return stages_->bars(row, range, out);
     if (troubles_->isOwnRow(row)) return troubles_->bars(row, range, out);
     if (outline_.rows[row].isNote) return notes_->bars(row, range, out);
+    const std::size_t first = out.size();
     bars_.bars(row, range, shortest, out);
+    for (TimeBar& bar : std::span(out).subspan(colorBy() == ColorBy::node && !isOnPath_.empty() ? first : out.size()))
+        if (bar.look >= kGroupLooks && bar.look < kAdditionGroupLooks && !isOnPath_[model()->bars()[bar.id].task.index()])
+            bar.look += kPaleGroupLooks - kGroupLooks;
     troubles_->bars(row, range, out);
 }
 
@@ -74,7 +81,9 @@ bool ScheduleSource::update(std::size_t records) {
     return isBehind;
 }
 
-std::vector<ArrowLook> ScheduleSource::arrowLooks() const { return {{Theme::instance().colors().text, 1.2}}; }
+std::vector<ArrowLook> ScheduleSource::arrowLooks() const {
+    return {{Theme::instance().colors().text, 1.2}, {Theme::instance().colors().accent, 2}};
+}
 
 std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
     if (!runs_.main()) return {};
@@ -111,6 +120,7 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
             entries.insert(entries.end(),
                            {{stateName(TaskState::running), {computes.active}}, {tr("still to come"), {computes.future}}});
     }
+    if (colorBy() == ColorBy::node && !isOnPath_.empty()) entries.push_back({tr("pale: not on the critical path")});
     addPhaseLegend(entries);
     for (const SlotUse use : {SlotUse::held, SlotUse::lost, SlotUse::repeated, SlotUse::stopped, SlotUse::work}) {
         if (use == SlotUse::repeated && colorBy() != ColorBy::state) continue;
@@ -171,6 +181,7 @@ bool ScheduleSource::arrows(const TimeScale& range, std::span<const std::uint32_
     const auto beginOf = [&](std::uint32_t bar) { return model()->bars()[bar].begin; };
     const std::span<const std::uint32_t> copies(ranges::lower_bound(runs_.main()->copies(), range.begin, {}, beginOf),
                                                 ranges::upper_bound(runs_.main()->copies(), range.end, {}, beginOf));
+    if (selected_.valid() && selected_.index() < model()->run()->scenario->graph->taskCount()) addDependencies(out);
     if (copies.size() > most / 10) return true;
     for (const std::uint32_t index : copies) {
         const Bar& copy = model()->bars()[index];
@@ -180,6 +191,51 @@ bool ScheduleSource::arrows(const TimeScale& range, std::span<const std::uint32_
             out.push_back({rowOf(first->node), rowOf(copy.node), copy.begin, copy.begin, 0, false, copy.task});
     }
     return true;
+}
+
+void ScheduleSource::addDependencies(std::vector<TimeArrow>& out) const {
+    constexpr std::size_t kMostOfTask = 50;
+    const auto add = [&](TaskId before, TaskId after) {
+        const auto isResult = [](const Bar& bar) { return isAttempt(bar) && bar.kind == BarKind::compute; };
+        const Bar* to = model()->findBarOf(after, isResult);
+        const Bar* from =
+            model()->findBarOf(before, [&](const Bar& bar) { return to != nullptr && isResult(bar) && bar.end <= to->begin; });
+        if (from != nullptr && rowOf(from->node) != NodeRows::kNoRow && rowOf(to->node) != NodeRows::kNoRow)
+            out.push_back({.from = rowOf(from->node),
+                           .to = rowOf(to->node),
+                           .begin = from->end,
+                           .end = to->begin,
+                           .look = 1,
+                           .isOfSelection = true});
+    };
+    const TaskGraph& graph = *model()->run()->scenario->graph;
+    for (std::size_t i = 0; i < std::min(kMostOfTask, graph.predecessors(selected_).size()); ++i)
+        add(graph.predecessors(selected_)[i], selected_);
+    for (std::size_t i = 0; i < std::min(kMostOfTask, graph.successors(selected_).size()); ++i)
+        add(selected_, graph.successors(selected_)[i]);
+}
+
+// Lost work and outages have labels of their own.
+void ScheduleSource::showCause(const GapCause& cause) {
+    using enum GapCause::Kind;
+    cause_.reset();
+    if (runs_.main() != nullptr && cause.end > cause.begin) {
+        const QString length = briefSeconds((cause.end - cause.begin).seconds());
+        const QString task = cause.task.valid() ? runs_.main()->labelsOf(cause.task).value(0) : QString();
+        const QString text = cause.kind == idleNode                                ? tr("idle for %1").arg(length)
+                             : cause.kind == slowNode || cause.kind == longerTasks ? tr("%1 is slower here").arg(task)
+                             : cause.kind == slowLink                              ? tr("%1 waits for data").arg(task)
+                             : cause.kind == serial                                ? tr("one task after the other")
+                             : cause.kind == passedOver || cause.kind == blocked   ? tr("%1 waits").arg(task)
+                             : cause.kind == lostWork || cause.kind == downNode    ? QString()
+                                                                                   : tr("%1 starts late").arg(task);
+        cause_ = {{}, cause.begin, cause.end, text, true};
+        for (std::uint32_t row = 0; row < outline_.rows.size(); ++row)
+            if (const NodeId node = runs_.nodeOf(row, TimeTrack::main);
+                node.valid() && (node == cause.node || !cause.node.valid()))
+                cause_->rows.push_back(row);
+    }
+    if (!outline_.claim || outline_.claim->isCause) outline_.claim = cause_;
 }
 
 void ScheduleSource::addRepeat(const Redo& redo, std::vector<TimeRepeat>& out) const {
@@ -222,10 +278,11 @@ void ScheduleSource::remakeStagesAndTroubles() {
 }
 
 bool ScheduleSource::showJob(TaskId job, const TaskReasons* reasons, Time now) {
-    if (!jobs_) return false;
+    if (!jobs_) return showsGraph_ && std::exchange(selected_, job) != job;
     const bool isOther = job != jobs_->selected();
     if (isOther) jobs_->select(job);
-    const std::optional<TimeClaim> claim = reasons != nullptr ? jobs_->claim(*reasons, now, runs_.nodes().main) : std::nullopt;
+    std::optional<TimeClaim> claim = reasons != nullptr ? jobs_->claim(*reasons, now, runs_.nodes().main) : std::nullopt;
+    if (!claim) claim = cause_;
     return std::exchange(outline_.claim, claim) != claim || isOther;
 }
 

@@ -6,6 +6,7 @@
 #include "app/views/timeline/path_row.h"
 #include "app/views/timeline/schedule_bars.h"
 #include "app/views/timeline/schedule_text.h"
+#include "core/results/causes/cause.h"
 
 namespace loom {
 
@@ -24,6 +25,11 @@ public:
     void readAhead(const RunPtr& next, std::size_t records) { runs_.readAhead(next, records); }
     // Shows the history of `job` and the reservation that held it. `reasons` may be null. Returns whether the picture changes.
     bool showJob(TaskId job, const TaskReasons* reasons, Time now);
+    // Marks the stretch that explains why the run is worse than another.
+    void showCause(const GapCause& cause);
+    // Shows the dependencies of the selected task, and makes all tasks but those of the critical path pale where they have the
+    // colours of their nodes.
+    void showGraph() { showsGraph_ = true; }
     // Folds or unfolds the band of stages; false where there is nothing to fold.
     bool toggleStages();
     [[nodiscard]] const StageBand* stages() const { return stages_.get(); }  // null without a system
@@ -73,6 +79,7 @@ private:
     [[nodiscard]] bool isStageRow(std::uint32_t row) const { return stages_ && stages_->has(row); }
     [[nodiscard]] bool isJobRow(std::uint32_t row) const { return jobs_ && jobs_->has(row); }
     void addPhaseLegend(std::vector<TimeLegendEntry>& entries) const;
+    void addDependencies(std::vector<TimeArrow>& out) const;
     void addRepeat(const Redo& redo, std::vector<TimeRepeat>& out) const;
 
     RunPair runs_;
@@ -84,7 +91,10 @@ private:
     std::unique_ptr<QueueRows> jobs_;  // null unless the run is of jobs
     std::size_t plainRows_ = 0;        // the number of rows before those of stages and troubles
     std::unique_ptr<StageBand> stages_;
-    bool stagesAreOpen_ = false;
+    bool stagesAreOpen_ = false, showsGraph_ = false;
+    std::vector<bool> isOnPath_;  // by task; empty unless the graph is shown with a path
+    TaskId selected_;
+    std::optional<TimeClaim> cause_;
     std::unique_ptr<TroubleRows> troubles_;
 };
 

@@ -10,9 +10,9 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
-#include "core/features/studies/task_schedule.h"
 #include "core/model/graph/job_cores.h"
 #include "core/results/bill/bill_report.h"
+#include "core/results/causes/task_schedule.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/results/trace/metrics/bounds.h"
 
@@ -65,12 +65,6 @@ private:
     std::map<std::string, Entry> entries_;
     std::map<std::string_view, int> sidesOfKind_;  // 1: only the worse run has it, 2: only the better one, 3: both
 };
-
-// A name that is only a number, as in Pegasus's DAX files, follows its kind.
-std::string labelOfTask(std::string_view name, std::string_view kind) {
-    const bool isNumber = name.find_first_not_of("0123456789", name.starts_with("ID") ? 2 : 0) == std::string_view::npos;
-    return isNumber ? shortStepName(kind) + " " + std::string(name) : shortStepName(name);
-}
 
 std::string_view kindOfTaskIn(const Run& run, TaskId task) {
     return run.scenario->graph->kindName(run.scenario->graph->kind(task));
@@ -314,6 +308,7 @@ RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric
     if (const Result<MeasureValue> value = RunMeasures(better).value(gap.metric.name)) gap.metric.typical = value->value;
     gap.parts = ledger.parts();
     for (const GapPart& part : gap.parts) gap.total += part.amount;
+    gap.cause = causeOfGap(worse, better, metric);
     return gap;
 }
 
@@ -330,6 +325,14 @@ Message gapSentence(const RunGap& gap, const std::string& nameOfWorse) {
     return Message("%1 loses %2 %select{on the critical path|on the average core|in %4}3: %5.",
                    {nameOfWorse, gap.metric.text(gap.total), static_cast<int>(gap.kind), gap.metric.title,
                     joinMessages(named, Text("%1; %2"))});
+}
+
+Message reasonSentence(const RunGap& gap, const std::string& nameOfWorse) {
+    if (!gap.cause.clause.empty()) return Message("Under %1, %2.", {nameOfWorse, gap.cause.clause});
+    if (!(gap.total > 1e-9)) return {};
+    const GapPart& largest =
+        *std::ranges::max_element(gap.parts, {}, [](const GapPart& part) { return part.name.is(kAllElse) ? 0 : part.amount; });
+    return Message("The largest loss of %1 is this: %2 (%3).", {nameOfWorse, largest.name, gap.signedText(largest.amount)});
 }
 
 ExplainedWait explainWait(const Run& run, TaskId task, const TaskReasons& reasons) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/features/studies/rank_metric.h"
+#include "core/results/causes/cause.h"
 #include "core/results/trace/explain/task_reasons.h"
 
 namespace loom {
@@ -25,6 +26,7 @@ struct RunGap {
     RankMetric metric{};           // what is split; for a percentile, the mean of its quantity
     double total = 0;              // the worse run's value minus the better one's
     std::vector<GapPart> parts{};  // the largest first, and then the rest as one; empty if the metric has no parts
+    GapCause cause{};
 
     [[nodiscard]] std::string signedText(double amount) const { return (amount < 0 ? "−" : "+") + metric.text(std::abs(amount)); }
 };
@@ -35,6 +37,8 @@ bool mayHaveParts(const Scenario& scenario, const std::string& metric);
 RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric, bool bySteps = false);
 // Names the largest parts; empty if the runs are equal.
 Message gapSentence(const RunGap& gap, const std::string& nameOfWorse);
+// Names the cause, or else the part that loses most; empty if the runs are equal.
+Message reasonSentence(const RunGap& gap, const std::string& nameOfWorse);
 
 struct ExplainedWait {
     Time since;  // when the task became ready

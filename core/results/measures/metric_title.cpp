@@ -19,9 +19,11 @@ Message metricTitle(const std::string& name) {
         return *measure->title.english != 0 ? Message(measure->title) : titleOfKey(measure->name, "metric");
     const std::optional<TaskStatistic> statistic = parseTaskStatistic(name);
     if (!statistic) return Message::verbatim(name);
-    return Message("%select{mean|p%2}1 %select{wait|response time|slowdown|bounded slowdown}3",
-                   {statistic->share.has_value(), formatNumber(100 * statistic->share.value_or(0), 6),
-                    static_cast<int>(statistic->quantity)});
+    return Message("%select{mean|p%2|maximum}1 %select{wait|response time|slowdown|bounded slowdown}3",
+                   {statistic->share == 1 ? 2
+                    : statistic->share    ? 1
+                                          : 0,
+                    formatNumber(100 * statistic->share.value_or(0), 6), static_cast<int>(statistic->quantity)});
 }
 
 }  // namespace loom

@@ -42,6 +42,7 @@ std::vector<StepTotal> timesBySteps(const TaskGraph& graph, std::span<const std:
             const std::string_view name = graph.name(task), kind = graph.kindName(graph.kind(task));
             const bool isKind =
                 hasKinds && (sizeOfKind[graph.kind(task).index()] > 1 || name.ends_with(kind) ||
+                             name.find_first_not_of("0123456789") == std::string_view::npos ||
                              name.starts_with(std::string(kind) + (kind.size() < kShortestTellingKind ? " (" : "")));
             place = steps.size();
             steps.push_back({std::string(isKind ? kind : name)});
@@ -84,6 +85,13 @@ std::string familiarStepName(std::string_view name) {
     const std::size_t hash = name.rfind('.');
     if (name.starts_with("test.") && hash + kDigitsOfHash + 1 == name.size() && name.find_last_not_of("0123456789abcdef") == hash)
         return std::string(name.substr(0, hash));
+    // The records of Pegasus's Epigenomics have PROGRAM_PROGRAM_INPUT_IDNUMBER, and the input may end with the number of a chunk.
+    const std::size_t id = name.rfind("_ID0");
+    if (const std::string program(name.substr(0, name.find('_')));
+        id != std::string_view::npos && name.starts_with(program + "_" + program + "_")) {
+        const std::size_t chunk = name.find_last_not_of("0123456789", id - 1);
+        return name[chunk] == '_' ? program + " " + std::string(name.substr(chunk + 1, id - chunk - 1)) : program;
+    }
     const std::string_view rule = name.substr(0, name.find("__"));
     const std::size_t begin = name.find_first_not_of('_', rule.size());
     if (begin == std::string_view::npos || !(rule.ends_with("_COMPILER") || rule.ends_with("_LINKER"))) return std::string(name);

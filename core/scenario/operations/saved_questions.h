@@ -9,12 +9,25 @@
 
 namespace loom {
 
+// A static plan that a user has made by dragging tasks in the schedule of a scheduler.
+struct ManualSchedule {
+    struct Entry {
+        std::string task, node;
+        bool isMoved = false;
+        bool operator==(const Entry&) const = default;
+    };
+    std::string scheduler;
+    std::vector<Entry> tasks;  // in the order of the plan
+    bool operator==(const ManualSchedule&) const = default;
+};
+
 // The key "comparison", in ScenarioFile::of(). What is empty follows from the work.
 struct ComparisonChoices {
     enum class Axis : std::uint8_t { nodes, bandwidth, load };
     std::string rankBy;
     std::vector<std::string> schedulers;  // a system has "system " before its name
     Axis against = Axis::nodes;           // of the window's curves
+    ManualSchedule manual = {};
     bool operator==(const ComparisonChoices&) const = default;
 };
 

@@ -316,21 +316,34 @@ Message rangeText(const RunAnalysis& analysis, const WorkerPoint& point) {
     return {Text("%1 to %2", "range of times"), {sharesUnit ? low.substr(0, low.find(' ')) : low, high}};
 }
 
-Message secondSentenceOf(const RunAnalysis& analysis) {
+// The headline of a run that its critical path limits has named the largest step already.
+static bool namesSerialStretch(const RunAnalysis& analysis) {
     constexpr double kNotableShare = 0.15;
+    return sumOfSteps(analysis.serial.steps) > kNotableShare * analysis.own.time &&
+           (analysis.isOfLoad() || analysis.serial.steps.front().name != analysis.pathSteps.front().name);
+}
+
+GapCause stretchOfSecondSentence(const RunAnalysis& analysis) {
+    if (!analysis.cause.clause.empty() && !analysis.run->scenario->report.replay) return analysis.cause;
+    if (!namesSerialStretch(analysis)) return {};
+    return {.kind = GapCause::Kind::serial,
+            .begin = Time::fromSeconds(analysis.serial.begin),
+            .end = Time::fromSeconds(analysis.serial.end)};
+}
+
+Message secondSentenceOf(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
     Messages all{analysis.misfit};
     if (!analysis.contention().runs.empty())
         all.insert(all.end(),
                    {scalingSentence(analysis.contention(), analysis.slowedSteps), slowedStepsSentence(analysis.slowedSteps)});
+    if (!analysis.cause.clause.empty() && !scenario.report.replay)
+        all.push_back(Message("Under %1, %2.", {schedulersText(scenario.file), analysis.cause.clause}));
     if (analysis.limit == Bottleneck::path) all.push_back(poolSentence(scenario));
     if (const RecordedStep* step = analysis.slowStep)
         all.push_back(
             Message("The step '%1' of %2 takes %3.", {step->name, shortStepName(step->task), analysis.timeText(step->seconds)}));
-    // The headline of a run that its critical path limits has named the largest step already.
-    if (const RunAnalysis::SerialStretch& serial = analysis.serial;
-        sumOfSteps(serial.steps) > kNotableShare * analysis.own.time &&
-        (analysis.isOfLoad() || serial.steps.front().name != analysis.pathSteps.front().name))
+    if (const RunAnalysis::SerialStretch& serial = analysis.serial; namesSerialStretch(analysis))
         all.push_back(
             Message("From %1 to %2, nearly all workers idle behind %3 %plural{task|tasks in a row}3, %4.",
                     {analysis.timeText(serial.begin), analysis.timeText(serial.end), serial.tasks, mainSteps(serial.steps)}));

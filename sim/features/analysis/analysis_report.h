@@ -17,6 +17,8 @@ RecordedPoint recordedPointOf(const RunAnalysis& analysis);
 Message analysisHeadline(const RunAnalysis& analysis);
 // What qualifies the headline: a replay that misses its record, tasks that slow each other, or a slow step. May be empty.
 Message secondSentenceOf(const RunAnalysis& analysis);
+// The part of the schedule that it speaks of; empty if there is none.
+GapCause stretchOfSecondSentence(const RunAnalysis& analysis);
 // "5.8 to 7.5 h".
 Message rangeText(const RunAnalysis& analysis, const WorkerPoint& point);
 // The parts of the critical path or of the load, which add up to the time.

@@ -4,7 +4,9 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/studies/tournament.h"
 #include "core/io/text/text_escape.h"
+#include "sim/features/studies/study/rivals.h"
 
 namespace loom {
 
@@ -53,7 +55,15 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
     const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {
         changes.push_back({Message(pattern, {shortStepName(step)}), {setting}, step});
     };
-    for (const std::string& name : names) addOfStep(Text("Make %1 twice as fast"), name, {"speedups.+", speedupEntry(name, 2)});
+    for (const std::string& name : names) {
+        // "left" is a task, and also the kind of "left2".
+        const TaskGraph& graph = *scenario.graph;
+        bool hasNamesakes = false;
+        for (std::size_t task = 0, count = graph.find(name) ? graph.taskCount() : 0; task < count; ++task)
+            hasNamesakes |= graph.kindName(graph.kind(TaskId(task))) == name && graph.name(TaskId(task)) != name;
+        addOfStep(hasNamesakes ? Text("Make all “%1” tasks twice as fast") : Text("Make %1 twice as fast"), name,
+                  {"speedups.+", speedupEntry(name, 2)});
+    }
     if (analysis.slowStep != nullptr)
         changes.push_back({Message("Make the step '%1' twice as fast", {analysis.slowStep->name}),
                            {{"speedups.+", speedupEntry(analysis.slowStep->name, 2)}}});
@@ -69,13 +79,20 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
     changes.push_back({Message("Start the longest %select{chains|tasks}1 first%select{ (%2)|}3",
                                {scenario.graph->edgeCount() == 0, order, scenario.file.scheduler.name == order}),
                        {{"scheduler", order}}});
+    // The tool of a recorded run has no other scheduler. These are the rivals of the page Compare.
+    constexpr std::size_t kMostTasksForAll = 300, kMostTasksForUsual = 5000;
+    const std::size_t tasks = scenario.graph->taskCount();
+    if (scenario.report.replay || !scenario.members.empty() || tasks > kMostTasksForUsual) return changes;
+    for (const Spec& rival : tasks <= kMostTasksForAll ? allRivals(scenario) : usualRivals(scenario, kUsualSchedulers))
+        if (!searchesPlans(rival) && rival.name != "random" && rival.name != order)
+            changes.push_back({Message(kUseScheduler, {rival.text()}), {{"scheduler", rival.text()}}});
     return changes;
 }
 
 }  // namespace
 
 Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
-    constexpr double kLeastGain = 0.005;
+    constexpr double kLeastGain = 0.005, kNotableGain = 0.15;
     constexpr std::size_t kShownChanges = 3;
     std::vector<Improvement> changes = possibleChanges(analysis);
     std::vector<AnalysisVariants::Variant> all;
@@ -90,6 +107,13 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
             analysis.changes.push_back(std::move(changes[i]));
         }
     stableSort(analysis.changes, [](const Improvement& a, const Improvement& b) { return a.time < b.time; });
+    const auto isOfScheduler = [](const Improvement& change) { return change.settings.front().path == "scheduler"; };
+    if (const auto best = ranges::find_if(analysis.changes, isOfScheduler); best != analysis.changes.end()) {
+        if (const RunPtr better =
+                best->time < (1 - kNotableGain) * analysis.own.time ? variants.recordedRun(best->settings) : nullptr)
+            analysis.cause = causeOfGap(*analysis.run, *better, "makespan");
+        analysis.changes.erase(std::remove_if(best + 1, analysis.changes.end(), isOfScheduler), analysis.changes.end());
+    }
     analysis.changes.resize(std::min(analysis.changes.size(), kShownChanges));
     return Done{};
 }

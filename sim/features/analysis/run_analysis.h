@@ -9,6 +9,7 @@
 
 #include "core/base/progress.h"
 #include "core/base/units.h"
+#include "core/results/causes/cause.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/scenario/variation.h"
 #include "sim/features/analysis/run_comparison.h"
@@ -48,6 +49,7 @@ struct Improvement {
     double time = 0;
     bool isBestCase = false;
 };
+inline constexpr Text kUseScheduler("Use the scheduler %1");
 
 enum class Bottleneck : std::uint8_t { path, load, data, outside, arrivals };
 
@@ -82,6 +84,7 @@ struct RunAnalysis {
     std::optional<RunComparison> comparison = {};  // of several runs on the same workers
     Message misfit = {};                           // see misfitOfRecords()
     std::vector<SlowedStep> slowedSteps = {};      // of several runs on different workers
+    GapCause cause = {};                           // against the best other scheduler, if that is much faster
     SerialStretch serial = {};
     const RecordedStep* slowStep = nullptr;  // of the run's scenario; it takes much of a task on the critical path
 

@@ -17,9 +17,22 @@ std::optional<AnalysisVariants::Outcome> AnalysisVariants::outcomeOf(const RunMe
     return outcome;
 }
 
+Result<ScenarioPtr> AnalysisVariants::resolve(const std::vector<Setting>& settings) const {
+    Result<ScenarioFile> file = variation_.with(settings);
+    return file ? resolveScenario(std::move(*file), &base_, imports_) : file.error();
+}
+
+RunPtr AnalysisVariants::recordedRun(const std::vector<Setting>& settings) const {
+    const Result<ScenarioPtr> scenario = resolve(settings);
+    RunControl control;
+    control.progress.isPartOf(progress_);
+    const Result<MeasuredRun> run =
+        scenario ? simulateMeasured(*scenario, control, RecordDetail::full, Baseline::skipped) : scenario.error();
+    return run && run->run->complete() ? run->run : nullptr;
+}
+
 std::optional<AnalysisVariants::Outcome> AnalysisVariants::simulateOne(const Variant& variant) const {
-    Result<ScenarioFile> file = variation_.with(variant.settings);
-    Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), &base_, imports_) : file.error();
+    Result<ScenarioPtr> scenario = resolve(variant.settings);
     if (!scenario) return std::nullopt;
     // An imported task that is too wide would run on fewer cores in the same time.
     if (ranges::any_of((*scenario)->warnings, tellsOfMissingCores) && ranges::none_of(base_.warnings, tellsOfMissingCores))

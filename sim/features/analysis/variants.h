@@ -31,8 +31,11 @@ public:
     [[nodiscard]] std::optional<Outcome> outcomeOf(const RunMeasures& measures) const;
     // A variant has no outcome if it cannot be built, is too small for a task, or does not finish.
     [[nodiscard]] Result<std::vector<std::optional<Outcome>>> simulate(const std::vector<Variant>& variants) const;
+    // The complete run with all its records; null if there is none.
+    [[nodiscard]] RunPtr recordedRun(const std::vector<Setting>& settings) const;
 
 private:
+    [[nodiscard]] Result<ScenarioPtr> resolve(const std::vector<Setting>& settings) const;
     [[nodiscard]] std::optional<Outcome> simulateOne(const Variant& variant) const;
 
     const Scenario& base_;

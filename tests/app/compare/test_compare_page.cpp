@@ -100,7 +100,7 @@ private slots:
 
     void itOpensWithTheWinnerAndTheReason() {
         QCOMPARE(said().text, "heft ends after 11 s, and no scheduler can be faster. fifo needs 2 s more.");
-        QCOMPARE(said().detail, "fifo loses 2 s on the critical path: long waits for a core (+2 s).");
+        QCOMPARE(said().detail, "Under fifo, long starts at 2 s instead of 0 s, behind other tasks, and runs alone.");
         QCOMPARE(rowsOf("compareRanking").front(), "heft, 11 s");
         click("compareShowAll");
         QVERIFY(rowsOf("compareRanking").contains("genetic, 11 s"));
@@ -136,6 +136,7 @@ private slots:
     }
 
     void aPartLeadsToItsDecision() {
+        child<QAction>("compareWhy")->trigger();
         QVERIFY(clickRow("compareGap", "long waits for a core, +2 s"));
         QVERIFY2(said().detail.contains("Meanwhile n0 runs s1. The rule: "), qPrintable(said().detail));
         for (const auto& side : comparison().sides()) QCOMPARE(side->view.selection().task(), TaskId(2));
@@ -146,6 +147,7 @@ private slots:
         studio().script().start(ScriptFile::templateText("fifo") + "function explain() return {rule = 'the oldest first'} end",
                                 "my.lua");
         window_->showView("script");
+        child<QAction>("compareWhy")->trigger();
         QVERIFY(settle() && clickRow("compareGap", "long waits for a core, +2 s"));
         QVERIFY2(said().text.contains("my.lua") && said().detail.contains("the oldest first"), qPrintable(said().detail));
     }
@@ -230,9 +232,17 @@ private slots:
         QTest::mouseRelease(canvas, Qt::LeftButton, {}, to);
         QTRY_VERIFY(rowsOf("compareRanking").contains("fifo, changed by hand, 11 s"));
         QVERIFY(rowsOf("compareRanking").contains("fifo, 13 s"));
-        studio().nextSeed();
-        QVERIFY(waitForRun() && settle());
+        QVERIFY(settle());
+        QCOMPARE(said().text, "Your move gains 2 s: 11 s, where fifo has 13 s.");
+        QString error;
+        QVERIFY(document().save(folder_->filePath("moved.json"), &error));
+        document().undoStack().undo();
+        QVERIFY(settle());
         QCOMPARE(comparison().sides().size(), std::size_t{2});
+        studio().adopt(
+            std::make_shared<const ScenarioFile>(loadScenarioFile(folder_->filePath("moved.json").toStdString()).value()), {});
+        window_->showView("compare");
+        QTRY_VERIFY(rowsOf("compareRanking").contains("fifo, changed by hand, 11 s"));
     }
 
     void theRankingIsRepeatedUnderOtherConditions() {

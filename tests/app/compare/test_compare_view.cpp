@@ -212,6 +212,7 @@ private slots:
         QVERIFY(test::waitUntil([&] { return child<QAction>("compareAdd")->text() != "Add…"; }));
         QVERIFY(child<CompareView>("compareView")->isVisible());
         QVERIFY(waitForRuns() && child<DrawnChart>("compareGap")->twinRowCount() > 0);
+        child<QAction>("compareWhy")->trigger();  // N has opened the parts in place of the other charts
         QTRY_VERIFY(child<QCheckBox>("compareCondition1")->isVisible());
         window_->parts().preferences.setDark(true);
         window_->parts().preferences.setDark(false);

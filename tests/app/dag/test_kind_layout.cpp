@@ -101,6 +101,8 @@ private slots:
         QCOMPARE(picture::ShortNames(builder.build().value()).of("shop_nightly_load_1"), "load_1");
         QCOMPARE(picture::ShortNames(*test::layeredGraph(2, 2, 1)).of("task_3"), "task_3");
         QCOMPARE(picture::ShortNames().of("ID00039", "Inspiral"), "Inspiral_ID00039");
+        QCOMPARE(picture::ShortNames().of("map_map_HEP2_MSP1_Digests_s_1_sequence_2_ID0000024"), "map 2");
+        QCOMPARE(picture::ShortNames().of("pileup_pileup_ID0000032"), "pileup");
     }
 
     void aLongNameIsShortenedAndNeverANumber() {

@@ -1,6 +1,9 @@
 // Properties every layout must have, whatever the graph.
 #include <QTest>
+#include <random>
 
+#include "app/features/editor/drawing/workflow_draft.h"
+#include "core/scenario/inline_form.h"
 #include "app/views/dag/dag_scene.h"
 #include "app/views/dag/edge_layer.h"
 #include "tests/app/support/qt_test.h"
@@ -31,6 +34,22 @@ std::shared_ptr<const TaskGraph> chain(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) builder.addTask({});
     for (std::size_t i = 1; i < count; ++i) builder.addEdge(TaskId(i - 1), TaskId(i));
     return std::make_shared<const TaskGraph>(std::move(builder.build()).value());
+}
+
+// Walks along every arrow in steps of one point.
+bool hasArrowInBox(const Diagram& diagram) {
+    for (const DiagramLine& line : diagram.lines) {
+        const QPolygonF path = diagram.path(line);
+        for (qsizetype i = 1; i < path.size(); ++i) {
+            const QLineF piece(path[i - 1], path[i]);
+            for (const DiagramBox& box : diagram.boxes) {
+                if (!box.rect.intersects(QRectF(piece.p1(), piece.p2()).normalized().adjusted(-1, -1, 1, 1))) continue;
+                for (int step = 0; step < piece.length(); ++step)
+                    if (box.rect.adjusted(1, 1, -1, -1).contains(piece.pointAt(step / piece.length()))) return true;
+            }
+        }
+    }
+    return false;
 }
 
 bool edgesGoRight(const TaskGraph& graph, const LayeredLayout& layout) {
@@ -133,6 +152,30 @@ private slots:
         progress.cancel();
         QVERIFY(layOut(*test::choleskyGraph(7), {}, &progress).cancelled);
         QVERIFY(buildScene(test::choleskyGraph(7), &progress) == nullptr);
+    }
+
+    void noEdgeCrossesABoxInWatchOrBuild() {
+        std::minstd_rand dice(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp): every run draws the same graphs
+        for (std::size_t round = 0; round < 150; ++round) {
+            GraphBuilder builder;
+            const std::size_t count = 3 + round / 3;
+            for (std::size_t task = 0; task < count; ++task) {
+                builder.addTask({});
+                for (std::size_t parent = 0; parent < task; ++parent)
+                    if (dice() % count < 2 + round % 3) builder.addEdge(TaskId(parent), TaskId(task));
+            }
+            const auto graph = std::make_shared<const TaskGraph>(std::move(builder.build()).value());
+            const QSizeF area(static_cast<double>(300 + dice() % 1500), static_cast<double>(150 + dice() % 700));
+            const Diagram watched = buildScene(graph, nullptr)->fittedTo(area)->diagram;
+            auto file = std::make_shared<ScenarioFile>();
+            file->workload = inlineWorkload(*graph);
+            const WorkflowDraft built(file, 0);
+            const Diagram kept = buildScene(graph, nullptr, {}, {}, drawnCorners(*resolveScenario(built.file).value()))->fittedTo(area)->diagram;
+            for (const Diagram* diagram : {&watched, &built.diagram, &kept}) {
+                QCOMPARE(diagram->lines.size(), graph->edgeCount());
+                QVERIFY2(!hasArrowInBox(*diagram), qPrintable(QString::number(round)));
+            }
+        }
     }
 
     void isotonicRegressionPoolsViolators() {

@@ -1,8 +1,10 @@
 // A scenario is built from nothing by mouse and keys, saved and opened again.
 #include <QtTest>
 #include <QtWidgets>
+#include <random>
 
 #include "app/features/editor/drawing/diagram_canvas.h"
+#include "app/features/studies/compare/comparison.h"
 #include "app/session/document/examples.h"
 #include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/opening_test.h"
@@ -38,6 +40,51 @@ class TestNewScenario : public test::OpeningTest {
         QVERIFY(field != nullptr && field->isVisible());
         field->selectAll();
         QTest::keyClicks(field, text + '\r');
+        settle();
+    }
+    void press(QWidget* widget, Qt::Key key) {
+        widget->setFocus();
+        QTest::keyClick(widget, key, Qt::ControlModifier);
+        settle();
+    }
+    void paste(QWidget* widget, const QString& text) {
+        const int steps = document().undoStack().index();
+        QGuiApplication::clipboard()->setText(text);
+        press(widget, Qt::Key_V);
+        QTRY_COMPARE(document().undoStack().index(), steps + 1);
+        settle();
+    }
+    QTableView* openTable(const char* key, int column) {
+        window_->showView(key);
+        settle();
+        auto* table = qobject_cast<QTableView*>(window_->page().view(key));
+        QTest::mouseClick(table->viewport(), Qt::LeftButton, {}, table->visualRect(table->model()->index(0, column)).center());
+        return table;
+    }
+    // A key or a click on one of the pages of Build, or a move in Compare. Many of them are refused or change nothing.
+    void editAtRandom(std::minstd_rand& dice) {
+        const auto any = [&](auto count) { return static_cast<int>(dice() % static_cast<unsigned>(count)); };
+        constexpr std::array kPages{"workflow", "workflow", "build", "build", "failures", "scheduler", "operation", "compare"};
+        const QString page = kPages[static_cast<std::size_t>(any(kPages.size()))];
+        window_->showView(page);
+        settle();
+        if (Comparison& comparison = studio().part<Comparison>(); page == "compare") {
+            if (const ScenarioPtr shown = studio().scenario();
+                shown && shown->graph->taskCount() > 0 && !comparison.sides().empty())
+                comparison.moveTask(0, TaskId(static_cast<std::size_t>(any(shown->graph->taskCount()))), NodeId(0), Time::zero());
+        } else if (canvas() == nullptr) {
+            QList<QCheckBox*> boxes = window_->page().findChildren<QCheckBox*>();
+            boxes.removeIf([](const QCheckBox* each) { return !each->isVisible() || !each->isEnabled(); });
+            if (!boxes.empty()) QTest::keyClick(boxes[any(boxes.size())], Qt::Key_Space);
+        } else if (canvas()->twinRowCount() > 0) {
+            QTest::mouseClick(canvas(), Qt::LeftButton, {}, box(any(canvas()->twinRowCount())).center());
+            constexpr std::array kKeys{Qt::Key_D, Qt::Key_C, Qt::Key_X, Qt::Key_V, Qt::Key_V};
+            constexpr std::array kPlainKeys{Qt::Key_Delete, Qt::Key_Down, Qt::Key_N};
+            if (any(3) > 0)
+                press(canvas(), kKeys[static_cast<std::size_t>(any(kKeys.size()))]);
+            else
+                QTest::keyClick(canvas(), kPlainKeys[static_cast<std::size_t>(any(kPlainKeys.size()))]);
+        }
         settle();
     }
     void startAnew() {
@@ -109,6 +156,59 @@ private slots:
         answers.press(QMessageBox::Cancel);
         startAnew();
         QVERIFY(answers.done() && drawn().tasks.size() == 1);
+    }
+
+    void aPasteAddsAndIsOneStepOfUndo() {
+        startAnew();
+        addTask({100, 60});
+        for (const char letter : {'l', 'o', 'a', 'd', '\r'}) QTest::keyClick(QApplication::focusWidget(), letter);
+        settle();
+        QCOMPARE(drawn().tasks.front().id, "load");
+        const ScenarioFile before = file();
+        paste(canvas(), "flowchart LR\n load --> clean -->|5 MB| sum\n");
+        QVERIFY(drawn().tasks.size() == 4 && drawn().edges.size() == 2 && drawn().positions.size() == 4);
+        QVERIFY(file().platform == before.platform && file().name == before.name);
+        const InlineWorkload pasted = drawn();
+        press(canvas(), Qt::Key_X);
+        QVERIFY(file() == before);
+        press(canvas(), Qt::Key_V);
+        QVERIFY(drawn() == pasted);
+        press(canvas(), Qt::Key_V);
+        QVERIFY(drawn().tasks.size() == 7 && drawn().edges.size() == 4);
+        for (int step = 0; step < 4; ++step) press(canvas(), Qt::Key_Z);
+        QVERIFY(file() == before);
+    }
+
+    void theTablesBehaveLikeASpreadsheet() {
+        startAnew();
+        addTask({100, 60});
+        paste(canvas(), "graph LR; a --> b --> c");
+        QTableView* tasks = openTable("tasks", 2);
+        paste(tasks, "3\r\n5\r\n2 Tflop\r\n");
+        QVERIFY(drawn().tasks[0].work == 3e9 && drawn().tasks[1].work == 5e9 && drawn().tasks[2].work == 2e12);
+        QTableView* edges = openTable("edges", 1);
+        for (const char key : {'4', '\r', '1', '2', '\r'}) {
+            QTest::keyClick(QApplication::focusWidget(), key);
+            QCoreApplication::processEvents();
+            settle();
+        }
+        QVERIFY(drawn().edges[0].bytes == 4e6 && drawn().edges[1].bytes == 12e6);
+        QGuiApplication::clipboard()->setText("1\n2\n");
+        press(edges, Qt::Key_V);
+        QCOMPARE(window_->page().sentence().detail, "The clipboard has 2 rows, and the table has 1 from this cell on.");
+    }
+
+    void undoingRandomEditsOnAllPagesRestoresTheScenario() {
+        std::minstd_rand dice(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp): every run makes the same edits
+        QGuiApplication::clipboard()->clear();
+        const ScenarioFile before = file();
+        for (int round = 0; round < 3; ++round) {
+            for (int edit = 0; edit < 25; ++edit) editAtRandom(dice);
+            QVERIFY(document().undoStack().index() >= 8 && !(file() == before));
+            while (document().undoStack().canUndo()) document().undoStack().undo();
+            settle();
+            QVERIFY(file() == before && !document().modified());
+        }
     }
 
     void drawingAClusterKeepsOwnWorkAndLeavesAnExample() {

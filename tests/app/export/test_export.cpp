@@ -92,7 +92,10 @@ private slots:
 
     void figuresAreLightUnlessAskedAndTheWindowStaysDark() {
         Theme::instance().setDark(true);
-        const QSignalSpy changes(&Theme::instance(), &Theme::changed);
+        // The theme also signals that Compare colours the tasks by node.
+        bool wasLight = false;
+        const QObject listener;
+        connect(&Theme::instance(), &Theme::changed, &listener, [&] { wasLight |= !Theme::instance().isDark(); });
         QVERIFY(openWithComparison());
         for (const QString title : {"Task graph", "Cluster", "Network", "Charts", "Compare › Schedules", "Timeline"}) {
             QVERIFY(choose(title) && write(file(title + ".svg")));
@@ -101,7 +104,7 @@ private slots:
         }
         QTest::keyClick(child<QCheckBox>("figureDark"), Qt::Key_Space);
         QVERIFY(write(file("dark.svg")) && bytesOf(file("dark.svg")).contains("#1b1e23"));
-        QVERIFY(Theme::instance().isDark() && changes.isEmpty());
+        QVERIFY(Theme::instance().isDark() && !wasLight);
     }
 
     void theCommandRepeatsTheFigureOfAnUnsavedDocument() {

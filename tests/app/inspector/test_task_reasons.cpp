@@ -161,7 +161,7 @@ private slots:
         QCOMPARE(studio_->view().run(), crashed);
         studio_->faults().removeCrash(0);
         QCOMPARE(studio_->view().run(), ghost);
-        QVERIFY(runHeadline(*studio_).detail.startsWith("Only in the baseline: n2 crashed at 20 s. The main reason is that "));
+        QVERIFY(runHeadline(*studio_).detail.startsWith("Only in the baseline: n2 crashed at 20 s. In the baseline, "));
         studio_->display().compareWith(-1);
         QCOMPARE(headline(), "A node crash: fifo finishes 40 tasks on 8 nodes in 45.5 s.");
     }

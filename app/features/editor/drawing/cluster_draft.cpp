@@ -239,7 +239,7 @@ void ClusterDraft::placeBoxes() {
         if (const std::size_t box = items[vertexNamed(position.id)].box; box != kNoBox)
             placements[box].given = QPointF(position.x, position.y);
     layOutInTiers(diagram, placements);
-    diagram.bendLines();
+    diagram.routeLines();
     if (!diagram.movable) return;
     std::vector<InlinePosition>& positions = clusterOf(file).positions;
     positions.clear();

@@ -127,7 +127,7 @@ ClusterPage::ClusterPage(Studio* studio)
     connect(canvas(), &DiagramCanvas::frameCommandRequested, this, [this](std::size_t frame, int command) {
         const ItemList& rack = canvas()->diagram().boxes[frame].items;
         if (command == 0) return place("node", {}, rack);
-        submit({tr("copy %1").arg(draft()->titleOf(rack)), rack, copying()});
+        submit({tr("duplicate %1").arg(draft()->titleOf(rack)), rack, duplicating()});
     });
 }
 
@@ -178,7 +178,7 @@ void ClusterPage::showSource() {
     std::optional<Spec> generator;
     if (spec != nullptr)
         if (const Result<Spec> plain = withoutPreset(*spec); plain && !namesStock(*plain)) generator = *plain;
-    shapes_->showSource(generator, sourceSentence(spec, std::get_if<FileReference>(&file().platform)));
+    shapes_->showSource(generator, SourcePanel::sentenceOf(spec, std::get_if<FileReference>(&file().platform)));
 }
 
 void ClusterPage::showSelection() {
@@ -229,10 +229,18 @@ void ClusterPage::connectItems(const ItemList& ends, QPointF at) {
             }});
 }
 
-DraftEdit::Change ClusterPage::copying() const {
+DraftEdit::Change ClusterPage::duplicating() const {
     return [](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
         const QRectF bounds = boundsOfBoxes(looseBoxes(now, parts));
         return copyInCluster(edited, parts.vertices, snappedToGrid(now.diagram.freePlace(bounds) - bounds.topLeft()));
+    };
+}
+
+DraftEdit::Change ClusterPage::pasting(const CopiedParts& copied) const {
+    return [copied](ScenarioFile& edited, const Draft& now, const NamedParts&) {
+        const QRectF bounds = boundsOfBoxes(looseBoxes(*copied.from, copied.parts));
+        return copyInCluster(edited, copied.parts.vertices, snappedToGrid(now.diagram.freePlace(bounds) - bounds.topLeft()),
+                             &std::get<InlinePlatform>(copied.from->file.platform));
     };
 }
 

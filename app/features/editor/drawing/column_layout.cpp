@@ -41,8 +41,6 @@ QSizeF stackColumn(Diagram& diagram, const std::vector<std::size_t>& column) {
 
 }  // namespace
 
-QSizeF taskBoxSize(const DiagramBox& box) { return {boxWidthFor(box), box.details.size() > 1 ? 64.0 : 48.0}; }
-
 void layOutInColumns(Diagram& diagram, const BoxColumns& columns) {
     const double gap = columns.size() <= 4 ? 144 : columns.size() <= 6 ? 80 : 40;
     std::vector<QSizeF> sizes;

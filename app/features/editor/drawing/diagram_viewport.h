@@ -6,8 +6,8 @@
 
 #include <QCoreApplication>
 
-#include "app/features/editor/drawing/diagram_painter.h"
 #include "app/views/canvas/canvas.h"
+#include "app/views/dag/diagram_painter.h"
 
 namespace loom {
 

@@ -92,10 +92,4 @@ QPointF cornerAround(const Draft& draft, QPointF centre, QSizeF size) {
     return snappedToGrid(draft.diagram.freePlace({centre - QPointF(size.width(), size.height()) / 2, size}));
 }
 
-QString shortName(std::string_view name) {
-    constexpr qsizetype kHalf = 32;
-    const QString text = toQString(name).simplified();
-    return text.size() <= 2 * kHalf ? text : text.left(kHalf) + QStringLiteral("…") + text.right(kHalf);
-}
-
 }  // namespace loom

@@ -12,11 +12,11 @@
 
 #include <QVariant>
 
-#include "app/features/editor/drawing/diagram.h"
 #include "app/features/editor/edits/names.h"
 #include "app/session/document/document.h"
 #include "app/session/document/number_range.h"
 #include "app/text/headline.h"
+#include "app/views/dag/task_diagram.h"
 #include "core/base/function.h"
 
 namespace loom {
@@ -90,7 +90,5 @@ using DraftPtr = std::shared_ptr<const Draft>;
 
 // Where a new box of this size goes: around `centre`, or to the right of what is there.
 QPointF cornerAround(const Draft& draft, QPointF centre, QSizeF size);
-// A name as one line of bounded length, for boxes and sentences.
-QString shortName(std::string_view name);
 
 }  // namespace loom

@@ -5,9 +5,10 @@
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QClipboard>
 #include <QFileDialog>
-#include <QFileInfo>
 #include <QGridLayout>
+#include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
@@ -15,6 +16,7 @@
 
 #include "app/features/editor/build/change_list.h"
 #include "app/features/editor/drawing/live_spec_editor.h"
+#include "app/features/editor/drawing/name_typing.h"
 #include "app/features/editor/drawing/property_form.h"
 #include "app/features/editor/drawing/property_table.h"
 #include "app/features/editor/drawing/scenario_name_form.h"
@@ -36,10 +38,7 @@ QWidget* editorRule(Qt::Orientation orientation) {
     auto* rule = new QWidget;
     rule->setAutoFillBackground(true);
     rule->setBackgroundRole(QPalette::Mid);
-    if (orientation == Qt::Horizontal)
-        rule->setFixedHeight(1);
-    else
-        rule->setFixedWidth(1);
+    orientation == Qt::Horizontal ? rule->setFixedHeight(1) : rule->setFixedWidth(1);
     return rule;
 }
 
@@ -50,7 +49,7 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
       plainTool_(setup.tools[1].key),
       palette_(new ToolPalette(setup.tools, setup.starts, setup.hint)),
       canvas_(new DiagramCanvas),
-      table_(new PropertyTable),
+      tables_{new PropertyTable(false)},
       form_(new PropertyForm),
       effect_(new TransferEffect),
       remark_(warningLabel()),
@@ -60,16 +59,28 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
       names_(new ScenarioNameForm(&studio->document())),
       totals_(new QGridLayout),
       buttons_(new QHBoxLayout),
+      naming_(new NameTyping(canvas_,
+                             [this] {
+                                 while (queue_.editing()) queue_.waitForOne();
+                                 form_->focusFirst();
+                             })),
       queue_(studio, setup.makeDraft, setup.blank) {
     addView(setup.drawingKey, canvas_);
-    table_->setObjectName(setup.tableKey);
+    tables_.front()->setObjectName(setup.tableKey);
     auto* middle = new QSplitter(Qt::Vertical);
     middle->setObjectName(setup.drawingKey + "-split");
     middle->setChildrenCollapsible(false);
     middle->addWidget(canvas_);
-    middle->addWidget(addFoldingView(setup.tableKey, table_));
+    middle->addWidget(addFoldingView(setup.tableKey, tables_.front()));
     middle->widget(1)->setContentsMargins(8, 0, 8, 0);
     middle->setSizes({5400, 2500});
+    if (!setup.connectionsKey.isEmpty()) {
+        tables_.push_back(new PropertyTable(true));
+        addPanel(setup.connectionsKey, [this] { return tables_.back(); });
+        tables_.back()->setObjectName(setup.connectionsKey);
+        tables_.back()->setParent(this);  // until the panel is opened
+        tables_.back()->hide();
+    }
     QScrollArea *left = squeezable(palette_), *right = squeezable(makeSide(setup));
     auto* body = new QWidget;
     auto* row = new QHBoxLayout(body);
@@ -97,12 +108,7 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
     connect(names_, &ScenarioNameForm::edited, this,
             [this](const QString& what, const ScenarioNameForm::Change& change) { edit(what, change); });
     connect(form_, &PropertyForm::edited, this, &EditorPage::setValue);
-    connect(table_, &PropertyTable::edited, this, &EditorPage::setValue);
-    connect(table_, &PropertyTable::refused, this, &EditorPage::showRefusal);
-    connect(table_, &PropertyTable::rowsMarked, this, [this](const ItemList& items) {
-        canvas_->select(items);
-        canvas_->scrollToSelection();
-    });
+    for (PropertyTable* table : tables_) connectTable(table);
     connect(&queue_, &EditQueue::takesLong, this,
             [this] { setNotice(queue_.editing() ? tr("Applying the change…") : tr("Drawing…")); });
     connect(&queue_, &EditQueue::delivered, this, &EditorPage::showOutcome);
@@ -115,7 +121,7 @@ EditorPage::EditorPage(Studio* studio, const EditorSetup& setup)
 // A field that loses the focus commits, and by then the queue is gone.
 EditorPage::~EditorPage() {
     form_->disconnect(this);
-    table_->disconnect(this);
+    for (PropertyTable* table : tables_) table->disconnect(this);
     names_->disconnect(this);
 }
 
@@ -196,14 +202,20 @@ void EditorPage::addCommands(const EditorSetup& setup) {
     addCommand("addItem", tr("Add: %1").arg(setup.tools[1].title), Qt::Key_N, [this] {
         palette_->reset();
         canvas_->placeByKey();
+        naming_->setAwaited(false);
     });
     connect_ = addCommand("connectItems", tr("Connect"), Qt::Key_L, [this] {
         if (selected(false).size() == 2) return connectItems(selected(false), {});
         canvas_->beginConnection();
     });
     rename_ = addCommand("editItems", tr("Edit in the form"), Qt::Key_F2, [this] { form_->focusFirst(); });
-    copy_ = addCommand("copyItems", tr("Copy"), Qt::CTRL | Qt::Key_D, [this] {
-        submit({tr("copy %1").arg(draft_->titleOf(selected(false))), selected(false), copying()});
+    copy_ = addCommand("copyToClipboard", tr("Copy"), Qt::CTRL | Qt::Key_C, [this] { copySelection(); });
+    cut_ = addCommand("cutToClipboard", tr("Cut"), Qt::CTRL | Qt::Key_X, [this] {
+        copySelection();
+        submit({tr("cut %1", "to the clipboard").arg(draft_->titleOf(selected(false))), selected(false), deleting()});
+    });
+    duplicate_ = addCommand("copyItems", tr("Duplicate"), Qt::CTRL | Qt::Key_D, [this] {
+        submit({tr("duplicate %1").arg(draft_->titleOf(selected(false))), selected(false), duplicating()});
     });
     delete_ = addCommand("deleteItems", tr("Delete"), Qt::Key_Delete, [this] {
         submit({tr("delete %1").arg(draft_->titleOf(canvas_->selection())), canvas_->selection(), deleting()});
@@ -213,8 +225,29 @@ void EditorPage::addCommands(const EditorSetup& setup) {
         std::iota(all.begin(), all.end(), 0u);
         canvas_->select(std::move(all));
     });
-    table_->addActions({copy_, delete_});
-    for (QAction* action : {delete_, copy_, connect_}) addButton(action);
+    for (QAction* action : {delete_, duplicate_, connect_}) addButton(action);
+}
+
+void EditorPage::copySelection() {
+    auto* data = new CopiedPartsData({draft_, draft_->partsOf(selected(false))});
+    data->setText(tables_.front()->textOf(selected(false)));
+    QGuiApplication::clipboard()->setMimeData(data);
+}
+
+void EditorPage::paste(const CopiedParts& copied) {
+    submit({tr("paste %1").arg(copied.from->titleOf(copied.from->itemsNamed(copied.parts))), {}, pasting(copied)});
+}
+
+void EditorPage::connectTable(PropertyTable* table) {
+    table->addActions({copy_, cut_, duplicate_, delete_});
+    connect(table, &PropertyTable::edited, this, &EditorPage::setValue);
+    connect(table, &PropertyTable::refused, this, &EditorPage::showRefusal);
+    connect(table, &PropertyTable::pasted, this,
+            [this](const DraftPtr& seen, const DraftEdit& cells) { queue_.submit(cells, seen); });
+    connect(table, &PropertyTable::rowsMarked, this, [this](const ItemList& items) {
+        canvas_->select(items);
+        canvas_->scrollToSelection();
+    });
 }
 
 void EditorPage::connectCanvas(const EditorSetup& setup) {
@@ -227,6 +260,7 @@ void EditorPage::connectCanvas(const EditorSetup& setup) {
         ItemList ends = canvas_->diagram().boxes[from].items;
         if (to != kNoBox) ends.push_back(canvas_->diagram().boxes[to].items.front());
         connectItems(ends, at);
+        naming_->setAwaited(to == kNoBox);
     });
     connect(canvas_, &DiagramCanvas::openRequested, form_, &PropertyForm::focusFirst);
     connect(canvas_, &DiagramCanvas::unfoldRequested, this, [this, key = setup.tableKey] { reveal(key); });
@@ -238,6 +272,7 @@ void EditorPage::placeWithTool(QPointF at, std::size_t frame) {
     place(tool.mode == DiagramCanvas::Mode::place ? tool.key : plainTool_, at,
           frame != kNoBox ? canvas_->diagram().boxes[frame].items : ItemList());
     palette_->reset();
+    naming_->setAwaited(true);
 }
 
 ItemList EditorPage::selected(bool connections) const {
@@ -267,15 +302,6 @@ void EditorPage::chooseFile(const QString& filters, const Function<void(const QS
     dialog->open();
 }
 
-QString EditorPage::sourceSentence(const Spec* generator, const FileReference* reference) {
-    if (generator != nullptr)
-        return tr("Made by %1. The first direct edit writes it into the scenario as an explicit list.")
-            .arg(shortName(generator->name));
-    if (reference == nullptr) return tr("Written in the scenario as an explicit list. Starting from something else replaces it.");
-    return tr("Read from %1. Edits go into the scenario; that file is never written.")
-        .arg(QFileInfo(toQString(reference->path)).fileName());
-}
-
 void EditorPage::showDocument() { queue_.refresh(); }
 
 void EditorPage::showResult() {
@@ -294,7 +320,7 @@ void EditorPage::showOutcome(const EditOutcome& outcome) {
         draft_ = outcome.draft;
         canvas_->setDiagram({draft_, &draft_->diagram}, std::move(selection), outcome.changed);
         if (!outcome.made.empty()) canvas_->scrollToSelection();
-        table_->showDraft(draft_);
+        for (PropertyTable* table : tables_) table->showDraft(draft_);
         showTotals();
     }
     showSelection();
@@ -318,10 +344,10 @@ void EditorPage::showSelection() {
     const std::size_t vertices = selected(false).size();
     names_->setVisible(items.empty());
     form_->showItems(draft_, items);
-    table_->markItems(items);
+    for (PropertyTable* table : tables_) table->markItems(items);
     connect_->setEnabled(vertices == items.size() &&
                          (vertices == 2 || (vertices == 1 && draft_->items[items.front()].box != kNoBox)));
-    copy_->setEnabled(vertices > 0);
+    for (QAction* action : {copy_, cut_, duplicate_}) action->setEnabled(vertices > 0);
     delete_->setEnabled(!items.empty());
     rename_->setEnabled(!items.empty());
 }
@@ -344,7 +370,7 @@ void EditorPage::flushParameters() {
 }
 
 bool EditorPage::applyEdits() {
-    bool applied = BuildPage::applyEdits() && table_->commitCell();
+    bool applied = BuildPage::applyEdits() && ranges::all_of(tables_, &PropertyTable::commitCell);
     flushParameters();
     const QObject listener;
     connect(&queue_, &EditQueue::delivered, &listener,

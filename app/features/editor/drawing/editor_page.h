@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "app/features/editor/build/build_page.h"
+#include "app/features/editor/drawing/copied_parts.h"
 #include "app/features/editor/drawing/edit_queue.h"
 #include "app/features/editor/drawing/tool_palette.h"
 #include "core/base/function.h"
@@ -14,6 +15,7 @@ class QLabel;
 
 namespace loom {
 
+class NameTyping;
 class PropertyForm;
 class PropertyTable;
 class ScenarioNameForm;
@@ -25,7 +27,8 @@ struct EditorSetup {
     std::vector<NamedSpec> starts{};
     QString hint{};
     EditQueue::MakeDraft makeDraft = nullptr;
-    FilePtr blank{};  // the file that is edited while there is no document
+    FilePtr blank{};           // the file that is edited while there is no document
+    QString connectionsKey{};  // of the table of connections; empty if there is none
 };
 
 class EditorPage : public BuildPage {
@@ -37,6 +40,8 @@ public:
     bool applyEdits() override;
     [[nodiscard]] bool idle() const override;
     void finishRendering() override;
+    // Adds the parts as one step of undo. They must be of the kind that the page draws.
+    void paste(const CopiedParts& copied);
 
 protected:
     EditorPage(Studio* studio, const EditorSetup& setup);
@@ -55,14 +60,13 @@ protected:
     // Submits the parameters that are typed but still wait for a pause.
     void flushParameters();
     void chooseFile(const QString& filters, const Function<void(const QString&)>& use);
-    // Says where a platform or workload comes from; `generator` and `reference` are null for an inline one.
-    [[nodiscard]] static QString sourceSentence(const Spec* generator, const FileReference* reference);
 
     // `tool` is a key of the palette; `frame` is the item of the frame at `at`, or empty.
     virtual void place(const QString& tool, QPointF at, const ItemList& frame) = 0;
     // Two items, or one from which a line was drawn to the empty place `at`.
     virtual void connectItems(const ItemList& ends, QPointF at) = 0;
-    [[nodiscard]] virtual DraftEdit::Change copying() const = 0;
+    [[nodiscard]] virtual DraftEdit::Change duplicating() const = 0;
+    [[nodiscard]] virtual DraftEdit::Change pasting(const CopiedParts& copied) const = 0;
     [[nodiscard]] virtual DraftEdit::Change deleting() const = 0;
     virtual void startFrom(const NamedSpec& start) = 0;
     // Called when the draft matches the document and no edit is queued.
@@ -78,6 +82,8 @@ private:
     void makeEmptyState(const EditorSetup& setup);
     void addCommands(const EditorSetup& setup);
     void connectCanvas(const EditorSetup& setup);
+    void connectTable(PropertyTable* table);
+    void copySelection();
     void placeWithTool(QPointF at, std::size_t frame);
     void setValue(const DraftPtr& seen, const DraftProperty& property, const ItemList& items, const QVariant& value);
     void showOutcome(const EditOutcome& outcome);
@@ -88,7 +94,7 @@ private:
     QString plainTool_;  // the tool that a double click uses
     ToolPalette* palette_;
     DiagramCanvas* canvas_;
-    PropertyTable* table_;
+    std::vector<PropertyTable*> tables_;  // of the vertices, and perhaps of the connections
     PropertyForm* form_;
     TransferEffect* effect_;
     QLabel *remark_, *totalsTitle_, *emptyText_;
@@ -96,7 +102,8 @@ private:
     ScenarioNameForm* names_;
     QGridLayout* totals_;
     QHBoxLayout* buttons_;
-    QAction *connect_ = nullptr, *copy_ = nullptr, *delete_ = nullptr, *rename_ = nullptr;
+    NameTyping* naming_;
+    QAction *connect_ = nullptr, *duplicate_ = nullptr, *copy_ = nullptr, *cut_ = nullptr, *delete_ = nullptr, *rename_ = nullptr;
     EditQueue queue_;
 };
 

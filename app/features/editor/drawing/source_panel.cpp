@@ -1,6 +1,7 @@
 #include "app/features/editor/drawing/source_panel.h"
 
 #include <QBoxLayout>
+#include <QFileInfo>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -8,6 +9,7 @@
 #include "app/features/editor/drawing/live_spec_editor.h"
 #include "app/frame/controls.h"
 #include "app/text/text.h"
+#include "app/views/dag/task_diagram.h"
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"
 
@@ -49,6 +51,15 @@ void SourcePanel::showSource(const std::optional<Spec>& generator, const QString
     sentence_->setText(sentence);
     parameters_->setVisible(generator.has_value());
     parameters_->follow(generator.value_or(Spec()));
+}
+
+QString SourcePanel::sentenceOf(const Spec* generator, const FileReference* reference) {
+    if (generator != nullptr)
+        return tr("Made by %1. The first direct edit writes it into the scenario as an explicit list.")
+            .arg(shortName(generator->name));
+    if (reference == nullptr) return tr("Written in the scenario as an explicit list. Starting from something else replaces it.");
+    return tr("Read from %1. Edits go into the scenario; that file is never written.")
+        .arg(QFileInfo(toQString(reference->path)).fileName());
 }
 
 }  // namespace loom

@@ -7,6 +7,7 @@
 #include <QWidget>
 
 #include "core/base/spec.h"
+#include "core/scenario/scenario.h"
 
 class QLabel;
 
@@ -28,6 +29,8 @@ public:
 
     // `generator` is absent for a source without parameters.
     void showSource(const std::optional<Spec>& generator, const QString& sentence);
+    // Says where a platform or workload comes from; `generator` and `reference` are null for an inline one.
+    [[nodiscard]] static QString sentenceOf(const Spec* generator, const FileReference* reference);
 
 signals:
     void chosen(const loom::NamedSpec& source);

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "app/features/editor/drawing/diagram.h"
+#include "app/views/dag/diagram.h"
 
 namespace loom {
 

@@ -47,7 +47,7 @@ WorkflowDraft::WorkflowDraft(FilePtr from, std::size_t chosenWorkload) : Draft(s
     const bool folded = graph_->taskCount() > kMaxSingleTasks || graph_->edgeCount() > kMaxSingleEdges;
     layOutInColumns(diagram, folded ? drawGroups(layer, layers) : drawTasks(layer, layers));
     if (!folded) placeTasks();
-    diagram.bendLines();
+    diagram.routeLines();
     addTotals(layers);
     properties = WorkflowProperties(*this, *graph_, tasks_).take();
 }
@@ -90,25 +90,14 @@ void WorkflowDraft::placeTasks() {
         }
 }
 
-DiagramBox WorkflowDraft::taskBox(TaskId task) const {
-    const InlineTask& info = *tasks_[task.index()];
-    const QString cost = info.runtimes.empty() ? quantityText(info.work, Dimension::work) : secondsText(meanTaskRuntime(info));
-    DiagramBox box{.title = shortName(info.id), .details = {cost}, .items = {task.value}};
-    if (info.id.find(info.kind) == std::string::npos) box.details.prepend(shortName(info.kind));
-    return box;
-}
-
 BoxColumns WorkflowDraft::drawTasks(const std::vector<std::uint32_t>& layer, std::uint32_t layers) {
     for (std::size_t t = 0; t < tableRows; ++t) {
-        diagram.boxes.push_back(taskBox(TaskId(t)));
+        diagram.boxes.push_back(taskBox(*graph_, TaskId(t)));
         items[t].box = t;
     }
     for (std::size_t e = 0; e < graph_->edgeCount(); ++e) {
-        const std::size_t from = graph_->source(EdgeId(e)).index(), to = graph_->target(EdgeId(e)).index();
-        const double bytes = graph_->edgeBytes(EdgeId(e));
-        const QString size = quantityText(bytes, Dimension::bytes);
-        diagram.lines.push_back({DiagramLine::Look::arrow, from, to, bytes > 0 ? size : QString(), size});
-        diagram.lines.back().items = {addItem(DraftKind::edge, e, edgeName(items[from].name, items[to].name))};
+        DiagramLine& line = diagram.lines.emplace_back(edgeArrow(*graph_, EdgeId(e)));
+        line.items = {addItem(DraftKind::edge, e, edgeName(items[line.from].name, items[line.to].name))};
     }
     BoxColumns columns;
     for (const std::vector<TaskId>& tasks : orderLayers(*graph_, layer, layers, LayoutOptions().sweeps, nullptr)) {
@@ -139,7 +128,7 @@ BoxColumns WorkflowDraft::drawGroups(const std::vector<std::uint32_t>& layer, st
     for (DiagramBox& box : diagram.boxes) {
         box.folded = box.items;
         box.details = {tr("%Ln task(s)", nullptr, static_cast<int>(box.items.size()))};
-        if (box.items.size() == 1) box = taskBox(TaskId(box.items.front()));
+        if (box.items.size() == 1) box = taskBox(*graph_, TaskId(box.items.front()));
     }
     std::map<std::pair<std::size_t, std::size_t>, ItemList> bundles;
     for (std::size_t e = 0; e < graph_->edgeCount(); ++e) {

@@ -19,7 +19,6 @@ public:
     [[nodiscard]] bool onlyMoves(const ScenarioFile& edited) const override;
 
 private:
-    [[nodiscard]] DiagramBox taskBox(TaskId task) const;
     BoxColumns drawTasks(const std::vector<std::uint32_t>& layer, std::uint32_t layers);
     BoxColumns drawGroups(const std::vector<std::uint32_t>& layer, std::uint32_t layers);
     void placeTasks();

@@ -56,7 +56,8 @@ EditorSetup WorkflowPage::setup() {
         tr("Double-click empty space: a task. Drag from a task's border to another: an edge; to empty space: a task that waits "
            "for it."),
         [](const FilePtr& source, std::size_t workload) -> DraftPtr { return std::make_shared<WorkflowDraft>(source, workload); },
-        Document::blank()};
+        Document::blank(),
+        "edges"};
 }
 
 WorkflowPage::WorkflowPage(Studio* studio)
@@ -149,7 +150,7 @@ void WorkflowPage::showSource() {
     const auto* spec = std::get_if<Spec>(&source);
     templates_->showSource(
         spec != nullptr ? std::optional(*spec) : std::nullopt,
-        !draft()->whyFixed.isEmpty() ? draft()->whyFixed : sourceSentence(spec, std::get_if<FileReference>(&source)));
+        !draft()->whyFixed.isEmpty() ? draft()->whyFixed : SourcePanel::sentenceOf(spec, std::get_if<FileReference>(&source)));
 }
 
 void WorkflowPage::startFrom(const NamedSpec& start) { useWorkload(start.title, start.spec); }
@@ -202,7 +203,7 @@ void WorkflowPage::tidyUp() {
     submit({.what = tr("tidy up"), .change = change, .direct = false});
 }
 
-DraftEdit::Change WorkflowPage::copying() const {
+DraftEdit::Change WorkflowPage::duplicating() const {
     return [](ScenarioFile& edited, const Draft& now, const NamedParts& parts) {
         WorkflowEdits edits(edited, now.workload);
         EditResult copies = edits.copy(parts.vertices);
@@ -213,6 +214,15 @@ DraftEdit::Change WorkflowPage::copying() const {
         const QPointF corner = now.diagram.freePlace(bounds.translated(0, bounds.height() + 2 * kDiagramGrid));
         placeTasksBeside(edits, now, copies->vertices, originals, corner - bounds.topLeft());
         return copies;
+    };
+}
+
+DraftEdit::Change WorkflowPage::pasting(const CopiedParts& copied) const {
+    return [copied](ScenarioFile& edited, const Draft& now, const NamedParts&) {
+        const QRectF bounds = copied.bounds();
+        return WorkflowEdits(edited, now.workload)
+            .insert(copied.from->file, copied.from->workload, copied.parts.vertices,
+                    now.diagram.freePlace(bounds) - bounds.topLeft());
     };
 }
 

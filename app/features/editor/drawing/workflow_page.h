@@ -20,7 +20,8 @@ public:
 protected:
     void place(const QString& tool, QPointF at, const ItemList& frame) override;
     void connectItems(const ItemList& ends, QPointF at) override;
-    [[nodiscard]] DraftEdit::Change copying() const override;
+    [[nodiscard]] DraftEdit::Change duplicating() const override;
+    [[nodiscard]] DraftEdit::Change pasting(const CopiedParts& copied) const override;
     [[nodiscard]] DraftEdit::Change deleting() const override;
     void startFrom(const NamedSpec& start) override;
     void showSource() override;

@@ -58,7 +58,7 @@ void drawStageBoxes(Draft& draft) {
         columns[level[box]].push_back(box);
     }
     layOutInColumns(diagram, columns);
-    diagram.bendLines();
+    diagram.routeLines();
     diagram.title = traits.counted(static_cast<int>(total));
 
     const auto addColumn = [&draft](DraftProperty property, Function<QVariant(const DraftItem&)> get) {

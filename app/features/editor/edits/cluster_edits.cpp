@@ -276,12 +276,12 @@ EditResult renameInCluster(ScenarioFile& file, const std::string& name, const st
     return NamedParts{};
 }
 
-EditResult copyInCluster(ScenarioFile& file, const NameList& vertices, QPointF offset) {
+EditResult copyInCluster(ScenarioFile& file, const NameList& vertices, QPointF offset, const InlinePlatform* source) {
     InlinePlatform& cluster = clusterOf(file);
-    const InlinePlatform before = cluster;
-    const NameSet wanted = withRackNodes(before, vertices);
+    const InlinePlatform before = source != nullptr ? *source : cluster;
+    const NameSet wanted = withRackNodes(before, vertices), present = vertexNames(cluster);
     const RackPositions positions = rackPositions(before);
-    FreshNames names(vertexNames(before));
+    FreshNames names(present);
     Renaming copies;
     for (const InlineSwitch& each : before.graph->switches) {
         if (!wanted.contains(each.id)) continue;
@@ -293,16 +293,18 @@ EditResult copyInCluster(ScenarioFile& file, const NameList& vertices, QPointF o
         if (!wanted.contains(node.id) || node.storage) continue;
         InlineNode& copy = cluster.nodes.emplace_back(node);
         copy.id = copies[node.id] = names.like(node.id);
-        nodes.emplace_back(node.id, copy.id);
+        nodes.emplace_back(present.contains(node.id) ? node.id : cluster.nodes.front().id, copy.id);
         if (!positions.contains(node.id)) continue;
         if (const auto rack = copies.find(before.graph->switches[positions.at(node.id).rack].id); rack != copies.end())
             copy.group = rack->second;
     }
     if (copies.empty())
         return refusedEdit(QCoreApplication::translate("Edits", "Only compute nodes, switches and racks can be copied."));
+    const auto isThere = [&](const std::string& end) { return copies.contains(end) || present.contains(end); };
     std::vector<InlineCable> cables;
     for (InlineCable cable : before.graph->cables) {
         if (!copies.contains(cable.from) && !copies.contains(cable.to)) continue;
+        if (!isThere(cable.from) || !isThere(cable.to)) continue;
         followRenaming(cable.from, copies);
         followRenaming(cable.to, copies);
         cables.push_back(std::move(cable));

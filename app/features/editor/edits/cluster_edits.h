@@ -25,8 +25,9 @@ void placeInCluster(ScenarioFile& file, const std::vector<InlinePosition>& posit
 EditResult moveToRack(ScenarioFile& file, const NameList& nodes, const std::string& rack);
 // Renames a node or a switch.
 EditResult renameInCluster(ScenarioFile& file, const std::string& name, const std::string& newName);
-// Racks are copied and deleted with their nodes, and everything with its cables.
-EditResult copyInCluster(ScenarioFile& file, const NameList& vertices, QPointF offset);
+// Racks are copied and deleted with their nodes, and everything with its cables. The originals are in `source`, or else in the
+// file.
+EditResult copyInCluster(ScenarioFile& file, const NameList& vertices, QPointF offset, const InlinePlatform* source = nullptr);
 EditResult deleteFromCluster(ScenarioFile& file, const NamedParts& parts);
 
 // Cuts and profiles follow where the change renames a cable's links.

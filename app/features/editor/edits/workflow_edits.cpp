@@ -87,6 +87,13 @@ NameSet WorkflowEdits::taskNames() const {
     return names;
 }
 
+NameSet WorkflowEdits::fileNames() const {
+    NameSet names;
+    for (const InlineWorkload* piece : pieces_)
+        for (const InlineFile& data : piece->files) names.insert(data.id);
+    return names;
+}
+
 InlineWorkload& WorkflowEdits::pieceOf(const std::string& task) const {
     for (InlineWorkload* piece : pieces_)
         if (ranges::find(piece->tasks, task, &InlineTask::id) != piece->tasks.end()) return *piece;
@@ -156,6 +163,9 @@ void WorkflowEdits::renameTasks(const Renaming& renaming) {
 EditResult WorkflowEdits::rename(const std::string& task, const std::string& newName) {
     if (task == newName) return NamedParts{};
     if (const Status usable = checkNewName(newName, taskNames()); !usable) return usable.error();
+    changeTasks({task}, [](InlineTask& own) {
+        if (own.kind == own.id) own.kind.clear();  // it only repeats the name
+    });
     renameTasks({{task, newName}});
     return NamedParts{};
 }
@@ -165,15 +175,12 @@ EditResult WorkflowEdits::copy(const NameList& tasks) {
     Renaming copies, fileCopies;
     NamedParts made;
     for (const std::string& task : tasks) made.vertices.push_back(copies[task] = names.like(task));
-    NameSet files;
-    for (const InlineWorkload* piece : pieces_)
-        for (const InlineFile& data : piece->files) files.insert(data.id);
-    FreshNames fileNames(std::move(files));
+    FreshNames freeFiles(fileNames());
     for (InlineWorkload* piece : pieces_) {
         InlineWorkload before = *piece;
         for (std::size_t f = 0; f < before.files.size(); ++f) {
             InlineFile& data = before.files[f];
-            if (copies.contains(data.producer)) fileCopies[data.id] = fileNames.like(data.id);
+            if (copies.contains(data.producer)) fileCopies[data.id] = freeFiles.like(data.id);
             if (fileCopies.contains(data.id)) {
                 followRenaming(data.id, fileCopies);
                 followRenaming(data.producer, copies);
@@ -196,6 +203,32 @@ EditResult WorkflowEdits::copy(const NameList& tasks) {
             followRenaming(edge.to, copies);
             piece->edges.push_back(std::move(edge));
         }
+    }
+    return made;
+}
+
+EditResult WorkflowEdits::insert(ScenarioFile source, std::size_t workload, const NameList& tasks, QPointF offset) {
+    WorkflowEdits from(source, workload);
+    FreshNames freeTasks(taskNames()), freeFiles(fileNames());
+    Renaming names, files;
+    NamedParts made;
+    for (const std::string& task : from.taskNames()) names[task] = {};  // an empty name deletes the task
+    for (const std::string& task : tasks) made.vertices.push_back(names[task] = freeTasks.like(task));
+    from.renameTasks(names);
+    InlineWorkload& into = *pieces_.front();
+    for (InlineWorkload* piece : from.pieces_) {
+        for (InlineFile& data : piece->files) {
+            if (data.producer.empty() && data.consumers.empty()) continue;
+            if (files.contains(data.id)) {  // an addition lists an earlier file again, with its new readers
+                NameList& readers = ranges::find(into.files, files[data.id], &InlineFile::id)->consumers;
+                readers.insert(readers.end(), data.consumers.begin(), data.consumers.end());
+                continue;
+            }
+            into.files.emplace_back(data).id = files[data.id] = freeFiles.like(data.id);
+        }
+        for (InlineTask& task : piece->tasks) followRenaming(into.tasks.emplace_back(task).terms.near, files);
+        into.edges.insert(into.edges.end(), piece->edges.begin(), piece->edges.end());
+        for (const InlinePosition& at : piece->positions) into.positions.push_back({at.id, at.x + offset.x(), at.y + offset.y()});
     }
     return made;
 }

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include <QPointF>
+
 #include "app/features/editor/edits/names.h"
 #include "core/base/function.h"
 #include "core/scenario/scenario.h"
@@ -41,6 +43,9 @@ public:
     EditResult rename(const std::string& task, const std::string& newName);
     // Copies have the edges of their originals.
     EditResult copy(const NameList& tasks);
+    // Adds tasks of another file that drawWorkflow() has converted, with the edges among them. A name that is taken gets a
+    // number.
+    EditResult insert(ScenarioFile source, std::size_t workload, const NameList& tasks, QPointF offset);
     EditResult remove(const NamedParts& parts);
     void place(const InlinePosition& position);
     void changeTasks(const NameList& tasks, const Function<void(InlineTask&)>& change);
@@ -54,6 +59,7 @@ private:
     [[nodiscard]] NameSet taskNames() const;
     // The workload or addition that holds the task; the workload itself for an unknown task.
     [[nodiscard]] InlineWorkload& pieceOf(const std::string& task) const;
+    [[nodiscard]] NameSet fileNames() const;
     void renameTasks(const Renaming& renaming);
 
     ScenarioFile& file_;

@@ -6,6 +6,7 @@
 #include <QLabel>
 #include <QMenu>
 #include <QSplitter>
+#include <QStackedWidget>
 #include <QVBoxLayout>
 
 #include "app/features/studies/compare/compare_view.h"
@@ -14,6 +15,7 @@
 #include "app/features/studies/compare/curve_panel.h"
 #include "app/features/studies/compare/drawn_chart.h"
 #include "app/features/studies/compare/gap_panel.h"
+#include "app/features/studies/compare/graph_panel.h"
 #include "app/features/studies/compare/ranking_panel.h"
 #include "app/features/studies/compare/robustness_box.h"
 #include "app/frame/controls.h"
@@ -35,10 +37,15 @@ ComparePage::ComparePage(Studio* studio)
       comparison_(&studio->part<Comparison>()),
       ranking_(new RankingPanel(studio)),
       panes_(new CompareView(studio)),
-      gap_(new GapPanel(studio)) {
+      gap_(new GapPanel(studio)),
+      graph_(new GraphPanel(comparison_)) {
     makeTools();
-    QFrame* left = cardAround(ranking_);
-    left->layout()->addWidget(new RobustnessBox(studio));
+    auto* left = new QSplitter(Qt::Vertical);
+    left->setObjectName("compareLeftRows");
+    left->setChildrenCollapsible(false);
+    left->addWidget(cardAround(graph_));
+    left->addWidget(cardAround(ranking_));
+    left->setSizes({5600, 4400});
     auto* middle = new QSplitter(Qt::Vertical);
     middle->setObjectName("compareRows");
     middle->setChildrenCollapsible(false);
@@ -63,7 +70,15 @@ ComparePage::ComparePage(Studio* studio)
         tool->setCheckable(true);
         connect(tool, &QAction::toggled, card, &QWidget::setVisible);
     }
-    columns->setSizes({1750, 5500, 2900});
+    const auto followWork = [this, left, columns] {
+        if (left->widget(0)->isHidden() == graph_->suits()) columns->setSizes({graph_->suits() ? 3900 : 1900, 5500, 2900});
+        left->widget(0)->setVisible(graph_->suits());
+        colorTasks();
+    };
+    left->widget(0)->hide();
+    columns->setSizes({1900, 5500, 2900});
+    connect(comparison_, &Comparison::questionChanged, &listener_, followWork);
+    followWork();
     setBody(columns);
     addView("compare", panes_);
     addView("compare-ranking", ranking_->chart());
@@ -79,7 +94,11 @@ ComparePage::ComparePage(Studio* studio)
     });
 
     const auto say = [this] { showSentence(); };
-    connect(gap_, &GapPanel::reasonChanged, &listener_, say);
+    connect(gap_, &GapPanel::reasonChanged, &listener_, [this] {
+        showSentence();
+        panes_->showCause(gap_->worse(), gap_->cause());
+        graph_->suggest(gap_->worse());
+    });
     connect(ranking_, &RankingPanel::ranked, &listener_, say);
     connect(studio, &Studio::answersChanged, &listener_, say);
     connect(gap_, &GapPanel::taskShown, &listener_,
@@ -94,17 +113,21 @@ QWidget* ComparePage::makeCharts() {
     title->setContentsMargins(8, 6, 8, 0);
     QFrame* card = cardAround(title);
     static_cast<QBoxLayout*>(card->layout())->addWidget(spread, 1);
-    auto* charts = new QWidget;
-    auto* row = new QHBoxLayout(charts);
+    auto* charts = new QStackedWidget;
+    auto* row = new QHBoxLayout(charts->widget(charts->addWidget(new QWidget)));
     row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(cardAround(gap_), 5);
+    charts->addWidget(cardAround(gap_));
+    why_ = addSentenceAction("compareWhy", tr("Why?"), [] {});
+    why_->setCheckable(true);
+    connect(why_, &QAction::toggled, charts, &QStackedWidget::setCurrentIndex);
     row->addWidget(card, 3);
     row->addWidget(cardAround(curves));
+    row->addWidget(new RobustnessBox(&studio()));
     addView("compare-why", gap_->chart());
     addView("compare-distribution", spread);
     addView("compare-curves", curves->chart());
     const auto follow = [this, spread, title, card, row] {
-        row->setStretch(2, comparison_->secondMetric() ? 6 : 3);
+        row->setStretch(1, comparison_->secondMetric() ? 6 : 3);
         title->setText(showDistribution(*comparison_, *spread));
         card->setVisible(!title->text().isEmpty());
     };
@@ -172,13 +195,30 @@ void ComparePage::showSentence() {
 
 void ComparePage::reveal(const QString& key) {
     if (const auto column = columns_.find(key); column != columns_.end()) column->second->setChecked(true);
+    if (key == "compare-why" || key == "compare-curves" || key == "compare-distribution") why_->setChecked(key == "compare-why");
     comparison_->setActive(true);  // a window that only writes a figure sends no event
     Page::reveal(key == "comparison" ? QStringLiteral("compare") : key);
+}
+
+// The rows of a schedule and the boxes of the graph then share their colours. A colouring that the user has chosen stays.
+void ComparePage::colorTasks() {
+    constexpr std::size_t kMostTasks = 60;
+    const ScenarioPtr& scenario = comparison_->scenario();
+    const bool suits = comparison_->active() && isVisible() && graph_->suits() && scenario->members.empty() &&
+                       scenario->graph->taskCount() <= kMostTasks;
+    if (suits && !earlierColors_ && colorBy() == suitedColors(*scenario)) {
+        earlierColors_ = colorBy();
+        setColorBy(ColorBy::node);
+    } else if (!suits && earlierColors_) {
+        if (colorBy() == ColorBy::node) setColorBy(scenario ? suitedColors(*scenario) : *earlierColors_);
+        earlierColors_.reset();
+    }
 }
 
 void ComparePage::showEvent(QShowEvent* event) {
     if (event->spontaneous()) return;
     comparison_->setActive(true);
+    colorTasks();
     if (studio().playback().playing()) {
         studio().playback().setPlaying(false);
         studio().playback().toEnd();
@@ -194,6 +234,7 @@ bool ComparePage::idle() const { return comparison_->idle() && !ViewHooks::anyBu
 
 void ComparePage::finishRendering() {
     panes_->finishRendering();
+    graph_->finishRendering();
     ViewHooks::finishAll(*this);
 }
 

@@ -2,12 +2,14 @@
 #pragma once
 
 #include "app/frame/page.h"
+#include "app/views/canvas/task_groups.h"
 
 namespace loom {
 
 class CompareView;
 class Comparison;
 class GapPanel;
+class GraphPanel;
 class RankingPanel;
 
 class ComparePage : public Page {
@@ -32,13 +34,17 @@ private:
     void addChoice(const QString& text);
     void openRun(int place);
     void showSentence();
+    void colorTasks();
 
     QObject listener_;  // the context of the connections; it is destroyed before the views, which may emit signals as they go
     Comparison* comparison_;
     RankingPanel* ranking_;
     CompareView* panes_;
     GapPanel* gap_;
-    std::map<QString, QAction*> columns_;  // the tools that show the parts of other features, by their keys
+    GraphPanel* graph_;
+    QAction* why_ = nullptr;
+    std::optional<ColorBy> earlierColors_;  // while the page has set others
+    std::map<QString, QAction*> columns_;   // the tools that show the parts of other features, by their keys
 };
 
 }  // namespace loom

@@ -53,9 +53,7 @@ std::vector<std::vector<std::size_t>> pointGroups(const ParetoChart& chart, cons
 }
 
 void drawEntrantPoint(picture::Drawing& out, picture::Point centre, bool isOnFront, int pane) {
-    const picture::Ink ink = pane >= 0   ? picture::seriesInk(static_cast<std::size_t>(pane))
-                             : isOnFront ? picture::Ink::text
-                                         : picture::Ink::muted;
+    const picture::Ink ink = pane >= 0 ? picture::Ink::accent : isOnFront ? picture::Ink::text : picture::Ink::muted;
     const double size = (isOnFront || pane >= 0 ? 0.55 : 0.4) * out.lineHeight();
     out.box(picture::Rect::around(centre, size, size), {isOnFront ? ink : picture::Ink::panel}, {ink, pane >= 0 ? 2.0 : 1.0},
             size);
@@ -118,7 +116,7 @@ std::vector<picture::Rect> drawRanking(picture::Drawing& out, const Message& tit
     for (const RankingBar& bar : bars) {
         picture::Rect row = places.emplace_back(room.takeTop(kLinesOfRankingBar * line));
         const bool isShown = bar.pane >= 0;
-        const picture::Ink ink = isShown ? picture::seriesInk(static_cast<std::size_t>(bar.pane)) : picture::Ink::edge;
+        const picture::Ink ink = isShown ? picture::Ink::text : picture::Ink::edge;
         if (indent > 0)
             out.box({row.takeLeft(indent).x + 1, row.y + 0.4 * line, 0.85 * line, 0.85 * line},
                     {isShown ? ink : picture::Ink::panel}, {ink}, 3);
@@ -171,10 +169,11 @@ std::vector<picture::Rect> drawGap(picture::Drawing& out, const Message& title, 
 
 void drawCurves(picture::Drawing& out, const Message& title, const SchedulerCurves& chart) {
     picture::Rect room = roomBelowTitle(out, title);
-    if (!title.empty()) drawLineLegend(out, room, chart);  // on the page, the ranking is the legend
+    LineChart lines = chart;
+    lines.isGrey = title.empty() && lines.hasMarkers;  // on the page, colours stand for nodes or kinds of task
+    drawLineLegend(out, room, lines);
     if (!chart.note.empty())
         drawShortened(out, room.takeBottom(1.2 * out.lineHeight()), out.say(chart.note), {picture::Ink::muted});
-    LineChart lines = chart;
     if (chart.metric.unit == MeasureUnit::seconds) lines.typicalTime = chart.metric.typical;
     drawLineChart(out, room, lines, [&](double value) { return chart.metric.text(value); });
 }

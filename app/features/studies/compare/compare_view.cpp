@@ -70,6 +70,11 @@ void CompareView::buildPanes() {
 
 void CompareView::reveal(std::size_t pane, NodeId node) { grid_->timeline(pane)->canvas()->reveal(node); }
 
+void CompareView::showCause(int pane, const GapCause& cause) {
+    for (std::size_t i = 0; grid_ != nullptr && i < grid_->count(); ++i)
+        grid_->timeline(i)->canvas()->setCause(std::cmp_equal(i, pane) ? cause : GapCause());
+}
+
 void CompareView::finishRendering() {
     for (const auto& side : comparison_->sides()) side->view.finishTravelling();
     for (std::size_t i = 0; grid_ != nullptr && i < grid_->count(); ++i) grid_->timeline(i)->finishRendering();

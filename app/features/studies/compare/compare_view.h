@@ -12,6 +12,7 @@ namespace loom {
 
 class ChartBoard;
 class Comparison;
+struct GapCause;
 class PaneGrid;
 class Studio;
 
@@ -26,6 +27,8 @@ public:
     [[nodiscard]] bool hasMovableTasks() const;
     // Scrolls a pane to the node.
     void reveal(std::size_t pane, NodeId node);
+    // Marks the cause in that pane, and in no other.
+    void showCause(int pane, const GapCause& cause);
     // Blocks until every pane has drawn what the state says; for pictures.
     void finishRendering();
     void paintVector(QPainter& painter, const QRect& target) override;

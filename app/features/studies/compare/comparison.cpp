@@ -19,6 +19,7 @@ namespace loom {
 
 ScenarioFile CompareEntrant::appliedTo(ScenarioFile file) const {
     useChoice(file, scheduler);
+    if (isManual) pinMovedTasks(file, file.of<ComparisonChoices>().manual);
     if (make) file.ownSchedulers = std::make_shared<const OwnSchedulers>(OwnSchedulers{{{scheduler.name, make}}, true});
     return file;
 }
@@ -112,7 +113,6 @@ void Comparison::followDocument() {
         metric_ = RankMetric(name.empty() ? scenario_->work.metric : name, scenario_.get());
     }
 
-    if (isOtherWork) removeIf([](const CompareSide& side) { return side.isManual; });
     for (std::size_t side = 0; isOtherQuestion && side < sides_.size(); ++side) {
         sides_[side]->value.reset();
         if (isOtherWork && sides_[side]->serial < 0) take(side, nullptr, nullptr, {});
@@ -125,8 +125,19 @@ void Comparison::followDocument() {
         for (const Spec& choice : chosen) append({choice});
     }
     if (hasOtherScheduler) append({choicesInUse(*file).front()});
+    if (choices_.manual != earlier.manual) followManualSchedule();
     if (isOtherQuestion) emit questionChanged();
     refresh();
+}
+
+void Comparison::followManualSchedule() {
+    const Result<Spec> changed = readChoice(toQString(choices_.manual.scheduler));
+    const QString name = tr("%1, changed by hand").arg(changed ? nameOf({*changed}) : toQString(choices_.manual.scheduler));
+    const bool isGone = choices_.manual.tasks.empty();
+    removeIf([&](const CompareSide& side) { return side.isManual && (isGone || side.name != name); });
+    if (isGone) return;
+    if (changed) append({*changed});
+    tryEntrant({.scheduler = {"own:manual", {}}, .name = name, .make = schedulerOf(choices_.manual), .isManual = true});
 }
 
 void Comparison::choose(const ComparisonChoices& choices, const QString& what) {
@@ -189,6 +200,11 @@ void Comparison::remove(std::size_t side) {
     if (sides_.size() == 1) return;
     hasDefaultSides_ = false;
     const CompareEntrant entrant = *sides_.at(side);
+    if (entrant.isManual) {
+        ComparisonChoices choices = choices_;
+        choices.manual = {};
+        return choose(choices, tr("hide %1").arg(entrant.name));
+    }
     removeIf([gone = sides_[side].get()](const CompareSide& each) { return &each == gone; });
     refresh();
     if (entrant.isChoice()) rememberSides(tr("hide %1").arg(nameOf(entrant)));
@@ -235,10 +251,21 @@ void Comparison::dropScheduler(const QString& name) {
 void Comparison::moveTask(std::size_t side, TaskId task, NodeId node, Time time) {
     const CompareSide& from = *sides_.at(side);
     if (from.seconds() <= 0) return;
-    tryEntrant({.scheduler = {"own:manual", {}},
-                .name = from.isManual ? from.name : tr("%1, changed by hand").arg(nameOf(from)),
-                .make = planWithMovedTask(*from.run, task, node, time),
-                .isManual = true});
+    ComparisonChoices choices = choices_;
+    const ManualSchedule earlier = from.isManual ? choices_.manual : ManualSchedule{from.make ? from.name.toStdString() : from.scheduler.text(), {}};
+    choices.manual = withMovedTask(*from.run, earlier, task, node, time);
+    choose(choices, tr("move %1 to %2").arg(shortName(scenario_->graph->name(task)), shortName(scenario_->platform->node(node).name)));
+}
+
+std::vector<std::size_t> Comparison::manualPair() const {
+    std::vector<std::size_t> pair;
+    for (const bool isManual : {true, false})
+        for (std::size_t place = 0; place < sides_.size(); ++place) {
+            const CompareSide& side = *sides_[place];
+            const std::string name = side.make ? side.name.toStdString() : side.scheduler.text();
+            if (side.value && side.serial < 0 && (isManual ? side.isManual : name == choices_.manual.scheduler)) pair.push_back(place);
+        }
+    return pair.size() == 2 ? pair : std::vector<std::size_t>();
 }
 
 // Makes the runs that are missing.

@@ -24,7 +24,7 @@ struct CompareEntrant {
     int serial = -1;        // of a run of the list that is compared as it stands; -1: the document under `scheduler`
     QString name{};         // in place of its own
     SchedulerMaker make{};  // of a scheduler that has no file
-    bool isManual = false;  // it is a plan that the user has changed, and goes with the next edit
+    bool isManual = false;  // it is the document's ComparisonChoices::manual
 
     // Whether the document can name it.
     [[nodiscard]] bool isChoice() const { return serial < 0 && !make; }
@@ -84,8 +84,10 @@ public:
     void tryScheduler(const QString& name, SchedulerMaker make, const Spec& values = {});
     void dropScheduler(const QString& name);
     [[nodiscard]] const CompareSide* triedSide(const QString& name) const;
-    // Shows the schedule of a side with one task moved, in a pane of its own.
+    // Shows the schedule of a side with one task moved, in a pane of its own. It replaces an earlier one.
     void moveTask(std::size_t side, TaskId task, NodeId node, Time time);
+    // The places of that pane and of the scheduler whose schedule it changes; empty unless both have a value.
+    [[nodiscard]] std::vector<std::size_t> manualPair() const;
 
     [[nodiscard]] QString nameOf(const CompareEntrant& side) const;
     // Whether the editor of scripts says what is wrong with it.
@@ -121,6 +123,7 @@ private:
     [[nodiscard]] std::vector<Spec> chosenSchedulers() const;
     void append(const CompareEntrant& entrant);
     void removeIf(const Function<bool(const CompareSide&)>& isGone);
+    void followManualSchedule();
     void tryEntrant(const CompareEntrant& entrant);
     void rememberSides(const QString& what);
     void refresh();

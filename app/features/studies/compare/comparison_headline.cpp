@@ -72,6 +72,23 @@ QString caveatsOf(const Comparison& comparison) {
     return joinedSentences(said << comparison.lack());
 }
 
+// What the user's moves gained or cost.
+Headline headlineOfMoves(const Comparison& comparison, const CompareSide& manual, const CompareSide& changed) {
+    const double own = manual.value.value_or(0), other = changed.value.value_or(0);
+    const QString form = comparison.metric().isBetter(own, other)
+                             ? ComparisonPhrases::tr("Your move gains %4: %1, where %2 has %3.")
+                             : ComparisonPhrases::tr("Your move costs %4: %1, where %2 has %3.");
+    const QString text = own == other ? ComparisonPhrases::tr("Your move gains nothing: %1, as under %2.")
+                                            .arg(comparison.valueText(own), comparison.nameOf(changed))
+                                      : form.arg(comparison.valueText(own), comparison.nameOf(changed),
+                                                 comparison.valueText(other), comparison.valueText(std::abs(own - other)));
+    return {text, joinedSentences({messageText(outcomeOfMoves(*manual.run, comparison.choices().manual)),
+                                   changed.run->plan.empty()
+                                       ? ComparisonPhrases::tr("Your schedule is a fixed plan, and does not react as %1 does.")
+                                             .arg(comparison.nameOf(changed))
+                                       : QString()})};
+}
+
 }  // namespace
 
 LeastMakespan lowerBoundOf(const Comparison& comparison) {
@@ -99,6 +116,9 @@ Headline comparisonHeadline(const Comparison& comparison, int better, int worse)
     if (ranked.empty()) return {ComparisonPhrases::tr("None of these runs has a result."), detail};
     if (better < 0 || std::max(better, worse) >= std::ssize(sides))
         return {labelled(comparison.nameOf(*ranked.front()), comparison.valueText(ranked.front()->value.value_or(0))), detail};
+    if (const std::vector<std::size_t> pair = comparison.manualPair();
+        ranges::count(pair, static_cast<std::size_t>(better)) + ranges::count(pair, static_cast<std::size_t>(worse)) == 2)
+        return headlineOfMoves(comparison, *sides[pair.front()], *sides[pair.back()]);
     const auto entrant = [&](int place) {
         const CompareSide& side = *sides[static_cast<std::size_t>(place)];
         return RankedEntrant{comparison.nameOf(side).toStdString(), side.value.value_or(0)};

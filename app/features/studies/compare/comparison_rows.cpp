@@ -107,7 +107,7 @@ std::optional<Error> showOrderedPanes(MainWindow& window, const FigureOrder& ord
 void addComparisonRows(Feature& feature) {
     feature.addPage(MainTab::compare,
                     {.key = "comparison",
-                     .english = QT_TRANSLATE_NOOP("Views", "Ranking"),
+                     .english = QT_TRANSLATE_NOOP("Views", "Compare"),
                      .make = makeWithStudio<ComparePage>,
                      .playsRun = true,
                      .manual = "tutorials/compare-schedulers.md"},

@@ -81,7 +81,8 @@ void GapPanel::choosePair() {
     const std::vector<std::size_t> ranked = comparison_->ranked();
     if (ranked.size() < 2) return chart_->setRemark(tr("Choose two runs that finish."));
     std::vector<std::size_t> pair = ranked;
-    ranges::erase_if(pair, [this](std::size_t side) { return ranges::count(pair_, side) == 0; });
+    const std::vector<std::size_t> wanted = pair_.empty() ? comparison_->manualPair() : pair_;
+    ranges::erase_if(pair, [&](std::size_t side) { return ranges::count(wanted, side) == 0; });
     if (pair.size() < 2) {
         auto own = ranges::find_if(ranked, [&](std::size_t side) { return static_cast<bool>(sides[side]->make); });
         const ScenarioPtr& document = comparison_->scenario();
@@ -105,7 +106,7 @@ void GapPanel::choosePair() {
 
 void GapPanel::showGap(const RunGap& gap) {
     gap_ = gap;
-    reason_ = messageText(gapSentence(gap, worse_->currentText().toStdString()));
+    reason_ = messageText(reasonSentence(gap, worse_->currentText().toStdString()));
     emit reasonChanged();
     if (gap.parts.empty()) return chart_->setRemark(tr("There is no difference that can be split into parts."));
     const Message title("Where %1 loses to %2", {worse_->currentText().toStdString(), better_->currentText().toStdString()});
@@ -121,13 +122,14 @@ void GapPanel::showGap(const RunGap& gap) {
 
 void GapPanel::step(int direction) {
     if (gap_.parts.empty()) return;
+    emit studio_->viewWanted("compare-why");
     chart_->selectTwinRow(std::clamp(chart_->selectedTwinRow() + direction, 0, chart_->twinRowCount() - 1));
     explain(chart_->selectedTwinRow());
 }
 
 void GapPanel::explain(int part) {
     job_.cancel();
-    reason_ = messageText(gapSentence(gap_, worse_->currentText().toStdString()));
+    reason_ = messageText(reasonSentence(gap_, worse_->currentText().toStdString()));
     emit reasonChanged();
     const TaskId task = gap_.parts.at(static_cast<std::size_t>(part)).task;
     if (!task.valid()) return;

@@ -12,8 +12,8 @@ namespace loom {
 
 class DrawnChart;
 
-// Unless the user has chosen two, it sets the best pane against the user's script or plan, among the default panes against the
-// document's scheduler, and otherwise against the worst.
+// Unless the user has chosen two, it sets a manual schedule against its scheduler, and the best pane against the user's script,
+// among the default panes against the document's scheduler, and otherwise against the worst.
 class GapPanel : public QWidget {
     Q_OBJECT
 
@@ -23,7 +23,8 @@ public:
     // Their places among the sides; -1 while fewer than two have a value.
     [[nodiscard]] int worse() const;
     [[nodiscard]] int better() const;
-    // The largest parts as a sentence, or the decision behind the selected one.
+    [[nodiscard]] const GapCause& cause() const { return gap_.cause; }
+    // The cause as a sentence, or the decision behind the selected part.
     [[nodiscard]] const QString& reason() const { return reason_; }
     // Opens the next part, or with -1 the previous one.
     void step(int direction);

@@ -40,6 +40,7 @@ PaneGrid::PaneGrid(Comparison* comparison)
         pane.title->setParent(this);
         pane.title->setObjectName(QStringLiteral("compareTitle") + letter);
         pane.timeline = new TimelineView(&comparison->sides()[i]->view, this);
+        pane.timeline->canvas()->showGraph();
         pane.timeline->setObjectName(QStringLiteral("comparePane") + letter);
         connect(pane.timeline->canvas(), &Canvas::twinChanged, &legendDelay_, [this] {
             if (!legendDelay_.isActive()) legendDelay_.start(kLegendDelayMs);

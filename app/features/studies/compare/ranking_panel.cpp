@@ -38,10 +38,12 @@ RankingPanel::RankingPanel(Studio* studio)
     metrics_->setInsertPolicy(QComboBox::NoInsert);
     metrics_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     more_->setObjectName("compareShowAll");
-    auto* head = new QVBoxLayout;
+    auto* head = new QHBoxLayout;
     head->setContentsMargins(8, 6, 8, 2);
-    head->addWidget(headingLabel(tr("Rank by")));
-    head->addWidget(metrics_);
+    QLabel* title = headingLabel(tr("Rank by"));
+    title->setWordWrap(false);
+    head->addWidget(title);
+    head->addWidget(metrics_, 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 4);
     column->setSpacing(3);

@@ -24,8 +24,11 @@ RobustnessBox::RobustnessBox(Studio* studio)
       verdict_(plainLabel()),
       details_(linkButton(tr("Open as a tournament"))),
       study_(studio) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(8, 4, 8, 6);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(8, 4, 8, 6);
+    row->addWidget(verdict_, 1);  // left of the boxes, which so stay under the mouse
+    auto* column = new QVBoxLayout;
+    row->addLayout(column);
     column->setSpacing(2);
     column->addWidget(headingLabel(tr("Does the ranking hold?")));
     for (QCheckBox* condition : conditions_) {
@@ -34,12 +37,12 @@ RobustnessBox::RobustnessBox(Studio* studio)
         connect(condition, &QCheckBox::clicked, this, &RobustnessBox::start);
     }
     verdict_->setObjectName("compareHolds");
-    column->insertWidget(1, verdict_);  // above the boxes, which so stay under the mouse
+    verdict_->setMinimumWidth(18 * fontMetrics().height());
     details_->setObjectName("compareHoldsDetails");
-    column->insertWidget(2, details_, 0, Qt::AlignLeft);
+    column->addWidget(details_, 0, Qt::AlignLeft);
     connect(details_, &QPushButton::clicked, this, [this] {
         const TournamentReportPtr& report = study_.report();
-        studio_->part<TournamentStudy>().show({report, &report->tournament}, report->path);
+        if (isAsked() && report) studio_->part<TournamentStudy>().show({report, &report->tournament}, report->path);
         emit studio_->viewWanted("tournament");
     });
     ViewHooks::attach(this, {.isBusy = [this] { return isAsked() && study_.busy(); }});
@@ -109,7 +112,7 @@ void RobustnessBox::start() {
 
 void RobustnessBox::showVerdict() {
     verdict_->setVisible(isAsked());
-    details_->setVisible(isAsked() && !study_.busy() && !study_.error() && study_.report());
+    details_->setEnabled(!isAsked() || (!study_.busy() && !study_.error()));
     if (!isAsked()) return;
     if (study_.busy()) return verdict_->setText(tr("Simulating…"));
     if (const std::optional<Error>& error = study_.error()) return verdict_->setText(errorText(*error));

@@ -6,9 +6,9 @@
 
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
-#include "core/features/studies/task_schedule.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/results/bill/bill.h"
+#include "core/results/causes/task_schedule.h"
 #include "sim/features/studies/study/rivals.h"
 #include "sim/session/measured_run.h"
 

@@ -38,10 +38,14 @@ struct ChartLevels {
     ChartScale scale;
 };
 
+picture::Ink inkOfCurve(const LineChart& chart, const LineChart::Curve& curve) {
+    return !chart.isGrey ? picture::seriesInk(curve.series) : curve.series % 2 == 0 ? picture::Ink::text : picture::Ink::edge;
+}
+
 // Markers tell the curves apart in grey: a circle, a square, a triangle, a cross and a diamond. Their pairs with the colours
 // repeat after 40 curves.
-void drawCurveMarker(picture::Drawing& out, picture::Point at, std::size_t curve) {
-    const picture::Stroke stroke{picture::seriesInk(curve), 1.3};
+void drawCurveMarker(picture::Drawing& out, picture::Point at, std::size_t curve, picture::Ink ink) {
+    const picture::Stroke stroke{ink, 1.3};
     if (curve % 5 < 2) return out.box(picture::Rect::around(at, 6.4, 6.4), {}, stroke, curve % 5 == 0 ? 3.2 : 0);
     picture::Path path = curve % 5 == 2   ? picture::Path{{0, -4}, {4, 3}, {-4, 3}, {0, -4}}
                          : curve % 5 == 3 ? picture::Path{{-3, -3}, {3, 3}, {0, 0}, {-3, 3}, {3, -3}}
@@ -99,11 +103,11 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
         out.line({placeOf(*chart.now, levels.scale.least), placeOf(*chart.now, levels.scale.most)},
                  {picture::Ink::muted, 1, true});
     for (const LineChart::Curve& curve : chart.curves) {
-        const picture::Ink ink = picture::seriesInk(curve.series);
+        const picture::Ink ink = inkOfCurve(chart, curve);
         picture::Path path;
         for (std::size_t i = 0; const auto [x, y] : curve.points) {
             path.push_back(placeOf(x, y));
-            if (chart.hasMarkers) drawCurveMarker(out, path.back(), curve.series);
+            if (chart.hasMarkers) drawCurveMarker(out, path.back(), curve.series, ink);
             if (curve.errors.empty()) continue;
             const picture::Point top = placeOf(x, y + curve.errors[i]), end = placeOf(x, y - curve.errors[i]), cap{2.5, 0};
             out.line({top - cap, top + cap, top, end, end - cap, end + cap}, {ink, 0.7});
@@ -119,8 +123,8 @@ void drawLineLegend(picture::Drawing& out, picture::Rect& room, const LineChart&
     for (const LineChart::Curve& curve : chart.curves) {
         picture::Rect entry = takeLegendEntry(out, room, rest, out.widthOf(curve.name) + 2.5 * line);
         const picture::Point sample = entry.takeLeft(1.8 * line).centre(), half{0.7 * line, 0};
-        out.line({sample - half, sample + half}, {picture::seriesInk(curve.series), 1.6});
-        if (chart.hasMarkers) drawCurveMarker(out, sample, curve.series);
+        out.line({sample - half, sample + half}, {inkOfCurve(chart, curve), 1.6});
+        if (chart.hasMarkers) drawCurveMarker(out, sample, curve.series, inkOfCurve(chart, curve));
         drawShortened(out, entry, curve.name);
     }
 }

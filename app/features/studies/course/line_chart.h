@@ -39,7 +39,7 @@ struct LineChart {
     std::vector<Curve> curves{};
     std::vector<std::pair<double, std::string>> ticks{};  // ascending; at least one
     std::optional<double> now{};                          // an x that gets a dashed line
-    bool showsZero = true, hasMarkers = true;
+    bool showsZero = true, hasMarkers = true, isGrey = false;
     std::optional<double> typicalTime{};  // if the values are durations: one whose unit the axis takes, or 0 for the longest
 };
 // The values are on a logarithmic scale where they span more than a factor of 100.

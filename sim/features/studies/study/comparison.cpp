@@ -87,6 +87,8 @@ Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest&
     const Scenario& first = *sweeps.front().base;
     auto [name, second] = splitRankBy(request.rankBy.empty() ? first.file.of<ComparisonChoices>().rankBy : request.rankBy);
     if (name.empty()) name = first.work.metric;
+    if (!first.file.of<ComparisonChoices>().manual.tasks.empty())
+        caller.warn(Text("the schedule that was changed by hand is left out; the window's page Compare shows it"));
     if (request.rankBy.empty() &&
         ranges::any_of(sweeps, [&, own = name](const SweepPlan& each) { return defaultRankMetric(*each.base) != own; })) {
         name = kMakespanMetric;

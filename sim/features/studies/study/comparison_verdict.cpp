@@ -46,9 +46,9 @@ void addGapOf(const ComparedEntrant& worst, const ComparedEntrant& best, const P
     const RunPtr worse = firstRunOf(worst, progress), better = worse ? firstRunOf(best, progress) : nullptr;
     if (!better) return;
     const RunGap gap = gapBetween(*worse, *better, best.plan->rankBy);
-    const Message reason = gapSentence(gap, worst.name);
+    const Message reason = reasonSentence(gap, worst.name);
     if (reason.empty()) return;
-    section.line(best.plan->repeat > 1 ? Message("Under the first seed, %1", {reason}) : reason);
+    section.line(best.plan->repeat > 1 ? Message("%1 That is for the first seed.", {reason}) : reason);
     ReportTable parts({{"part"}, {"amount"}, {"task"}});
     for (const GapPart& part : gap.parts)
         parts.add({part.name, part.amount, std::string(part.task.valid() ? worse->scenario->graph->name(part.task) : "")});
@@ -58,6 +58,13 @@ void addGapOf(const ComparedEntrant& worst, const ComparedEntrant& best, const P
                                                   {"metric", gap.metric.name},
                                                   {"difference", gap.total},
                                                   {"parts", parts.data()}});
+    if (const GapCause& cause = gap.cause; !cause.clause.empty())
+        section.data["reason"]["cause"] =
+            ReportValue::object({{"kind", wordOf(cause.kind)},
+                                 {"node", cause.node.valid() ? worse->scenario->platform->node(cause.node).name : ""},
+                                 {"task", std::string(cause.task.valid() ? worse->scenario->graph->name(cause.task) : "")},
+                                 {"begin", cause.begin},
+                                 {"end", cause.end}});
 }
 
 RankMetric metricOfRow(const ComparedEntrant& entrant, const std::string& name) {

@@ -126,7 +126,7 @@ TEST(MovedTask, KeepsTheOtherTasksAndTheDependencies) {
         ScenarioFile file = run->scenario->file;
         file.scheduler = {"own:manual", {}};
         file.ownSchedulers = std::make_shared<OwnSchedulers>(
-            OwnSchedulers{{{"own:manual", planWithMovedTask(*run, TaskId(task), NodeId(node), Time::zero())}}});
+            OwnSchedulers{{{"own:manual", schedulerOf(withMovedTask(*run, {}, TaskId(task), NodeId(node), Time::zero()))}}});
         RunControl control;
         return makespanOf(resolveScenario(file).value(), control).value();
     };
@@ -134,6 +134,26 @@ TEST(MovedTask, KeepsTheOtherTasksAndTheDependencies) {
     EXPECT_EQ(makespanWith(0, 1), 11);
     EXPECT_EQ(makespanWith(2, 1), 12) << "long goes before s2";
     EXPECT_EQ(makespanWith(3, 0), 13) << "tail stays behind long";
+}
+
+// heft plans both tasks on the fast n1, which crashes; the repair of the plan sends them to n0.
+TEST(MovedTask, WaitsForTheRepairOfItsNodeAndLeavesThePast) {
+    const RunPtr run = runUnder("heft", R"('platform': 'star[nodes=2,latency=0,speeds=1Gf;4Gf]',
+        'failures': {'crashes': [{'node': 'n1', 'at': 0.5, 'repair': 1}]},
+        'workload': {'tasks': [{'id': 'a', 'work': 4e9}, {'id': 'b', 'work': 8e9}], 'edges': [{'from': 'a', 'to': 'b'}]})");
+    ASSERT_EQ(run->totals.lastCommit.seconds(), 12.5);
+    const ManualSchedule manual = withMovedTask(*run, {}, TaskId(1), NodeId(1), Time::fromSeconds(6));
+    ScenarioFile file = run->scenario->file;
+    file.scheduler = {"own:manual", {}};
+    file.ownSchedulers = std::make_shared<OwnSchedulers>(OwnSchedulers{{{"own:manual", schedulerOf(manual)}}});
+    const auto outcome = [&] {
+        RunControl control;
+        return outcomeOfMoves(*simulate(resolveScenario(file).value(), control).value(), manual).english();
+    };
+    EXPECT_EQ(outcome(), "b cannot stay on n1: a failure sends it to n0.");
+    pinMovedTasks(file, manual);
+    EXPECT_EQ(outcome(),
+              "b runs on n1 from 4.5 s, as soon as its inputs and a core are there. A failure places the other tasks anew.");
 }
 
 TEST(Rivals, OnlyThoseThatSaySoDependOnTheSeed) {

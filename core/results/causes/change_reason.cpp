@@ -1,4 +1,4 @@
-#include "core/results/trace/explain/change_reason.h"
+#include "core/results/causes/change_reason.h"
 
 #include <algorithm>
 #include <cmath>
@@ -11,17 +11,16 @@
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/model/record/record_scan.h"
+#include "core/results/causes/run_facts.h"
 #include "core/results/trace/committed_spans.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/results/trace/metrics/metrics.h"
-#include "core/scenario/cluster/check_devices.h"
 
 namespace loom {
 
 namespace {
 
 constexpr double kMainShare = 2.0 / 3;  // of a difference; a smaller part does not explain it alone
-constexpr double kUnnamedShare = 0.1;   // of a difference; the times that a sentence names add up to the rest
 
 // Independent tasks of one kind and about one length, which the cores work off together.
 struct TaskRounds {
@@ -117,45 +116,38 @@ struct PathFacts {
     std::vector<Record> cutOff;           // the records by which nodes were given up
 };
 
+Message because(const Message& clause) { return Message("The main reason is that %1.", {clause}); }
+
+ChangeReason reasonByCause(const Run& run, const Run& baseline, const std::string& metric, bool isWorse) {
+    const GapCause cause = isWorse ? causeOfGap(run, baseline, metric) : causeOfGap(baseline, run, metric);
+    if (cause.clause.empty()) return {};
+    return isWorse ? ChangeReason{because(cause.clause), false, cause}
+                   : ChangeReason{Message("In the baseline, %1.", {cause.clause})};
+}
+
 class PathComparison {
 public:
-    PathComparison(const Run& run, const Run& baseline, const SecondsFormat& format)
+    PathComparison(const Run& run, const Run& baseline)
         : now_(run),
           before_(baseline),
-          format_(format),
           delay_(now_.metrics.makespan - before_.metrics.makespan),
           hasPlainTasks_(!run.scenario->system && !baseline.scenario->system) {}
 
+    // What only a change of the scenario can bring about comes first.
     [[nodiscard]] ChangeReason reason() const {
         if (now_.path.chain.empty() || before_.path.chain.empty()) return {};
         if (const Message clause = lostNode(); !clause.empty()) return {because(clause)};
-        if (const Message clause = hasPlainTasks_ ? rounds() : Message(); !clause.empty()) return {because(clause), true};
+        if (const Message clause = hasPlainTasks_ && hasOtherCores() ? rounds() : Message(); !clause.empty())
+            return {because(clause), true};
         if (const Message clause = hasPlainTasks_ ? standstill() : Message(); !clause.empty()) return {because(clause)};
         if (const Message clause = hasPlainTasks_ ? commonFactor() : Message(); !clause.empty()) return {because(clause)};
-        return {delay_ == 0 ? Message() : because(withRepeats(largestParts()))};
+        if (delay_ == 0) return {};
+        const ChangeReason found = reasonByCause(now_.run, before_.run, "makespan", delay_ > 0);
+        return found.sentence.empty() ? ChangeReason{because(largestPart())} : found;
     }
 
 private:
-    struct Part {
-        double seconds = 0;  // by which it has grown
-        Message clause{};
-    };
-
-    static Message because(const Message& clause) { return Message("The main reason is that %1.", {clause}); }
-    static Message both(const Message& first, const Message& second) {
-        return Message(Text("%1, and %2", "reasons"), {first, second});
-    }
-    [[nodiscard]] Message times(double now, double before) const {
-        return Message(Text("%1 instead of %2", "times"), {format_(now, before), format_(before, now)});
-    }
     [[nodiscard]] bool hasOtherCores() const { return now_.platform.totalCores() != before_.platform.totalCores(); }
-    [[nodiscard]] Message withRepeats(const Message& clause) const {
-        if (delay_ < 0 || now_.repeated.size() <= before_.repeated.size()) return clause;
-        if (now_.metrics.wastedSeconds - before_.metrics.wastedSeconds < kMainShare * delay_) return clause;
-        return both(Message("%1 %select{more |}2%plural{task runs|tasks run}1 again",
-                            {now_.repeated.size() - before_.repeated.size(), before_.repeated.empty()}),
-                    clause);
-    }
 
     [[nodiscard]] Message rounds() const {
         const TaskRounds now = now_.rounds(), before = before_.rounds();
@@ -165,23 +157,19 @@ private:
                                   : Message("the %1 “%2” tasks", {now.tasks, now.kind});
         const double explained = (static_cast<double>(now.rounds) - static_cast<double>(before.rounds)) * before.seconds;
         if (std::abs(explained - delay_) < (1 - kMainShare) * std::abs(delay_))
-            return withRepeats(Message("%1 take %2 %plural{round|rounds}2 instead of %3", {tasks, now.rounds, before.rounds}));
+            return Message("%1 take %2 %plural{round|rounds}2 instead of %3", {tasks, now.rounds, before.rounds});
         const bool areFewest = (now.rounds - 1) * now_.platform.totalCores() < now.tasks;
         if (now.rounds != before.rounds || !areFewest || std::abs(delay_) > before.seconds / 4) return {};
-        Message still("%1 still take %2 %plural{round|rounds}2", {tasks, now.rounds});
-        if (std::abs(delay_) < 0.001 * before_.metrics.makespan) return still;
-        return hasOtherCores() ? both(still, largestParts()) : Message();
+        return Message("%1 still take %2 %plural{round|rounds}2", {tasks, now.rounds});
     }
 
-    // Empty unless only this run has given up a node. The stall alone explains a delay of about its length.
+    // Empty unless only this run has given up a node.
     [[nodiscard]] Message lostNode() const {
         const auto lost = ranges::find_if(
             now_.cutOff, [&](const Record& down) { return ranges::count(before_.cutOff, down.subject, &Record::subject) == 0; });
         if (lost == now_.cutOff.end() || delay_ <= 0) return {};
-        const double timeout = now_.run.scenario->file.failures.stallTimeout;
-        const Message clause("%1 is cut off, and counts as lost only at %2, after a transfer has stalled for %3",
-                             {now_.platform.node(lost->node()).name, format_(lost->time.seconds(), 0), format_(timeout, 0)});
-        return timeout >= kMainShare * delay_ ? clause : both(clause, largestParts());
+        return Message("%1 is cut off, and counts as lost only at %2",
+                       {now_.platform.node(lost->node()).name, formatDuration(lost->time.seconds())});
     }
 
     // Why the end has not moved.
@@ -215,85 +203,36 @@ private:
         return Message("every task takes %1 times as long", {formatNumber(factor, 3)});
     }
 
-    // How the same tasks differ in length. The path with more work is the one to explain, so they are taken from that.
-    [[nodiscard]] Part taskLengths(bool hasGrown) const {
-        const PathFacts &longer = hasGrown ? now_ : before_, &shorter = hasGrown ? before_ : now_;
-        std::vector<const ChainStep*> changed;
-        double slow = 0, fast = 0;
-        for (const ChainStep& step : longer.path.chain) {
-            const std::optional<double> here = longer.secondsOf(step.task),
-                                        there = shorter.secondsOf(shorter.graph.find(longer.graph.name(step.task)));
-            if (!here || !there || *here == *there) continue;
-            changed.push_back(&step);
-            slow += *here;
-            fast += *there;
-        }
-        if (changed.empty()) return {};
-        const ChainStep& first = *changed.front();
-        Message tasks = changed.size() == 1 ? Message::verbatim(shortStepName(longer.graph.name(first.task)))
-                                            : Message("%1 %plural{task|tasks}1", {changed.size()});
-        if (hasGrown && ranges::all_of(changed, [&](const ChainStep* step) { return step->node == first.node; }))
-            tasks = Message(Text("%1 on %2", "tasks on a node"), {tasks, now_.platform.node(first.node).name});
-        if (!hasGrown) std::swap(slow, fast);
-        return {slow - fast, Message("%1 %plural{takes|take}3 %2", {tasks, times(slow, fast), changed.size()})};
-    }
-
-    [[nodiscard]] Part part(const Text& pattern, double PathTimes::*time) const {
-        const double now = now_.path.total.*time, before = before_.path.total.*time;
-        return {now - before, Message(pattern, {times(now, before)})};
-    }
-
-    [[nodiscard]] Part work() const {
-        const Part all = part(Text("work takes %1"), &PathTimes::work),
-                   tasks = hasPlainTasks_ ? taskLengths(all.seconds > 0) : Part();
-        return !tasks.clause.empty() && std::abs(tasks.seconds - all.seconds) < kUnnamedShare / 2 * std::abs(delay_) ? tasks
-                                                                                                                     : all;
-    }
-
-    // A wait that has grown names the task that waits longest.
-    [[nodiscard]] Part wait(const Text& pattern, double PathTimes::*time) const {
-        Part all = part(pattern, time);
-        const std::vector<PathTimes>& steps = now_.path.times;
-        const auto longest = std::ranges::max_element(steps, {}, time);
-        const double seconds = (*longest).*time;
-        if (all.seconds <= 0 || delay_ < 0 || seconds < kUnnamedShare * now_.path.total.*time) return all;
-        const TaskId task = now_.path.chain[static_cast<std::size_t>(longest - steps.begin())].task;
-        all.clause = Message("%1 (%2 before %3)", {all.clause, format_(seconds, 0), shortStepName(now_.graph.name(task))});
-        return all;
-    }
-
-    // The parts are those of `analyze`. The largest ones are named until they add up to the difference of the two ends.
-    [[nodiscard]] Message largestParts() const {
-        std::vector<Part> all{work(), wait(Text("waiting for data takes %1"), &PathTimes::waitingForData),
-                              wait(recordsDevicePhases(*now_.run.scenario) ? Text("waiting for a core or a device takes %1")
-                                                                           : Text("waiting for a core takes %1"),
-                                   &PathTimes::waitingForCore),
-                              part(Text("time outside the tasks takes %1"), &PathTimes::beforeRelease),
-                              part(Text("lost work and recovery take %1"), &PathTimes::failures)};
-        stableSort(all, [](const Part& a, const Part& b) { return std::abs(a.seconds) > std::abs(b.seconds); });
-        Messages causes, against;
-        for (double rest = delay_; const Part& each : all) {
-            if (std::abs(rest) <= kUnnamedShare * std::abs(delay_) || each.seconds == 0) break;
-            (each.seconds * delay_ > 0 ? causes : against).push_back(each.clause);
-            rest -= each.seconds;
-        }
-        constexpr Text kBoth = Text("%1, and %2", "reasons");
+    // The part of the critical path, as `analyze` has them, that has moved most in the direction of the end.
+    [[nodiscard]] Message largestPart() const {
+        struct Part {
+            Text pattern;
+            double PathTimes::*time;
+        };
+        const Part part = std::ranges::max(
+            {Part{Text("work takes %1"), &PathTimes::work}, Part{Text("waiting for data takes %1"), &PathTimes::waitingForData},
+             Part{Text("waiting for a core takes %1"), &PathTimes::waitingForCore},
+             Part{Text("time outside the tasks takes %1"), &PathTimes::beforeRelease},
+             Part{Text("lost work and recovery take %1"), &PathTimes::failures}},
+            {}, [&](const Part& each) { return (now_.path.total.*each.time - before_.path.total.*each.time) * delay_; });
         return Message("on the critical path, %1",
-                       {joinMessages({joinMessages(causes, kBoth), joinMessages(against, kBoth)}, Text("%1, although %2"))});
+                       {Message(part.pattern, {insteadOf(now_.path.total.*part.time, before_.path.total.*part.time)})});
     }
 
     PathFacts now_, before_;
-    const SecondsFormat& format_;
     double delay_;        // s by which the run ends after its baseline
     bool hasPlainTasks_;  // an attempt under a system also fetches and waits
 };
 
 }  // namespace
 
-ChangeReason changeReasonOf(const Run& run, const Run& baseline, const SecondsFormat& format) {
+ChangeReason changeReasonOf(const Run& run, const Run& baseline, const std::string& metric) {
     for (const Run* each : {&run, &baseline})
         if (each->world != WorldKind::simulated || !each->complete() || each->detail != RecordDetail::full) return {};
-    return PathComparison(run, baseline, format).reason();
+    if (metric == "makespan") return PathComparison(run, baseline).reason();
+    const Result<MeasureValue> now = RunMeasures(run).value(metric), before = RunMeasures(baseline).value(metric);
+    return now && before && now->value != before->value ? reasonByCause(run, baseline, metric, now->value > before->value)
+                                                        : ChangeReason();
 }
 
 }  // namespace loom

@@ -1,4 +1,4 @@
-#include "core/features/studies/task_schedule.h"
+#include "core/results/causes/task_schedule.h"
 
 #include <algorithm>
 #include <array>
@@ -6,6 +6,7 @@
 
 #include "core/model/record/record_scan.h"
 #include "core/results/trace/committed_spans.h"
+#include "core/results/trace/limiting_path.h"
 #include "core/systems/system_figures.h"
 
 namespace loom {
@@ -45,6 +46,15 @@ std::vector<ScheduledTask> taskScheduleOf(const Run& run) {
         task.fetchBegin = std::clamp(begin, task.ready, task.fetchEnd);
     }
     return tasks;
+}
+
+std::string labelOfTask(std::string_view name, std::string_view kind) {
+    const bool isNumber = name.find_first_not_of("0123456789", name.starts_with("ID") ? 2 : 0) == std::string_view::npos;
+    constexpr std::size_t kLongestWhole = 30;
+    if (const std::size_t number = name.rfind("_ID");
+        name.size() > kLongestWhole && number != std::string_view::npos && !kind.empty())
+        return shortStepName(familiarStepName(name) != name ? name : kind) + " (" + std::string(name.substr(number + 1)) + ")";
+    return isNumber ? shortStepName(kind) + " " + std::string(name) : shortStepName(name);
 }
 
 JobValues jobValuesOf(const TaskGraph& graph, const std::vector<ScheduledTask>& tasks, const std::string& metric) {

@@ -39,8 +39,9 @@ struct DiagramLine {
     std::size_t from = 0, to = 0;
     QString label{}, fullLabel{};  // `fullLabel` is shown while the line is selected
     double width = 1.5;
-    ItemList items{};  // ascending
-    double bow = 0;    // the offset of the line's middle from the straight line
+    ItemList items{};   // ascending
+    double bow = 0;     // of a cable: the offset of its middle from the straight line
+    QPolygonF turns{};  // of an arrow that leads round other boxes
 };
 
 struct Diagram {
@@ -58,8 +59,8 @@ struct Diagram {
 
     [[nodiscard]] QRectF bounds() const;
     [[nodiscard]] QPolygonF path(const DiagramLine& line) const;
-    // Bends the lines that would pass behind other boxes; leaves large diagrams as they are.
-    void bendLines();
+    // Bends the lines that would pass behind other boxes. The cables of a large diagram stay straight.
+    void routeLines();
     // The first position at or right of `wanted` that overlaps no box.
     [[nodiscard]] QPointF freePlace(QRectF wanted) const;
 };

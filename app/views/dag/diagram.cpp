@@ -1,4 +1,4 @@
-#include "app/features/editor/drawing/diagram.h"
+#include "app/views/dag/diagram.h"
 
 #include <algorithm>
 #include <cmath>
@@ -7,6 +7,7 @@
 #include <QLineF>
 
 #include "app/views/canvas/paint_helpers.h"
+#include "app/views/dag/line_routing.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 
@@ -15,7 +16,7 @@ namespace loom {
 namespace {
 
 constexpr int kCurveSteps = 16;
-constexpr std::size_t kMaxBendTests = 20'000;  // pairs of a line and a box
+constexpr std::size_t kMaxBendTests = 20'000;  // pairs of a cable and a box
 
 // The middle of the side of `rect` that faces `other`.
 QPointF facingSide(const QRectF& rect, const QRectF& other, bool sideways) {
@@ -46,7 +47,7 @@ QRectF Diagram::bounds() const {
     QRectF all;
     for (const DiagramBox& box : boxes) all |= box.rect;
     for (const DiagramLine& line : lines)
-        if (line.bow != 0) all |= path(line).boundingRect();
+        if (line.bow != 0 || !line.turns.empty()) all |= path(line).boundingRect();
     return all;
 }
 
@@ -64,14 +65,18 @@ QPolygonF Diagram::path(const DiagramLine& line) const {
                               ? from.right() < to.left() || to.right() < from.left()
                               : (from.top() < to.bottom() + 16 && to.top() < from.bottom() + 16);
     const QPointF begin = facingSide(from, to, sideways), end = facingSide(to, from, sideways);
-    return line.bow != 0 ? curveBetween(begin, end, line.bow) : QPolygonF(QList<QPointF>{begin, end});
+    return line.bow != 0 ? curveBetween(begin, end, line.bow) : QPolygonF() << begin << line.turns << end;
 }
 
-void Diagram::bendLines() {
-    if (lines.size() * boxes.size() > kMaxBendTests || !backdrops.empty()) return;
+void Diagram::routeLines() {
+    std::vector<QRectF> rects;
+    for (const DiagramBox& box : boxes) rects.push_back(box.rect);
     for (DiagramLine& line : lines) {
         if (line.look == DiagramLine::Look::bus || line.from == line.to) continue;
         const QPolygonF straight = path(line);
+        if (line.look == DiagramLine::Look::arrow)
+            line.turns = detourOf({straight.first(), straight.last()}, rects, line.from + line.to);
+        if (line.look == DiagramLine::Look::arrow || lines.size() * boxes.size() > kMaxBendTests) continue;
         for (const double bow : {0, 56, -56, 84, -84}) {
             const QPolygonF curve = curveBetween(straight.first(), straight.last(), bow);
             const auto crossed = [&](const DiagramBox& box) {

@@ -1,4 +1,4 @@
-#include "app/features/editor/drawing/diagram_painter.h"
+#include "app/views/dag/diagram_painter.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,7 +9,9 @@
 #include <QPainterPath>
 
 #include "app/style/theme.h"
+#include "app/views/canvas/box_painting.h"
 #include "app/views/canvas/paint_helpers.h"
+#include "app/views/canvas/state_glyph.h"
 #include "core/base/ranges.h"
 
 namespace loom {
@@ -32,11 +34,12 @@ QPolygonF onScreen(const Camera& camera, QPolygonF points) {
 }
 
 DiagramPainter::DiagramPainter(QPainter& painter, const Diagram& diagram, const Camera& camera, const QFont& font,
-                               const DiagramMarks* marks)
+                               const DiagramMarks* marks, const DiagramStates* states)
     : painter_(painter),
       diagram_(diagram),
       camera_(camera),
       marks_(marks),
+      states_(states),
       colors_(Theme::instance().colors()),
       bold_(pixelFont(font, std::max(kSmallestText, camera.scale / diagramUnit(font)), true)),
       small_(pixelFont(font, std::max(kSmallestText, kSmallestText * camera.scale / diagramUnit(font)), false)) {
@@ -53,6 +56,7 @@ std::vector<DiagramHotspot> DiagramPainter::paint(const QRectF& visible) {
     };
     ScreenLines lines, buses;
     for (std::size_t l = 0; l < diagram_.lines.size(); ++l) {
+        if (states_ != nullptr && states_->hiddenLines[l]) continue;
         QPolygonF path = onScreen(camera_, diagram_.path(diagram_.lines[l]));
         if (path.boundingRect().adjusted(-1, -1, 1, 1).intersects(visible))
             (diagram_.lines[l].look == DiagramLine::Look::bus ? buses : lines).emplace_back(l, std::move(path));
@@ -60,8 +64,8 @@ std::vector<DiagramHotspot> DiagramPainter::paint(const QRectF& visible) {
     for (auto* list : {&lines, &buses})
         std::stable_partition(list->begin(), list->end(), [&](const auto& line) { return !isSelected(line.first); });
     const auto isInFront = [&](std::size_t l) {
-        return isStressed(l) || diagram_.boxes[diagram_.lines[l].from].frame != kNoBox ||
-               diagram_.boxes[diagram_.lines[l].to].frame != kNoBox;
+        return isStressed(l) || (states_ != nullptr && states_->criticalLines[l]) ||
+               diagram_.boxes[diagram_.lines[l].from].frame != kNoBox || diagram_.boxes[diagram_.lines[l].to].frame != kNoBox;
     };
     for (const auto& [line, path] : lines)
         if (!isInFront(line)) paintLine(line, path, lines.size() > kMaxThickLines);
@@ -97,11 +101,14 @@ QRectF DiagramPainter::write(const QRectF& room, const QString& text, const QFon
 QRectF DiagramPainter::writeTitle(const QRectF& room, const QString& title, const QColor& color, bool centred) {
     QRectF place = write(room, title, bold_, color, centred);
     if (place.isEmpty()) place = write(room, title, small_, color, centred);
-    return place.isEmpty() ? write(room, numberInName(title.toStdString()), small_, color, centred) : place;
+    return place.isEmpty()
+               ? write(room, fittingName(QFontMetricsF(small_), title.toStdString(), room.width()), small_, color, centred)
+               : place;
 }
 
 void DiagramPainter::paintBox(std::size_t index) {
     const DiagramBox& box = diagram_.boxes[index];
+    if (states_ != nullptr) return paintBoxInState(box, states_->boxes[index]);
     const QRectF rect = camera_.toScreen(box.rect);
     const bool marked = marks_ != nullptr && (marks_->boxes[index] || marks_->dropTarget == index);
     const double radius = kCornerRadius * std::min(1.0, camera_.scale);
@@ -119,10 +126,38 @@ void DiagramPainter::paintBox(std::size_t index) {
     if (box.look == DiagramBox::Look::frame)
         paintFrameTexts(index, rect);
     else
-        paintBoxTexts(box, rect, colors_.text);
+        paintBoxTexts(box, rect, colors_.text, colors_.mutedText);
 }
 
-void DiagramPainter::paintBoxTexts(const DiagramBox& box, const QRectF& rect, const QColor& titleColor) {
+// Where room is short, the name has priority over the glyph.
+void DiagramPainter::paintBoxInState(const DiagramBox& box, const DiagramStates::Box& look) {
+    const QRectF rect = camera_.toScreen(box.rect);
+    QString name = rect.height() < small_.pixelSize()
+                       ? QString()
+                       : fittingName(QFontMetricsF(small_), box.title.toStdString(), rect.width() - 4);
+    // The user's own names are kept whole, beside their boxes if need be.
+    const bool isOutside = !box.details.empty() && name != box.title && diagram_.boxes.size() <= kMaxLabelledLines;
+    if (isOutside) name.clear();
+    if (isOutside) untitled_.push_back(&box);
+    paintState(painter_, rect, look.style, look.state, colors_.panel, name.isEmpty());
+    covered_.push_back(rect);
+    if (name.isEmpty()) return;
+    const QColor ink = inkOf(look.style, colors_.panel);
+    const double glyph = small_.pixelSize(),
+                 spare = rect.width() - QFontMetricsF(box.details.empty() ? small_ : bold_).horizontalAdvance(name);
+    QRectF room = rect;
+    if (look.state != TaskState::waiting && look.state != TaskState::done && spare > glyph + 6) {
+        room.setRight(room.right() - glyph);
+        painter_.fillPath(stateGlyph(look.state, {room.right() - 3, rect.top(), glyph, std::min(rect.height(), 2 * glyph)}), ink);
+    }
+    if (box.details.empty())
+        write(room, name, small_, ink, true);
+    else
+        paintBoxTexts(box, camera_.scale < 0.9 ? room : rect, ink, ink);
+}
+
+void DiagramPainter::paintBoxTexts(const DiagramBox& box, const QRectF& rect, const QColor& titleColor,
+                                   const QColor& detailColor) {
     if (rect.height() < small_.pixelSize()) return;
     const double step = std::min(rect.height(), bold_.pixelSize() * (camera_.scale < 0.9 ? 1.2 : 1.4));
     const double margin = camera_.scale < 0.9 ? 2 : 10 * camera_.scale;
@@ -137,7 +172,7 @@ void DiagramPainter::paintBoxTexts(const DiagramBox& box, const QRectF& rect, co
     if (writeTitle(row, box.title, titleColor, centred).isEmpty()) untitled_.push_back(&box);
     for (const QString& detail : details) {
         row.translate(0, step);
-        write(row, detail, small_, colors_.mutedText, centred);
+        write(row, detail, small_, detailColor, centred);
     }
 }
 
@@ -195,9 +230,13 @@ void DiagramPainter::paintLine(std::size_t index, const QPolygonF& path, bool cr
     const bool selected = isSelected(index);
     const bool arrow = line.look == DiagramLine::Look::arrow;
 
-    const double width = crowded ? 1 : std::max(1.0, line.width * camera_.scale);
-    QColor color = isStressed(index) ? colors_.accent : colors_.edge;
-    if (crowded && !isStressed(index)) color.setAlpha(120);
+    const bool isCritical = states_ != nullptr && states_->criticalLines[index];
+    const double width = isCritical ? 2.5
+                         : crowded
+                             ? 1
+                             : std::max(1.0, line.width * (states_ != nullptr ? std::min(1.0, camera_.scale) : camera_.scale));
+    QColor color = isStressed(index) ? colors_.accent : isCritical ? colors_.text : colors_.edge;
+    if (crowded && !isStressed(index) && !isCritical) color.setAlpha(120);
     if (selected && !crowded) {
         painter_.setPen(QPen(QColor(color.red(), color.green(), color.blue(), 60), width + 8, Qt::SolidLine, Qt::FlatCap));
         painter_.drawPolyline(path);
@@ -206,7 +245,8 @@ void DiagramPainter::paintLine(std::size_t index, const QPolygonF& path, bool cr
     painter_.drawPolyline(path);
     if (!arrow || crowded) return;
     const QLineF last(path.last(), path[path.size() - 2]);
-    const QPointF back = (last.p2() - last.p1()) / std::max(1e-6, last.length()) * std::clamp(10 * camera_.scale, 5.0, 14.0);
+    const QPointF back = (last.p2() - last.p1()) / std::max(1e-6, last.length()) *
+                         std::clamp(10 * camera_.scale, 5.0, states_ != nullptr ? 8.0 : 14.0);
     const QPointF aside = QPointF(back.y(), -back.x()) * 0.4;
     painter_.setPen(Qt::NoPen);
     painter_.setBrush(color);
@@ -218,7 +258,8 @@ void DiagramPainter::paintLabel(std::size_t index, const QPolygonF& path, const 
     const QString& text = selected ? diagram_.lines[index].fullLabel : diagram_.lines[index].label;
     if (text.isEmpty()) return;
     const QFont& font = selected ? bold_ : small_;
-    QRectF rect(0, 0, QFontMetricsF(font).horizontalAdvance(text) + 14, font.pixelSize() + 9);
+    QRectF rect(0, 0, QFontMetricsF(font).horizontalAdvance(text) + (states_ != nullptr ? 4 : 14),
+                font.pixelSize() + (states_ != nullptr ? 3 : 9));
     QPainterPath curve;
     curve.addPolygon(path);
     const QPointF lift(0, selected && path.boundingRect().height() < rect.height() ? rect.height() : 0);
@@ -238,7 +279,7 @@ void DiagramPainter::paintLabel(std::size_t index, const QPolygonF& path, const 
     // A label that has no room on its line may touch it with a side or a corner.
     constexpr QPointF kBeside[]{{0, 1}, {0, -1}, {-1, 1}, {1, -1}, {1, 1}, {-1, -1}};
     if (!moveToRoom({}) && !selected && ranges::none_of(kBeside, moveToRoom)) return;
-    painter_.setPen(selected ? colors_.accent : colors_.border);
+    painter_.setPen(selected ? colors_.accent : states_ != nullptr ? colors_.panel : colors_.border);
     painter_.setBrush(colors_.panel);
     painter_.drawRoundedRect(rect, 4, 4);
     write(rect, text, font, selected ? colors_.accent : colors_.text, true);
@@ -252,7 +293,7 @@ void DiagramPainter::paintDragged(const DiagramBox& box, QPointF offset) {
     painter_.setPen(QPen(colors_.accent, 1.5, Qt::DashLine));
     painter_.setBrush(frame ? QBrush() : QBrush(colors_.panel));
     painter_.drawRoundedRect(rect, kCornerRadius, kCornerRadius);
-    if (!frame) paintBoxTexts(box, rect, colors_.accent);
+    if (!frame) paintBoxTexts(box, rect, colors_.accent, colors_.mutedText);
 }
 
 }  // namespace loom

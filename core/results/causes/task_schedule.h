@@ -21,6 +21,9 @@ struct ScheduledTask {
 // By task. The run must have kept the records of attempts.
 std::vector<ScheduledTask> taskScheduleOf(const Run& run);
 
+// A short name. One that is only a number, as in Pegasus's DAX files, follows its kind.
+std::string labelOfTask(std::string_view name, std::string_view kind);
+
 // A metric as the mean over jobs or requests.
 struct JobValues {
     std::string metric;                             // the mean's name

@@ -1,0 +1,56 @@
+#include "core/results/causes/cause.h"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/units.h"
+#include "core/results/causes/run_facts.h"
+#include "core/results/trace/limiting_path.h"
+
+namespace loom {
+
+RunFacts::RunFacts(const Run& of, const Run& other)
+    : run(of),
+      graph(*of.scenario->graph),
+      otherGraph(*other.scenario->graph),
+      platform(*of.scenario->platform),
+      otherPlatform(*other.scenario->platform),
+      tasks(taskScheduleOf(of)) {}
+
+std::string RunFacts::nameOf(TaskId task) const { return labelOfTask(graph.name(task), graph.kindName(graph.kind(task))); }
+
+Message RunFacts::tasksPhrase(TaskId task, std::size_t count) const {
+    return count == 1 ? Message::verbatim(nameOf(task)) : Message("%1 %plural{task|tasks}1", {count});
+}
+
+Message insteadOf(double seconds, double other) {
+    const double usual = std::max(seconds, other);
+    int digits = 3;
+    while (digits < 6 && formatDuration(seconds, digits, usual) == formatDuration(other, digits, usual)) ++digits;
+    return {Text("%1 instead of %2", "times"), {formatDuration(seconds, digits, usual), formatDuration(other, digits, usual)}};
+}
+
+GapCause causeInCores(const RunFacts& worse, const RunFacts& better) {
+    const std::uint32_t cores = worse.platform.totalCores(), other = better.platform.totalCores();
+    if (cores >= other) return {};
+    return {GapCause::Kind::fewerCores, Message("the tasks share %1 %plural{core|cores}1 instead of %2", {cores, other})};
+}
+
+const char* wordOf(GapCause::Kind kind) {
+    constexpr std::array kWords{"none",      "lostWork", "downNode",  "slowNode",   "longerTasks", "idleNode", "slowLink",
+                                "lateStart", "serial",   "moreTasks", "fewerCores", "passedOver",  "blocked"};
+    return kWords.at(static_cast<std::size_t>(kind));
+}
+
+GapCause causeOfGap(const Run& worse, const Run& better, const std::string& metric) {
+    for (const Run* run : {&worse, &better})
+        if (run->world != WorldKind::simulated || !run->complete() || run->detail != RecordDetail::full ||
+            run->scenario->system != nullptr || run->totals.commits == 0)
+            return {};
+    const bool isOfJobs = worse.scenario->graph->edgeCount() == 0 && (parseTaskStatistic(metric) || metric == "missedDeadlines");
+    if (metric != "makespan" && !isOfJobs) return {};
+    const RunFacts own(worse, better), other(better, worse);
+    return isOfJobs ? causeOfWaits(own, other, metric) : causeOfMakespan(own, other);
+}
+
+}  // namespace loom

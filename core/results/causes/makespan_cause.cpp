@@ -1,0 +1,333 @@
+// Why one run ends later than another. Each possible cause gets an estimate of the seconds that it explains: from the chain of
+// attempts that leads to the end, or from the cluster's capacity that it takes, whichever is more.
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "core/base/ranges.h"
+#include "core/base/units.h"
+#include "core/model/graph/job_cores.h"
+#include "core/model/platform/slow_links.h"
+#include "core/results/causes/schedule_facts.h"
+
+namespace loom {
+
+namespace {
+
+using Kind = GapCause::Kind;
+using causes::NodeHistory;
+using causes::ScheduleFacts;
+using causes::Stretch;
+
+struct Suspect {
+    double seconds = 0;
+    GapCause cause{};
+};
+
+class MakespanCauses {
+public:
+    MakespanCauses(const RunFacts& worse, const RunFacts& better) : worse_(worse), better_(better) {}
+
+    // The order of the tasks explains what no other cause does, because a task's late start is also the effect of each of them.
+    [[nodiscard]] GapCause find() const {
+        constexpr double kLeastShare = 1.0 / 3;
+        const double gap = (worse_.run.totals.lastCommit - better_.run.totals.lastCommit).seconds();
+        if (!(gap > 0) || worse_.path.empty()) return {};
+        const Suspect main = std::ranges::max({failures(), idleNode(), longerTasks(), slowLink(), newDependency(), moreTasks()},
+                                              {}, &Suspect::seconds);
+        if (main.seconds >= kLeastShare * gap) return main.cause;
+        for (const GapCause& cause : {causeInCores(worse_, better_), lateStart()})
+            if (cause.kind != Kind::none) return cause;
+        return main.seconds > 0 ? main.cause : GapCause();
+    }
+
+private:
+    [[nodiscard]] const std::string& nameOf(NodeId node) const { return worse_.platform.node(node).name; }
+
+    // Null unless the task has run in one piece in both runs.
+    [[nodiscard]] const ScheduledTask* otherRunOf(TaskId task) const {
+        const TaskId other = worse_.counterpart(task);
+        if (!other.valid() || !worse_.tasks[task.index()].node.valid() || !better_.tasks[other.index()].node.valid())
+            return nullptr;
+        return &better_.tasks[other.index()];
+    }
+    [[nodiscard]] double excessOf(TaskId task) const {
+        const ScheduledTask* other = otherRunOf(task);
+        return other != nullptr ? worse_.secondsOf(task) - (other->finish - other->start).seconds() : 0;
+    }
+
+    // The s that the chain's tasks within the stretch lose, as they do not run on this node.
+    [[nodiscard]] double excessAwayFrom(NodeId node, const Stretch& within) const {
+        double sum = 0;
+        for (const ChainStep& step : worse_.chain)
+            if (const ScheduledTask* other = otherRunOf(step.task); other != nullptr && other->node == worse_.counterpart(node) &&
+                                                                    step.node != node && step.begin >= within.begin &&
+                                                                    step.end <= within.end)
+                sum += std::max(0.0, excessOf(step.task));
+        return sum;
+    }
+
+    [[nodiscard]] Suspect failures() const {
+        Suspect down;
+        double allDown = 0;
+        for (std::size_t n = 0; n < worse_.nodes.size(); ++n) {
+            const NodeId node(n), other = worse_.counterpart(node);
+            const NodeHistory& own = worse_.nodes[n];
+            // An outage that both runs have lasts longer in the longer one.
+            const bool isShared =
+                other.valid() && !own.outages.empty() &&
+                overlapOf(own.outages, {Time::zero(), better_.run.totals.lastCommit}) ==
+                    overlapOf(better_.nodes[other.index()].outages, {Time::zero(), better_.run.totals.lastCommit});
+            if (isShared || own.outages.empty()) continue;
+            // The cores of a node are missed only while tasks wait, and its speed only by the tasks that it would have run.
+            double missed = 0, slowed = 0;
+            for (const Stretch& outage : own.outages) {
+                missed += overlapOf(worse_.queued, outage) * worse_.platform.node(node).cores;
+                slowed += excessAwayFrom(node, outage);
+            }
+            const double seconds = std::max(
+                slowed,
+                worse_.shareOf(node, std::min(missed, own.down - (other.valid() ? better_.nodes[other.index()].down : 0))));
+            allDown += seconds;
+            if (seconds <= down.seconds) continue;
+            const Stretch longest = std::ranges::max(own.outages, {}, &Stretch::seconds);
+            down = {seconds,
+                    {Kind::downNode,
+                     Message("%1 is down for %2, so its work waits or moves to other nodes",
+                             {nameOf(node), formatDuration(own.down / worse_.platform.node(node).cores)}),
+                     node, longest.begin, longest.end}};
+        }
+        const double lost = std::max((worse_.split[PathPart::wasted] - better_.split[PathPart::wasted]).seconds(),
+                                     (worse_.lostWork - better_.lostWork) / worse_.platform.totalCores());
+        const double recovery = (worse_.split[PathPart::recovering] - better_.split[PathPart::recovering]).seconds();
+        const double all = std::max(0.0, lost) + std::max({0.0, allDown, recovery});
+        if (worse_.lost.empty() || (down.seconds > 0 && std::max(allDown, recovery) > lost))
+            return {down.seconds > 0 ? all : 0, down.cause};
+        const Bar longest = std::ranges::max(worse_.lost, {}, [](const Bar& bar) { return bar.end - bar.begin; });
+        const Message tasks = worse_.tasksPhrase(longest.task, worse_.repeated.size());
+        const std::vector<Stretch>& outages = worse_.nodes[longest.node.index()].outages;
+        const auto outage = ranges::upper_bound(outages, longest.begin, {}, &Stretch::end);
+        const bool isOneCrash = outage != outages.end() && ranges::all_of(worse_.lost, [&](const Bar& bar) {
+                                    return bar.node == longest.node && bar.begin <= outage->begin;
+                                });
+        const Message clause =
+            isOneCrash ? Message("%1 %plural{runs|run}2 again, because %3 fails at %4",
+                                 {tasks, worse_.repeated.size(), nameOf(longest.node), formatDuration(outage->begin.seconds())})
+                       : Message("%1 %plural{loses|lose}2 work and %plural{runs|run}2 again", {tasks, worse_.repeated.size()});
+        return {all, {Kind::lostWork, clause, longest.node, longest.begin, longest.end, longest.task}};
+    }
+
+    // A node that the better run leaves idle too may be too slow or too far away, so only work that it does there counts.
+    [[nodiscard]] Suspect idleNode() const {
+        Suspect best;
+        double movedWork = 0, longestWait = 0, fastest = 0, slowest = HUGE_VAL;
+        Stretch idle;
+        for (std::size_t n = 0; n < worse_.nodes.size(); ++n) {
+            const NodeId node(n), other = worse_.counterpart(node);
+            if (!worse_.platform.computes(node)) continue;
+            fastest = std::max(fastest, worse_.platform.node(node).speed);
+            slowest = std::min(slowest, worse_.platform.node(node).speed);
+            const double moved =
+                other.valid() ? (better_.nodes[other.index()].busy - worse_.nodes[n].busy) / worse_.platform.node(node).cores : 0;
+            if (!(moved > 0) || worse_.nodes[n].idle.empty()) continue;
+            const auto waitIn = [&](const Stretch& stretch) { return overlapOf(worse_.waits, stretch); };
+            const Stretch own = std::ranges::max(worse_.nodes[n].idle, {}, waitIn);
+            const double wait = waitIn(own);
+            if (wait > 0) movedWork += moved;
+            longestWait = std::max(longestWait, wait);
+            if (std::min(wait, moved) <= best.seconds) continue;
+            best = {std::min(wait, moved), {Kind::idleNode, {}, node, own.begin, own.end}};
+            idle = own;
+        }
+        if (best.seconds == 0) return best;
+        const NodeId node = best.cause.node;
+        best.seconds = std::min(longestWait, movedWork);
+        // A node that idles for much of the run also explains why its tasks are slower elsewhere.
+        if (3 * idle.seconds() > worse_.run.totals.lastCommit.seconds()) best.seconds += excessAwayFrom(node, idle);
+        const bool isFastest = worse_.platform.node(node).speed == fastest && fastest > slowest;
+        const double queued = overlapOf(worse_.queued, idle);
+        best.cause.clause =
+            idle.followsRepair || queued > 0.95 * idle.seconds()
+                ? Message("%select{|the fast node }2%1 stays idle for %3%select{, although tasks wait| after its repair}4",
+                          {nameOf(node), isFastest, formatDuration(idle.seconds()), idle.followsRepair})
+                : Message("tasks wait %3 for a core, while %select{|the fast node }2%1 stays idle",
+                          {nameOf(node), isFastest, formatDuration(queued)});
+        return best;
+    }
+
+    // Using a slow node costs no capacity, so only the time beyond what its speed explains counts for that.
+    [[nodiscard]] Suspect longerTasks() const {
+        std::vector<TaskId> onChain, slowed;
+        double ofChain = 0, ofCapacity = 0;
+        for (const ChainStep& step : worse_.chain)
+            if (const double excess = step.end == worse_.tasks[step.task.index()].finish ? excessOf(step.task) : 0;
+                std::abs(excess) > 1e-6) {
+                ofChain += excess;
+                if (excess > 0) onChain.push_back(step.task);
+            }
+        for (std::size_t i = 0; i < worse_.tasks.size(); ++i) {
+            const TaskId task(i);
+            const ScheduledTask* other = otherRunOf(task);
+            if (other == nullptr || !worse_.graph.runtimes(task).empty() || !worse_.graph.accelerator(task).empty()) continue;
+            const NodeId node = worse_.tasks[i].node, same = worse_.counterpart(node);
+            const double speed = same.valid() ? better_.platform.node(same).speed : worse_.platform.node(node).speed;
+            const double excess = worse_.secondsOf(task) -
+                                  (other->finish - other->start).seconds() * better_.platform.node(other->node).speed / speed;
+            ofCapacity += worse_.shareOf(node, excess * exactJobCores(worse_.graph, task));
+            if (excess > 1e-6 && excessOf(task) > 0) slowed.push_back(task);
+        }
+        const std::vector<TaskId>& tasks = ofChain >= ofCapacity ? onChain : slowed;
+        return tasks.empty() ? Suspect() : Suspect{std::max(ofChain, ofCapacity), causeInTasks(tasks)};
+    }
+
+    // Names the one task or the one node that has most of the excess, if there is one.
+    [[nodiscard]] GapCause causeInTasks(std::vector<TaskId> tasks) const {
+        constexpr double kMainShare = 0.6;
+        std::map<NodeId, double> byNode;
+        double all = 0;
+        for (const TaskId task : tasks) {
+            byNode[worse_.tasks[task.index()].node] += excessOf(task);
+            all += excessOf(task);
+        }
+        const auto [node, ofNode] = *std::ranges::max_element(byNode, {}, [](const auto& each) { return each.second; });
+        const bool isOneNode = ofNode >= kMainShare * all;
+        if (isOneNode) ranges::erase_if(tasks, [&, main = node](TaskId task) { return worse_.tasks[task.index()].node != main; });
+        const TaskId worst = std::ranges::max(tasks, {}, [&](TaskId task) { return excessOf(task); });
+        if (excessOf(worst) >= kMainShare * all) tasks = {worst};
+        double seconds = 0, excess = 0;
+        for (const TaskId task : tasks)
+            std::tie(seconds, excess) = std::pair(seconds + worse_.secondsOf(task), excess + excessOf(task));
+        const ScheduledTask& own = worse_.tasks[worst.index()];
+        const TaskId other = worse_.counterpart(worst);
+        const NodeId there = otherRunOf(worst)->node;
+        const bool isOtherNode =
+            there != worse_.counterpart(own.node) || better_.platform.node(there).speed > worse_.platform.node(own.node).speed;
+        const bool isElsewhere = isOtherNode && worse_.graph.work(worst) == better_.graph.work(other);
+        return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
+                Message(isElsewhere ? Text("%1 %plural{runs|run}2 on %select{slower nodes like|the slower node}5 %3, taking %4")
+                                    : Text("%1%select{| on %3}5 %plural{takes|take}2 %4"),
+                        {worse_.tasksPhrase(worst, tasks.size()), tasks.size(), nameOf(own.node),
+                         insteadOf(seconds, seconds - excess), isOneNode}),
+                own.node,
+                own.start,
+                own.finish,
+                worst};
+    }
+
+    // The slowest link on the way of the input that takes longest; none() if no input moves.
+    [[nodiscard]] LinkId bottleneckOf(const ChainStep& step) const {
+        const Platform& platform = worse_.platform;
+        LinkId slowest;
+        double longest = 0;
+        for (const DataId data : worse_.graph.inputs(step.task)) {
+            const TaskId producer = worse_.graph.producer(data);
+            const NodeId from = producer.valid() ? worse_.tasks[producer.index()].node : platform.storage();
+            std::vector<LinkId> route;
+            if (!from.valid() || from == step.node || !platform.route(from, step.node, route)) continue;
+            for (const LinkId link : route)
+                if (const double seconds =
+                        platform.link(link).latency + worse_.graph.dataBytes(data) / platform.link(link).bandwidth;
+                    seconds > longest)
+                    std::tie(slowest, longest) = std::pair(link, seconds);
+        }
+        return slowest;
+    }
+
+    [[nodiscard]] Suspect slowLink() const {
+        const double excess = (worse_.split[PathPart::moving] - better_.split[PathPart::moving]).seconds();
+        if (!(excess > 0)) return {};
+        const Platform& platform = worse_.platform;
+        const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, &ChainStep::moving);
+        const LinkId link = bottleneckOf(longest);
+        if (!link.valid()) return {};
+        const bool isSlow = platform.link(link).bandwidth <= slowBandwidthOf(platform);
+        std::size_t count = 0;
+        Time moving;
+        for (const ChainStep& step : worse_.chain)
+            if (step.moving > Time::zero() && (!isSlow || bottleneckOf(step) == link))
+                std::tie(count, moving) = std::pair(count + 1, moving + step.moving);
+        return {excess,
+                {Kind::slowLink,
+                 Message("%1 %plural{waits|wait}2 %3 for data over %select{links of %5|the slow link %6}4",
+                         {worse_.tasksPhrase(longest.task, count), count, formatDuration(moving.seconds()), isSlow,
+                          formatQuantity(platform.link(link).bandwidth, Dimension::bandwidth), platform.link(link).name}),
+                 longest.node, longest.moved - longest.moving, longest.moved, longest.task}};
+    }
+
+    [[nodiscard]] Suspect newDependency() const {
+        Suspect best;
+        for (std::size_t i = 1; i < worse_.path.size() && &worse_.graph != &better_.graph; ++i) {
+            const ChainStep &before = worse_.path[i - 1], &step = worse_.path[i];
+            const ScheduledTask* other = otherRunOf(step.task);
+            if (other == nullptr || otherRunOf(before.task) == nullptr || step.cause != ChainCause::input ||
+                ranges::count(better_.graph.predecessors(worse_.counterpart(step.task)), worse_.counterpart(before.task)) > 0)
+                continue;
+            if (const double delay = (before.end - std::min(before.end, other->start)).seconds(); delay > best.seconds)
+                best = {delay,
+                        {Kind::serial,
+                         Message("%2 depends on %1, so they run one after the other",
+                                 {worse_.nameOf(before.task), worse_.nameOf(step.task)}),
+                         before.node, before.begin, before.end, step.task}};
+        }
+        return best;
+    }
+
+    [[nodiscard]] Suspect moreTasks() const {
+        if (worse_.tasks.size() <= better_.tasks.size()) return {};
+        double ofChain = 0, ofCapacity = 0;
+        for (const ChainStep& step : worse_.chain) ofChain += worse_.counterpart(step.task).valid() ? 0 : step.useful.seconds();
+        for (std::size_t i = 0; i < worse_.tasks.size(); ++i)
+            if (const TaskId task(i); !worse_.counterpart(task).valid() && worse_.tasks[i].node.valid())
+                ofCapacity += worse_.shareOf(worse_.tasks[i].node, worse_.secondsOf(task) * exactJobCores(worse_.graph, task));
+        return {std::max(ofChain, ofCapacity),
+                {Kind::moreTasks, Message("there are %1 tasks instead of %2", {worse_.tasks.size(), better_.tasks.size()})}};
+    }
+
+    [[nodiscard]] GapCause lateStart() const {
+        TaskId task;
+        double longest = 0;
+        for (const ChainStep& step : worse_.path)
+            if (const ScheduledTask* other = otherRunOf(step.task); other != nullptr && other->start < step.begin)
+                if (const double more = worse_.waitOf(step.task) - better_.waitOf(worse_.counterpart(step.task)); more > longest)
+                    std::tie(task, longest) = std::pair(step.task, more);
+        if (!task.valid()) return {};
+        const ScheduledTask& own = worse_.tasks[task.index()];
+        const Stretch wait{own.ready, own.start};
+        double beside = 0;  // s of other tasks while it runs
+        for (const ScheduledTask& each : worse_.tasks)
+            if (&each != &own && each.finish > own.start && each.start < own.finish)
+                beside += (std::min(each.finish, own.finish) - std::max(each.start, own.start)).seconds();
+        const bool isBehindOthers = 2 * overlapOf(worse_.nodes[own.node.index()].idle, wait) < wait.seconds();
+        const bool runsAlone =
+            worse_.platform.totalCores() > 1 && 3 * beside < worse_.secondsOf(task) && 4 * worse_.secondsOf(task) > longest;
+        // The task before it on its node has itself waited, and the order of a plan keeps the node from going on.
+        const auto ahead = ranges::find_if(worse_.tasks, [&](const ScheduledTask& each) {
+            return &each != &own && each.node == own.node && each.finish == own.start;
+        });
+        if (!isBehindOthers && !worse_.run.plan.empty() && ahead != worse_.tasks.end())
+            return {Kind::lateStart,
+                    Message("%1 waits %2 on a mostly idle node, planned behind %3",
+                            {worse_.nameOf(task), formatDuration(wait.seconds()),
+                             worse_.nameOf(TaskId(static_cast<std::size_t>(ahead - worse_.tasks.begin())))}),
+                    own.node,
+                    own.ready,
+                    own.finish,
+                    task};
+        return {Kind::lateStart,
+                Message("%1 starts at %2%select{|, behind other tasks}3%select{|, and runs alone}4",
+                        {worse_.nameOf(task), insteadOf(own.start.seconds(), otherRunOf(task)->start.seconds()), isBehindOthers,
+                         runsAlone}),
+                own.node,
+                own.ready,
+                own.finish,
+                task};
+    }
+
+    ScheduleFacts worse_, better_;
+};
+
+}  // namespace
+
+GapCause causeOfMakespan(const RunFacts& worse, const RunFacts& better) { return MakespanCauses(worse, better).find(); }
+
+}  // namespace loom

@@ -1,0 +1,48 @@
+// When the nodes of a run worked, idled and were down, and when its tasks waited.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "core/results/causes/run_facts.h"
+#include "core/results/trace/path_split.h"
+#include "core/results/trace/timeline.h"
+
+namespace loom::causes {
+
+struct Stretch {
+    Time begin, end;
+    bool followsRepair = false;
+    [[nodiscard]] double seconds() const { return (end - begin).seconds(); }
+};
+
+// The s that they have in common.
+double overlapOf(const std::vector<Stretch>& ascending, const Stretch& with);
+
+// What a node did until the last commit. Work is in core-seconds.
+struct NodeHistory {
+    std::vector<Stretch> idle, outages;
+    double busy = 0, down = 0;
+};
+
+struct ScheduleFacts : RunFacts {
+    explicit ScheduleFacts(const RunFacts& facts);
+
+    // The s that the whole cluster needs for so many core-seconds of a node.
+    [[nodiscard]] double shareOf(NodeId node, double work) const { return work * platform.node(node).speed / capacity; }
+    [[nodiscard]] double waitOf(TaskId id) const {
+        const ScheduledTask& task = tasks[id.index()];
+        return (task.start - task.ready - (task.fetchEnd - task.fetchBegin)).seconds();
+    }
+
+    std::vector<ChainStep> chain, path;  // through cores and inputs, and through inputs alone
+    PathSplit split;                     // of `chain`
+    std::vector<NodeHistory> nodes;
+    std::vector<Stretch> waits;         // of the tasks of `path` for a core
+    std::vector<Stretch> queued;        // in which any task waits for a core
+    std::vector<Bar> lost;              // attempts whose results were not kept
+    std::set<TaskId> repeated;          // their tasks
+    double lostWork = 0, capacity = 0;  // core-seconds, and flop/s
+};
+
+}  // namespace loom::causes
