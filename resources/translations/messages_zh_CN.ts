@@ -6004,8 +6004,8 @@
   <translation>你的程序</translation></message>
 <message><source>Your run</source><comment>player</comment>
   <translation>你的运行</translation></message>
-<message><source>Your schedule lacks %1, which goes where it finishes first.</source>
-  <translation>你的调度方案中没有 %1，它被放到最早完成的位置。</translation></message>
+<message><source>Your schedule lacks %1 %plural{task, which runs|tasks, which run}1 last.</source>
+  <translation>你的调度方案缺少 %1 个任务，它们最后运行。</translation></message>
 <message><source>ZeRO stage</source>
   <translation>ZeRO 阶段</translation></message>
 <message><source>ZeRO stage</source><comment>megatron</comment>

@@ -181,6 +181,7 @@ void DiagramPainter::paintTitleOutside(const DiagramBox& box) {
     QRectF place(0, 0, QFontMetricsF(small_).horizontalAdvance(box.title) + 4, small_.pixelSize() + 3);
     for (const double side : {-1, 1}) {
         place.moveCenter(rect.center() + QPointF(0, side * (rect.height() + place.height() + 2) / 2));
+        place.moveLeft(std::max(visible_.left(), std::min(place.left(), visible_.right() - place.width())));
         const auto covers = [&](const QRectF& other) { return other.intersects(place); };
         if (box.title.isEmpty() || !visible_.contains(place) || ranges::any_of(covered_, covers)) continue;
         painter_.fillRect(place, colors_.panel);

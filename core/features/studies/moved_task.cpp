@@ -116,13 +116,12 @@ Message outcomeOfMoves(const Run& run, const ManualSchedule& manual) {
     const std::vector<ScheduledTask> shown = taskScheduleOf(run);
     const std::vector<const ManualSchedule::Entry*> entries = entriesOfTasks(*run.scenario->graph, manual);
     const std::vector<Placement> plan = firstDecisions(run, shown);
+    if (const std::ptrdiff_t lacking = ranges::count(entries, nullptr); lacking > 0)
+        return Message("Your schedule lacks %1 %plural{task, which runs|tasks, which run}1 last.", {lacking});
     Messages stayed;
     bool isRepaired = false;
     for (std::size_t task = 0; task < entries.size(); ++task) {
         const ManualSchedule::Entry* entry = entries[task];
-        if (entry == nullptr)
-            return Message("Your schedule lacks %1, which goes where it finishes first.",
-                           {run.scenario->graph->name(TaskId(task))});
         isRepaired |= shown[task].node != plan[task].node;
         if (!entry->isMoved || !shown[task].node.valid()) continue;
         if (const NodeId wanted = platform.find(entry->node); shown[task].node != wanted)

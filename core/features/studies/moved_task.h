@@ -17,7 +17,8 @@ using SchedulerMaker = Function<Result<std::unique_ptr<Scheduler>>(const Spec&)>
 // but stays behind its predecessors. `earlier` names the scheduler, and the tasks that were moved before.
 ManualSchedule withMovedTask(const Run& run, const ManualSchedule& earlier, TaskId task, NodeId node, Time time);
 
-// Makes a static scheduler of it. A task that it lacks, or that cannot run on its node, goes where it finishes first.
+// Makes a static scheduler of it. A task that it lacks comes last. That one, and one that cannot run on its node, goes where it
+// finishes first.
 SchedulerMaker schedulerOf(const ManualSchedule& manual);
 
 // After a crash, a plan's tasks go to the nodes that are up. This makes the moved tasks of a drawn workflow wait for their own.

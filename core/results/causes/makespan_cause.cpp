@@ -1,6 +1,7 @@
 // Why one run ends later than another. Each possible cause gets an estimate of the seconds that it explains: from the chain of
 // attempts that leads to the end, or from the cluster's capacity that it takes, whichever is more.
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 
@@ -33,8 +34,8 @@ public:
         constexpr double kLeastShare = 1.0 / 3;
         const double gap = (worse_.run.totals.lastCommit - better_.run.totals.lastCommit).seconds();
         if (!(gap > 0) || worse_.path.empty()) return {};
-        const Suspect main = std::ranges::max({failures(), idleNode(), longerTasks(), slowLink(), newDependency(), moreTasks()},
-                                              {}, &Suspect::seconds);
+        const Suspect main = std::ranges::max(
+            std::array{failures(), idleNode(), longerTasks(), slowLink(), newDependency(), moreTasks()}, {}, &Suspect::seconds);
         if (main.seconds >= kLeastShare * gap) return main.cause;
         for (const GapCause& cause : {causeInCores(worse_, better_), lateStart()})
             if (cause.kind != Kind::none) return cause;
@@ -117,6 +118,24 @@ private:
         return {all, {Kind::lostWork, clause, longest.node, longest.begin, longest.end, longest.task}};
     }
 
+    // The s that the path's tasks wait within an idle stretch of a node, as far as they would end sooner there and do so in the
+    // better run.
+    [[nodiscard]] double needlessWaitIn(NodeId node, const Stretch& idle) const {
+        double sum = 0;
+        for (auto wait = ranges::upper_bound(worse_.waits, idle.begin, {}, &Stretch::end);
+             wait != worse_.waits.end() && wait->begin < idle.end; ++wait) {
+            const ScheduledTask &own = worse_.tasks[wait->task.index()], *other = otherRunOf(wait->task);
+            if (other == nullptr) continue;
+            const Time begin = std::max(wait->begin, idle.begin);
+            const double there =
+                worse_.secondsOf(wait->task) * worse_.platform.node(own.node).speed / worse_.platform.node(node).speed;
+            sum += std::max(0.0, std::min({(std::min(wait->end, idle.end) - begin).seconds(),
+                                           (own.finish - begin).seconds() - there, (own.finish - other->finish).seconds(),
+                                           worse_.waitOf(wait->task) - better_.waitOf(worse_.counterpart(wait->task))}));
+        }
+        return sum;
+    }
+
     // A node that the better run leaves idle too may be too slow or too far away, so only work that it does there counts.
     [[nodiscard]] Suspect idleNode() const {
         Suspect best;
@@ -130,7 +149,7 @@ private:
             const double moved =
                 other.valid() ? (better_.nodes[other.index()].busy - worse_.nodes[n].busy) / worse_.platform.node(node).cores : 0;
             if (!(moved > 0) || worse_.nodes[n].idle.empty()) continue;
-            const auto waitIn = [&](const Stretch& stretch) { return overlapOf(worse_.waits, stretch); };
+            const auto waitIn = [&](const Stretch& stretch) { return needlessWaitIn(node, stretch); };
             const Stretch own = std::ranges::max(worse_.nodes[n].idle, {}, waitIn);
             const double wait = waitIn(own);
             if (wait > 0) movedWork += moved;
@@ -159,9 +178,17 @@ private:
     [[nodiscard]] Suspect longerTasks() const {
         std::vector<TaskId> onChain, slowed;
         double ofChain = 0, ofCapacity = 0;
+        std::vector<bool> isOnPath(worse_.tasks.size());
+        for (const ChainStep& step : worse_.path) isOnPath[step.task.index()] = true;
+        // A node that works no more than in the better run has only exchanged tasks, which delays just those that others need.
+        const auto counts = [&](const ChainStep& step) {
+            const NodeId other = worse_.counterpart(step.node);
+            return step.end == worse_.tasks[step.task.index()].finish &&
+                   (isOnPath[step.task.index()] || !other.valid() ||
+                    worse_.nodes[step.node.index()].busy > better_.nodes[other.index()].busy);
+        };
         for (const ChainStep& step : worse_.chain)
-            if (const double excess = step.end == worse_.tasks[step.task.index()].finish ? excessOf(step.task) : 0;
-                std::abs(excess) > 1e-6) {
+            if (const double excess = counts(step) ? excessOf(step.task) : 0; std::abs(excess) > 1e-6) {
                 ofChain += excess;
                 if (excess > 0) onChain.push_back(step.task);
             }
@@ -287,7 +314,8 @@ private:
         TaskId task;
         double longest = 0;
         for (const ChainStep& step : worse_.path)
-            if (const ScheduledTask* other = otherRunOf(step.task); other != nullptr && other->start < step.begin)
+            if (const ScheduledTask* other = otherRunOf(step.task);
+                other != nullptr && other->start < step.begin && !worse_.repeated.contains(step.task))
                 if (const double more = worse_.waitOf(step.task) - better_.waitOf(worse_.counterpart(step.task)); more > longest)
                     std::tie(task, longest) = std::pair(step.task, more);
         if (!task.valid()) return {};

@@ -53,7 +53,7 @@ ScheduleFacts::ScheduleFacts(const RunFacts& facts)
         if (step.end != task.finish) continue;
         const Time ready = std::max(task.ready, step.begin - step.gap + step.recovering);
         for (const Stretch& wait : {Stretch{ready, task.fetchBegin}, {std::max(ready, task.fetchEnd), task.start}})
-            if (wait.end > wait.begin) waits.push_back(wait);
+            if (wait.end > wait.begin) waits.push_back({wait.begin, wait.end, false, step.task});
     }
     std::vector<Stretch> all;
     for (const ScheduledTask& task : tasks) all.insert(all.end(), {{task.ready, task.fetchBegin}, {task.fetchEnd, task.start}});

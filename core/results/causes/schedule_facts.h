@@ -13,6 +13,7 @@ namespace loom::causes {
 struct Stretch {
     Time begin, end;
     bool followsRepair = false;
+    TaskId task = {};  // that waits in it
     [[nodiscard]] double seconds() const { return (end - begin).seconds(); }
 };
 

@@ -56,6 +56,10 @@ TEST(Mermaid, ATimeMayStandInParentheses) {
     EXPECT_EQ(workload->graph->work(TaskId(1)), 10e9);
 }
 
+TEST(Mermaid, AnAmbiguousUnitIsNoWork) {
+    EXPECT_EQ(imported(kMermaidImporter, quoted("graph LR\n a['x (10s)'] --> b['y (5m)']\n"))->unknown.runtimes, 1U);
+}
+
 TEST(Mermaid, ACycleIsRefused) { EXPECT_NE(edgesIn("graph LR\n a --> b --> a\n").find("a -> b -> a"), std::string::npos); }
 
 }  // namespace

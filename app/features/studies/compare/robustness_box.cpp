@@ -40,6 +40,7 @@ RobustnessBox::RobustnessBox(Studio* studio)
     verdict_->setMinimumWidth(18 * fontMetrics().height());
     details_->setObjectName("compareHoldsDetails");
     column->addWidget(details_, 0, Qt::AlignLeft);
+    column->addStretch();
     connect(details_, &QPushButton::clicked, this, [this] {
         const TournamentReportPtr& report = study_.report();
         if (isAsked() && report) studio_->part<TournamentStudy>().show({report, &report->tournament}, report->path);

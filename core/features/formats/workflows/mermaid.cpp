@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/ranges.h"
+#include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/features/formats/workflows/dot_lexer.h"
@@ -58,7 +59,9 @@ std::uint32_t addTaskOf(const MermaidChart::Node& node, UniqueNames& names, Work
     }
     if (!lines.empty()) {
         task.runtime = quantityIn(lines.back(), Dimension::time);
-        if (!task.runtime) task.work = quantityIn(lines.back(), Dimension::work);
+        // "5m" is no work, and too ambiguous for a time.
+        if (!task.runtime && lowerCase(lines.back()).find('f') != std::string::npos)
+            task.work = quantityIn(lines.back(), Dimension::work);
         if (task.runtime || task.work) lines.pop_back();
     }
     std::string text;
