@@ -1,6 +1,7 @@
 #include "core/results/causes/change_reason.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <optional>
 #include <set>
@@ -210,10 +211,11 @@ private:
             double PathTimes::*time;
         };
         const Part part = std::ranges::max(
-            {Part{Text("work takes %1"), &PathTimes::work}, Part{Text("waiting for data takes %1"), &PathTimes::waitingForData},
-             Part{Text("waiting for a core takes %1"), &PathTimes::waitingForCore},
-             Part{Text("time outside the tasks takes %1"), &PathTimes::beforeRelease},
-             Part{Text("lost work and recovery take %1"), &PathTimes::failures}},
+            std::array{Part{Text("work takes %1"), &PathTimes::work},
+                       Part{Text("waiting for data takes %1"), &PathTimes::waitingForData},
+                       Part{Text("waiting for a core takes %1"), &PathTimes::waitingForCore},
+                       Part{Text("time outside the tasks takes %1"), &PathTimes::beforeRelease},
+                       Part{Text("lost work and recovery take %1"), &PathTimes::failures}},
             {}, [&](const Part& each) { return (now_.path.total.*each.time - before_.path.total.*each.time) * delay_; });
         return Message("on the critical path, %1",
                        {Message(part.pattern, {insteadOf(now_.path.total.*part.time, before_.path.total.*part.time)})});

@@ -128,6 +128,7 @@ Status importMermaid(std::string_view content, WorkloadDraft& draft) {
         if (tasks[node] == kNoTask) continue;
         std::map<std::uint32_t, double> reached = (*successors)[node];
         std::vector<std::uint32_t> open;
+        open.reserve(reached.size());
         for (const auto& [next, bytes] : reached) open.push_back(next);
         for (std::size_t i = 0; i < open.size(); ++i) {
             if (tasks[open[i]] != kNoTask) continue;
