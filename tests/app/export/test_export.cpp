@@ -92,10 +92,8 @@ private slots:
 
     void figuresAreLightUnlessAskedAndTheWindowStaysDark() {
         Theme::instance().setDark(true);
-        // The theme also signals that Compare colours the tasks by node.
-        bool wasLight = false;
-        const QObject listener;
-        connect(&Theme::instance(), &Theme::changed, &listener, [&] { wasLight |= !Theme::instance().isDark(); });
+        setColorBy(ColorBy::node);  // as Compare would, which the theme signals too
+        const QSignalSpy changes(&Theme::instance(), &Theme::changed);
         QVERIFY(openWithComparison());
         for (const QString title : {"Task graph", "Cluster", "Network", "Charts", "Compare › Schedules", "Timeline"}) {
             QVERIFY(choose(title) && write(file(title + ".svg")));
@@ -103,8 +101,7 @@ private slots:
             QVERIFY2(svg.contains("#ffffff") && !svg.contains("#1b1e23") && !svg.contains("#e6e8ec"), qPrintable(title));
         }
         QTest::keyClick(child<QCheckBox>("figureDark"), Qt::Key_Space);
-        QVERIFY(write(file("dark.svg")) && bytesOf(file("dark.svg")).contains("#1b1e23"));
-        QVERIFY(Theme::instance().isDark() && !wasLight);
+        QVERIFY(write(file("dark.svg")) && bytesOf(file("dark.svg")).contains("#1b1e23") && Theme::instance().isDark() && changes.isEmpty());
     }
 
     void theCommandRepeatsTheFigureOfAnUnsavedDocument() {
