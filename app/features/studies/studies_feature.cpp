@@ -6,6 +6,7 @@
 #include <QDir>
 #include <QLabel>
 #include <QLayout>
+#include <array>
 
 #include "app/features/formats/export_hooks.h"
 #include "app/features/formats/figure_inputs.h"
@@ -68,11 +69,15 @@ void addPartsOfChange(WatchPage& page, QWidget& box, QObject* owner) {
     box.layout()->addWidget(parts);
     auto* job = new BackgroundJob;
     job->setParent(parts);
-    QObject::connect(&page, &WatchPage::sentenceShown, owner, [&page, &box, parts, job] {
+    const auto shown = std::make_shared<std::array<std::weak_ptr<const Run>, 2>>();
+    QObject::connect(&page, &WatchPage::sentenceShown, owner, [&page, &box, parts, job, shown] {
         const RunPtr run = page.studio().view().run(), baseline = page.studio().view().ghost();
+        if (box.isHidden() || (shown->front().lock() == run && shown->back().lock() == baseline)) return;
+        *shown = {run, baseline};
         job->cancel();
         parts->hide();
-        if (box.isHidden() || !run || !baseline || run->scenario->system || baseline->scenario->system) return;
+        for (const RunPtr& each : {run, baseline})
+            if (!each || !each->complete() || each->scenario->system) return;
         job->compute([run, baseline, parts](RunControl&, const BackgroundJob::Post&) -> BackgroundJob::Action {
             const std::string& metric = run->scenario->work.metric;
             RunGap gap = gapBetween(*run, *baseline, metric);

@@ -288,16 +288,18 @@ void TournamentStudy::watch(const TournamentReportPtr& report, const TournamentC
             if (const std::string below = relativePath(path, file->baseFolder); !below.starts_with("..")) path = below;
         });
         // Compare then shows the run beside that of the case's winner.
+        bool isPaired = false;
         if (const std::size_t winner = report->ranking.cases[cell.caseIndex].order.front(); winner != cell.scheduler)
             if (const Result<ScenarioFile> best = question.scenarioOf({cell.caseIndex, winner, cell.repetition});
-                best && namesBuiltInScheduler(best->scheduler))
+                best && namesBuiltInScheduler(best->scheduler)) {
                 file->of<ComparisonChoices>().schedulers = {file->scheduler.text(), best->scheduler.text()};
+                isPaired = true;
+            }
         const QString title =
             tr("%1, seed %2").arg(withSchedulerTitles(question.schedulerName(cell.scheduler)), QString::number(file->seed));
-        post([this, of, title, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
+        post([this, of, title, isPaired, made = std::make_shared<const ScenarioFile>(std::move(*file))] {
             studio_->showVariant(made, of, title);
-            if (!made->of<ComparisonChoices>().schedulers.empty() && *studio_->document().effective() == *made)
-                emit studio_->viewWanted("compare");
+            if (isPaired && *studio_->document().effective() == *made) emit studio_->viewWanted("compare");
         });
     });
 }

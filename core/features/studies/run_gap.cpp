@@ -308,7 +308,6 @@ RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric
     if (const Result<MeasureValue> value = RunMeasures(better).value(gap.metric.name)) gap.metric.typical = value->value;
     gap.parts = ledger.parts();
     for (const GapPart& part : gap.parts) gap.total += part.amount;
-    gap.cause = causeOfGap(worse, better, metric);
     return gap;
 }
 
@@ -327,8 +326,8 @@ Message gapSentence(const RunGap& gap, const std::string& nameOfWorse) {
                     joinMessages(named, Text("%1; %2"))});
 }
 
-Message reasonSentence(const RunGap& gap, const std::string& nameOfWorse) {
-    if (!gap.cause.clause.empty()) return Message("Under %1, %2.", {nameOfWorse, gap.cause.clause});
+Message reasonSentence(const RunGap& gap, const GapCause& cause, const std::string& nameOfWorse) {
+    if (!cause.clause.empty()) return Message("Under %1, %2.", {nameOfWorse, cause.clause});
     if (!(gap.total > 1e-9)) return {};
     const GapPart& largest =
         *std::ranges::max_element(gap.parts, {}, [](const GapPart& part) { return part.name.is(kAllElse) ? 0 : part.amount; });

@@ -26,7 +26,6 @@ struct RunGap {
     RankMetric metric{};           // what is split; for a percentile, the mean of its quantity
     double total = 0;              // the worse run's value minus the better one's
     std::vector<GapPart> parts{};  // the largest first, and then the rest as one; empty if the metric has no parts
-    GapCause cause{};
 
     [[nodiscard]] std::string signedText(double amount) const { return (amount < 0 ? "−" : "+") + metric.text(std::abs(amount)); }
 };
@@ -38,7 +37,7 @@ RunGap gapBetween(const Run& worse, const Run& better, const std::string& metric
 // Names the largest parts; empty if the runs are equal.
 Message gapSentence(const RunGap& gap, const std::string& nameOfWorse);
 // Names the cause, or else the part that loses most; empty if the runs are equal.
-Message reasonSentence(const RunGap& gap, const std::string& nameOfWorse);
+Message reasonSentence(const RunGap& gap, const GapCause& cause, const std::string& nameOfWorse);
 
 struct ExplainedWait {
     Time since;  // when the task became ready

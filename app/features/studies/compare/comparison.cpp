@@ -252,7 +252,7 @@ void Comparison::moveTask(std::size_t side, TaskId task, NodeId node, Time time)
     const CompareSide& from = *sides_.at(side);
     if (from.seconds() <= 0) return;
     ComparisonChoices choices = choices_;
-    const ManualSchedule earlier = from.isManual ? choices_.manual : ManualSchedule{from.make ? from.name.toStdString() : from.scheduler.text(), {}};
+    const ManualSchedule earlier = from.isManual ? choices_.manual : ManualSchedule{from.savedName(), {}};
     choices.manual = withMovedTask(*from.run, earlier, task, node, time);
     choose(choices, tr("move %1 to %2").arg(shortName(scenario_->graph->name(task)), shortName(scenario_->platform->node(node).name)));
 }
@@ -260,11 +260,9 @@ void Comparison::moveTask(std::size_t side, TaskId task, NodeId node, Time time)
 std::vector<std::size_t> Comparison::manualPair() const {
     std::vector<std::size_t> pair;
     for (const bool isManual : {true, false})
-        for (std::size_t place = 0; place < sides_.size(); ++place) {
-            const CompareSide& side = *sides_[place];
-            const std::string name = side.make ? side.name.toStdString() : side.scheduler.text();
-            if (side.value && side.serial < 0 && (isManual ? side.isManual : name == choices_.manual.scheduler)) pair.push_back(place);
-        }
+        for (std::size_t place = 0; place < sides_.size(); ++place)
+            if (const CompareSide& side = *sides_[place]; side.value && side.serial < 0)
+                if (isManual ? side.isManual : side.savedName() == choices_.manual.scheduler) pair.push_back(place);
     return pair.size() == 2 ? pair : std::vector<std::size_t>();
 }
 
@@ -307,11 +305,13 @@ void Comparison::measure() {
     std::vector<RunPtr> runs;
     runs.reserve(sides_.size());
     for (const auto& side : sides_) runs.push_back(side->value ? nullptr : side->run);
-    measuring_.compute([this, runs, metrics = metricNames()](RunControl&, const BackgroundJob::Post&) -> BackgroundJob::Action {
+    const auto manual = static_cast<std::size_t>(ranges::find_if(sides_, [](const auto& side) { return side->isManual; }) - sides_.begin());
+    measuring_.compute([this, runs, manual, schedule = choices_.manual, metrics = metricNames()](RunControl&, const BackgroundJob::Post&) -> BackgroundJob::Action {
         std::vector<std::pair<std::size_t, RunValues>> all;
         for (std::size_t side = 0; side < runs.size(); ++side)
             if (runs[side] && runs[side]->complete()) all.emplace_back(side, runValuesOf(*runs[side], metrics));
-        return [this, all] {
+        const bool hasMoves = manual < runs.size() && runs[manual] && runs[manual]->complete();
+        return [this, all, manual, moves = hasMoves ? outcomeOfMoves(*runs[manual], schedule) : Message()] {
             lack_.clear();
             for (const auto& [side, found] : all) {
                 for (const Result<MeasureValue>& value : found.values)
@@ -326,6 +326,7 @@ void Comparison::measure() {
                 sides_[side]->unfinished = found.unfinished;
                 sides_[side]->isClairvoyant = found.isClairvoyant;
                 sides_[side]->percentiles = found.percentiles;
+                if (side == manual) sides_[side]->moves = moves;
             }
             if (const std::vector<std::size_t> best = ranked(); !best.empty()) metric_.typical = sides_[best.front()]->value.value_or(0);
             emit measured();

@@ -28,6 +28,8 @@ struct CompareEntrant {
 
     // Whether the document can name it.
     [[nodiscard]] bool isChoice() const { return serial < 0 && !make; }
+    // By this, a manual schedule names the scheduler that it changes.
+    [[nodiscard]] std::string savedName() const { return make ? name.toStdString() : scheduler.text(); }
     // The scenario under its scheduler. Any thread.
     [[nodiscard]] ScenarioFile appliedTo(ScenarioFile file) const;
 };
@@ -40,6 +42,7 @@ struct CompareSide : CompareEntrant {
     std::optional<double> value, secondValue;  // of the metric, and of the second one
     std::size_t unfinished = 0;  // tasks that were dropped or killed
     bool isClairvoyant = false;
+    Message moves;  // what became of the moved tasks of a manual schedule
     std::vector<double> percentiles;  // 0 to 100, of Comparison::spreadMetric() over the jobs; empty unless the work is a queue
     ViewState view;                   // what its pane shows
 

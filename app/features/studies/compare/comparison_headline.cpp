@@ -82,7 +82,7 @@ Headline headlineOfMoves(const Comparison& comparison, const CompareSide& manual
                                             .arg(comparison.valueText(own), comparison.nameOf(changed))
                                       : form.arg(comparison.valueText(own), comparison.nameOf(changed),
                                                  comparison.valueText(other), comparison.valueText(std::abs(own - other)));
-    return {text, joinedSentences({messageText(outcomeOfMoves(*manual.run, comparison.choices().manual)),
+    return {text, joinedSentences({messageText(manual.moves),
                                    changed.run->plan.empty()
                                        ? ComparisonPhrases::tr("Your schedule is a fixed plan, and does not react as %1 does.")
                                              .arg(comparison.nameOf(changed))

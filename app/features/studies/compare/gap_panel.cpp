@@ -70,6 +70,7 @@ void GapPanel::forget() {
     worse_->clear();
     better_->clear();
     gap_ = {};
+    cause_ = {};
     reason_.clear();
     chart_->setRemark({});
     emit reasonChanged();
@@ -100,14 +101,21 @@ void GapPanel::choosePair() {
     emit reasonChanged();
     job_.compute([this, best = sides[pair[0]]->run, other = sides[pair[1]]->run, metric = comparison_->metric().name](
                      RunControl&, const BackgroundJob::Post&) -> BackgroundJob::Action {
-        return [this, gap = gapBetween(*other, *best, metric)] { showGap(gap); };
+        return [this, gap = gapBetween(*other, *best, metric), cause = causeOfGap(*other, *best, metric)] {
+            cause_ = cause;
+            showGap(gap);
+        };
     });
+}
+
+void GapPanel::sayCause() {
+    reason_ = messageText(reasonSentence(gap_, cause_, worse_->currentText().toStdString()));
+    emit reasonChanged();
 }
 
 void GapPanel::showGap(const RunGap& gap) {
     gap_ = gap;
-    reason_ = messageText(reasonSentence(gap, worse_->currentText().toStdString()));
-    emit reasonChanged();
+    sayCause();
     if (gap.parts.empty()) return chart_->setRemark(tr("There is no difference that can be split into parts."));
     const Message title("Where %1 loses to %2", {worse_->currentText().toStdString(), better_->currentText().toStdString()});
     const auto row = [gap](int index) -> QList<TwinCell> {
@@ -129,8 +137,7 @@ void GapPanel::step(int direction) {
 
 void GapPanel::explain(int part) {
     job_.cancel();
-    reason_ = messageText(reasonSentence(gap_, worse_->currentText().toStdString()));
-    emit reasonChanged();
+    sayCause();
     const TaskId task = gap_.parts.at(static_cast<std::size_t>(part)).task;
     if (!task.valid()) return;
     CompareSide& side =

@@ -23,7 +23,7 @@ public:
     // Their places among the sides; -1 while fewer than two have a value.
     [[nodiscard]] int worse() const;
     [[nodiscard]] int better() const;
-    [[nodiscard]] const GapCause& cause() const { return gap_.cause; }
+    [[nodiscard]] const GapCause& cause() const { return cause_; }
     // The cause as a sentence, or the decision behind the selected part.
     [[nodiscard]] const QString& reason() const { return reason_; }
     // Opens the next part, or with -1 the previous one.
@@ -37,6 +37,7 @@ signals:
 private:
     void forget();
     void choosePair();
+    void sayCause();
     void showGap(const RunGap& gap);
     void explain(int part);
 
@@ -46,6 +47,7 @@ private:
     DrawnChart* chart_;
     std::vector<std::size_t> pair_;  // as the user has chosen it; may be empty
     RunGap gap_;
+    GapCause cause_;
     QString reason_;
     BackgroundJob job_;
 };

@@ -46,7 +46,8 @@ void addGapOf(const ComparedEntrant& worst, const ComparedEntrant& best, const P
     const RunPtr worse = firstRunOf(worst, progress), better = worse ? firstRunOf(best, progress) : nullptr;
     if (!better) return;
     const RunGap gap = gapBetween(*worse, *better, best.plan->rankBy);
-    const Message reason = reasonSentence(gap, worst.name);
+    const GapCause cause = causeOfGap(*worse, *better, best.plan->rankBy);
+    const Message reason = reasonSentence(gap, cause, worst.name);
     if (reason.empty()) return;
     section.line(best.plan->repeat > 1 ? Message("%1 That is for the first seed.", {reason}) : reason);
     ReportTable parts({{"part"}, {"amount"}, {"task"}});
@@ -58,7 +59,7 @@ void addGapOf(const ComparedEntrant& worst, const ComparedEntrant& best, const P
                                                   {"metric", gap.metric.name},
                                                   {"difference", gap.total},
                                                   {"parts", parts.data()}});
-    if (const GapCause& cause = gap.cause; !cause.clause.empty())
+    if (!cause.clause.empty())
         section.data["reason"]["cause"] =
             ReportValue::object({{"kind", wordOf(cause.kind)},
                                  {"node", cause.node.valid() ? worse->scenario->platform->node(cause.node).name : ""},
