@@ -20,7 +20,7 @@ RunFacts::RunFacts(const Run& of, const Run& other)
 std::string RunFacts::nameOf(TaskId task) const { return labelOfTask(graph.name(task), graph.kindName(graph.kind(task))); }
 
 Message RunFacts::tasksPhrase(TaskId task, std::size_t count) const {
-    return count == 1 ? Message::verbatim(nameOf(task)) : Message("%1 %plural{task|tasks}1", {count});
+    return count == 1 ? Message::verbatim(nameOf(task)) : Message("%1 and %2 %plural{other|others}2", {nameOf(task), count - 1});
 }
 
 Message insteadOf(double seconds, double other) {

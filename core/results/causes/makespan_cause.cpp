@@ -32,17 +32,19 @@ public:
     // The order of the tasks explains what no other cause does, because a task's late start is also the effect of each of them.
     [[nodiscard]] GapCause find() const {
         constexpr double kLeastShare = 1.0 / 3;
-        const double gap = (worse_.run.totals.lastCommit - better_.run.totals.lastCommit).seconds();
-        if (!(gap > 0) || worse_.path.empty()) return {};
-        const Suspect main = std::ranges::max(
-            std::array{failures(), idleNode(), longerTasks(), slowLink(), newDependency(), moreTasks()}, {}, &Suspect::seconds);
-        if (main.seconds >= kLeastShare * gap) return main.cause;
+        if (!(gap() > 0) || worse_.path.empty()) return {};
+        const Suspect main =
+            std::ranges::max(std::array{failures(), idleNode(), longerTasks(false), slowLink(), newDependency(), moreTasks()}, {},
+                             &Suspect::seconds);
+        if (main.seconds >= kLeastShare * gap()) return main.cause;
+        if (const Suspect last = longerTasks(true); last.seconds >= kLeastShare * gap()) return last.cause;
         for (const GapCause& cause : {causeInCores(worse_, better_), lateStart()})
             if (cause.kind != Kind::none) return cause;
         return main.seconds > 0 ? main.cause : GapCause();
     }
 
 private:
+    [[nodiscard]] double gap() const { return (worse_.run.totals.lastCommit - better_.run.totals.lastCommit).seconds(); }
     [[nodiscard]] const std::string& nameOf(NodeId node) const { return worse_.platform.node(node).name; }
 
     // Null unless the task has run in one piece in both runs.
@@ -175,23 +177,31 @@ private:
     }
 
     // Using a slow node costs no capacity, so only the time beyond what its speed explains counts for that.
-    [[nodiscard]] Suspect longerTasks() const {
+    // `ofEnd` takes the end of the chain that loses most, whatever the tasks before it have gained.
+    [[nodiscard]] Suspect longerTasks(bool ofEnd) const {
         std::vector<TaskId> onChain, slowed;
         double ofChain = 0, ofCapacity = 0;
+        std::pair<double, std::size_t> end;  // its excess, and how many of `onChain` it has
         std::vector<bool> isOnPath(worse_.tasks.size());
         for (const ChainStep& step : worse_.path) isOnPath[step.task.index()] = true;
         // A node that works no more than in the better run has only exchanged tasks, which delays just those that others need.
+        // On other nodes, the last tasks that make up the gap count; other nodes have made up for the earlier ones.
         const auto counts = [&](const ChainStep& step) {
             const NodeId other = worse_.counterpart(step.node);
             return step.end == worse_.tasks[step.task.index()].finish &&
                    (isOnPath[step.task.index()] || !other.valid() ||
-                    worse_.nodes[step.node.index()].busy > better_.nodes[other.index()].busy);
+                    (ofChain < gap() && worse_.nodes[step.node.index()].busy > better_.nodes[other.index()].busy));
         };
-        for (const ChainStep& step : worse_.chain)
-            if (const double excess = counts(step) ? excessOf(step.task) : 0; std::abs(excess) > 1e-6) {
+        for (auto step = worse_.chain.rbegin(); step != worse_.chain.rend(); ++step)
+            if (const double excess = counts(*step) ? excessOf(step->task) : 0; std::abs(excess) > 1e-6) {
                 ofChain += excess;
-                if (excess > 0) onChain.push_back(step.task);
+                if (excess > 0) onChain.push_back(step->task);
+                if (ofChain > end.first) end = {ofChain, onChain.size()};
             }
+        if (ofEnd) {
+            onChain.resize(end.second);
+            return onChain.empty() ? Suspect() : Suspect{end.first, causeInTasks(onChain)};
+        }
         for (std::size_t i = 0; i < worse_.tasks.size(); ++i) {
             const TaskId task(i);
             const ScheduledTask* other = otherRunOf(task);
@@ -231,8 +241,9 @@ private:
             there != worse_.counterpart(own.node) || better_.platform.node(there).speed > worse_.platform.node(own.node).speed;
         const bool isElsewhere = isOtherNode && worse_.graph.work(worst) == better_.graph.work(other);
         return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
-                Message(isElsewhere ? Text("%1 %plural{runs|run}2 on %select{slower nodes like|the slower node}5 %3, taking %4")
-                                    : Text("%1%select{| on %3}5 %plural{takes|take}2 %4"),
+                Message(isElsewhere && tasks.size() == 1 ? Text("%1 runs on the slower node %3, taking %4")
+                        : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower %3}5")
+                                                         : Text("%1%select{| on %3}5 %plural{takes|take}2 %4"),
                         {worse_.tasksPhrase(worst, tasks.size()), tasks.size(), nameOf(own.node),
                          insteadOf(seconds, seconds - excess), isOneNode}),
                 own.node,
@@ -275,7 +286,7 @@ private:
                 std::tie(count, moving) = std::pair(count + 1, moving + step.moving);
         return {excess,
                 {Kind::slowLink,
-                 Message("%1 %plural{waits|wait}2 %3 for data over %select{links of %5|the slow link %6}4",
+                 Message("%1 %plural{waits %3|wait %3 in all}2 for data over %select{%5 links|the slow link %6}4",
                          {worse_.tasksPhrase(longest.task, count), count, formatDuration(moving.seconds()), isSlow,
                           formatQuantity(platform.link(link).bandwidth, Dimension::bandwidth), platform.link(link).name}),
                  longest.node, longest.moved - longest.moving, longest.moved, longest.task}};
@@ -312,12 +323,14 @@ private:
 
     [[nodiscard]] GapCause lateStart() const {
         TaskId task;
-        double longest = 0;
-        for (const ChainStep& step : worse_.path)
-            if (const ScheduledTask* other = otherRunOf(step.task);
-                other != nullptr && other->start < step.begin && !worse_.repeated.contains(step.task))
-                if (const double more = worse_.waitOf(step.task) - better_.waitOf(worse_.counterpart(step.task)); more > longest)
-                    std::tie(task, longest) = std::pair(step.task, more);
+        double longest = 0, lasting = gap();  // s of a delay that no later task of the path makes up for
+        for (auto step = worse_.path.rbegin(); step != worse_.path.rend(); ++step) {
+            const ScheduledTask* other = otherRunOf(step->task);
+            if (other == nullptr || other->start >= step->begin || worse_.repeated.contains(step->task)) continue;
+            const double more = std::min(lasting, worse_.waitOf(step->task) - better_.waitOf(worse_.counterpart(step->task)));
+            if (more > longest) std::tie(task, longest) = std::pair(step->task, more);
+            lasting = std::min(lasting, (worse_.tasks[step->task.index()].ready - other->ready).seconds());
+        }
         if (!task.valid()) return {};
         const ScheduledTask& own = worse_.tasks[task.index()];
         const Stretch wait{own.ready, own.start};

@@ -26,7 +26,7 @@ struct RunFacts {
         return (tasks[task.index()].finish - tasks[task.index()].start).seconds();
     }
     [[nodiscard]] std::string nameOf(TaskId task) const;
-    // The task's name if it is the only one, and else "3 tasks".
+    // The task's name if it is the only one, and else "merge and 2 others".
     [[nodiscard]] Message tasksPhrase(TaskId task, std::size_t count) const;
 };
 

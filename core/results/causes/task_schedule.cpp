@@ -25,6 +25,7 @@ std::vector<ScheduledTask> taskScheduleOf(const Run& run) {
             spans[record.subject].finish == record.time && record.a < run.scenario->platform->nodeCount())
             tasks[record.subject].node = record.node();
     }
+    std::vector<std::pair<Time, Time>> fetches;
     for (std::size_t index = 0; index < tasks.size(); ++index) {
         const TaskId id(index);
         const CommittedSpan& span = spans[index];
@@ -33,12 +34,16 @@ std::vector<ScheduledTask> taskScheduleOf(const Run& run) {
         task.isLate = graph.deadline(id) > 0 && (span.cutShort || span.finish > ready + Time::fromSeconds(graph.deadline(id)));
         if (!task.node.valid()) continue;
         for (const TaskId before : graph.predecessors(id)) ready = std::max(ready, spans[before.index()].finish);
-        Time begin = Time::never(), end;
+        // Inputs that arrived before a pause came for other tasks, so only the last transfers in a row count.
+        fetches.clear();
         for (const DataId input : graph.inputs(id))
-            if (const auto found = transfers.find(keyOf(input.value, task.node.value)); found != transfers.end()) {
-                begin = std::min(begin, found->second.first);
-                end = std::max(end, found->second.second);
-            }
+            if (const auto found = transfers.find(keyOf(input.value, task.node.value)); found != transfers.end())
+                fetches.push_back(found->second);
+        std::ranges::sort(fetches, std::greater(), &std::pair<Time, Time>::second);
+        const Time end = fetches.empty() ? Time::zero() : fetches.front().second;
+        Time begin = end;
+        for (const auto& [from, until] : fetches)
+            if (until >= begin) begin = std::min(begin, from);
         task.finish = span.finish;
         task.start = std::min(span.start, span.finish);
         task.ready = std::min(ready, task.start);

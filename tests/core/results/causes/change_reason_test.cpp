@@ -65,7 +65,7 @@ TEST(ChangeReason, TellsSlowerTasksFromASlowNode) {
 TEST(ChangeReason, NamesTransfers) {
     const std::string pair = "'fork-join[width=2,bytes=1MB]'", fifo = "'scheduler': 'fifo',";
     EXPECT_EQ(reasonOfCases({"nodes=2,bandwidth=1MBps", fifo, pair}, {"nodes=2,bandwidth=2MBps", fifo, pair}),
-              "2 tasks wait 2 s for data over links of 8 Mbps.");
+              "branch_1 and 1 other wait 2 s in all for data over 8 Mbps links.");
 }
 
 TEST(ChangeReason, RepeatedWorkCountsOnlyOnThePath) {
