@@ -63,10 +63,20 @@ Message orderSentence(const Scenario& scenario) {
     if (one == Spec{"priority-queue", {}})
         return Message("The longest %select{chains|tasks}1 start first (priority-queue).", {scenario.graph->edgeCount() == 0});
     const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(one);
-    return Message(
+    // Ties among independent tasks matter only if these differ in what they need.
+    const TaskGraph& graph = *scenario.graph;
+    bool needsDiffer = false;
+    for (std::size_t i = 1; i < graph.taskCount() && graph.edgeCount() == 0 && !needsDiffer; ++i)
+        needsDiffer =
+            graph.exactCores(TaskId(i)) != graph.exactCores(TaskId(0)) || graph.memory(TaskId(i)) != graph.memory(TaskId(0));
+    const bool isStatic = scheduler && (*scheduler)->isStatic();
+    const Message order(
         "Tasks start in the order of %1%select{|, which plans all of them in advance%hint{; --scheduler fifo starts them as they "
         "become ready}}2.",
-        {schedulersText(scenario.file), scheduler && (*scheduler)->isStatic()});
+        {schedulersText(scenario.file), isStatic});
+    return isStatic && needsDiffer
+               ? joinSentences({order, Text("Equally long ones go in the order of the file, which can change the result.")})
+               : order;
 }
 
 const Spec& schedulerOf(const Scenario& scenario, TaskId task) { return schedulerOf(scenario.file, workloadOf(scenario, task)); }

@@ -484,8 +484,6 @@
   <translation>%1 行代表配置不同的节点，均按最小的计；sinfo -N 可以区分它们</translation></message>
 <message><source>%1 %plural{runs|run}2 again, because %3 fails at %4</source>
   <translation>%1 重新运行，因为 %3 在 %4 时发生故障</translation></message>
-<message><source>%1 %plural{runs|run}2 on %select{slower nodes like|the slower node}5 %3, taking %4</source>
-  <translation>%1 在较慢的节点 %3%select{ 等|}5 上运行，用时 %4</translation></message>
 <message><source>%1 %plural{runtime is negative and counts|runtimes are negative and count}1 as unknown</source>
   <translation>有 %1 个运行时间为负，按未知处理</translation></message>
 <message><source>%1 %plural{server|servers}1 of %2 GPUs and %3 spare; %4/s inside, %5 x %6 between them</source>
@@ -628,8 +626,8 @@
   <translation>%1 处文件使用没有方向，已忽略</translation></message>
 <message><source>%1 %plural{use of a file is optional and counts|uses of files are optional and count}1 as any other</source>
   <translation>%1 处文件使用是可选的，与其他一样计入</translation></message>
-<message><source>%1 %plural{waits|wait}2 %3 for data over %select{links of %5|the slow link %6}4</source>
-  <translation>%1 等待经%select{ %5 的链路|慢速链路 %6 }4传输的数据，共 %3</translation></message>
+<message><source>%1 %plural{waits %3|wait %3 in all}2 for data over %select{%5 links|the slow link %6}4</source>
+  <translation>%1 等待%select{经 %5 的链路|经慢速链路 %6 }4传来的数据，共 %3</translation></message>
 <message><source>%1 %plural{weight is|weights are}1 ignored</source>
   <translation>忽略了 %1 个权重</translation></message>
 <message><source>%1 %plural{worker|workers}1</source><comment>plan</comment>
@@ -736,6 +734,8 @@
   <translation>%1 和 %2</translation></message>
 <message><source>%1 and %2</source><comment>actions</comment>
   <translation>%1 并 %2</translation></message>
+<message><source>%1 and %2 %plural{other|others}2</source>
+  <translation>%1 和另外 %2 个任务</translation></message>
 <message><source>%1 and %2 are equal in %3: %4%5.</source>
   <translation>%1 和 %2 的 %3 相同：%4%5。</translation></message>
 <message><source>%1 and %2 are nearly equal in %3: %4.</source>
@@ -1320,6 +1320,8 @@
   <translation>%1 在放置组 '%2' 中运行，所以不能有 `on` 或 `strategy`</translation></message>
 <message><source>%1 runs on %2 from %3, as soon as its inputs and a core are there.</source>
   <translation>%1 从 %3 起在 %2 上运行，此时其输入和核心刚好就绪。</translation></message>
+<message><source>%1 runs on the slower node %3, taking %4</source>
+  <translation>%1 在较慢的节点 %3 上运行，用时 %4</translation></message>
 <message><source>%1 s</source>
   <translation>%1 s</translation></message>
 <message><source>%1 says which nodes are added; cluster.nodes says how many there are then</source>
@@ -1358,6 +1360,8 @@
   <translation>平均有 %1 个并行实例运行，而不是 %2 个</translation></message>
 <message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
   <translation>%1 用了 %2 轮而不是 %3 轮</translation></message>
+<message><source>%1 take %4 on %select{slower nodes|the slower %3}5</source>
+  <translation>%1在%select{较慢的节点|较慢的节点 %3 }5上用时 %4</translation></message>
 <message><source>%1 takes %2%3%select{ numbers| number}4, found %5</source>
   <translation>%1 需要 %2%3%select{ 个数| 个数}4，实际有 %5 个</translation></message>
 <message><source>%1 takes 0 to %2</source>
@@ -3678,6 +3682,8 @@
   <translation>能耗</translation></message>
 <message><source>Entry</source>
   <translation>条目</translation></message>
+<message><source>Equally long ones go in the order of the file, which can change the result.</source>
+  <translation>时长相同的任务按文件中的顺序安排，这可能改变结果。</translation></message>
 <message><source>Errors that workers share cannot be seen without ground truth: expect less than the fit says.</source>
   <translation>没有真值就看不出标注员共同的错误：实际会低于拟合的结果。</translation></message>
 <message><source>Estimates</source>
@@ -13096,6 +13102,8 @@
   <translation>截止时间一列未使用</translation></message>
 <message><source>the command of the external program is empty</source>
   <translation>外部程序的命令为空</translation></message>
+<message><source>the comparison of runs shows no cost; %1 counts only for JSON</source>
+  <translation>运行之间的比较不显示费用；%1 只对 JSON 起作用</translation></message>
 <message><source>the condition does not hold after what 'play' does%1</source>
   <translation>执行 'play' 的操作后，条件仍不成立 %1</translation></message>
 <message><source>the condition holds before anything is done</source>
@@ -13646,6 +13654,8 @@
   <translation>算子 '%1' 之前的网络是瓶颈</translation></message>
 <message><source>the network drops %1 %plural{message|messages}1 instead of %2</source>
   <translation>网络丢弃 %1 条消息，而不是 %2 条</translation></message>
+<message><source>the network has no effect, because no task moves data</source>
+  <translation>网络不起作用，因为没有任务传输数据</translation></message>
 <message><source>the network is partitioned permanently, and processes such as '%1' have sent %2 messages without progress; give the partition a 'duration', or the run a time limit ("until")</source>
   <translation>网络已永久分区，'%1' 等进程已发送 %2 条消息却毫无进展；请给网络分区设置 'duration'，或给运行设置时间上限（"until"）</translation></message>
 <message><source>the network of the recorded machines is not known: a star of 10 Gbps and 50 us stands in</source>

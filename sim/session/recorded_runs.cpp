@@ -21,6 +21,17 @@ namespace loom {
 
 namespace {
 
+constexpr double kLeastGrowth = 1.15;  // the busiest moments of two runs on the same workers differ by less
+
+// The place of the record that is simulated. Of runs on the same workers it is the last. Otherwise it is the fastest of the
+// largest, whatever their order, because what else slowed the others would count as contention.
+std::size_t simulatedRecordOf(const std::vector<ReplayedRecord>& records) {
+    const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
+    if (most.cores() < kLeastGrowth * fewest.cores()) return records.size() - 1;
+    const auto rank = [](const ReplayedRecord& record) { return std::pair(record.cores(), -record.recorded()); };
+    return static_cast<std::size_t>(std::ranges::max_element(records, {}, rank) - records.begin());
+}
+
 Result<RunPtr> simulateRecord(const Result<ScenarioPtr>& scenario, const Progress& progress) {
     RunControl control;
     control.progress.isPartOf(progress);
@@ -78,13 +89,11 @@ bool isBestCase(const Scenario& scenario, double cores) {
 
 Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> others, const Overrides& overrides,
                             const Caller& caller, const Progress& progress) {
-    constexpr double kLeastGrowth = 1.15;  // the busiest moments of two runs on the same workers differ by less
     constexpr double kMostUnmatched = 0.5, kNoticedUnmatched = 0.05;
     const std::shared_ptr<ImportCache> imports = overrides.imports ? overrides.imports : std::make_shared<ImportCache>();
     std::vector<ScenarioInput> inputs{std::move(first)};
     for (const std::string& path : others) inputs.push_back({path, path, loadScenarioFile(path, imports.get()), {}, imports});
     std::vector<ReplayedRecord> records;
-    std::size_t base = 0;
     for (const ScenarioInput& input : inputs) {
         if (!input.file) return input.file.error().in(input.path);
         ScenarioFile file = *input.file;
@@ -92,10 +101,8 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
         Result<ReplayedRecord> record = replayRecord(file, input.path, *imports, progress);
         if (!record) return record.error();
         records.push_back(std::move(*record));
-        if (kLeastGrowth * records.back().cores() > records[base].cores() &&
-            isWorkloadAlone(*inputs.front().file, inputs.front().path))
-            base = records.size() - 1;
     }
+    const std::size_t base = isWorkloadAlone(*inputs.front().file, inputs.front().path) ? simulatedRecordOf(records) : 0;
     std::rotate(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(base),
                 records.begin() + static_cast<std::ptrdiff_t>(base) + 1);
     const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
@@ -129,7 +136,7 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
         const Result<RunPtr> run = simulateRecord(resolveScenario(learnt, nullptr, *imports), progress);
         runs[i].simulated = run ? (*run)->totals.lastCommit.seconds() : 0;
     }
-    stableSort(runs, {}, &TaskContention::Record::cores);
+    stableSort(runs, {}, [](const TaskContention::Record& run) { return std::pair(run.cores, run.time); });
     learnt.taskChanges.contention.runs = std::move(runs);
     const Result<std::string> text = ScenarioVariation(learnt).valueAt("contention");
     if (!text) return text.error();

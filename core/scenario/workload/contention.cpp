@@ -57,7 +57,7 @@ void describeContention(Fields& f, TaskContention& contention) {
                         .quantity(step.share, Dimension::number, 0, kMaxShare);
                 });
             inner.key("runs", "the runs from which this was learnt")
-                .mayHaveNoEffect("a simulation reads only the smallest, and those that are over 10 % from their simulations")
+                .mayHaveNoEffect("they scale the task times only where they differ from their simulations")
                 .objects("recordedRun", own.runs, [](Fields& keys, TaskContention::Record& run) {
                     keys.key("cores", "the cores of its cluster").required().whole(run.cores, 1, kMaxCores);
                     keys.key("time", "its makespan").required().seconds(run.time, 0, 1e9);
@@ -91,8 +91,7 @@ double correctionOfTimes(const TaskContention& contention, double fixed, double 
     double sum = 0, weights = 0;
     for (const auto& [size, time, simulated] : contention.runs) {
         const double distance = portableLog(cores / size), weight = 1 / std::max(1e-12, distance * distance);
-        sum +=
-            weight * (isMisfit(time, simulated) && std::min(time, simulated) > fixed ? (time - fixed) / (simulated - fixed) : 1);
+        sum += weight * (std::min(time, simulated) > fixed ? (time - fixed) / (simulated - fixed) : 1);
         weights += weight;
     }
     return sum / weights;

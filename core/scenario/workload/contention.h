@@ -21,7 +21,7 @@ std::vector<double> slowdownsOfKinds(const TaskContention& contention, const Tas
 
 // Whether a recorded time and its simulation are both known, and differ by more than 10 %.
 bool isMisfit(double recorded, double simulated);
-// A further factor of all tasks' times, with which the runs that the slowdown does not fit take their recorded times. `fixed` is
+// A further factor of all tasks' times, with which the runs take their recorded times. `fixed` is
 // the s before the first task.
 double correctionOfTimes(const TaskContention& contention, double fixed, double cores);
 

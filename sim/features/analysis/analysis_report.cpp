@@ -340,7 +340,7 @@ Message secondSentenceOf(const RunAnalysis& analysis) {
     if (!analysis.cause.clause.empty() && !scenario.report.replay)
         all.push_back(Message("Under %1, %2.", {schedulersText(scenario.file), analysis.cause.clause}));
     if (analysis.limit == Bottleneck::path) all.push_back(poolSentence(scenario));
-    if (const RecordedStep* step = analysis.slowStep)
+    if (const std::optional<RecordedStep>& step = analysis.slowStep)
         all.push_back(
             Message("The step '%1' of %2 takes %3.", {step->name, shortStepName(step->task), analysis.timeText(step->seconds)}));
     if (const RunAnalysis::SerialStretch& serial = analysis.serial; namesSerialStretch(analysis))

@@ -64,7 +64,7 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
         addOfStep(hasNamesakes ? Text("Make all “%1” tasks twice as fast") : Text("Make %1 twice as fast"), name,
                   {"speedups.+", speedupEntry(name, 2)});
     }
-    if (analysis.slowStep != nullptr)
+    if (analysis.slowStep)
         changes.push_back({Message("Make the step '%1' twice as fast", {analysis.slowStep->name}),
                            {{"speedups.+", speedupEntry(analysis.slowStep->name, 2)}}});
     if (scenario.report.replay && !scenario.report.replay->uses.empty()) changes.push_back(smallerRequests(analysis));
@@ -109,8 +109,9 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
     stableSort(analysis.changes, [](const Improvement& a, const Improvement& b) { return a.time < b.time; });
     const auto isOfScheduler = [](const Improvement& change) { return change.settings.front().path == "scheduler"; };
     if (const auto best = ranges::find_if(analysis.changes, isOfScheduler); best != analysis.changes.end()) {
-        if (const RunPtr better =
-                best->time < (1 - kNotableGain) * analysis.own.time ? variants.recordedRun(best->settings) : nullptr)
+        if (const RunPtr better = !analysis.run->scenario->work.arrives && best->time < (1 - kNotableGain) * analysis.own.time
+                                      ? variants.recordedRun(best->settings)
+                                      : nullptr)
             analysis.cause = causeOfGap(*analysis.run, *better, "makespan");
         analysis.changes.erase(std::remove_if(best + 1, analysis.changes.end(), isOfScheduler), analysis.changes.end());
     }

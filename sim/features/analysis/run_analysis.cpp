@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
 #include "core/features/planning/service_level.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/model/graph/job_cores.h"
@@ -64,15 +65,30 @@ RunAnalysis::SerialStretch serialStretchOf(const RunAnalysis& analysis, const st
 }
 
 // The longest recorded step on the critical path, if it takes a tenth of the run.
-const RecordedStep* slowStepOf(const RunAnalysis& analysis, double makespan) {
+std::optional<RecordedStep> slowStepOf(const RunAnalysis& analysis, double makespan) {
     const Scenario& scenario = *analysis.run->scenario;
-    if (!scenario.report.replay || !scenario.file.taskChanges.speedups.empty()) return nullptr;
-    std::set<std::string_view> onPath;
-    for (const ChainStep& step : analysis.path.chain) onPath.insert(scenario.graph->name(step.task));
-    const RecordedStep* slowest = nullptr;
-    for (const RecordedStep& step : scenario.report.replay->steps)
-        if (onPath.contains(step.task) && step.seconds > (slowest != nullptr ? slowest->seconds : makespan / 10)) slowest = &step;
+    if (!scenario.report.replay) return std::nullopt;
+    std::map<std::string_view, std::string_view> kindsOnPath;  // by task
+    for (const ChainStep& step : analysis.path.chain)
+        kindsOnPath[scenario.graph->name(step.task)] = scenario.graph->kindName(scenario.graph->kind(step.task));
+    std::optional<RecordedStep> slowest;
+    for (RecordedStep step : scenario.report.replay->steps) {
+        const auto kind = kindsOnPath.find(step.task);
+        if (kind == kindsOnPath.end()) continue;
+        for (const Speedup& speedup : scenario.file.taskChanges.speedups)
+            if (fitsPattern(speedup.tasks, step.task) || fitsPattern(speedup.tasks, kind->second) ||
+                fitsPattern(speedup.tasks, step.name))
+                step.seconds /= speedup.factor;
+        if (step.seconds > (slowest ? slowest->seconds : makespan / 10)) slowest = std::move(step);
+    }
     return slowest;
+}
+
+double coresOfAllTasks(const Run& run) {
+    double sum = 0;
+    for (std::size_t task = 0; task < run.scenario->graph->taskCount(); ++task)
+        sum += std::ceil(exactJobCores(*run.scenario->graph, TaskId(task)));
+    return sum;
 }
 
 void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
@@ -112,9 +128,9 @@ public:
     Status trace() {
         constexpr std::uint32_t kManyWorkers = 1024, kMostWorkers = 65'535;
         const std::uint32_t own = analysis_.own.workers;
-        const TaskGraph& graph = *analysis_.run->scenario->graph;
-        double demand = 0;  // cores, if all tasks ran at once
-        for (std::size_t task = 0; task < graph.taskCount(); ++task) demand += std::ceil(exactJobCores(graph, TaskId(task)));
+        // The tasks of a record may have been cut down to fit fewer cores, or have been split.
+        double demand =
+            std::max(coresOfAllTasks(*analysis_.run), analysis_.record ? coresOfAllTasks(*analysis_.record->replay) : 0);
         if (!analysis_.run->scenario->file.failures.empty()) demand *= 4;  // a share of the nodes may fail at every size
         const auto most = static_cast<std::uint32_t>(std::min<double>(demand, std::clamp(8 * own, kManyWorkers, kMostWorkers)));
         tried_[own] = analysis_.own;
@@ -307,9 +323,13 @@ Result<RunAnalysis> analyzeScenario(const ScenarioPtr& scenario, const AnalysisR
     if (analysis.record) analysis.misfit = misfitOfRecords(*scenario, *analysis.record);
     // One of several recorded nodes stays a node.
     const Platform* recorded = analysis.record ? analysis.record->replay->scenario->platform.get() : nullptr;
-    const bool countsCores = size.workersAreCores() && (recorded == nullptr || recorded->nodeCount() == 1 ||
-                                                        recorded->nodeCount() == recorded->totalCores());
-    analysis.sizePath = size.workersAreCores() && !countsCores ? kClusterNodes : kClusterWorkers;
+    const bool isOneCoreOfMany =
+        size.nodes == 1 && size.cores == 1 && recorded != nullptr && recorded->nodeCount() == 1 && recorded->totalCores() > 1;
+    const bool countsCores = isOneCoreOfMany || (size.workersAreCores() && (recorded == nullptr || recorded->nodeCount() == 1 ||
+                                                                            recorded->nodeCount() == recorded->totalCores()));
+    analysis.sizePath = isOneCoreOfMany                          ? kClusterCores
+                        : size.workersAreCores() && !countsCores ? kClusterNodes
+                                                                 : kClusterWorkers;
     analysis.unit = countsCores                                  ? RunAnalysis::Unit::cores
                     : scenario->report.replay && size.cores == 1 ? RunAnalysis::Unit::workers
                                                                  : RunAnalysis::Unit::nodes;
@@ -362,6 +382,8 @@ Result<RunAnalysis> analyzeInput(ScenarioInput input, AnalysisRequest request, c
             request.past = *whole;
     Result<RunAnalysis> analysis = analyzeScenario(*scenario, request, caller, progress);
     if (!analysis) return analysis.error().in(path);
+    if (comparison && !request.price.empty())
+        caller.warn(Message("the comparison of runs shows no cost; %1 counts only for JSON", {caller.option("price")}));
     analysis->comparison = std::move(comparison);
     return analysis;
 }

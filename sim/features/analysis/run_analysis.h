@@ -86,7 +86,7 @@ struct RunAnalysis {
     std::vector<SlowedStep> slowedSteps = {};      // of several runs on different workers
     GapCause cause = {};                           // against the best other scheduler, if that is much faster
     SerialStretch serial = {};
-    const RecordedStep* slowStep = nullptr;  // of the run's scenario; it takes much of a task on the critical path
+    std::optional<RecordedStep> slowStep = {};  // after any speed-ups; it takes much of a task on the critical path
 
     [[nodiscard]] const TaskContention& contention() const { return run->scenario->file.taskChanges.contention; }
     [[nodiscard]] double coresOf(std::uint32_t workers) const {

@@ -31,7 +31,7 @@ public:
         const auto shortfall = [&](const PlanOutcome& cell) { return cell.nodes > 0 ? shortfallOf(question_, cell) : HUGE_VAL; };
         const auto best = static_cast<std::size_t>(std::ranges::min_element(cells_, {}, shortfall) - cells_.begin());
         if (cells_[best].fixed && question_.limitsEnd() && !subject_.isCostly() &&
-            shortfall(cells_.back()) > shortfall(cells_[best]) + 0.01)
+            (!subject_.file->taskChanges.contention.steps.empty() || shortfall(cells_.back()) > shortfall(cells_[best]) + 0.01))
             for (const std::size_t upper : {best, best + 1}) bisectBelow(upper);
         const auto firstStable =
             static_cast<std::size_t>(ranges::find(cells_, false, &PlanOutcome::isOverloaded) - cells_.begin());
@@ -90,6 +90,9 @@ private:
     [[nodiscard]] double largest() const {
         const double least = leastByBounds(cells_.back()),
                      usual = std::max(least, usualSizes(subject_, subject_.cluster.cores).to);
+        // What an autoscaler lacks beyond that is a higher maximum or minimum.
+        if (const Autoscaling& scaling = subject_.file->autoscaling; scaling.rule && scaling.pools.empty())
+            return 2 * std::max(leastByBounds(cells_.front()), usualSizes(subject_, subject_.cluster.cores).to);
         const double roomy =
             subject_.roomyNodes > 0 ? 2 * std::max(subject_.roomyNodes, least) + subject_.cluster.nodes : HUGE_VAL;
         return std::min({roomy, kMaxGrowth * usual, kMaxGrownSize});
@@ -113,7 +116,7 @@ private:
 
     [[nodiscard]] bool missOtherGoals(const PlanOutcome& smaller, const PlanOutcome& larger) const {
         if (larger.nodes == 0 || larger.isOverloaded || larger.enough || smaller.enough) return false;
-        if (smaller.tooSmall || smaller.isOverloaded) return isTooLarge(larger);
+        if (smaller.nodes == 0 || smaller.isOverloaded) return isTooLarge(larger);
         for (std::size_t goal = 0; goal < question_.goals.size(); ++goal)
             if (misses(smaller, goal) && misses(larger, goal)) return false;
         return true;

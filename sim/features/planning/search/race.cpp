@@ -111,13 +111,16 @@ private:
     }
 
     // The place of a configuration among those of equal objective. Where more of the first axis takes longer, more of it is
-    // preferred.
-    [[nodiscard]] std::tuple<double, std::uint32_t, std::size_t> preference(std::size_t cell) const {
-        if (question().objective) return {0, cells_[cell].nodes, cell};
+    // preferred. A scheduler costs nothing, so the faster one is preferred on the same nodes.
+    [[nodiscard]] std::tuple<double, std::uint32_t, double, std::size_t> preference(std::size_t cell) const {
+        const bool isFree = ranges::all_of(
+            question().axes, [&](const Axis& axis) { return &axis == question().sizeAxis() || axis.path == kPlanScheduler; });
+        const double time = isFree && question().axes.size() > 1 ? cells_[cell].median() : 0;
+        if (question().objective) return {0, cells_[cell].nodes, time, cell};
         const Axis& first = question().axes.front();
         const auto index = static_cast<double>(question().indexOnAxis(0, cell));
         const bool listedDownwards = settingNumber(first.values.front()) > settingNumber(first.values.back());
-        return {listedDownwards != moreTakesLonger_ ? -index : index, cells_[cell].nodes, cell};
+        return {listedDownwards != moreTakesLonger_ ? -index : index, cells_[cell].nodes, time, cell};
     }
 
     [[nodiscard]] ObjectiveGap gapOf(const PlanMeasure& measure, const PlanOutcome& cell, const PlanOutcome& other) const {

@@ -190,7 +190,8 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     tried.sample.bounds = boundsOf(measures, subject);
     if (const double link = tried.sample.bounds.link.seconds;
         link > std::min(tried.sample.makespan, noticeableLinkTime(run, subject)))
-        if (const double time = std::max(link, timeOnSharedLinks(run, control)); time > tried.sample.makespan)
+        if (const double time = std::max(link, timeOnSharedLinks(run, control));
+            link > tried.sample.makespan || time > 1.01 * tried.sample.makespan)
             tried.sample.bounds.sharedTime = time;
     tried.sample.steadyValues = steadyStateOf(*scenario, tried.sample.bounds, names, tried.sample.values);
     if ((subject.isLongLog() || subject.isCostly()) && run.detail <= detailForShortcomings(*scenario))

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 #include <utility>
 
 #include "core/base/function.h"
@@ -13,43 +14,75 @@ namespace loom {
 
 namespace {
 
-// More nodes do not help an autoscaler that may not use them, or that starts them too late. The question about its minimum has
-// the least ceiling that is enough with today's minimum, or else if all nodes stay. None if no ceiling is, or if the user has
-// said what to vary.
-std::optional<PlanQuestion> questionOfMinimum(const PlanResult& result, PlanRunner& runner) {
-    constexpr std::size_t kRunsOfCeiling = 16;
-    PlanQuestion question = result.question;
-    const Autoscaling& scaling = question.subject->file->autoscaling;
-    if (!result.settled || result.answer().enough || !question.growsSizes || !scaling.rule || !scaling.pools.empty()) return {};
-    const std::string *least = scaling.rule->find("min"), *most = scaling.rule->find("max");
-    const double first = std::max(1.0, least != nullptr ? settingNumber(*least) : 1);
-    const double today = std::min<double>(question.subject->cluster.nodes, most != nullptr ? settingNumber(*most) : HUGE_VAL);
-    const auto ceilingOf = [&](double nodes) {
-        PlanPoint point = question.pointWith({{kClusterNodes, settingText(nodes)}});
-        if (most != nullptr) point.push_back({"autoscaler.max", settingText(nodes)});
-        return point;
-    };
-    for (const bool allStay : {false, true}) {
-        const auto isEnough = [&](double nodes) {
-            const std::optional<PlanOutcome> tried = runner.outcomeUnlessShort(
-                changedPoint(ceilingOf(nodes), allStay ? PlanPoint{{kAutoscalerMinimum, settingText(nodes)}} : PlanPoint()),
-                std::min(kRunsOfCeiling, question.maxRuns));
-            return tried && tried->enough;
-        };
-        double tooFew = today - 1, enough = std::max(4 * today, settingNumber(question.axes.front().values.back()));
-        if ((!allStay && most == nullptr) || !isEnough(enough)) continue;
-        while (enough - tooFew > 1) {
-            const double middle = std::floor((tooFew + enough) / 2);
-            (isEnough(middle) ? enough : tooFew) = middle;
-        }
-        question.settings = ceilingOf(enough);
-        question.axes = {
-            {kAutoscalerMinimum, valuesOver({std::min(first, enough), enough, Dimension::number, 1}, kMaxPlanColumns / 2)}};
+// More nodes do not help an autoscaler that may not use them, or that starts them too late. So it gets another maximum, and the
+// question is then about its minimum.
+class AutoscalerLimits {
+public:
+    AutoscalerLimits(const PlanQuestion& question, const Spec& rule, PlanRunner& runner)
+        : question_(question),
+          runner_(runner),
+          least_(rule.find("min")),
+          most_(rule.find("max")),
+          today_(std::min<double>(question.subject->cluster.nodes, most_ != nullptr ? settingNumber(*most_) : HUGE_VAL)) {}
+
+    // None if no other maximum does better than the answer.
+    [[nodiscard]] std::optional<PlanQuestion> questionOfMinimum(const PlanOutcome& answer) const {
+        const double maximum = answer.enough ? fasterMaximum(answer) : sufficientMaximum();
+        if (maximum == 0) return std::nullopt;
+        const double first = std::clamp(least_ != nullptr ? settingNumber(*least_) : 1, 1.0, maximum);
+        PlanQuestion question = question_;
+        question.settings = pointOf(maximum);
+        question.axes = {{kAutoscalerMinimum, valuesOver({first, maximum, Dimension::number, 1}, kMaxPlanColumns / 2)}};
         question.growsSizes = false;
         return question;
     }
-    return std::nullopt;
-}
+
+private:
+    [[nodiscard]] PlanPoint pointOf(double maximum) const {
+        PlanPoint point = question_.pointWith({{kClusterNodes, settingText(maximum)}});
+        if (most_ != nullptr) point.push_back({"autoscaler.max", settingText(maximum)});
+        return point;
+    }
+
+    [[nodiscard]] PlanOutcome outcomeOf(double maximum, bool allStay) const {
+        constexpr std::size_t kRuns = 16;
+        const PlanPoint minimum = allStay ? PlanPoint{{kAutoscalerMinimum, settingText(maximum)}} : PlanPoint();
+        return runner_.outcomeUnlessShort(changedPoint(pointOf(maximum), minimum), std::min(kRuns, question_.maxRuns))
+            .value_or(PlanOutcome{});
+    }
+
+    // The least maximum that is enough with today's minimum. Where only nodes that all stay are enough, it is a quarter above
+    // their number, so that the minimum can be lower. 0 if none is enough.
+    [[nodiscard]] double sufficientMaximum() const {
+        for (const bool allStay : {false, true}) {
+            double tooFew = today_ - 1, enough = std::max(4 * today_, settingNumber(question_.axes.front().values.back()));
+            if ((!allStay && most_ == nullptr) || !outcomeOf(enough, allStay).enough) continue;
+            while (enough - tooFew > 1) {
+                const double middle = std::floor((tooFew + enough) / 2);
+                (outcomeOf(middle, allStay).enough ? enough : tooFew) = middle;
+            }
+            return allStay ? std::ceil(1.25 * enough) : enough;
+        }
+        return 0;
+    }
+
+    // Of the stated maximum's multiples that meet the goals, the one that shortens the minimised time most. 0 if none does.
+    [[nodiscard]] double fasterMaximum(const PlanOutcome& answer) const {
+        constexpr double kLeastGain = 0.05;
+        if (most_ == nullptr || !question_.objective || !question_.objective->isTime()) return 0;
+        double best = 0, time = answer.objective;
+        for (const double factor : {1.25, 1.5, 2.0, 3.0, 4.0})
+            if (const PlanOutcome tried = outcomeOf(std::ceil(factor * today_), false);
+                tried.enough && tried.objective < (1 - kLeastGain) * time)
+                std::tie(best, time) = std::pair(std::ceil(factor * today_), tried.objective);
+        return best;
+    }
+
+    const PlanQuestion& question_;
+    PlanRunner& runner_;
+    const std::string *least_, *most_;  // null unless they are stated
+    double today_;                      // the most nodes that it may use
+};
 
 }  // namespace
 
@@ -65,8 +98,11 @@ Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progr
     };
     if (Status raced = raceCells(question, cache, progress, holdBack); !raced || !first) return raced;
     PlanRunner runner(first->question, cache, progress);
-    if (const std::optional<PlanQuestion> second = questionOfMinimum(*first, runner))
-        return raceCells(*second, cache, progress, publish);
+    if (const Autoscaling& scaling = question.subject->file->autoscaling;
+        question.growsSizes && scaling.rule && scaling.pools.empty())
+        if (const std::optional<PlanQuestion> second =
+                AutoscalerLimits(first->question, *scaling.rule, runner).questionOfMinimum(first->answer()))
+            return raceCells(*second, cache, progress, publish);
     publish(*first);
     return runner.status();
 }

@@ -207,7 +207,10 @@ bool endsBeforeItSettles(const Scenario& scenario, const ArrivalProcess& jobs, d
 double noticeableLinkTime(const Run& run, const PlanSubject& subject) {
     if (run.scenario->file.network.name != "unshared") return HUGE_VAL;
     const double makespan = run.totals.lastCommit.seconds();
-    return subject.isSteadyLoad ? makespan : std::min(makespan, std::max(subject.longestChain, makespan / 10));
+    if (subject.isSteadyLoad) return makespan;
+    // A small delay moves tasks into and out of failures, so its effect on a run with failures is mostly noise.
+    return run.scenario->file.failures.empty() ? makespan / 50
+                                               : std::min(makespan, std::max(subject.longestChain, makespan / 10));
 }
 
 bool mayOverloadLink(const RunMeasures& measures, const PlanSubject& subject) {

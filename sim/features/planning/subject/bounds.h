@@ -30,8 +30,7 @@ void listFields(Fields& fields, RunBounds& bounds) {
            bounds.sharedTime, bounds.systemOverload);
 }
 
-// The s on one link beyond which its sharing must be simulated. If the link limits the job at some size, that holds for all
-// sizes.
+// The s on one link beyond which its sharing must be simulated.
 double noticeableLinkTime(const Run& run, const PlanSubject& subject);
 // Whether boundsOf() needs the run with the records of its transfers.
 bool mayOverloadLink(const RunMeasures& measures, const PlanSubject& subject);

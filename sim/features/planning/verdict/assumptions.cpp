@@ -231,12 +231,12 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     const bool hasRules = !rules.users.empty() || !rules.queues.empty() || !rules.accounts.empty() || !rules.qos.empty();
     const std::optional<Spec>& scaler = subject.file->autoscaling.rule;
     const double largest = std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes;
+    const std::string raised = settingText(question.variesOnlyMinimum() ? 2 * largest : largest);
     std::vector<LiftedCause> remedies{
         {LimitKind::rules,
          hasRules ? PlanPoint{{"users", "[]"}, {"queues", "[]"}, {"accounts", "[]"}, {"qos", "[]"}} : PlanPoint()},
-        {LimitKind::autoscaler, scaler && scaler->find("max") != nullptr
-                                    ? PlanPoint{{kClusterNodes, settingText(largest)}, {"autoscaler.max", settingText(largest)}}
-                                    : PlanPoint()},
+        {LimitKind::autoscaler,
+         scaler && scaler->find("max") != nullptr ? PlanPoint{{kClusterNodes, raised}, {"autoscaler.max", raised}} : PlanPoint()},
         {LimitKind::nodes, {{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}}},
         {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
         {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},

@@ -207,6 +207,12 @@ private:
         if (!question && isStated && question.error().place == "goals")
             return Error{request_.input.name, "question.goal", question.error().cause};
         if (!question) return errorOfQuestion(question.error(), request_);
+        const auto isOfNetwork = [](const Axis& axis) { return axis.path.ends_with("bandwidth") || axis.path == "network"; };
+        if (const Scenario& scenario = *shared->scenario;
+            (!request_.input.overrides.network.empty() || ranges::any_of(question->axes, isOfNetwork)) &&
+            scenario.graph->dataCount() == 0 && scenario.system == nullptr && !runsWithoutTasks(scenario.file) &&
+            scenario.file.failures.empty())
+            host_.warn(Message("the network has no effect, because no task moves data"));
         // A kept question names its objective, so that it is asked again in the same way.
         if (const auto word = study_.keys.find("minimise"); word != study_.keys.end() && word->second == kDefaultObjective)
             word->second = question->objective ? question->objective->name : kPlanCost;

@@ -53,22 +53,18 @@ public:
 
 private:
     [[nodiscard]] const PlanGoal& goal() const { return question_.goals[goal_]; }
-    [[nodiscard]] bool knowsToday() const { return !subject_.assumesCluster || countsWorkers(subject_); }
+    // Nodes with other cores are not today's, and neither is a size that no record of the job had.
+    [[nodiscard]] bool knowsToday() const {
+        const std::vector<RecordedRatio>& runs = subject_.errorOfEnd.ratios;
+        return (!subject_.assumesCluster || countsWorkers(subject_)) &&
+               ranges::count(question_.settings, kClusterCores, &Setting::path) == 0 &&
+               (runs.empty() || ranges::count(runs, subject_.cluster.nodes, &RecordedRatio::nodes) > 0);
+    }
     [[nodiscard]] const SummaryPoint& advised() const { return summary_.options.front().point; }
 
     [[nodiscard]] Message withKeptNodes(const Message& name, const PlanOutcome& cell) const {
         const Message kept = keptNodesOf(subject_, cell);
         return kept.empty() ? name : Message(kWithKeptNodes, {name, kept});
-    }
-
-    // That of a log's configuration is what it adds to today's.
-    [[nodiscard]] Message costOf(const PlanOutcome& cell) const {
-        if (!std::isfinite(cell.comparedCost) || !hasUsefulCost(question_, result_.answer())) return {};
-        if (today_ == nullptr) return costWithPeriod(question_, cell);
-        const double added = cell.comparedCost - today_->comparedCost;
-        if (cell.nodes == today_->nodes) return Message("no further cost");
-        if (cell.nodes > today_->nodes && !(added > 0)) return Message("no known price");
-        return Message("%1 %select{less|more}2 a month", {planCostText(std::abs(added), question_), added > 0});
     }
 
     [[nodiscard]] SummaryPoint pointOf(const PlanOutcome& cell, std::size_t source, const Message& name) const {
@@ -93,14 +89,15 @@ private:
             Message::verbatim(std::to_string(cell.nodes)),
             name,
             {value, hasFigure ? std::min({value, runs.front(), model.low}) : value, std::max({value, runs.back(), model.high})},
-            costOf(cell),
+            costOfOption(result_, cell),
             !cell.enough ? PlanVerdict::misses
             : isSure     ? PlanVerdict::sure
                          : PlanVerdict::likely,
             source,
             cell.isOverloaded                                               ? Text("overloaded", "verdict")
             : !cell.enough && goal().isMetBy(value) && std::isfinite(value) ? Text("misses another goal")
-                                                                            : Message()};
+                                                                            : Message(),
+            cell.objective};
     }
 
     void chart(const PlanOutcome* tried) {
@@ -117,6 +114,8 @@ private:
         summary_.currency = question_.currency;
         if (question_.showsOnClock(goal().measure)) summary_.clock = question_.begins;
         summary_.goal = goal().limit;
+        if (goal().measure.isCost() && question_.objective && question_.objective->isTime())
+            summary_.objectiveTitle = question_.titleOf(*question_.objective);
         summary_.wantsLess = goal().wantsLess();
         for (std::size_t value = 0; value < axis.values.size(); ++value) {
             const std::size_t cell = result_.along(result_.chosen, axis_, value);

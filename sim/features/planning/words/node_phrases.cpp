@@ -97,4 +97,15 @@ Messages addedNodesSentences(const PlanSubject& subject, const PlanOutcome& cell
     return sentences;
 }
 
+Message costOfOption(const PlanResult& result, const PlanOutcome& cell) {
+    const PlanQuestion& question = result.question;
+    const PlanOutcome* today = todayIn(result);
+    if (!std::isfinite(cell.comparedCost) || !hasUsefulCost(question, result.answer())) return {};
+    if (today == nullptr || question.limitOn(question.costMeasure()) > 0) return costWithPeriod(question, cell);
+    const double added = cell.comparedCost - today->comparedCost;
+    if (cell.nodes == today->nodes) return Message("no further cost");
+    if (cell.nodes > today->nodes && !(added > 0)) return Message("no known price");
+    return Message("%1 %select{less|more}2 a month", {planCostText(std::abs(added), question), added > 0});
+}
+
 }  // namespace loom

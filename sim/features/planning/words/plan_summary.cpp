@@ -25,6 +25,15 @@ TimeUnit unitBesideGoal(double seconds, double goal) {
 
 std::string significantDigits(double value, int digits) { return formatNumber(withDigits(value, digits), digits); }
 
+// Rounding must not take a value across the goal. Both are in the same unit.
+int digitsBeside(double value, double goal, int digits) {
+    const auto isOnItsSide = [&] {
+        return (settingNumber(significantDigits(value, digits)) > goal * (1 + 1e-9)) == (value > goal);
+    };
+    while (goal > 0 && digits < 5 && std::abs(value - goal) > 1e-9 * goal && !isOnItsSide()) ++digits;
+    return digits;
+}
+
 int digitsOf(const PlanSummary& summary) {
     constexpr double kWideRange = 0.1;  // of the value
     const auto isWide = [](const SummaryOption& option) {
@@ -34,16 +43,18 @@ int digitsOf(const PlanSummary& summary) {
     return ranges::any_of(summary.options, isWide) ? 2 : 3;
 }
 
-// A column of times has the unit of the first option, and no more decimals than that needs.
+// A column of times has the unit of the first option, and no more decimals than that needs. Beside a goal of seconds, that unit
+// is no smaller.
 std::string columnText(const PlanSummary& summary, double value) {
-    const Prediction& own = summary.options.front().point.value;
+    const double first = summary.options.front().point.value.value;
     const int digits = digitsOf(summary);
-    const double usual = std::isfinite(own.value) && own.value > 0 ? own.value : summary.goal.value_or(0);
+    const double usual = std::isfinite(first) && first > 0 ? first : summary.goal.value_or(0);
     if (summary.unit != MeasureUnit::seconds || summary.clock || !std::isfinite(value) || !(usual > 0))
         return summary.valueText(value, digits);
-    const TimeUnit unit = unitBesideGoal(usual, summary.goal.value_or(0));
-    const double step = std::pow(10, std::floor(std::log10(usual / unit.seconds)) - digits);
-    return significantDigits(std::round(value / unit.seconds / step) * step, digits) + " " + unit.symbol;
+    const TimeUnit unit = unitBesideGoal(std::max(usual, std::min(1.0, summary.goal.value_or(0))), summary.goal.value_or(0));
+    const int own = digitsBeside(value / unit.seconds, summary.goal.value_or(0) / unit.seconds, digits);
+    const double step = std::pow(10, std::floor(std::log10(usual / unit.seconds)) - own);
+    return significantDigits(std::round(value / unit.seconds / step) * step, own) + " " + unit.symbol;
 }
 
 // The rows' remarks are shown under `lastTitle`, if there is one.
@@ -57,15 +68,20 @@ ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, cons
     const bool hasCost = ranges::any_of(rows, [](const SummaryOption& row) { return !row.point.cost.empty(); });
     const bool hasVerdict =
         ranges::any_of(rows, [&](const SummaryOption& row) { return !summary.verdictText(row.point).empty(); });
+    const bool hasObjective = !summary.objectiveTitle.empty();
+    const auto costOf = [&](const SummaryPoint& point) {
+        return !hasObjective ? point.cost
+                             : Message::verbatim(std::isfinite(point.objective) ? formatDuration(point.objective) : kNoFigure);
+    };
     ReportTable table({{.title = title},
                        {.title = summary.metricTitle},
                        {.title = titleIf(hasRange, Text("range", "of a prediction"))},
-                       {.title = titleIf(hasCost, Text("cost"))},
+                       {.title = titleIf(hasCost || hasObjective, hasObjective ? summary.objectiveTitle : Text("cost"))},
                        {.title = titleIf(hasVerdict, Text("verdict", "on a cell"))},
                        {.title = lastTitle}});
     for (const auto& [action, point, remark] : rows)
-        table.add({action, columnText(summary, point.value.value), rangeOf(point.value), point.cost, summary.verdictText(point),
-                   remark});
+        table.add({action, columnText(summary, point.value.value), rangeOf(point.value), costOf(point),
+                   summary.verdictText(point), remark});
     return table;
 }
 
@@ -175,7 +191,8 @@ double withDigits(double value, int digits) {
 std::string durationBesideGoal(double seconds, double goal, int digits) {
     if (seconds == goal) return formatStatedDuration(goal);
     const TimeUnit unit = unitBesideGoal(seconds, goal);
-    return significantDigits(seconds / unit.seconds, digits) + " " + unit.symbol;
+    return significantDigits(seconds / unit.seconds, digitsBeside(seconds / unit.seconds, goal / unit.seconds, digits)) + " " +
+           unit.symbol;
 }
 
 Message briefest(const Messages& wordings) {

@@ -23,6 +23,7 @@ struct SummaryPoint {
     PlanVerdict verdict = PlanVerdict::misses;
     std::size_t source = 0;  // by which the planner finds the configuration again
     Message reason{};        // why it misses, if its value does not show that
+    double objective = 0;    // s; see PlanSummary::objectiveTitle
 };
 
 struct SummaryOption {
@@ -41,6 +42,7 @@ struct PlanSummary {
 
     Axis axis = Axis::counts;
     Message sizeTitle{}, metricTitle{};
+    Message objectiveTitle{};  // of a time that is minimised within a budget; tables have it instead of a second cost
     MeasureUnit unit = MeasureUnit::seconds;
     std::string currency{};
     std::optional<WallTime> clock{};  // of time 0, where the metric is a time of day
