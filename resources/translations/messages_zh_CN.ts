@@ -1336,6 +1336,8 @@
   <translation>%1，分散到各机架</translation></message>
 <message><source>%1 stands where JSON has %2</source>
   <translation>这里写的是 %1，而 JSON 要用 %2</translation></message>
+<message><source>%1 start late, and end at %2</source>
+  <translation>%1开始得晚，结束于 %2</translation></message>
 <message><source>%1 starts at %2%select{|, behind other tasks}3%select{|, and runs alone}4</source>
   <translation>%1 的开始时间是 %2%select{|，排在其他任务之后}3%select{|，而且独自运行}4</translation></message>
 <message><source>%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier</source>
@@ -1360,8 +1362,6 @@
   <translation>平均有 %1 个并行实例运行，而不是 %2 个</translation></message>
 <message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
   <translation>%1 用了 %2 轮而不是 %3 轮</translation></message>
-<message><source>%1 take %4 on %select{slower nodes|the slower %3}5</source>
-  <translation>%1在%select{较慢的节点|较慢的节点 %3 }5上用时 %4</translation></message>
 <message><source>%1 takes %2%3%select{ numbers| number}4, found %5</source>
   <translation>%1 需要 %2%3%select{ 个数| 个数}4，实际有 %5 个</translation></message>
 <message><source>%1 takes 0 to %2</source>
@@ -3088,6 +3088,8 @@
   <translation>%node 上新的工作进程已就绪，现共有 %1 个。</translation></message>
 <message><source>A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2</source>
   <translation>每个节点有 %1 个核心%select{。|，这是最宽的任务所需要的。}2</translation></message>
+<message><source>A node has %1 cores, as in the record.</source>
+  <translation>每个节点有 %1 个核，与记录相同。</translation></message>
 <message><source>A picture of the run at the cursor's time</source>
   <translation>这次运行在光标时刻的图示</translation></message>
 <message><source>A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap differ only if one is significantly ahead of the other.</source>
@@ -4276,6 +4278,8 @@
   <translation>没有空闲的服务器：作业在等 %task 的位置（%1 个进程没有位置）。</translation></message>
 <message><source>No single winner: %1 are %select{equal in %3|equally fast}2.</source>
   <translation>没有唯一的胜者：%1 %select{的 %3 相同|一样快}2。</translation></message>
+<message><source>No size that keeps up is so busy. Tasks may leave cores free, as they wait for others or do not fill a node.</source>
+  <translation>跟得上负载的规模都达不到这样的利用率。任务可能因等待其他任务或填不满节点而让核空闲。</translation></message>
 <message><source>No step got slower</source>
   <translation>没有步骤变慢</translation></message>
 <message><source>No step took notably longer.</source>
@@ -11016,6 +11020,8 @@
   <translation>对 %1</translation></message>
 <message><source>on %1 tokens</source><comment>training</comment>
   <translation>词元数 %1</translation></message>
+<message><source>on %select{slower nodes|the slower %3}5, %1 take %4</source>
+  <translation>%1在%select{较慢的节点|较慢的节点 %3 }5上共用时 %4</translation></message>
 <message><source>on node '%1', '%2' has no effect without '%3'</source>
   <translation>在节点“%1”上，没有“%3”时“%2”不起作用</translation></message>
 <message><source>on the Pareto front</source>

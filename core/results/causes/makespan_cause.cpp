@@ -36,6 +36,8 @@ public:
         const Suspect main =
             std::ranges::max(std::array{failures(), idleNode(), longerTasks(false), slowLink(), newDependency(), moreTasks()}, {},
                              &Suspect::seconds);
+        // Where the runs nearly tie, something else has made up for a cause that is far larger than their gap.
+        if (200 * gap() < worse_.run.totals.lastCommit.seconds() && kLeastShare * main.seconds > gap()) return {};
         if (main.seconds >= kLeastShare * gap()) return main.cause;
         if (const Suspect last = longerTasks(true); last.seconds >= kLeastShare * gap()) return last.cause;
         for (const GapCause& cause : {causeInCores(worse_, better_), lateStart()})
@@ -198,10 +200,8 @@ private:
                 if (excess > 0) onChain.push_back(step->task);
                 if (ofChain > end.first) end = {ofChain, onChain.size()};
             }
-        if (ofEnd) {
-            onChain.resize(end.second);
-            return onChain.empty() ? Suspect() : Suspect{end.first, causeInTasks(onChain)};
-        }
+        if (ofEnd) onChain.resize(end.second);
+        if (ofEnd) return onChain.empty() ? Suspect() : Suspect{end.first, causeInTasks(onChain)};
         for (std::size_t i = 0; i < worse_.tasks.size(); ++i) {
             const TaskId task(i);
             const ScheduledTask* other = otherRunOf(task);
@@ -242,7 +242,7 @@ private:
         const bool isElsewhere = isOtherNode && worse_.graph.work(worst) == better_.graph.work(other);
         return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
                 Message(isElsewhere && tasks.size() == 1 ? Text("%1 runs on the slower node %3, taking %4")
-                        : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower %3}5")
+                        : isElsewhere                    ? Text("on %select{slower nodes|the slower %3}5, %1 take %4")
                                                          : Text("%1%select{| on %3}5 %plural{takes|take}2 %4"),
                         {worse_.tasksPhrase(worst, tasks.size()), tasks.size(), nameOf(own.node),
                          insteadOf(seconds, seconds - excess), isOneNode}),
@@ -321,6 +321,30 @@ private:
                 {Kind::moreTasks, Message("there are %1 tasks instead of %2", {worse_.tasks.size(), better_.tasks.size()})}};
     }
 
+    // Starting the task sooner gains little if others of its kind start late too, and end about as late. `delay` is in s.
+    [[nodiscard]] GapCause lateGroupOf(TaskId task, double delay) const {
+        const ScheduledTask& own = worse_.tasks[task.index()];
+        std::vector<Time> ends;
+        Time otherEnd;
+        for (std::size_t i = 0; i < worse_.tasks.size(); ++i)
+            if (const ScheduledTask* other = otherRunOf(TaskId(i));
+                other != nullptr && worse_.graph.kind(TaskId(i)) == worse_.graph.kind(task)) {
+                otherEnd = std::max(otherEnd, other->finish);
+                const ScheduledTask& each = worse_.tasks[i];
+                if (&each != &own && each.start > other->start && each.finish > own.start && each.finish <= own.finish)
+                    ends.push_back(each.finish);
+            }
+        ranges::erase_if(ends, [&](Time end) { return end <= otherEnd; });
+        if (ends.empty() || 3 * (own.finish - std::ranges::max(ends)).seconds() > delay) return {};
+        return {Kind::lateStart,
+                Message("%1 start late, and end at %2",
+                        {worse_.tasksPhrase(task, ends.size() + 1), insteadOf(own.finish.seconds(), otherEnd.seconds())}),
+                {},
+                otherEnd,
+                own.finish,
+                task};
+    }
+
     [[nodiscard]] GapCause lateStart() const {
         TaskId task;
         double longest = 0, lasting = gap();  // s of a delay that no later task of the path makes up for
@@ -332,6 +356,7 @@ private:
             lasting = std::min(lasting, (worse_.tasks[step->task.index()].ready - other->ready).seconds());
         }
         if (!task.valid()) return {};
+        if (GapCause group = lateGroupOf(task, longest); group.kind != Kind::none) return group;
         const ScheduledTask& own = worse_.tasks[task.index()];
         const Stretch wait{own.ready, own.start};
         double beside = 0;  // s of other tasks while it runs

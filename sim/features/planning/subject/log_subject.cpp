@@ -203,7 +203,11 @@ Prediction predictionAt(const PlanSubject& subject, const PlanPoint& point, doub
         prediction.high = std::min(prediction.high, std::max(prediction.value, error.recorded));
         return prediction;
     }
-    if (subject.record == nullptr || error.recordedNodes == 0) return error.predict(simulated, nodes);
+    // The sizes of a job's records are in nodes of today's cores.
+    const double cores = std::max(1U, subject.cluster.cores);
+    if (subject.record == nullptr || error.recordedNodes == 0)
+        return error.predict(
+            simulated, error.growth > 1 ? nodes * quantityAt(point, kClusterCores, Dimension::number, cores) / cores : nodes);
     if (nodes >= error.recordedNodes || !subject.record->isFloor || !changesOnlySize(subject, point)) {
         // A change that does nothing in the simulation, such as more cores for jobs that lack GPUs, is not known to make room.
         return error.predict(simulated, simulated == error.replayed ? nodes : equivalentNodes(subject, point, nodes));

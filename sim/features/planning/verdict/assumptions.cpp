@@ -232,11 +232,15 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     const std::optional<Spec>& scaler = subject.file->autoscaling.rule;
     const double largest = std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes;
     const std::string raised = settingText(question.variesOnlyMinimum() ? 2 * largest : largest);
+    const auto liftsMaximum = [&](const Axis& axis) {
+        return axis.path == "autoscaler.max" && settingNumber(axis.values.back()) >= largest;
+    };
     std::vector<LiftedCause> remedies{
         {LimitKind::rules,
          hasRules ? PlanPoint{{"users", "[]"}, {"queues", "[]"}, {"accounts", "[]"}, {"qos", "[]"}} : PlanPoint()},
-        {LimitKind::autoscaler,
-         scaler && scaler->find("max") != nullptr ? PlanPoint{{kClusterNodes, raised}, {"autoscaler.max", raised}} : PlanPoint()},
+        {LimitKind::autoscaler, scaler && scaler->find("max") != nullptr && ranges::none_of(question.axes, liftsMaximum)
+                                    ? PlanPoint{{kClusterNodes, raised}, {"autoscaler.max", raised}}
+                                    : PlanPoint()},
         {LimitKind::nodes, {{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}}},
         {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
         {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},

@@ -114,6 +114,10 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
     }
     if (const PlanOutcome& best = result.answer(); best.unfinished > 0)
         return Message("%1 of %2 runs do not finish: %3.", {best.unfinished, best.runs, best.failure});
+    if (const PlanGoal& goal = question.goals[result.answer().weakestGoal()];
+        goal.measure.name == "utilisation" && !goal.wantsLess())
+        return Message(
+            "No size that keeps up is so busy. Tasks may leave cores free, as they wait for others or do not fill a node.");
     if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||
         !result.policies.empty())
         return {};

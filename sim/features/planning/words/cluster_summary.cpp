@@ -97,7 +97,7 @@ private:
             cell.isOverloaded                                               ? Text("overloaded", "verdict")
             : !cell.enough && goal().isMetBy(value) && std::isfinite(value) ? Text("misses another goal")
                                                                             : Message(),
-            cell.objective};
+            cell.isOverloaded ? HUGE_VAL : cell.objective};
     }
 
     void chart(const PlanOutcome* tried) {

@@ -54,7 +54,8 @@ std::string columnText(const PlanSummary& summary, double value) {
     const TimeUnit unit = unitBesideGoal(std::max(usual, std::min(1.0, summary.goal.value_or(0))), summary.goal.value_or(0));
     const int own = digitsBeside(value / unit.seconds, summary.goal.value_or(0) / unit.seconds, digits);
     const double step = std::pow(10, std::floor(std::log10(usual / unit.seconds)) - own);
-    return significantDigits(std::round(value / unit.seconds / step) * step, own) + " " + unit.symbol;
+    const double shown = value / unit.seconds;
+    return significantDigits(shown < step * std::pow(10, own) ? std::round(shown / step) * step : shown, own) + " " + unit.symbol;
 }
 
 // The rows' remarks are shown under `lastTitle`, if there is one.

@@ -247,7 +247,7 @@ Messages caveatsOnAnswer(const PlanResult& result) {
         ranges::none_of(point, setsMemory))
         all.push_back(Message("Memory is taken to be unlimited; a task needs up to %1.",
                               {formatQuantity(subject.taskMemory, Dimension::memory)}));
-    if (const Message& link = result.usualRun.linkWarning; !link.empty())
+    if (const Message& link = result.usualRun.linkWarning; !link.empty() && result.answer().bounds.sharedTime == 0)
         all.push_back(Message("The simulation may be too fast: %1%hint{; --network max-min shares links}.", {link}));
     if (Message once = planningOnceSentence(result); !once.empty()) all.push_back(std::move(once));
     if (subject.cluster.routesChange) all.push_back(Message("Transfers take the shortest routes, not this cluster's own."));
@@ -273,7 +273,9 @@ Message assumedGoalSentence(const PlanSubject& subject) {
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {
-    if (!subject.assumesCluster || subject.file->taskChanges.contention.cores > 0) return {};
+    if (!subject.assumesCluster) return {};
+    if (subject.file->taskChanges.contention.cores > 0)
+        return subject.cluster.cores > 1 ? Message("A node has %1 cores, as in the record.", {subject.cluster.cores}) : Message();
     if (const double recorded = subject.scenario->recordedMakespan.value_or(0);
         recorded > 0 && subject.scenario->report.isOfOneRun())
         return Message(

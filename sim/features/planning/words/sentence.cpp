@@ -9,6 +9,7 @@
 #include <memory>
 #include <utility>
 
+#include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/io/fields/number_walk.h"
@@ -206,7 +207,9 @@ Text runNoun(const PlanQuestion& question, bool plural) { return runNoun(runWord
 Message planCostText(double cost, const PlanQuestion& question) {
     if (!std::isfinite(cost)) return Message::verbatim(kNoFigure);
     if (question.currency.empty() && cost > 0 && cost < 0.01) return Message("%1 node-seconds", {formatNumber(3600 * cost, 3)});
-    return costInUnit(planCostDigits(cost, question), question);
+    // Whole units could cross a budget.
+    const double budget = question.limitOn(question.costMeasure());
+    return costInUnit(budget > 0 && std::abs(cost - budget) < 1 ? formatAmount(cost) : planCostDigits(cost, question), question);
 }
 
 bool hasUsefulCost(const PlanQuestion& question, const PlanOutcome& cell) {

@@ -53,7 +53,7 @@ double ModelError::correction(double simulated, double nodes) const {
 Prediction ModelError::predict(double simulated, double nodes) const {
     const double corrected = simulated * correction(simulated, nodes);
     if (recordedNodes == 0 || !isKnown() || !std::isfinite(simulated)) {
-        const auto busy = [&](double size) { return std::clamp(size, 1.0, roomyNodes >= 1 ? roomyNodes : HUGE_VAL); };
+        const auto busy = [&](double size) { return std::min(size > 0 ? size : 1, roomyNodes > 0 ? roomyNodes : HUGE_VAL); };
         double doublings = ratios.empty() ? 0 : HUGE_VAL;
         for (const RecordedRatio& each : ratios)
             doublings = std::min(doublings, std::abs(std::log2(busy(nodes) / busy(each.nodes))));
