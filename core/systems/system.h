@@ -175,7 +175,7 @@ struct System {
     // A comparison with few systems also tries these values of one parameter. The first is the default.
     const char* variedParameter = nullptr;
     std::vector<std::string> variedValues = {};
-    bool variesByDefault = false;    // `compare` and `plan` vary that parameter, a choice, unless told otherwise
+    bool variesByDefault = false;    // `compare` and `plan` vary that choice by default; `plan` only without a defaultGoal
     bool runsOnlyOwnJobs = false;    // it is compared only on jobs that take it by default
     bool pinsTasks = false;          // each task of its plan names one node, and only its inputs go there; it takes "privacy"
     bool runsContinuously = false;   // its tasks last as long as its input

@@ -106,6 +106,8 @@
   <translation>日志中 %1% 的提示词词元命中了缓存；假定每个请求与近期的某个提示词共享这些词元，有多个副本时用 router=prefix 最能利用这一点</translation></message>
 <message><source>%1 % of the operations succeeded, and %2 % must</source>
   <translation>%1% 的操作成功，而要求是 %2%</translation></message>
+<message><source>%1 % of the requests fail</source>
+  <translation>%1% 的请求失败</translation></message>
 <message><source>%1 % of the tasks of this run and of %2 have no counterpart in the other</source>
   <translation>此运行与 %2 的任务中有 %1% 在另一方没有对应任务</translation></message>
 <message><source>%1 % right%select{| by a model-labelled truth}2: %3</source>
@@ -364,6 +366,8 @@
   <translation>%1 行不是记录，已忽略</translation></message>
 <message><source>%1 %plural{line is no task of a job|lines are no tasks of jobs}1 in %2 fields and %plural{is|are}1 ignored</source>
   <translation>%1 行不是含 %2 个字段的作业任务，已忽略</translation></message>
+<message><source>%1 %plural{line is|lines are}1 skipped, as no request can be read there (first: %2)</source>
+  <translation>跳过了 %1 行，因为无法从中读出请求（第一处：第 %2 行）</translation></message>
 <message><source>%1 %plural{link changes|links change}1 over time</source>
   <translation>%1 条链路随时间变化</translation></message>
 <message><source>%1 %plural{link has no arrow and is|links have no arrow and are}1 read in the written order</source>
@@ -460,6 +464,8 @@
   <translation>%1 个副本</translation></message>
 <message><source>%1 %plural{replica|replicas}1 of %2</source>
   <translation>%1 个副本（每个 %2）</translation></message>
+<message><source>%1 %plural{request has failed, and counts|requests have failed, and count}1 as any other</source>
+  <translation>有 %1 个请求失败，它们与其他请求一样计入</translation></message>
 <message><source>%1 %plural{request is|requests are}1 rounded to whole slots, of which a core has %2 and a GPU %3</source>
   <translation>%1 个资源申请已按槽位取整；每个核心有 %2 个槽位，每个 GPU 有 %3 个</translation></message>
 <message><source>%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out</source>
@@ -1214,6 +1220,8 @@
   <translation>%2 个请求中有 %1 个得到应答。</translation></message>
 <message><source>%1 of %2 requests are rejected or never answered</source>
   <translation>%2 个请求中有 %1 个被拒绝或始终未获应答</translation></message>
+<message><source>%1 of %2 requests fail.</source>
+  <translation>%2 个请求中有 %1 个失败。</translation></message>
 <message><source>%1 of %2 rows are shown.</source>
   <translation>共 %2 行，显示 %1 行。</translation></message>
 <message><source>%1 of %2 runs do not finish: %3.</source>
@@ -1720,6 +1728,8 @@
   <translation>%1；支持的格式：SimGrid XML，含 'nodes' 或 'builder' 的 JSON，人员表，Slurm 的 scontrol show node、sinfo 和 slurm.conf，Kubernetes 节点列表</translation></message>
 <message><source>%1; left out</source>
   <translation>%1；已略去</translation></message>
+<message><source>%1; more instances of '%2' would not help</source>
+  <translation>%1；增加“%2”的实例没有帮助</translation></message>
 <message><source>%1; or %2</source>
   <translation>%1；或者 %2</translation></message>
 <message><source>%1; or name a time on the clock, such as tomorrow 9:00</source>
@@ -2292,6 +2302,8 @@
   <translation>%task 在 %node 上启动，RACK_LOCAL：所在阶段在更近的级别上无需再等。</translation></message>
 <message><source>%task starts on %node, RACK_LOCAL: its stage has waited %1 for the nodes with the data.</source>
   <translation>%task 在 %node 上启动，RACK_LOCAL：所在阶段已为存有数据的节点等了 %1。</translation></message>
+<message><source>%task starts on %node, and is ready after %1.</source>
+  <translation>%task 在 %node 上启动，%1 后就绪。</translation></message>
 <message><source>%task stays model-labelled “%named”, with a confidence of %1: no person's answer can be had.</source>
   <translation>%task 保留模型标注“%named”，置信度为 %1：得不到任何人的回答。</translation></message>
 <message><source>%task stays without a label: %select{nobody is left who may answer it|the budget is spent}1.</source>
@@ -2682,6 +2694,8 @@
   <translation>“不等于”写作 ~=</translation></message>
 <message><source>'open: RUN' is missing, and no run comes before this view</source>
   <translation>缺少 'open: RUN'，而且这个视图之前没有运行</translation></message>
+<message><source>'p50' must be positive, and 'p99' must not be less</source>
+  <translation>'p50' 必须为正，且 'p99' 不得更小</translation></message>
 <message><source>'pagerank'</source>
   <translation>'pagerank'</translation></message>
 <message><source>'play: RUN' is missing: nothing shows how the request is done</source>
@@ -2706,6 +2720,8 @@
   <translation>'retrain' 需要 %2 个手写数字中的 %1 个用于测试：'items' 与 'learned' 之和最多为 %3</translation></message>
 <message><source>'scale' needs an autoscaler that has nodes to order; "autoscaler": "alerts[min=2]" is one that does nothing else</source>
   <translation>'scale' 需要一个有节点可申请的自动伸缩器；"autoscaler": "alerts[min=2]" 就是只做这件事的自动伸缩器</translation></message>
+<message><source>'service'</source>
+  <translation>'service'</translation></message>
 <message><source>'short' is longer than 'long'</source>
   <translation>'short' 比 'long' 更长</translation></message>
 <message><source>'show: RUN' is missing: there is nothing to reveal</source>
@@ -2734,6 +2750,8 @@
   <translation>'targetLoss' 需要一个会学习的模型：请设置 'learn'</translation></message>
 <message><source>'tempting' belongs to a question with a 'number'</source>
   <translation>'tempting' 只用于带 'number' 的问题</translation></message>
+<message><source>'timeStamp' must be a date or milliseconds, and 'elapsed' milliseconds</source>
+  <translation>'timeStamp' 必须是日期或毫秒数，'elapsed' 必须是毫秒数</translation></message>
 <message><source>'transformer' or 'training'</source>
   <translation>'transformer' 或 'training'</translation></message>
 <message><source>'tries' must be a whole number</source>
@@ -3356,6 +3374,8 @@
   <translation>最好的情况是 %1 %2。</translation></message>
 <message><source>At best, %1 give %2.</source>
   <translation>最好的情况是 %1，结果为 %2。</translation></message>
+<message><source>At the peak, %1.</source>
+  <translation>在峰值时，%1。</translation></message>
 <message><source>At the worse end of its range, every size that was tried misses the goal.</source>
   <translation>按范围中较差的一端，尝试过的每种规模都达不到目标。</translation></message>
 <message><source>Attempts</source>
@@ -3686,6 +3706,8 @@
   <translation>条目</translation></message>
 <message><source>Equally long ones go in the order of the file, which can change the result.</source>
   <translation>时长相同的任务按文件中的顺序安排，这可能改变结果。</translation></message>
+<message><source>Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.</source>
+  <translation>Erlang 公式适用于单一队列；每个实例各有队列时，请求等待更久。</translation></message>
 <message><source>Errors that workers share cannot be seen without ground truth: expect less than the fit says.</source>
   <translation>没有真值就看不出标注员共同的错误：实际会低于拟合的结果。</translation></message>
 <message><source>Estimates</source>
@@ -4596,6 +4618,28 @@
   <translation>丢失的汇报</translation></message>
 <message><source>Reproducing this run</source>
   <translation>重现本次运行</translation></message>
+<message><source>Request %named fails, because the balancer has not noticed the crash.</source>
+  <translation>请求 %named 失败，因为负载均衡器尚未发现崩溃。</translation></message>
+<message><source>Request %named gets a worker at once.</source>
+  <translation>请求 %named 立即得到一个工作进程。</translation></message>
+<message><source>Request %named gets the worker that it has waited for.</source>
+  <translation>请求 %named 得到了它等待的工作进程。</translation></message>
+<message><source>Request %named gives its worker back.</source>
+  <translation>请求 %named 交还其工作进程。</translation></message>
+<message><source>Request %named is lost with its worker.</source>
+  <translation>请求 %named 随其工作进程一起丢失。</translation></message>
+<message><source>Request %named is lost with the queue of its instance.</source>
+  <translation>请求 %named 随其实例的队列一起丢失。</translation></message>
+<message><source>Request %named is refused, because all queues are full.</source>
+  <translation>请求 %named 被拒绝，因为所有队列都已满。</translation></message>
+<message><source>Request %named is sent again.</source>
+  <translation>请求 %named 被重新发送。</translation></message>
+<message><source>Request %named leaves the queue of the balancer.</source>
+  <translation>请求 %named 离开负载均衡器的队列。</translation></message>
+<message><source>Request %named waits at the balancer.</source>
+  <translation>请求 %named 在负载均衡器处等待。</translation></message>
+<message><source>Request %named waits for a worker.</source>
+  <translation>请求 %named 等待工作进程。</translation></message>
 <message><source>Request %other arrives.</source>
   <translation>请求 %other 到达。</translation></message>
 <message><source>Request %other gets output token %1 on %node, and from now on one in every step.</source>
@@ -4604,6 +4648,10 @@
   <translation>请求 %other 在 %node 上失败，且重试次数已用完。</translation></message>
 <message><source>Request %other has failed on %node. It is sent again with its prompt and %1 of its output tokens.</source>
   <translation>请求 %other 在 %node 上失败，将连同提示词和已输出的 %1 个词元重新发送。</translation></message>
+<message><source>Request %other has failed, and has no retry left.</source>
+  <translation>请求 %other 失败，且已没有重试次数。</translation></message>
+<message><source>Request %other is answered.</source>
+  <translation>请求 %other 得到应答。</translation></message>
 <message><source>Request %other is completed on %node.</source>
   <translation>请求 %other 在 %node 上完成。</translation></message>
 <message><source>Request %other is preempted with %1 of its output tokens, because the KV cache on %node is full.</source>
@@ -4618,6 +4666,8 @@
   <translation>在 %1 个步骤中只申请实际使用的核心和内存</translation></message>
 <message><source>Requests</source>
   <translation>请求</translation></message>
+<message><source>Requests a second</source>
+  <translation>每秒请求数</translation></message>
 <message><source>Requests arrive faster than they are answered, so the latency grows with their number.</source>
   <translation>请求到达的速度超过处理速度，因此延迟随请求数增长。</translation></message>
 <message><source>Requests need the kernel inference, which takes the place of %1.</source>
@@ -5052,6 +5102,8 @@
   <translation>最忙的链路在前。</translation></message>
 <message><source>The cache of %1 fits from %2 executors on, with %3 of storage memory each</source>
   <translation>%1 的缓存至少需要 %2 个执行器（每个有 %3 存储内存）才放得下</translation></message>
+<message><source>The caller stops waiting for request %named, whose work goes on.</source>
+  <translation>调用方不再等待请求 %named，但其工作仍在继续。</translation></message>
 <message><source>The cheapest configuration %1 gets %2: %3.</source>
   <translation>满足目标（%1）且费用最低的配置，%2：%3。</translation></message>
 <message><source>The check %select{fails|holds}1: the simulated run takes %2, %3 against the formula; up to %4 is expected.</source>
@@ -5132,10 +5184,16 @@
   <translation>文件夹（例如“%1”）不是按模型的类别命名的，因此没有准确率。</translation></message>
 <message><source>The following settings have %1 of the calibration. They are for this load, on the benchmark's GPU and split.</source>
   <translation>以下设置采用校准量的 %1，适用于此负载以及基准测试所用的 GPU 和切分方式。</translation></message>
+<message><source>The formula assumes a constant rate.</source>
+  <translation>该公式假定速率恒定。</translation></message>
 <message><source>The formula counts every step as the slowest, but leaves out that messages compete for links: it is an estimate.</source>
   <translation>公式把每一步都按最慢的一步计算，又没有计入链路争用，因此只是估计。</translation></message>
 <message><source>The formula counts every step as the slowest: it is an upper bound.</source>
   <translation>公式把每一步都按最慢的一步计算，因此是上界。</translation></message>
+<message><source>The formula ignores timeouts, retries and full queues.</source>
+  <translation>该公式忽略超时、重试和队列已满的情况。</translation></message>
+<message><source>The formula ignores waiting for cores, and for the slowest of parallel calls.</source>
+  <translation>该公式忽略对核的等待，以及对并行调用中最慢者的等待。</translation></message>
 <message><source>The formula is for a mean request of %1 that runs in one place and never waits.</source>
   <translation>公式针对计算量为 %1 的平均请求，假设它只在一处运行且无需等待。</translation></message>
 <message><source>The formulas assume Poisson arrivals; bursts make requests wait longer.</source>
@@ -5172,6 +5230,8 @@
   <translation>图像由种子生成，没有特定内容。</translation></message>
 <message><source>The images are the %1 %plural{file of|files of}1 %2.</source>
   <translation>图像是 %2 中的 %1 个文件。</translation></message>
+<message><source>The instance on %node is drained, and shuts down.</source>
+  <translation>%node 上的实例已排空，随即关闭。</translation></message>
 <message><source>The job ends at %1 instead of %2.</source><comment>player</comment>
   <translation>作业在 %1 完成，而不是 %2。</translation></message>
 <message><source>The job goes on with %1 of its %2 ranks.</source>
@@ -5718,6 +5778,8 @@
   <translation>以下内容是给定的，未做搜索：%1。</translation></message>
 <message><source>Thu</source>
   <translation>周四</translation></message>
+<message><source>Tiers</source>
+  <translation>各层</translation></message>
 <message><source>Tiers and regions</source>
   <translation>层级与区域</translation></message>
 <message><source>Time</source><comment>player</comment>
@@ -6186,6 +6248,8 @@
   <translation>数量不能为负</translation></message>
 <message><source>a crash every %1, %2 to save, %3 to restart; means over seeds, as 'sweep --repeat' gives them</source>
   <translation>每 %1 崩溃一次，保存用时 %2，重启用时 %3；这些是多个种子的平均值，可用 'sweep --repeat' 得到</translation></message>
+<message><source>a crash of a node makes the requests of its instance fail</source>
+  <translation>节点崩溃会使其实例上的请求失败</translation></message>
 <message><source>a crash of a node makes the requests of its replica fail</source>
   <translation>节点崩溃会使其所在副本的请求失败</translation></message>
 <message><source>a crash of a node restarts the job</source>
@@ -6198,6 +6262,8 @@
   <translation>众包的人数必须少于 %1，不能是 %2</translation></message>
 <message><source>a data sheet or a measured step or cache holds for one GPU only</source>
   <translation>规格参数以及实测的每步耗时或缓存大小只适用于一种 GPU</translation></message>
+<message><source>a database needs both 'pool' and 'query'</source>
+  <translation>数据库需要同时给出 'pool' 和 'query'</translation></message>
 <message><source>a dataflow</source>
   <translation>数据流</translation></message>
 <message><source>a dataset can only be derived from earlier ones</source>
@@ -6322,10 +6388,14 @@
   <translation>缺少列表</translation></message>
 <message><source>a list of pods needs the columns 'cpu_milli', 'creation_time' and 'deletion_time'</source>
   <translation>Pod 列表需要 'cpu_milli'、'creation_time' 和 'deletion_time' 这几列</translation></message>
+<message><source>a log gives its times to the first step, which therefore cannot be a call</source>
+  <translation>日志把时间赋给第一个步骤，因此该步骤不能是调用</translation></message>
 <message><source>a log has at most %1 rows</source>
   <translation>日志最多只能有 %1 行</translation></message>
 <message><source>a log of failures needs a heading with what failed and when, such as 'node,start,end' or 'node,time,duration'</source>
   <translation>故障日志需要表头，写明什么出了故障以及何时发生，例如 'node,start,end' 或 'node,time,duration'</translation></message>
+<message><source>a logged time includes the calls of other tiers; state the time of the first step, or leave them out</source>
+  <translation>日志中的时间包含对其他层的调用；请给出第一个步骤的时间，或去掉这些层</translation></message>
 <message><source>a loop of quantum circuits</source>
   <translation>量子线路的循环</translation></message>
 <message><source>a loss</source>
@@ -6558,8 +6628,12 @@
   <translation>重复定时器的周期必须大于 0</translation></message>
 <message><source>a request</source>
   <translation>请求</translation></message>
+<message><source>a request calls '%1' more than %2 times</source>
+  <translation>一个请求调用“%1”超过 %2 次</translation></message>
 <message><source>a request computes for %1 instead of %2</source>
   <translation>每个请求计算 %1，而不是 %2</translation></message>
+<message><source>a request must take some time; state 'time', or 'p50' and 'p99'</source>
+  <translation>请求必须花费一些时间；请给出 'time'，或 'p50' 和 'p99'</translation></message>
 <message><source>a request waits for %1 instead of %2</source>
   <translation>每个请求等待 %1，而不是 %2</translation></message>
 <message><source>a request's data travels for %1 instead of %2</source>
@@ -6636,8 +6710,12 @@
   <translation>提供推理服务的模型</translation></message>
 <message><source>a served model can have at most %1 layers</source>
   <translation>所服务的模型最多可有 %1 层</translation></message>
+<message><source>a service may have at most %1 tiers</source>
+  <translation>一个服务最多可有 %1 层</translation></message>
 <message><source>a service runs outside the cluster, so it takes no nodes</source>
   <translation>服务在集群之外运行，不能为它指定节点</translation></message>
+<message><source>a service with tiers</source>
+  <translation>分层的服务</translation></message>
 <message><source>a set of items to label</source>
   <translation>一组待标注的题目</translation></message>
 <message><source>a severity such as page</source>
@@ -6674,8 +6752,12 @@
   <translation>星形网络的每个节点都需要一个端口</translation></message>
 <message><source>a statement</source>
   <translation>语句</translation></message>
+<message><source>a step either takes a time or calls; write two steps</source>
+  <translation>一个步骤要么花费时间，要么发起调用；请写成两个步骤</translation></message>
 <message><source>a step needs one of call, start, put, get, wait, compute, reserve, remove, kill, del and repeat</source>
   <translation>每一步需要 call、start、put、get、wait、compute、reserve、remove、kill、del、repeat 之一</translation></message>
+<message><source>a step of '%1' has neither a time nor a call</source>
+  <translation>“%1”的某个步骤既没有时间也没有调用</translation></message>
 <message><source>a step waits for a GPU or a link that is permanently stalled</source>
   <translation>一个训练步在等待永久停顿的 GPU 或链路</translation></message>
 <message><source>a stock platform has no parameters: %1</source>
@@ -6692,6 +6774,8 @@
   <translation>流作业从“network”取得延迟和可用带宽，但按自己的规则共享链路</translation></message>
 <message><source>a student's answers to a lesson; 'clusterloom lesson results FOLDER' judges a folder of such files</source>
   <translation>一名学生对某一课的作答；'clusterloom lesson results FOLDER' 可以评判一个文件夹中的这类文件</translation></message>
+<message><source>a summary of k6 needs the rate of http_reqs, and the median and a percentile of http_req_duration</source>
+  <translation>k6 的摘要需要 http_reqs 的速率，以及 http_req_duration 的中位数和一个百分位数</translation></message>
 <message><source>a switch needs a name</source>
   <translation>交换机需要名称</translation></message>
 <message><source>a system</source>
@@ -6720,6 +6804,8 @@
   <translation>人员表需要表头，其中要有名字和一项特征，例如 'name,kind,accuracy'</translation></message>
 <message><source>a table of predictions has the heading item,label,confidence, and perhaps truth</source>
   <translation>预测表的表头应为 item,label,confidence，还可以有 truth</translation></message>
+<message><source>a table of requests needs a column 'arrival' or 'user'</source>
+  <translation>请求表需要 'arrival' 或 'user' 列</translation></message>
 <message><source>a table of tasks needs a heading with the columns 'task' and 'duration', and may have 'depends on, cores, memory, output size'</source>
   <translation>任务表的表头需要有“任务”（'task'）和“耗时”（'duration'）两列，还可以有“前置任务、核数、内存、输出大小”（'depends on, cores, memory, output size'）</translation></message>
 <message><source>a table of the addresses of processes</source>
@@ -6784,8 +6870,18 @@
   <translation>文本没有值</translation></message>
 <message><source>a text in quotes</source>
   <translation>带引号的文本</translation></message>
+<message><source>a tier can call only those that are listed after it, which '%1' is not</source>
+  <translation>一层只能调用列在它之后的层，而“%1”不是</translation></message>
+<message><source>a tier may have at most %1 steps</source>
+  <translation>一层最多可有 %1 个步骤</translation></message>
+<message><source>a time by percentiles needs both 'p50' and 'p99'</source>
+  <translation>用百分位数表示时间时，需要同时给出 'p50' 和 'p99'</translation></message>
+<message><source>a time cannot be negative</source>
+  <translation>时间不能为负</translation></message>
 <message><source>a time in seconds, or a text such as "10 ms" or "2 Gflop"</source>
   <translation>以秒为单位的时间，或 "10 ms"、"2 Gflop" 这样的文本</translation></message>
+<message><source>a time is stated by 'time' and 'spread', or by 'p50' and 'p99'</source>
+  <translation>时间要么用 'time' 和 'spread' 给出，要么用 'p50' 和 'p99' 给出</translation></message>
 <message><source>a time of day needs the time at which the work begins (--begins 22:00, or 'begins' in the scenario)</source>
   <translation>使用钟点时，需要给出工作开始的时刻（--begins 22:00，或场景中的 'begins'）</translation></message>
 <message><source>a time or work</source>
@@ -7220,6 +7316,8 @@
   <translation>到达时刻</translation></message>
 <message><source>arrival rate × time in the batch, while busy</source>
   <translation>到达率 × 在批次中的时间（仅计忙碌时）</translation></message>
+<message><source>arrive</source>
+  <translation>到达</translation></message>
 <message><source>arrived</source><comment>player</comment>
   <translation>到达</translation></message>
 <message><source>as MapReduce jobs the workload has more than %1 tasks; larger splits or a larger 'block' give fewer</source>
@@ -7260,6 +7358,12 @@
   <translation>要求在 %1 上运行，但 %2</translation></message>
 <message><source>assessment</source>
   <translation>评估</translation></message>
+<message><source>assumed: an instance has %1 workers; 'workers' changes that</source>
+  <translation>假定：每个实例有 %1 个工作进程；可用 'workers' 更改</translation></message>
+<message><source>assumed: the balancer is round robin; the system's parameter 'balancer' changes that</source>
+  <translation>假定：负载均衡器采用轮询；可用系统的参数 'balancer' 更改</translation></message>
+<message><source>assumed: times vary exponentially; state 'spread', or 'p50' and 'p99'</source>
+  <translation>假定：时间服从指数分布；可给出 'spread'，或 'p50' 和 'p99'</translation></message>
 <message><source>assumes that messages take no time and that past heartbeats were regular</source>
   <translation>假设消息不花时间，且以往的心跳都准时到达</translation></message>
 <message><source>assumption</source>
@@ -7496,6 +7600,8 @@
   <translation>忙碌的核心时间</translation></message>
 <message><source>busy time of the replicas</source>
   <translation>副本忙碌时间占比</translation></message>
+<message><source>busy workers</source>
+  <translation>忙碌的工作进程</translation></message>
 <message><source>by</source>
   <translation>来源</translation></message>
 <message><source>by</source><comment>replay</comment>
@@ -7562,10 +7668,16 @@
   <translation>调用数 / 该下界</translation></message>
 <message><source>calls are nested more than 200 deep: end a recursion with `less` and `base`</source>
   <translation>调用嵌套超过 200 层：请用 `less` 和 `base` 终止递归</translation></message>
+<message><source>calls lost in crashes</source>
+  <translation>因崩溃丢失的调用</translation></message>
 <message><source>calls per second</source>
   <translation>每秒调用数</translation></message>
+<message><source>calls refused</source>
+  <translation>被拒绝的调用</translation></message>
 <message><source>calls that failed permanently</source>
   <translation>最终失败的调用</translation></message>
+<message><source>calls timed out</source>
+  <translation>超时的调用</translation></message>
 <message><source>cancelled</source>
   <translation>已取消</translation></message>
 <message><source>cancelled before every run was repeated</source>
@@ -7962,6 +8074,8 @@
   <translation>链路中断和网络分区只影响在副本之间传输的数据</translation></message>
 <message><source>cuts and partitions do not hold up items and answers, which use no network</source>
   <translation>链路中断和网络分区不会延误条目和答案，它们不使用网络</translation></message>
+<message><source>cuts and partitions have no effect, because a service has no network</source>
+  <translation>断链和分区不起作用，因为服务没有网络</translation></message>
 <message><source>d</source>
   <translation>d</translation></message>
 <message><source>d and R: stated cost and restart, and moving the state alone on link and disk</source>
@@ -8528,6 +8642,8 @@
   <translation>倍数</translation></message>
 <message><source>factor of all sizes</source>
   <translation>所有数据量的倍数</translation></message>
+<message><source>fail</source>
+  <translation>失败</translation></message>
 <message><source>failed</source>
   <translation>失败</translation></message>
 <message><source>failed</source><comment>operation</comment>
@@ -8716,6 +8832,8 @@
   <translation>非整数的核心数和 GPU 数已向上取整，因为它们不能与系统、其他工作负载、追加任务、程序、共享核心、边缘设备或详细的加速器模型同时使用</translation></message>
 <message><source>free</source><comment>player</comment>
   <translation>空闲</translation></message>
+<message><source>from</source>
+  <translation>起始</translation></message>
 <message><source>from</source><comment>label forecast</comment>
   <translation>依据</translation></message>
 <message><source>from</source><comment>message</comment>
@@ -8894,6 +9012,10 @@
   <translation>其中没有哪个 GitHub Actions 作业含有名称表明是测试的步骤；请直接给出时间</translation></message>
 <message><source>has no object 'body'</source>
   <translation>缺少对象“body”</translation></message>
+<message><source>has no requests</source>
+  <translation>没有请求</translation></message>
+<message><source>has no row 'Aggregated' with requests</source>
+  <translation>没有含请求的 'Aggregated' 行</translation></message>
 <message><source>has no string '%1'</source>
   <translation>缺少字符串“%1”</translation></message>
 <message><source>has no tasks to plan for</source>
@@ -8938,6 +9060,8 @@
   <translation>占用槽位（忙碌或空闲）</translation></message>
 <message><source>holds a table that is not of this format</source>
   <translation>含有不属于此格式的表</translation></message>
+<message><source>holds a worker</source>
+  <translation>占用工作进程</translation></message>
 <message><source>holds an empty text</source>
   <translation>含有空文本</translation></message>
 <message><source>holds no results of a sweep or a plan</source>
@@ -9068,6 +9192,10 @@
   <translation>询问</translation></message>
 <message><source>instance types are chosen only for jobs that arrive over time, on a platform that lists its nodes</source>
   <translation>只有作业陆续到达、且平台逐一列出节点时，才会选择实例规格</translation></message>
+<message><source>instances</source>
+  <translation>实例</translation></message>
+<message><source>instances have started %1 times without answering a request</source>
+  <translation>实例已启动 %1 次，却没有应答任何请求</translation></message>
 <message><source>inter-token latency (ITL)</source>
   <translation>词元间延迟（ITL）</translation></message>
 <message><source>inter-token latency, 95th percentile</source>
@@ -9636,6 +9764,8 @@
   <translation>每轮本地步数</translation></message>
 <message><source>log3 n + ln ln n + 1</source>
   <translation>log3 n + ln ln n + 1</translation></message>
+<message><source>logged times include queueing, so the work is taken from the quietest period, with %1 requests of %2 on average%select{|; state 'workers' to take the waits off instead|; state 'workers' and 'instances' to take the waits off instead}3</source>
+  <translation>日志中的时间包含排队，因此工作量取自最空闲的时段，其中有 %1 个请求，平均 %2%select{|；给出 'workers' 即可改为扣除等待时间|；给出 'workers' 和 'instances' 即可改为扣除等待时间}3</translation></message>
 <message><source>long window</source>
   <translation>长窗口</translation></message>
 <message><source>longest</source>
@@ -10076,6 +10206,8 @@
   <translation>更多表格可用 'run --table NAME' 导出为 CSV：%1</translation></message>
 <message><source>more in the table</source>
   <translation>其余见表格</translation></message>
+<message><source>more requests ran at once than %1 workers allow</source>
+  <translation>同时运行的请求多于 %1 个工作进程所允许的数量</translation></message>
 <message><source>more than %1 attributes</source>
   <translation>属性超过 %1 个</translation></message>
 <message><source>more than %1 cables</source>
@@ -10230,6 +10362,8 @@
   <translation>必须是数字，可以带单位</translation></message>
 <message><source>must be a path from the folder of the label set</source>
   <translation>必须是相对于标注数据集所在文件夹的路径</translation></message>
+<message><source>must be a path, such as requests.csv</source>
+  <translation>必须是路径，例如 requests.csv</translation></message>
 <message><source>must be a selector of counters, such as task_errors_total</source>
   <translation>必须是计数器的选择器，如 task_errors_total</translation></message>
 <message><source>must be a time, 'young' or 'daly'</source>
@@ -10362,6 +10496,8 @@
   <translation>需要“data”“inputsOf”或“tasks”</translation></message>
 <message><source>needs 'on': only a scheduler that runs on a node can fail</source>
   <translation>需要 'on'：只有运行在节点上的调度器才会宕机</translation></message>
+<message><source>needs 'users'</source>
+  <translation>需要 'users'</translation></message>
 <message><source>needs 0 cores</source>
   <translation>需要的核心数为 0</translation></message>
 <message><source>needs 1 or %1 values</source>
@@ -10370,6 +10506,8 @@
   <translation>需要 11 个值，对应 0、10…100% 的负载，而不是 %1 个</translation></message>
 <message><source>needs a '%1' that is no longer than it</source>
   <translation>要求 '%1' 不比它长</translation></message>
+<message><source>needs a 'rate' or 'users'</source>
+  <translation>需要 'rate' 或 'users'</translation></message>
 <message><source>needs a 'workload' to run</source>
   <translation>需要有可运行的工作负载（'workload'）</translation></message>
 <message><source>needs a deadline</source>
@@ -10388,6 +10526,8 @@
   <translation>需要且只能给出一个尺度，如 "%1[%2=24h]"</translation></message>
 <message><source>needs recorded latencies; give a benchmark result with --benchmark</source>
   <translation>需要实测的延迟；请用 --benchmark 给出基准测试结果</translation></message>
+<message><source>needs requests that arrive over some time</source>
+  <translation>需要在一段时间内陆续到达的请求</translation></message>
 <message><source>needs the number of 'keys'</source>
   <translation>需要用“keys”给出键的个数</translation></message>
 <message><source>needs the number of GPUs on which it was measured, as in '2.8 s on 64 GPUs'</source>
@@ -10510,6 +10650,8 @@
   <translation>没有可作为网关的主机或路由器 '%1'</translation></message>
 <message><source>no hours are given; write days, times and nodes, such as 'Mon-Fri 08:00-18:00 12'</source>
   <translation>没有给出时段；请写明星期、时段和节点数，如 'Mon-Fri 08:00-18:00 12'</translation></message>
+<message><source>no instance can answer the remaining requests (%1)</source>
+  <translation>没有实例能应答剩余的请求（%1）</translation></message>
 <message><source>no item has a known truth, so no accuracy can be measured; add a column 'truth', or see what more answers would bring with 'clusterloom labels'</source>
   <translation>没有一道题的正确类别是已知的，因此无法测量正确率；请增加一列 'truth'，或用 'clusterloom labels' 看看更多回答能带来什么</translation></message>
 <message><source>no job arrives within the span</source>
@@ -10714,6 +10856,8 @@
   <translation>没有名为“%1”的测试；现有的测试是 %2</translation></message>
 <message><source>no thread can be started: %1</source>
   <translation>无法启动线程：%1</translation></message>
+<message><source>no tier calls '%1'</source>
+  <translation>没有哪一层调用“%1”</translation></message>
 <message><source>no trace is called '%1'</source>
   <translation>没有名为 '%1' 的 trace</translation></message>
 <message><source>no track is called '%1'; there are %2</source>
@@ -11168,10 +11312,14 @@
   <translation>过载</translation></message>
 <message><source>own disk %1, own rack %2, other racks %3</source>
   <translation>本地磁盘 %1，本机架 %2，其他机架 %3</translation></message>
+<message><source>own time + calls + Erlang's wait for a worker</source>
+  <translation>自身时间 + 调用 + Erlang 公式给出的等待工作进程的时间</translation></message>
 <message><source>p</source>
   <translation>p</translation></message>
 <message><source>p, the mean over people and items</source>
   <translation>p，对所有人和题目取平均</translation></message>
+<message><source>p95 latency</source>
+  <translation>p95 延迟</translation></message>
 <message><source>p95 time to a label</source>
   <translation>标注用时 p95</translation></message>
 <message><source>p95 wait</source>
@@ -11294,6 +11442,8 @@
   <translation>partitions（%1）超过了 images（%2）</translation></message>
 <message><source>parts</source>
   <translation>份数</translation></message>
+<message><source>passes at most, a second</source>
+  <translation>每秒最多通过</translation></message>
 <message><source>path</source>
   <translation>路径</translation></message>
 <message><source>paused</source>
@@ -11868,6 +12018,8 @@
   <translation>请求由线程处理，请不要用 mpirun 启动此运行</translation></message>
 <message><source>requests arrive faster than they are answered</source>
   <translation>请求到达的速度超过了回答的速度</translation></message>
+<message><source>requests at the balancer</source>
+  <translation>负载均衡器处的请求</translation></message>
 <message><source>requests at the router</source>
   <translation>在路由器等待的请求</translation></message>
 <message><source>requests completed</source>
@@ -12152,6 +12304,14 @@
   <translation>维修中的服务器</translation></message>
 <message><source>service</source>
   <translation>服务</translation></message>
+<message><source>service: the cluster has no node for an instance</source>
+  <translation>service：集群中没有可运行实例的节点</translation></message>
+<message><source>service: the platform decides the number of instances, which is %1 and not %2</source>
+  <translation>service：实例数由平台决定，是 %1 而不是 %2</translation></message>
+<message><source>service: the requests could take more than thirty years</source>
+  <translation>service：这些请求可能需要三十年以上</translation></message>
+<message><source>service: there are more than %1 instances</source>
+  <translation>service：实例多于 %1 个</translation></message>
 <message><source>serving: `%1` has no effect on a model without tokens; use `latencyGoal`</source>
   <translation>serving：`%1` 对没有词元的模型不起作用；请使用 `latencyGoal`</translation></message>
 <message><source>serving: `%1` has no effect with the router %2</source>
@@ -12230,6 +12390,8 @@
   <translation>丢失比例</translation></message>
 <message><source>share of %1</source>
   <translation>%1 的份额</translation></message>
+<message><source>share of busy workers</source>
+  <translation>忙碌工作进程的比例</translation></message>
 <message><source>share of cached reads that hit</source>
   <translation>缓存命中率</translation></message>
 <message><source>share of data-local maps</source>
@@ -12926,6 +13088,8 @@
   <translation>%select{节点|磁盘|机架|区域|故障域|可用区}1</translation></message>
 <message><source>the %select{truth|model-labelled truth}1</source>
   <translation>%select{真值|模型标注的真值}1</translation></message>
+<message><source>the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive</source>
+  <translation>“%2”的%select{工作进程|核}1每秒可通过 %3 个请求，而到达的有 %4 个</translation></message>
 <message><source>the (n/2)-th shortest round trip to a follower + sync</source>
   <translation>到各跟随者的往返时间中第 (n/2) 短的 + 落盘时间</translation></message>
 <message><source>the GPU %1 needs a price for an hour%hint{; --price gives one}</source>
@@ -13024,6 +13188,8 @@
   <translation>积压会无限增长，因为负载达到%select{链路“%3”容量|核心处理能力}2的 %1%</translation></message>
 <message><source>the backlog grows, because %1</source>
   <translation>积压不断增长，因为%1</translation></message>
+<message><source>the balancer, timeout, retries and backoff of the first tier are parameters of the system</source>
+  <translation>第一层的负载均衡器、超时、重试和退避是系统的参数</translation></message>
 <message><source>the bandwidth must be positive</source>
   <translation>带宽必须为正数</translation></message>
 <message><source>the bandwidth of %1 has no effect, because this system keeps no files on its nodes</source>
@@ -13262,6 +13428,8 @@
   <translation>文件超过 1 GiB</translation></message>
 <message><source>the file lists no node</source>
   <translation>文件中没有节点</translation></message>
+<message><source>the file names no instances, so only the wait in one common queue is taken off its times</source>
+  <translation>文件没有给出实例，因此只从其时间中扣除在一个公共队列中的等待</translation></message>
 <message><source>the file of -with-dag beside it would state them%hint{, or --assume dependencies=FILE}</source>
   <translation>把 -with-dag 写出的文件放在旁边即可给出依赖%hint{，或者使用 --assume dependencies=FILE}</translation></message>
 <message><source>the file of its edges, NAME.e or as "graph.NAME.edge-file" says, cannot be read beside it</source>
@@ -13272,6 +13440,8 @@
   <translation>正在读取的价格文件</translation></message>
 <message><source>the file sizes add up to more than 2^64 bytes</source>
   <translation>文件大小之和超过 2^64 字节</translation></message>
+<message><source>the file states the load, so it cannot have changes, users or a backlog beside it</source>
+  <translation>文件已给出负载，因此不能再有速率变化、用户或积压</translation></message>
 <message><source>the file system is full</source>
   <translation>文件系统已满</translation></message>
 <message><source>the files have %1 blocks, and %2 replicas or units; at most %3 are accepted; a larger 'block' makes fewer</source>
@@ -13554,6 +13724,12 @@
   <translation>事件列表没有结尾；以已有内容为准</translation></message>
 <message><source>the list of key %1 contradicts another read or the order of a transaction's own steps</source>
   <translation>键 %1 的列表与另一次读取或事务自身的步骤顺序矛盾</translation></message>
+<message><source>the load is either a rate or users</source>
+  <translation>负载要么是速率，要么是用户</translation></message>
+<message><source>the load makes more than %1 requests</source>
+  <translation>该负载产生的请求多于 %1 个</translation></message>
+<message><source>the load needs a 'rate', 'users', a 'backlog' or 'requests'</source>
+  <translation>负载需要 'rate'、'users'、'backlog' 或 'requests'</translation></message>
 <message><source>the log begins with job %1; the earlier jobs are missing, because it was compacted or is one part of a rolled log</source>
   <translation>日志从作业 %1 开始；更早的作业缺失，因为日志已被压缩合并，或只是滚动日志的一部分</translation></message>
 <message><source>the log does not name its cluster; '%1' is the least on which its jobs fit</source>
@@ -13570,6 +13746,8 @@
   <translation>日志包含多次编译，因此没有记录的总时间；每条命令以最后一次的耗时为准</translation></message>
 <message><source>the log is taken to have run on the cluster as --set changes it; --vary asks about another one</source>
   <translation>日志被视为是在经 --set 修改后的集群上运行的；要询问另一个集群的情况，请用 --vary</translation></message>
+<message><source>the log lacks $request_time; add it to the log_format, or state a time, as in service[requests=FILE,time=200ms]</source>
+  <translation>日志缺少 $request_time；请把它加入 log_format，或给出时间，例如 service[requests=FILE,time=200ms]</translation></message>
 <message><source>the log names its cluster: '%1'</source>
   <translation>日志给出了它的集群：'%1'</translation></message>
 <message><source>the log names no nodes, so each pool is taken to have the most that its jobs used at once; a limit on the pool would look the same</source>
@@ -13924,6 +14102,8 @@
   <translation>各进程的调用合计超过 %1 百万次；相同的轮次若写成重复结构，只算一次</translation></message>
 <message><source>the ranks wait for a node or a link that does not go on</source>
   <translation>各进程在等待停滞不前的节点或链路</translation></message>
+<message><source>the rate must change at rising times within the duration</source>
+  <translation>速率变化的时刻必须递增，且在持续时间之内</translation></message>
 <message><source>the raylet knows no node with enough free resources, so the task waits where the score is lowest</source>
   <translation>据该 raylet 所知，没有节点有空位：在得分最低处等待</translation></message>
 <message><source>the raylet where the task waited forwards it to a node with enough free resources</source>
@@ -14016,6 +14196,8 @@
   <translation>请求的前缀块过多，无法重复 %1 次</translation></message>
 <message><source>the requests span more than three years; check the rate, or state the unit in the title, as in 'arrival_ms'</source>
   <translation>请求的时间跨度超过三年；请检查速率，或在列名中注明单位，如“arrival_ms”</translation></message>
+<message><source>the requests span more than three years; state the unit in the title, as in 'arrival_ms'</source>
+  <translation>请求的时间跨度超过三年；请在列标题中给出单位，例如 'arrival_ms'</translation></message>
 <message><source>the requests span several days; put the date and the time into one column</source>
   <translation>请求跨越多天；请把日期和时间放在同一列</translation></message>
 <message><source>the requests to %1 models are taken together; the parameter 'only' chooses one, such as %2</source>
@@ -14242,6 +14424,8 @@
   <translation>起点</translation></message>
 <message><source>the state profile of %1</source>
   <translation>%1 的状态曲线</translation></message>
+<message><source>the stated time replaces the times of the file</source>
+  <translation>给出的时间取代了文件中的时间</translation></message>
 <message><source>the statement is too long; name parts of it with 'let'</source>
   <translation>语句太长；请用 'let' 给其中的部分命名</translation></message>
 <message><source>the status holds no finished run and is ignored; the tasks are those of the templates</source>
@@ -14424,6 +14608,8 @@
   <translation>这些时间像是电子表格中的天数；请把这些单元格设为日期格式，或在表头中写上 '(s)'</translation></message>
 <message><source>the times of %1 must be finite and not go back</source>
   <translation>%1 的时间必须是有限值，且不能倒退</translation></message>
+<message><source>the times of the table replace those that are stated</source>
+  <translation>表中的时间取代了给出的时间</translation></message>
 <message><source>the timetable says %1</source>
   <translation>时刻表规定为 %1 个</translation></message>
 <message><source>the tolerance must be at least 0 % and less than 100 %</source>
@@ -14490,6 +14676,8 @@
   <translation>放入权重（%1）后没有空间留给 KV 缓存</translation></message>
 <message><source>the what-if has more than %1 tasks; lower 'dataScale'</source>
   <translation>假设的情形中任务超过 %1 个；请减小 'dataScale'</translation></message>
+<message><source>the work is taken to be lognormal, with the percentiles of %select{the whole test|its quietest period}1; they include queueing, so latencies may come out too long</source>
+  <translation>假定工作量服从对数正态分布，其百分位数取自%select{整个测试|最空闲的时段}1；它们包含排队，因此算出的延迟可能偏长</translation></message>
 <message><source>the work that is done again is not on the critical path</source>
   <translation>重做的工作不在关键路径上</translation></message>
 <message><source>the workbook is too large; save the sheet as CSV</source>
@@ -14636,6 +14824,8 @@
   <translation>没有可回答的内容：工作负载不是标注作业（如 'digits'）</translation></message>
 <message><source>there may be 1 to %1 shards</source>
   <translation>分片数只能是 1 到 %1</translation></message>
+<message><source>these columns are ignored: %1</source>
+  <translation>忽略了这些列：%1</translation></message>
 <message><source>these keys are not modelled and are ignored: %1</source>
   <translation>以下键未建模，已忽略：%1</translation></message>
 <message><source>these programs never finish, so the run needs a time limit: "until": "10 s", say</source>
@@ -14662,6 +14852,8 @@
   <translation>这是部署文件（用于启动 actor），不是平台：其中没有区域</translation></message>
 <message><source>this is a part of an OTF2 archive; open its anchor, NAME.otf2</source>
   <translation>这是 OTF2 档案的一部分；请打开它的锚文件 NAME.otf2</translation></message>
+<message><source>this is no complete JSON</source>
+  <translation>这不是完整的 JSON</translation></message>
 <message><source>this is no node or link of a Mermaid flowchart: %1</source>
   <translation>这不是 Mermaid 流程图的节点或连线：%1</translation></message>
 <message><source>this is no value</source>
@@ -14866,6 +15058,8 @@
   <translation>等待服务器的时间</translation></message>
 <message><source>time window</source>
   <translation>时间窗口</translation></message>
+<message><source>time with a worker</source>
+  <translation>占用工作进程的时间</translation></message>
 <message><source>timeout</source>
   <translation>超时</translation></message>
 <message><source>timeout - interval / 2</source>
@@ -15046,6 +15240,8 @@
   <translation>有两个任务都叫 %1</translation></message>
 <message><source>two tasks are called '%1'</source>
   <translation>有两个任务都叫 '%1'</translation></message>
+<message><source>two tiers are called '%1'</source>
+  <translation>有两层都叫“%1”</translation></message>
 <message><source>two traces are called '%1': the first one counts, as in SimGrid</source>
   <translation>有两个 trace 都名为 '%1'：以第一个为准，与 SimGrid 相同</translation></message>
 <message><source>two zones are called '%1'</source>
@@ -15422,6 +15618,10 @@
   <translation>因内存被终止的工作进程</translation></message>
 <message><source>workers lost</source>
   <translation>丢失的工作进程</translation></message>
+<message><source>workers of each</source>
+  <translation>每个实例的工作进程</translation></message>
+<message><source>workers or cores of '%1' / the time for which a request holds one</source>
+  <translation>“%1”的工作进程数或核数 / 一个请求占用其一的时间</translation></message>
 <message><source>workers with a memory limit have no disk: spilling takes no time there</source>
   <translation>有内存上限的工作进程没有磁盘：在那里溢写不花时间</translation></message>
 <message><source>workers with a node</source>
@@ -15750,6 +15950,8 @@
   <translation>随机到达、相互独立的作业，用于研究排队</translation></message>
 <message><source>Independent kernels for CPUs, GPUs and FPGAs, in steps with a barrier between them</source>
   <translation>供 CPU、GPU 和 FPGA 运行的独立核函数，各步之间有屏障同步</translation></message>
+<message><source>Instances with workers behind a load balancer, as with nginx and gunicorn</source>
+  <translation>负载均衡器之后带有工作进程的实例，如 nginx 和 gunicorn</translation></message>
 <message><source>Interruption budget</source>
   <translation>中断预算</translation></message>
 <message><source>Items go to people in batches until their answers decide them; models go first</source>
@@ -15854,6 +16056,8 @@
   <translation>发给大语言模型的请求，随机生成或从文件读取</translation></message>
 <message><source>Requests to a model that answers a batch in one pass, such as an image classifier</source>
   <translation>发给一次前向计算即可处理整个批次的模型（如图像分类器）的请求</translation></message>
+<message><source>Requests to a web service or to background workers, which may call a database</source>
+  <translation>发往 Web 服务或后台工作进程的请求，它们可以调用数据库</translation></message>
 <message><source>Restart from zero</source>
   <translation>故障后从头重做</translation></message>
 <message><source>Restarts of an actor, and retries of a call (max_restarts, max_task_retries).</source>
@@ -16020,6 +16224,8 @@
   <translation>反向传播一填满某个桶，就立即传输它</translation></message>
 <message><source>a checkpoint blocks for 5 s or checkpointTime, and is written while the ranks go on</source>
   <translation>检查点只让进程暂停 5 s 或 checkpointTime，随后在后台写入</translation></message>
+<message><source>a client's longest pause before its first retry, which doubles with each further one</source>
+  <translation>客户端第一次重试前的最长停顿，此后每次加倍</translation></message>
 <message><source>a corrupt replica is found when it is read or scanned; else it is served and copied</source>
   <translation>损坏的副本在读取或扫描时被发现；否则会被照常读取和复制</translation></message>
 <message><source>a factor of at least 1 with a heavy tail</source>
@@ -16814,6 +17020,8 @@
   <translation>配置文件</translation></message>
 <message><source>confirmations</source><comment>parameter</comment>
   <translation>确认数</translation></message>
+<message><source>connections to a database, which all instances share</source>
+  <translation>所有实例共用的数据库连接数</translation></message>
 <message><source>connections.incoming: workers that one serves at once</source>
   <translation>connections.incoming：同时为多少个工作进程服务</translation></message>
 <message><source>connections.outgoing: workers that one fetches from at once</source>
@@ -17688,6 +17896,8 @@
   <translation>注意力矩阵有多少计入 flop/s；较早的表格计入全部</translation></message>
 <message><source>how much worse than the best a pair may be: 0 = as good, 1 = any</source>
   <translation>选取的一对最多可以比最好的差多少：0 = 一样好，1 = 任意</translation></message>
+<message><source>how often a client tries again after a timeout, a refusal or an error</source>
+  <translation>客户端在超时、被拒绝或出错后重试的次数</translation></message>
 <message><source>how often a model is right; its confidence is calibrated; empty = 0.85</source>
   <translation>模型的正确率；其置信度已校准；留空为 0.85</translation></message>
 <message><source>how often a node sends its state to the others</source>
@@ -17706,6 +17916,8 @@
   <translation>各节点速度围绕本层速度的随机分布，由随机种子决定</translation></message>
 <message><source>how the candidate to try next is chosen</source>
   <translation>如何选择下一个要试的候选</translation></message>
+<message><source>how the instance of a request is chosen</source>
+  <translation>如何为请求选择实例</translation></message>
 <message><source>how the vertices are joined</source>
   <translation>顶点的连接方式</translation></message>
 <message><source>hung after</source><comment>parameter</comment>
@@ -17734,6 +17946,8 @@
   <translation>集合通信的消息多于此数时，相同的各轮合并为一轮仿真；未设置时：20000</translation></message>
 <message><source>in long loops, iterations that differ are reused once their mean time is so certain; 0: never</source>
   <translation>长循环中各不相同的迭代，在平均时间的误差小于此值后按平均值复用；0：从不</translation></message>
+<message><source>in place of a rate: users who think, send a request and wait for its end</source>
+  <translation>代替速率：先思考、再发送请求并等待其结束的用户数</translation></message>
 <message><source>in place of a shape: one like Llama 3's with so many weights, such as 70B</source>
   <translation>代替具体结构：与 Llama 3 相仿、有这么多权重的模型，如 70B</translation></message>
 <message><source>in place of a shape: the path of a model's config.json, as Hugging Face has it</source>
@@ -17744,6 +17958,8 @@
   <translation>代替 partitions：每张图像一个分区，最多这么多个</translation></message>
 <message><source>in place of steps: the tokens to train on, such as 15T</source>
   <translation>代替步数：用于训练的词元数，如 15T</translation></message>
+<message><source>in place of time and spread: the median of a lognormal time</source>
+  <translation>代替 time 和 spread：对数正态时间的中位数</translation></message>
 <message><source>in place of work: the time for each request of a batch</source>
   <translation>代替 work：批次中每个请求的耗时</translation></message>
 <message><source>incarnation</source>
@@ -18256,6 +18472,12 @@
   <translation>相邻作业的平均间隔，s</translation></message>
 <message><source>mean time between two requests of a device, s</source>
   <translation>一台设备两次请求之间的平均时间，s</translation></message>
+<message><source>mean time for which a request holds a worker, without its query; empty = 200 ms</source>
+  <translation>一个请求占用工作进程的平均时间，不含查询；留空则为 200 ms</translation></message>
+<message><source>mean time for which a request holds such a connection</source>
+  <translation>一个请求占用这种连接的平均时间</translation></message>
+<message><source>mean time for which a user thinks</source>
+  <translation>用户的平均思考时间</translation></message>
 <message><source>mean time of a transfer over mean run time of a task, on the scenario's platform</source>
   <translation>在场景的平台上，平均传输时间与任务平均运行时间之比</translation></message>
 <message><source>mean time of another tenant's job</source>
@@ -18572,6 +18794,8 @@
   <translation>每台路由器的节点数</translation></message>
 <message><source>nodes of the cloud</source>
   <translation>云节点数</translation></message>
+<message><source>nodes of the default platform; empty = enough for the load</source>
+  <translation>默认平台的节点数；留空则取足以承担负载的数量</translation></message>
 <message><source>nodes on the left</source>
   <translation>左侧节点数</translation></message>
 <message><source>nodes on the right</source>
@@ -19310,6 +19534,16 @@
   <translation>每台设备的请求数</translation></message>
 <message><source>requests per call</source>
   <translation>每次调用的请求数</translation></message>
+<message><source>requests per second in the second quarter of the duration</source>
+  <translation>持续时间的第二个四分之一内的每秒请求数</translation></message>
+<message><source>requests per second, which arrive at random; empty = 50, unless there is another load</source>
+  <translation>每秒随机到达的请求数；留空则为 50，除非另有负载</translation></message>
+<message><source>requests that an instance handles at once</source>
+  <translation>一个实例同时处理的请求数</translation></message>
+<message><source>requests that are there at the start</source>
+  <translation>开始时已有的请求数</translation></message>
+<message><source>requests that may wait at an instance; empty = any number</source>
+  <translation>一个实例处可以等待的请求数；留空则不限</translation></message>
 <message><source>requests that read from the object store</source>
   <translation>对象存储的读请求数</translation></message>
 <message><source>requests that write to the object store</source>
@@ -19948,6 +20182,8 @@
   <translation>时间的对数的标准差</translation></message>
 <message><source>standard deviation over mean of a lognormal, Weibull, Pareto or log-uniform distribution</source>
   <translation>对数正态、韦布尔、帕累托或对数均匀分布的标准差与均值之比</translation></message>
+<message><source>standard deviation over mean of lognormal times; 0 = fixed; empty = exponential</source>
+  <translation>对数正态时间的标准差与均值之比；0 表示固定；留空则为指数分布</translation></message>
 <message><source>standard deviation over mean of lognormal, Weibull and Pareto widths</source>
   <translation>对数正态、韦布尔和帕累托分布的核心数的标准差与均值之比</translation></message>
 <message><source>standard deviation over mean of lognormal, Weibull, Pareto and log-uniform run times</source>
@@ -20186,6 +20422,8 @@
   <translation>终止性</translation></message>
 <message><source>terms</source>
   <translation>计费方式</translation></message>
+<message><source>the 99th percentile of that time</source>
+  <translation>该时间的第 99 百分位数</translation></message>
 <message><source>the GPU; it decides all values that are left empty</source>
   <translation>GPU 型号；留空的数值都由它决定</translation></message>
 <message><source>the algorithm of fair share; tree is Fair Tree, the default of Slurm since 19.05</source>
@@ -20196,6 +20434,8 @@
   <translation>全归约的算法，也可以交给通信库选择</translation></message>
 <message><source>the attacker's share q of the hash rate</source>
   <translation>攻击者的算力占比 q</translation></message>
+<message><source>the balancer sends the requests of a crashed instance to another</source>
+  <translation>负载均衡器把崩溃实例的请求发给另一个实例</translation></message>
 <message><source>the bandwidth that the scheduler assumes; Dask measures it</source>
   <translation>调度器假定的带宽；Dask 会实测</translation></message>
 <message><source>the bill of the same scenario without its privacy rules</source>
@@ -20308,6 +20548,8 @@
   <translation>config.json 或其所在文件夹的路径，或 llama3-70b 这样的名称；留空则为所记录的模型，或 llama3-8b</translation></message>
 <message><source>the path of a config.json, or a name such as llama3-70b; empty = the recorded model, or llama3-8b</source>
   <translation>config.json 的路径，或 llama3-70b 这样的名称；留空则为所记录的模型，或 llama3-8b</translation></message>
+<message><source>the path of a table of requests, an access log or the results of a load test</source>
+  <translation>请求表、访问日志或负载测试结果的路径</translation></message>
 <message><source>the path of a trace or of a benchmark result; empty = the requests are drawn</source>
   <translation>请求记录或基准测试结果的路径；留空则随机生成请求</translation></message>
 <message><source>the period of the scale-down policies</source>
@@ -20416,6 +20658,8 @@
   <translation>此后各节点陆续加入作业所用的时间，s；不填：由版本决定</translation></message>
 <message><source>time after which a checkpoint expires: execution.checkpointing.timeout</source>
   <translation>检查点的超时时间：execution.checkpointing.timeout</translation></message>
+<message><source>time after which a client gives up an attempt, whose work goes on; 0 = never</source>
+  <translation>客户端放弃一次尝试之前的时间，其工作仍会继续；0 表示从不放弃</translation></message>
 <message><source>time after which a node that hangs is declared dead</source>
   <translation>无响应的节点经过这段时间被判定为失效</translation></message>
 <message><source>time after which a process that does not react is stopped, in s</source>
@@ -20466,6 +20710,8 @@
   <translation>一批题目的时限，过后重新发放</translation></message>
 <message><source>time for a process to start and answer init, in s</source>
   <translation>进程启动并回复 init 的时限，单位为秒</translation></message>
+<message><source>time for each row of the table of goodput; empty = about a twelfth of the load</source>
+  <translation>有效吞吐量表中每行的时长；留空则约为负载时长的十二分之一</translation></message>
 <message><source>time for one answer; unset: only the lease limits it</source>
   <translation>一个回答的时限；不设则只受租约限制</translation></message>
 <message><source>time for which a checkpoint blocks all ranks; unset: its bytes over storeRate, or without that a time that suits the system</source>
@@ -20476,6 +20722,8 @@
   <translation>事件持续到达的时间</translation></message>
 <message><source>time for which fewer subtasks must have been enough; unset: 0, with flink 1 h</source>
   <translation>较少的实例须持续够用多久才缩容；未设置时为 0，flink 为 1 h</translation></message>
+<message><source>time for which requests are sent; empty = long enough for the queues to settle</source>
+  <translation>发送请求的时长；留空则取足以让队列稳定的时长</translation></message>
 <message><source>time for which requests arrive</source>
   <translation>请求持续到达的时长</translation></message>
 <message><source>time for which the router uses the loads that it has polled</source>
@@ -20486,6 +20734,8 @@
   <translation>从节点崩溃到被发现的时间</translation></message>
 <message><source>time from the last operation or fault to the final reads, s</source>
   <translation>从最后一个操作或故障到最终读取的时间，单位 s</translation></message>
+<message><source>time from when a node is up until its instance takes requests</source>
+  <translation>从节点启动到其实例接收请求的时间</translation></message>
 <message><source>time in which a node verifies all its blocks, s; 0 = never</source>
   <translation>节点校验其全部数据块的周期，s；0 表示从不校验</translation></message>
 <message><source>time in which the known work should be done</source>
@@ -20596,6 +20846,8 @@
   <translation>新执行器接替它们所需的时间</translation></message>
 <message><source>time until stolen tasks reach the thief's deque</source>
   <translation>窃取的任务多久后进入窃取者的双端队列</translation></message>
+<message><source>time until the balancer notices a crash (assumed)</source>
+  <translation>负载均衡器发现崩溃所需的时间（假定值）</translation></message>
 <message><source>time within which the result should be back, s; 0: none</source>
   <translation>结果应在多长时间内返回，s；0 表示不限</translation></message>
 <message><source>time without a leader</source>

@@ -105,6 +105,8 @@ SYSTEMS = {
     "quantum": [Case("iterations", 1000, "variational[iterations={n}]")],
     "serving": [Case("requests", 2000, "llm[model=llama3-8b,rate=20,count={n}]"),
                 Case("waiting requests", 2000, "llm[model=llama3-8b,rate=10000,count={n}]")],
+    "service": [Case("seconds", 20, "service[rate=400,pool=64,query=100ms,duration={n}]"),
+                Case("requests a second", 400, "service[rate={n},duration=10]")],
 }
 
 

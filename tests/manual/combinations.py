@@ -86,6 +86,7 @@ KINDS = [
     system("crowd", "labelling[items=20]", "crowd[redundancy=lead]", "crowd[people=6]", victim="p1",
            question="--no-assumptions --runs=2 --accuracy=60%"),
     system("federated", "training[steps=20]", "federated[mode=pooled]"),
+    system("service", "service[backlog=200,instances=4,workers=1]", "service[balancer=random]"),
     system("streaming", "stream[duration=2min]", "streaming[checkpointInterval=5s]"),
     system("quantum", "variational[iterations=3,circuits=4]", "quantum[mode=session]", "quantum[hosts=3]", victim="qpu0"),
     system("serving[replicas=2]", "llm[model=llama3-8b,rate=40,count=40]", "serving[replicas=3]",

@@ -145,6 +145,14 @@ constexpr TroublePattern kServingSettings[] = {
     {80, "system.targetRequests", "(1|3)"},
     {50, "autoscaler", "'(hpa[downWindow=$d|queue[idle=$d|spark[idle=$d),period=1,startup=(0|$d)]'"}};
 
+constexpr const char* kServiceJobs[] = {
+    "service[rate=(1|4),time=(0.2|1),workers=(1|3),duration=30(|,queue=1)(|,pool=2,query=0.4)]",
+    "service[users=(2|9),think=0.5,duration=20(|,queue=0)]", "service[backlog=40,time=1,workers=2]"};
+constexpr TroublePattern kServiceSettings[] = {
+    {50, "system.timeout", "$d"},     {60, "system.retries", "(1|3)"},
+    {40, "system.backoff", "$d"},     {80, "system.detection", "(0|$d)"},
+    {60, "system.startup", "(0|$d)"}, {50, "autoscaler", "'(hpa[downWindow=$d|queue[idle=$d),period=1,startup=(0|$d)]'"}};
+
 // For the systems that have such a parameter. The usual times of a gang are minutes and hours.
 constexpr TroublePattern kGangSettings[] = {{100, "restart", "(0|$d)"},
                                             {100, "detection", "(0|$d)"},
@@ -177,6 +185,7 @@ std::vector<const char*> jobsForSystem(const std::string& name) {
     if (name == "federated") add(kFederatedJobs);
     if (name == "quantum") add(kQuantumJobs);
     if (name == "serving") add(kServingJobs);
+    if (name == "service") add(kServiceJobs);
     if (name == "mpi") add(kRankJobs);
     if (name == "megatron" || name == "ddp" || name == "parameter-server") add(kTrainingJobs);
     if (name == "ddp" || name == "parameter-server") add(kLearningJobs);
@@ -235,6 +244,8 @@ public:
                 tryOut({std::string("system.") + pattern.path, filled(pattern.value)});
         for (const TroublePattern& pattern : kServingSettings)
             if (system.name == "serving" && stream_.below(100) < pattern.percent) tryOut({pattern.path, filled(pattern.value)});
+        for (const TroublePattern& pattern : kServiceSettings)
+            if (system.name == "service" && stream_.below(100) < pattern.percent) tryOut({pattern.path, filled(pattern.value)});
         for (const TroublePattern& pattern : kCrowdSettings)
             if (system.name == "crowd" && stream_.below(100) < pattern.percent)
                 tryOut({std::string("system.") + pattern.path, filled(pattern.value)});

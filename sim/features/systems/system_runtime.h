@@ -125,6 +125,8 @@ public:
     // Whether the flow has neither arrived nor broken yet.
     [[nodiscard]] bool isUnderWay(Ticket ticket) const { return waits_.names(ticket) && waits_[ticket.slot].underWay; }
     std::vector<CutFlow> takeCutFlows() { return waits_.takeCutFlows(); }
+    // For a driver whose work consists of timers: the run is not stuck.
+    void noteProgress() { idleSettles_ = 0; }
     // Called in every instant, before the driver's schedule().
     void watch(Then then) { watchers_.push_back(std::move(then)); }
 

@@ -72,7 +72,8 @@ std::string usualGoal(const PlanSubject& subject) {
 
 std::optional<Axis> usualSystemAxis(const PlanSubject& subject) {
     const auto& plan = subject.scenario->system;
-    if (plan == nullptr || !plan->system->variesByDefault || subject.ofPeople) return std::nullopt;
+    // A system that states a goal for a plan is sized.
+    if (plan == nullptr || !plan->system->variesByDefault || !plan->defaultGoal.empty() || subject.ofPeople) return std::nullopt;
     return Axis{std::string("system.") + plan->system->variedParameter, plan->system->variedValues};
 }
 

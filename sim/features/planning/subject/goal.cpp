@@ -151,6 +151,11 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
         return PlanMeasure{word, time ? MeasureUnit::seconds : MeasureUnit::number};
     }
     if (const auto part = subject.partUnits.find(word); part != subject.partUnits.end()) return PlanMeasure{word, part->second};
+    // A service's latency goes by "p99", "p99(latency)" and the like.
+    const std::string ofLatency = lowerCase(word.substr(0, std::min(word.find('('), lowerCase(word).find("latency"))));
+    if (const auto part = subject.partUnits.find("system." + std::string(trim(ofLatency)) + "Latency");
+        part != subject.partUnits.end() && (word.find('(') == std::string::npos || lowerCase(word).ends_with("(latency)")))
+        return PlanMeasure{part->first, part->second};
     // The latency of a request is its response time, unless a system has a latency of its own.
     if (const std::size_t at = lowerCase(word).find("latency"); at != std::string::npos && !subject.file->system)
         if (const std::string response = std::string(word).replace(at, 7, "response"); parseTaskStatistic(response))

@@ -113,7 +113,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
 }
 
 // The weights are about microseconds, and are fitted to the examples. A transfer costs more where many share the network. Random
-// numbers stand for work outside the event loop, such as learning.
+// numbers stand for work outside the event loop, such as learning, unless they are those of requests.
 std::size_t affordableRunsOf(const RunTotals& totals, std::uint64_t draws) {
     constexpr std::uint64_t kWorkOfSearch = 15'000'000, kTransfersToDouble = 8000, kOfDraw = 4;
     const std::uint64_t ofTransfers = totals.transfers + totals.transfers * totals.transfers / kTransfersToDouble;
@@ -132,7 +132,8 @@ Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& fil
     const Result<RunPtr> run = simulate(*scenario, control, {}, RecordDetail::tasks, Baseline::skipped);
     Result<PlanSubject> subject = run ? planSubjectOfRun(file, *run, imports) : run.error();
     if (subject && !subject->ofPeople && !hasRecordedWaits(**scenario))
-        subject->affordableRuns = affordableRunsOf((*run)->totals, drawsOfThisThread() - drawsBefore);
+        subject->affordableRuns =
+            affordableRunsOf((*run)->totals, replicasOf(**scenario).empty() ? drawsOfThisThread() - drawsBefore : 0);
     if (const std::optional<ReplayedRecord> record = subject ? replayedRecordOf(**scenario, *imports, progress) : std::nullopt) {
         subject->misfit = misfitOfRecords(**scenario, *record);
         subject->errorOfEnd = errorOfRecords(**scenario, *record, std::max(1U, subject->cluster.cores));

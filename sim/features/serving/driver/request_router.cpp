@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/ranges.h"
-
 namespace loom {
 
 ReplicaServer* RequestRouter::choose(const ReplicaRequest& request, Time now) {
@@ -11,12 +9,8 @@ ReplicaServer* RequestRouter::choose(const ReplicaRequest& request, Time now) {
     for (std::size_t i = 0; i < servers_.size(); ++i)
         if (servers_[i].takesRequests() && servers_[i].ongoingRequests() < settings_.maxOngoingRequests) candidates_.push_back(i);
     if (candidates_.empty()) return nullptr;
-    if (settings_.router == RoutingPolicy::random) return &servers_[candidates_[draws_.below(candidates_.size())]];
-    if (settings_.router == RoutingPolicy::roundRobin) {
-        const auto next = ranges::lower_bound(candidates_, nextInTurn_);
-        nextInTurn_ = (next != candidates_.end() ? *next : candidates_.front()) + 1;
-        return &servers_[nextInTurn_ - 1];
-    }
+    if (settings_.router == RoutingPolicy::random) return &servers_[balancer_.atRandom(candidates_)];
+    if (settings_.router == RoutingPolicy::roundRobin) return &servers_[balancer_.inTurn(candidates_)];
     if (settings_.router == RoutingPolicy::prefix && !request.prefilled) keepLongestPrefix(request);
     return &servers_[leastLoaded(now)];
 }

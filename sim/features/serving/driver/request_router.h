@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/features/serving/driver/replica_server.h"
+#include "sim/features/systems/balancer.h"
 
 namespace loom {
 
@@ -9,7 +10,7 @@ namespace loom {
 class RequestRouter {
 public:
     RequestRouter(const ServingSettings& settings, std::span<ReplicaServer> servers, const RandomStream& draws)
-        : settings_(settings), servers_(servers), draws_(draws), loads_(servers.size()) {}
+        : settings_(settings), servers_(servers), balancer_(draws), loads_(servers.size()) {}
 
     // Returns null if no replica takes the request now.
     ReplicaServer* choose(const ReplicaRequest& request, Time now);
@@ -20,10 +21,9 @@ private:
 
     const ServingSettings& settings_;
     std::span<ReplicaServer> servers_;
-    RandomStream draws_;
+    Balancer balancer_;
     std::vector<std::uint64_t> loads_;  // by server, as last polled
     Time nextPoll_;
-    std::size_t nextInTurn_ = 0;
     std::vector<std::size_t> candidates_;  // ascending
 };
 

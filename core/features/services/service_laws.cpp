@@ -1,0 +1,131 @@
+#include "core/features/services/service_laws.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "core/base/ranges.h"
+#include "core/model/laws/queueing.h"
+
+namespace loom {
+
+namespace {
+
+// Each tier is one M/G/c queue, by Allen and Cunneen's factor. A worker is held for its own steps and for the latencies of
+// its calls. Infinite if a tier cannot keep up.
+double meanLatencyByErlang(const ServicePlan& plan) {
+    const ServiceJob& job = *plan.job;
+    const std::vector<double> visits = job.visits();
+    std::vector<double> latencies(job.tiers.size());
+    for (std::size_t t = job.tiers.size(); t-- > 0;) {
+        double held = 0, variance = 0;
+        for (const ServiceStep& step : job.tiers[t].steps) {
+            double time = step.mean;
+            for (const std::uint32_t callee : step.callees) time = std::max(time, latencies[callee]);
+            held += time;
+            variance += time * time * step.variation * step.variation;
+        }
+        const double workers = std::min(1e6, 1.0 * plan.instancesOf(t) * job.tiers[t].workers);
+        if (!std::isfinite(held)) return held;
+        if (held == 0) continue;
+        const double wait = laws::mmc(job.meanRate * visits[t], 1 / held, static_cast<int>(workers)).queueTime;
+        latencies[t] = held + wait * (1 + variance / (held * held)) / 2;
+    }
+    return latencies.front();
+}
+
+// The assumption that matters most among those which the service breaks; may be empty.
+Message erlangNote(const ServicePlan& plan) {
+    const ServiceJob& job = *plan.job;
+    if (job.changes.empty() ? job.peakRate > 1.5 * job.meanRate : job.peakRate > job.meanRate)
+        return Text("The formula assumes a constant rate.");
+    for (std::size_t t = 0; t < job.tiers.size(); ++t) {
+        if (plan.instancesOf(t) > 1 && plan.policyOf(t).balancer != BalancerPolicy::oneQueue)
+            return Text("Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.");
+        if (plan.policyOf(t).timeout > 0 || job.tiers[t].queue)
+            return Text("The formula ignores timeouts, retries and full queues.");
+        if (ranges::any_of(job.tiers[t].steps, [](const ServiceStep& step) { return step.computes || step.callees.size() > 1; }))
+            return Text("The formula ignores waiting for cores, and for the slowest of parallel calls.");
+    }
+    return {};
+}
+
+// A later tier that cannot pass the rate is named first, because it is the limit at any size of the first.
+Message limitClause(const ServicePlan& plan, double rate) {
+    const TierLimit limit = std::ranges::min(limitsOfTiers(plan), {}, [rate](const TierLimit& each) {
+        return std::pair(each.tier == 0 || each.rate > rate * (1 + 1e-9), each.rate > rate * (1 + 1e-9) ? HUGE_VAL : each.rate);
+    });
+    const Message clause("the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive",
+                         {limit.isOfCores, plan.job->tiers[limit.tier].name, formatNumber(limit.rate, 3), formatNumber(rate, 3)});
+    return limit.tier == 0 ? clause
+                           : Message("%1; more instances of '%2' would not help", {clause, plan.job->tiers.front().name});
+}
+
+}  // namespace
+
+std::vector<TierLimit> limitsOfTiers(const ServicePlan& plan) {
+    const std::vector<double> held = plan.job->holdingTimes(), visits = plan.job->visits();
+    std::vector<TierLimit> all;
+    for (std::size_t t = 0; t < held.size(); ++t) {
+        double computing = 0;
+        for (const ServiceStep& step : plan.job->tiers[t].steps) computing += step.computes ? step.mean : 0;
+        TierLimit& limit = all.emplace_back(TierLimit{t});
+        for (std::uint32_t i = plan.firstOfTier[t]; i < plan.firstOfTier[t + 1]; ++i) {
+            const double onCore = computing / plan.instances[i].speed;
+            const double ofWorkers = plan.job->tiers[t].workers / (held[t] - computing + onCore),
+                         ofCores = plan.instances[i].cores / onCore;
+            limit.rate += std::min(ofWorkers, ofCores) / visits[t];
+            limit.isOfCores = ofCores < ofWorkers;
+        }
+    }
+    return all;
+}
+
+TierLimit bottleneckOf(const ServicePlan& plan) {
+    const std::vector<TierLimit> all = limitsOfTiers(plan);
+    return std::ranges::min(all, {}, &TierLimit::rate);
+}
+
+std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan) {
+    std::vector<ExpectedFigure> all{{{"capacity", bottleneckOf(plan).rate},
+                                     Message("workers or cores of '%1' / the time for which a request holds one",
+                                             {plan.job->tiers[bottleneckOf(plan).tier].name}),
+                                     "Little 1961",
+                                     {}}};
+    if (const double latency = plan.job->meanRate > 0 && plan.job->meanRate < bottleneckOf(plan).rate && plan.job->backlog == 0
+                                   ? meanLatencyByErlang(plan)
+                                   : HUGE_VAL;
+        std::isfinite(latency))
+        all.push_back(
+            {{"meanLatency", latency}, Text("own time + calls + Erlang's wait for a worker"), "Erlang 1917", erlangNote(plan)});
+    return all;
+}
+
+Message serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
+    const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
+    Messages said{value("requests") == 0 ? Message("No request was completed.")
+                                         : Message("The service answers %1 requests a second, 99 % of them within %2.",
+                                                   {formatNumber(value("throughput"), 3), formatDuration(value("p99Latency"))})};
+    if (const double failed = value("failedRequests"); failed > 0)
+        said.push_back(
+            Message("%1 of %2 requests fail.", {formatNumber(failed, 15), formatNumber(failed + value("requests"), 15)}));
+    if (plan.job->peakRate >= bottleneckOf(plan).rate)
+        said.push_back(Message("At the peak, %1.", {limitClause(plan, plan.job->peakRate)}));
+    return joinSentences(said);
+}
+
+Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all) {
+    constexpr double kTolerableErrors = 0.01, kShortfall = 0.05;
+    const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
+    const double lasting = std::max(plan.job->meanRate, plan.job->changes.empty() ? 0 : plan.job->changes.back().rate);
+    if (lasting * (1 + 1e-9) >= bottleneckOf(plan).rate) return limitClause(plan, lasting);
+    if (value("errorRate") > kTolerableErrors)
+        return Message("%1 % of the requests fail", {formatNumber(100 * value("errorRate"), 3)});
+    // Crashes, slow instances and an autoscaler's maximum lower the limit. A queue that only fluctuates is short beside the run.
+    if (plan.job->meanRate == 0 || plan.job->backlog > 0 || plan.job->peakRate > plan.job->meanRate ||
+        value("meanQueueTime") <= kShortfall * plan.job->span)
+        return {};
+    return Message("requests pile up, because %1 arrive a second and %2 are answered",
+                   {formatNumber(plan.job->meanRate, 3), formatNumber(value("throughput"), 3)});
+}
+
+}  // namespace loom

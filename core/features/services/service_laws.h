@@ -1,0 +1,24 @@
+// The formulas of a service, and what they say of a run: each tier's limit, and Erlang's waiting times.
+#pragma once
+
+#include "core/features/services/service_plan.h"
+
+namespace loom {
+
+// The most requests a second that a tier lets the service answer.
+struct TierLimit {
+    std::size_t tier = 0;
+    double rate = 0;
+    bool isOfCores = false;  // and not of workers
+};
+
+// By tier.
+std::vector<TierLimit> limitsOfTiers(const ServicePlan& plan);
+TierLimit bottleneckOf(const ServicePlan& plan);
+
+// These are the functions of SystemPlan.
+std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan);
+Message serviceSummary(const ServicePlan& plan, std::span<const Figure> all);
+Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all);
+
+}  // namespace loom

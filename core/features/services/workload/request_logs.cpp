@@ -1,0 +1,234 @@
+#include "core/features/services/workload/request_logs.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include "core/base/portable.h"
+#include "core/base/ranges.h"
+#include "core/features/readers/table/log_table.h"
+#include "core/features/services/workload/logged_work.h"
+#include "core/io/text/json_value.h"
+#include "core/io/text/lines.h"
+
+namespace loom {
+
+namespace {
+
+constexpr auto kAbsent = std::string_view::npos;
+
+// --- nginx: the variables of ngx_http_log_module, in the format "combined" with any others behind it ---
+
+// Where "[04/Jan/2027:19:38:34 +0000] " stands before a quoted request.
+std::size_t placeOfLocalTime(std::string_view line) {
+    constexpr std::size_t kLength = 27;
+    const std::size_t end = line.find("] \"");
+    return end != kAbsent && end >= kLength && line[end - kLength] == '[' && line[end - kLength + 3] == '/' ? end - kLength + 1
+                                                                                                            : kAbsent;
+}
+
+class AccessLogReader {
+public:
+    Result<RequestLog> read(std::string_view text, Messages& warnings) {
+        Lines lines(text);
+        std::size_t number = 0, skipped = 0, firstSkipped = 0;
+        for (std::string_view line; lines.next(line);)
+            if (++number; !line.empty() && !readLine(line) && skipped++ == 0) firstSkipped = number;
+        if (log_.requests.empty()) return failure("has no requests");
+        if (skipped > 0)
+            warnings.push_back(Message("%1 %plural{line is|lines are}1 skipped, as no request can be read there (first: %2)",
+                                       {skipped, firstSkipped}));
+        log_.instances = static_cast<std::uint32_t>(upstreams_.size());
+        return std::move(log_);
+    }
+
+private:
+    // $request_time is the first number with three decimals, and $msec is such a number of a date. Both are of the request's end.
+    // ingress-nginx has the same order.
+    bool readLine(std::string_view line) {
+        const std::size_t at = placeOfLocalTime(line);
+        if (at == kAbsent) return false;
+        std::string date(line.substr(at, 26));
+        date[2] = date[6] = '-';
+        date[11] = ' ';
+        const Result<double> second = clock_.date(date);
+        if (!second) return false;
+        std::optional<double> seconds, end;
+        std::string_view upstream;
+        splitWords(behindUserAgent(line.substr(at)), words_);
+        for (std::string_view word : words_) {
+            word.remove_prefix(word.find('=') + 1);
+            word = word.substr(0, word.find_last_not_of("\",") + 1);
+            if (word.starts_with('"')) word.remove_prefix(1);
+            const std::optional<double> number =
+                word.size() > 4 && word[word.size() - 4] == '.' ? finiteNumber(word) : std::nullopt;
+            if (number >= 1e9) end = *second + *number - std::floor(number.value_or(0));
+            if (number >= 0 && number < 1e9 && !seconds) seconds = number;
+            if (const std::size_t colon = word.rfind(':');
+                colon != kAbsent && word.find('.') < colon && wholeNumber(word.substr(colon + 1)))
+                upstream = word;
+        }
+        if (log_.requests.empty()) log_.hasTimes = seconds.has_value();
+        if (log_.hasTimes && !seconds) return false;
+        log_.hasExactArrivals = log_.hasExactArrivals && end;
+        if (!end) end = *second + spread_.uniform();
+        const std::size_t instance = upstream.empty() ? 0 : upstreams_.emplace(upstream, upstreams_.size()).first->second;
+        log_.requests.push_back({*end - seconds.value_or(0), seconds.value_or(0), static_cast<std::uint32_t>(instance)});
+        return true;
+    }
+
+    // The request, the referrer and the user agent are the client's texts, and may hold any number.
+    static std::string_view behindUserAgent(std::string_view rest) {
+        for (int text = 0; text < 3; ++text) {
+            const std::size_t open = rest.find(" \""), close = open == kAbsent ? kAbsent : rest.find('"', open + 2);
+            if (close == kAbsent) break;
+            rest.remove_prefix(close + 1);
+        }
+        return rest;
+    }
+
+    RequestLog log_;
+    LogClock clock_;
+    RandomStream spread_{0, Purpose::workload, 1};  // places a request within its second, alike under every seed
+    std::map<std::string_view, std::size_t> upstreams_;
+    std::vector<std::string_view> words_;
+};
+
+// --- JMeter: the CSV log of its manual's section "Listeners" ---
+
+bool isJmeterHeading(const std::vector<std::string>& titles) {
+    return placeOfTitle(titles, {"timeStamp"}) != kAbsent && placeOfTitle(titles, {"elapsed"}) != kAbsent;
+}
+
+std::string_view cellAt(const SheetRows& rows, std::size_t column) {
+    return column < rows.cells().size() ? std::string_view(rows.cells()[column]) : std::string_view();
+}
+
+// With the shipped jmeter.properties, timeStamp is the start of a sample. A transaction controller repeats its samples' time.
+Result<RequestLog> readJmeterResults(SheetRows rows, Messages& warnings) {
+    const std::vector<std::string> titles = rows.cells();
+    const std::size_t start = placeOfTitle(titles, {"timeStamp"}), elapsed = placeOfTitle(titles, {"elapsed"}),
+                      message = placeOfTitle(titles, {"responseMessage"}), success = placeOfTitle(titles, {"success"});
+    RequestLog log;
+    LogClock clock;
+    std::size_t failed = 0;
+    while (rows.next()) {
+        if (rows.cells() == titles || cellAt(rows, message).starts_with("Number of samples in transaction")) continue;
+        const std::optional<double> millis = finiteNumber(cellAt(rows, elapsed)), count = finiteNumber(cellAt(rows, start));
+        const double unit = count > 1e17 ? 1e-9 : 1e-3;  // s; some builds write both columns in nanoseconds
+        const Result<double> arrival = count ? clock.count(*count, unit) : clock.date(cellAt(rows, start));
+        if (!arrival || !millis || *millis < 0)
+            return failureAt(std::to_string(rows.line()),
+                             "'timeStamp' must be a date or milliseconds, and 'elapsed' milliseconds");
+        failed += cellAt(rows, success) == "false" ? 1 : 0;
+        log.requests.push_back({*arrival, *millis * unit});
+    }
+    if (log.requests.empty()) return failure("has no requests");
+    if (failed > 0)
+        warnings.push_back(
+            Message("%1 %plural{request has failed, and counts|requests have failed, and count}1 as any other", {failed}));
+    return log;
+}
+
+// --- Summaries ---
+
+struct LoadSummary {
+    double rate = 0, median = 0, tail = 0, shareOfTail = 0.99;  // requests/s; s; s
+    bool isOfQuietest = false;
+};
+
+bool isLocustHeading(const std::vector<std::string>& titles) {
+    return ranges::all_of(std::array{"Name", "Requests/s", "50%", "99%"},
+                          [&](const char* title) { return placeOfTitle(titles, {title}) != kAbsent; });
+}
+
+// locust/stats.py: NAME_stats.csv has one row "Aggregated", and NAME_stats_history.csv has one for each second.
+Result<LoadSummary> readLocustStatistics(SheetRows rows) {
+    const std::vector<std::string> titles = rows.cells();
+    const auto number = [&](const char* title) { return finiteNumber(cellAt(rows, placeOfTitle(titles, {title}))).value_or(0); };
+    std::vector<LoadSummary> all;
+    while (rows.next())
+        if (cellAt(rows, placeOfTitle(titles, {"Name"})) == "Aggregated" && number("Requests/s") > 0 && number("50%") > 0)
+            all.push_back({number("Requests/s"), number("50%") / 1000, number("99%") / 1000});
+    if (all.empty()) return failure("has no row 'Aggregated' with requests");
+    std::ranges::sort(all, {}, [](const LoadSummary& each) { return std::tuple(each.rate, each.median, each.tail); });
+    // The very quietest second has too few requests for a percentile.
+    const LoadSummary& quiet = all[all.size() / 10];
+    return LoadSummary{all.back().rate, quiet.median, quiet.tail, 0.99, all.size() > 1};
+}
+
+bool isK6Summary(std::string_view text) {
+    return text.find("\"metrics\"") != kAbsent && text.find("\"http_req") != kAbsent &&
+           text.find("\"type\":\"Point\"") == kAbsent;
+}
+
+// k6 writes the values of a metric directly under --summary-export, and within "values" for handleSummary().
+Result<LoadSummary> readK6Summary(std::string_view text) {
+    constexpr std::uint32_t kMaxDepth = 200;
+    JsonPicker picker(kMaxDepth);
+    if (picker.read(text, true) != JsonPicker::Outcome::whole)
+        return failureAt(placeOf(text, picker.end()), "this is no complete JSON");
+    const auto number = [&](const std::string& metric, const std::string& name) {
+        const JsonValue values = picker.value()["metrics"][metric];
+        return (values["values"] ? values["values"] : values)[name].number().value_or(0);
+    };
+    LoadSummary found{number("http_reqs", "rate"), number("http_req_duration", "med") / 1000};
+    for (const int percent : {90, 95, 99})
+        if (const double millis = number("http_req_duration", "p(" + std::to_string(percent) + ")"); millis > 0)
+            std::tie(found.tail, found.shareOfTail) = std::pair(millis / 1000, percent / 100.0);
+    if (!(found.rate > 0 && found.median > 0 && found.tail > 0))
+        return failure("a summary of k6 needs the rate of http_reqs, and the median and a percentile of http_req_duration");
+    return found;
+}
+
+Status takeSummary(const Result<LoadSummary>& summary, ServiceJob& job, ServiceStep& step, Messages& warnings) {
+    if (!summary) return summary.error();
+    if (!job.rate && job.users == 0) job.rate = summary->rate;
+    if (step.time || step.p50) {
+        warnings.push_back(Message("the stated time replaces the times of the file"));
+        return Done{};
+    }
+    step.p50 = summary->median;
+    step.p99 = portable(summary->median * std::pow(std::max(1.0, summary->tail / summary->median),
+                                                   inverseNormal(0.99) / inverseNormal(summary->shareOfTail)));
+    warnings.push_back(
+        Message("the work is taken to be lognormal, with the percentiles of %select{the whole test|its quietest period}1; they "
+                "include queueing, so latencies may come out too long",
+                {summary->isOfQuietest}));
+    return step.settleTime();
+}
+
+bool isAccessLog(std::string_view text) {
+    Lines lines(text);
+    std::string_view line;
+    for (int tried = 0; tried < 3 && lines.next(line); ++tried)
+        if (placeOfLocalTime(line) != kAbsent) return true;
+    return false;
+}
+
+}  // namespace
+
+bool isRequestLog(std::string_view beginning) {
+    return isAccessLog(beginning) || isK6Summary(beginning) || findHeadingRow(beginning, isJmeterHeading) ||
+           findHeadingRow(beginning, isLocustHeading);
+}
+
+Status readRequestLog(std::string_view text, ServiceJob& job, Messages& warnings) {
+    ServiceStep& step = job.tiers.front().steps.front();
+    if (!step.calls.empty()) return failure("a log gives its times to the first step, which therefore cannot be a call");
+    if (job.tiers.size() > 1 && !step.time && !step.p50)
+        return failure("a logged time includes the calls of other tiers; state the time of the first step, or leave them out");
+    if (const std::optional<SheetRows> heading = findHeadingRow(text, isLocustHeading))
+        return takeSummary(readLocustStatistics(*heading), job, step, warnings);
+    const std::optional<SheetRows> heading = findHeadingRow(text, isJmeterHeading);
+    if (!heading && !isAccessLog(text)) return takeSummary(readK6Summary(text), job, step, warnings);
+    Result<RequestLog> log = heading ? readJmeterResults(*heading, warnings) : AccessLogReader().read(text, warnings);
+    if (!log) return log.error();
+    if (!log->hasTimes && !step.time && !step.p50)
+        return failure(
+            "the log lacks $request_time; add it to the log_format, or state a time, as in service[requests=FILE,time=200ms]");
+    takeLoggedRequests(std::move(*log), job, step, warnings);
+    return Done{};
+}
+
+}  // namespace loom

@@ -1,0 +1,191 @@
+#include "core/features/services/workload/service_fields.h"
+
+#include <algorithm>
+#include <cmath>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "core/features/services/workload/request_logs.h"
+#include "core/features/services/workload/service_job.h"
+#include "core/io/fields/fields.h"
+
+namespace loom {
+
+namespace {
+
+constexpr double kMaxRate = 1e7, kMaxStepSeconds = 1e6, kMaxSpread = 100;
+
+// Unless they are stated, there are enough instances to be about 70 % busy at the peak.
+std::optional<Spec> platformOfService(const SystemJob& made, const Spec& /*system*/) {
+    constexpr double kUsualLoad = 0.7, kUsualInstances = 4;
+    const ServiceJob& job = **made.get<ServiceJob>();
+    const ServiceTier& first = job.tiers.front();
+    const double needed = std::ceil(job.peakRate * job.holdingTimes().front() / first.workers / kUsualLoad);
+    const auto usual = static_cast<std::uint32_t>(std::min<double>(needed > 0 ? needed : kUsualInstances, kMaxInstances / 10.0));
+    return Spec{"star",
+                {{"nodes", std::to_string(first.instances.value_or(usual))},
+                 {"cores", std::to_string(first.cores.value_or(std::min(first.workers, 1024U)))}}};
+}
+
+constexpr JobDefaults kServiceDefaults{.system = "service", .fittingPlatform = platformOfService};
+
+void describeServiceStep(Fields& f, ServiceStep& step) {
+    f.key("name", "the column of a table of requests that has its times; default: the name of the tier")
+        .mayHaveNoEffect("it names a column of the key 'requests'")
+        .text(step.name);
+    f.key("time", "the mean time that it takes").quantity(step.time, Dimension::time, 0, kMaxStepSeconds);
+    f.key("spread", "standard deviation over mean of a lognormal time; 0 is a fixed time; default: exponential")
+        .quantity(step.spread, Dimension::number, 0, kMaxSpread);
+    f.key("p50", "in place of 'time' and 'spread': the median of a lognormal time")
+        .quantity(step.p50, Dimension::time, 0, kMaxStepSeconds);
+    f.key("p99", "its 99th percentile").quantity(step.p99, Dimension::time, 0, kMaxStepSeconds);
+    f.key("computes", "the time needs a core of 1 Gflop/s, which it shares with others; default: it only waits")
+        .mayHaveNoEffect("an instance may have a core for each worker")
+        .boolean(step.computes);
+    f.key("calls", "in place of a time: later tiers, which it calls at once and waits for").orOne().texts(step.calls);
+}
+
+void describeServiceTier(Fields& f, ServiceTier& tier) {
+    f.key("name", "name by which earlier tiers call it").required().notEmpty().text(tier.name);
+    f.key("instances", "default: 1; those of the first tier are the nodes, and this sizes the default platform")
+        .whole(tier.instances, 1, kMaxInstances);
+    f.key("workers", "requests that an instance handles at once").byDefault(1).whole(tier.workers, 1, kMaxWorkers);
+    f.key("cores", "cores of an instance; default: those of its node, or one for each worker")
+        .mayHaveNoEffect("only steps that compute need a core")
+        .whole(tier.cores, 1, kMaxWorkers);
+    f.key("queue", "requests that may wait at an instance; default: any number").whole(tier.queue, 0, kMaxServiceRequests);
+    f.key("balancer", "how its callers choose an instance").choice(tier.policy.balancer, balancerWords());
+    f.key("timeout", "time after which its callers give up an attempt; 0 is never")
+        .seconds(tier.policy.timeout, 0, kMaxStepSeconds);
+    f.key("retries", "how often they try again").mayHaveNoEffect("no call may fail").whole(tier.policy.retries, 0, 100);
+    f.key("backoff", "their longest pause before the first retry, which doubles with each further one")
+        .mayHaveNoEffect("no call may fail")
+        .seconds(tier.policy.backoff, 0, kMaxStepSeconds);
+    f.key("steps", "what a worker does for a request, in order")
+        .required()
+        .notEmpty()
+        .atMost(100, Text("a tier may have at most %1 steps"))
+        .objects("serviceStep", tier.steps, describeServiceStep);
+}
+
+void describeService(Fields& f, ServiceJob& job) {
+    f.about("a service of tiers, which answers requests");
+    f.key("rate", "requests per second, which arrive at random")
+        .since(kWithContention)
+        .quantity(job.rate, Dimension::number, 0, kMaxRate);
+    f.key("changes", "steps and spikes of the rate")
+        .since(kWithContention)
+        .objects("serviceRate", job.changes, [](Fields& keys, ServiceRate& change) {
+            keys.key("at", "when the rate changes").required().seconds(change.at, 0, kMaxServiceSeconds);
+            keys.key("rate", "requests per second from then on").required().quantity(change.rate, Dimension::number, 0, kMaxRate);
+        });
+    f.key("users", "in place of a rate: users who think, send a request and wait for its end")
+        .since(kWithContention)
+        .whole(job.users, 0, kMaxWorkers);
+    f.key("think", "their mean time to think, which varies exponentially")
+        .since(kWithContention)
+        .quantity(job.think, Dimension::time, 0, kMaxStepSeconds);
+    f.key("backlog", "requests that are there at the start").since(kWithContention).whole(job.backlog, 0, kMaxWorkers);
+    f.key("duration", "time for which requests are sent; default: long enough for the queues to settle")
+        .since(kWithContention)
+        .quantity(job.duration, Dimension::time, 1e-3, kMaxServiceSeconds);
+    f.key("requests", "the path of a table of requests, an access log or the results of a load test")
+        .since(kWithContention)
+        .text(job.requests);
+    f.key("tiers", "the tiers; clients call the first")
+        .since(kWithContention)
+        .required()
+        .notEmpty()
+        .atMost(100, Text("a service may have at most %1 tiers"))
+        .objects("serviceTier", job.tiers, describeServiceTier);
+}
+
+struct ServiceDescription final : JobDescription {
+    explicit ServiceDescription(ServiceJob written) : stated(std::move(written)) {}
+
+    [[nodiscard]] Json json() const override {
+        return writeFields([&](Fields& f) { describeService(f, const_cast<ServiceJob&>(stated)); });
+    }
+    [[nodiscard]] Result<SystemJob> build(const JobSources& sources) const override { return makeServiceJob(stated, sources); }
+    [[nodiscard]] bool drawsFromSeed() const override { return false; }
+    [[nodiscard]] JobDefaults defaults() const override { return kServiceDefaults; }
+
+    ServiceJob stated;
+};
+
+Result<SystemJob> buildService(const std::string& /*name*/, const Params& params, const JobSources& sources) {
+    constexpr double kUsualRate = 50, kUsualTime = 0.2, kUsualDuration = 60;
+    const auto stated = [&](const char* name) { return params.has(name) ? std::optional(params.number(name)) : std::nullopt; };
+    if (params.has("pool") != params.has("query")) return failure("a database needs both 'pool' and 'query'");
+    ServiceJob job{.rate = stated("rate"),
+                   .duration = stated("duration"),
+                   .think = stated("think"),
+                   .users = params.count("users"),
+                   .backlog = params.count("backlog"),
+                   .requests = params.text("requests"),
+                   .statesWorkers = params.isGiven("workers")};
+    if (!job.rate && job.users == 0 && job.backlog == 0 && job.requests.empty()) job.rate = kUsualRate;
+    if (params.has("spike")) {
+        const double duration = job.duration.emplace(job.duration.value_or(kUsualDuration));
+        job.changes = {{duration / 4, params.number("spike")}, {duration / 2, job.rate.value_or(0)}};
+    }
+    ServiceStep own{.time = stated("time"), .spread = stated("spread"), .p50 = stated("p50"), .p99 = stated("p99")};
+    if (!own.time && !own.p50 && !own.p99 && job.requests.empty()) own.time = kUsualTime;
+    job.tiers = {{.name = "web",
+                  .instances = params.optionalCount("instances"),
+                  .queue = params.optionalCount("queue"),
+                  .workers = params.count("workers"),
+                  .steps = {own}}};
+    if (params.has("pool")) {
+        job.tiers.front().steps.push_back({.calls = {"database"}});
+        job.tiers.push_back({.name = "database",
+                             .workers = params.count("pool"),
+                             .steps = {{.name = "query", .time = stated("query"), .spread = own.spread}}});
+    }
+    return makeServiceJob(std::move(job), sources);
+}
+
+}  // namespace
+
+void describeServiceJob(Fields& f, JobPointer& job) {
+    ServiceJob stated;
+    describeService(f, stated);
+    if (f.reads()) job = std::make_shared<ServiceDescription>(std::move(stated));
+}
+
+Generator serviceGenerator() {
+    const auto time = [](const char* name, const char* help) {
+        return quantityParam(name, "", Dimension::time, 0, kMaxStepSeconds, help);
+    };
+    return {
+        .entry = {"service",
+                  "Requests to a web service or to background workers, which may call a database",
+                  "Franks et al., IEEE TSE 2009",
+                  {numberParam("rate", "", 0, kMaxRate,
+                               "requests per second, which arrive at random; empty = 50, unless there is another load"),
+                   time("time", "mean time for which a request holds a worker, without its query; empty = 200 ms"),
+                   integerParam("workers", "4", 1, kMaxWorkers, "requests that an instance handles at once"),
+                   integerParam("instances", "", 1, kMaxInstances, "nodes of the default platform; empty = enough for the load"),
+                   numberParam("spread", "", 0, kMaxSpread,
+                               "standard deviation over mean of lognormal times; 0 = fixed; empty = exponential"),
+                   time("p50", "in place of time and spread: the median of a lognormal time"),
+                   time("p99", "the 99th percentile of that time"),
+                   integerParam("queue", "", 0, kMaxServiceRequests, "requests that may wait at an instance; empty = any number"),
+                   integerParam("pool", "", 1, kMaxWorkers, "connections to a database, which all instances share"),
+                   time("query", "mean time for which a request holds such a connection"),
+                   numberParam("spike", "", 0, kMaxRate, "requests per second in the second quarter of the duration"),
+                   quantityParam("duration", "", Dimension::time, 1e-3, kMaxServiceSeconds,
+                                 "time for which requests are sent; empty = long enough for the queues to settle"),
+                   integerParam("users", "0", 0, kMaxWorkers,
+                                "in place of a rate: users who think, send a request and wait for its end"),
+                   time("think", "mean time for which a user thinks"),
+                   integerParam("backlog", "0", 0, kMaxWorkers, "requests that are there at the start"),
+                   textParam("requests", "", "the path of a table of requests, an access log or the results of a load test")}},
+        .buildJob = buildService,
+        .fileParameter = "requests",
+        .readsFile = isRequestLog,
+        .defaults = kServiceDefaults,
+        .ignoresSeed = true};
+}
+
+}  // namespace loom
