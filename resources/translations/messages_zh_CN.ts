@@ -1345,7 +1345,7 @@
 <message><source>%1 stands where JSON has %2</source>
   <translation>这里写的是 %1，而 JSON 要用 %2</translation></message>
 <message><source>%1 start late, and end at %2</source>
-  <translation>%1开始得晚，结束于 %2</translation></message>
+  <translation>%1 开始得晚，结束于 %2</translation></message>
 <message><source>%1 starts at %2%select{|, behind other tasks}3%select{|, and runs alone}4</source>
   <translation>%1 的开始时间是 %2%select{|，排在其他任务之后}3%select{|，而且独自运行}4</translation></message>
 <message><source>%1 stated %plural{dependency is|dependencies are}1 left out, as the task began earlier</source>
@@ -3892,6 +3892,8 @@
   <translation>不清楚这里的 '%1' 指什么。</translation></message>
 <message><source>It is not enough to %1, which gives %2.</source>
   <translation>仅仅 %1 还不够，结果为 %2。</translation></message>
+<message><source>It is overloaded: %1.</source>
+  <translation>服务过载：%1。</translation></message>
 <message><source>It is queued behind %1, which does not fit and which no job may pass.</source>
   <translation>它排在 %1 后面；那个作业空位不够，又不允许插队。</translation></message>
 <message><source>It is released at %1; nobody may start it before.</source>
@@ -5282,6 +5284,8 @@
   <translation>瓶颈是最长的任务链，从开始算起需要 %1，其中%2：只有缩短任务或使用更快的核才有帮助。</translation></message>
 <message><source>The limit is the number of nodes: with %1%2</source>
   <translation>瓶颈是节点数：增加到 %1 个 %2</translation></message>
+<message><source>The limit is too high, because parallel calls last as long as their slowest.</source>
+  <translation>该上限偏高，因为并行调用的用时取决于其中最慢的一个。</translation></message>
 <message><source>The limit that held jobs longest is %1.</source>
   <translation>使作业等待最久的限额是 %1。</translation></message>
 <message><source>The limits on users and queues hold the jobs back: without them%1</source>
@@ -9720,6 +9724,8 @@
   <translation>第 %1 行有单元格没有列标题，未读取</translation></message>
 <message><source>line %1 is not taken for a person: %2</source>
   <translation>第 %1 行不按人员读取：%2</translation></message>
+<message><source>line %1 is taken for a total, not a request</source>
+  <translation>第 %1 行按合计行处理，不算请求</translation></message>
 <message><source>line %1 is taken for a total, not a task</source>
   <translation>第 %1 行按合计行处理，不算任务</translation></message>
 <message><source>line %1%2: %3</source>
@@ -9765,7 +9771,7 @@
 <message><source>log3 n + ln ln n + 1</source>
   <translation>log3 n + ln ln n + 1</translation></message>
 <message><source>logged times include queueing, so the work is taken from the quietest period, with %1 requests of %2 on average%select{|; state 'workers' to take the waits off instead|; state 'workers' and 'instances' to take the waits off instead}3</source>
-  <translation>日志中的时间包含排队，因此工作量取自最空闲的时段，其中有 %1 个请求，平均 %2%select{|；给出 'workers' 即可改为扣除等待时间|；给出 'workers' 和 'instances' 即可改为扣除等待时间}3</translation></message>
+  <translation>日志中的时间包含排队，因此处理时间取自最空闲的时段，其中有 %1 个请求，平均 %2%select{|；给出 'workers' 即可改为扣除等待时间|；给出 'workers' 和 'instances' 即可改为扣除等待时间}3</translation></message>
 <message><source>long window</source>
   <translation>长窗口</translation></message>
 <message><source>longest</source>
@@ -11165,7 +11171,7 @@
 <message><source>on %1 tokens</source><comment>training</comment>
   <translation>词元数 %1</translation></message>
 <message><source>on %select{slower nodes|the slower %3}5, %1 take %4</source>
-  <translation>%1在%select{较慢的节点|较慢的节点 %3 }5上共用时 %4</translation></message>
+  <translation>%1 在%select{较慢的节点|较慢的节点 %3 }5上共用时 %4</translation></message>
 <message><source>on node '%1', '%2' has no effect without '%3'</source>
   <translation>在节点“%1”上，没有“%3”时“%2”不起作用</translation></message>
 <message><source>on the Pareto front</source>
@@ -12310,6 +12316,8 @@
   <translation>service：实例数由平台决定，是 %1 而不是 %2</translation></message>
 <message><source>service: the requests could take more than thirty years</source>
   <translation>service：这些请求可能需要三十年以上</translation></message>
+<message><source>service: the speed of the nodes has no effect, because no step of '%1' computes</source>
+  <translation>service：节点的速度不起作用，因为 '%1' 没有进行计算的步骤</translation></message>
 <message><source>service: there are more than %1 instances</source>
   <translation>service：实例多于 %1 个</translation></message>
 <message><source>serving: `%1` has no effect on a model without tokens; use `latencyGoal`</source>
@@ -14677,7 +14685,7 @@
 <message><source>the what-if has more than %1 tasks; lower 'dataScale'</source>
   <translation>假设的情形中任务超过 %1 个；请减小 'dataScale'</translation></message>
 <message><source>the work is taken to be lognormal, with the percentiles of %select{the whole test|its quietest period}1; they include queueing, so latencies may come out too long</source>
-  <translation>假定工作量服从对数正态分布，其百分位数取自%select{整个测试|最空闲的时段}1；它们包含排队，因此算出的延迟可能偏长</translation></message>
+  <translation>假定处理时间服从对数正态分布，其百分位数取自%select{整个测试|最空闲的时段}1；它们包含排队，因此算出的延迟可能偏长</translation></message>
 <message><source>the work that is done again is not on the critical path</source>
   <translation>重做的工作不在关键路径上</translation></message>
 <message><source>the workbook is too large; save the sheet as CSV</source>
@@ -18002,6 +18010,8 @@
   <translation>服务器内带宽</translation></message>
 <message><source>inside latency</source><comment>parameter</comment>
   <translation>服务器内延迟</translation></message>
+<message><source>instances</source><comment>parameter</comment>
+  <translation>实例数</translation></message>
 <message><source>intensity</source><comment>parameter</comment>
   <translation>计算强度</translation></message>
 <message><source>interruptions</source><comment>parameter</comment>
@@ -19210,6 +19220,8 @@
   <translation>points：模型的猜测计多少分</translation></message>
 <message><source>policy</source><comment>parameter</comment>
   <translation>策略</translation></message>
+<message><source>pool</source><comment>parameter</comment>
+  <translation>连接池大小</translation></message>
 <message><source>population</source><comment>parameter</comment>
   <translation>种群规模</translation></message>
 <message><source>port</source><comment>parameter</comment>
@@ -19326,6 +19338,8 @@
   <translation>每个 QPU 的量子比特数</translation></message>
 <message><source>qubits of a circuit, before cutting</source>
   <translation>切割前线路的量子比特数</translation></message>
+<message><source>query</source><comment>parameter</comment>
+  <translation>查询时间</translation></message>
 <message><source>query rank</source><comment>parameter</comment>
   <translation>查询压缩维数</translation></message>
 <message><source>question</source>
@@ -19548,6 +19562,8 @@
   <translation>对象存储的读请求数</translation></message>
 <message><source>requests that write to the object store</source>
   <translation>对象存储的写请求数</translation></message>
+<message><source>resend</source><comment>parameter</comment>
+  <translation>重发请求</translation></message>
 <message><source>reserve</source><comment>parameter</comment>
   <translation>预留</translation></message>
 <message><source>residency bound</source><comment>metric</comment>
@@ -20120,6 +20136,8 @@
   <translation>各节点依次的速度，以 ';' 分隔，不够时循环使用；取代 speed</translation></message>
 <message><source>speedup</source><comment>metric</comment>
   <translation>加速比</translation></message>
+<message><source>spike</source><comment>parameter</comment>
+  <translation>峰值请求率</translation></message>
 <message><source>spill</source><comment>parameter</comment>
   <translation>溢写阈值</translation></message>
 <message><source>spill at</source><comment>parameter</comment>
@@ -20626,6 +20644,8 @@
   <translation>决定未给出的参数：2022.8 的饱和度为 inf，每 100 ms 窃取一次</translation></message>
 <message><source>the version whose defaults apply; auto: that of the log, else 4.0</source>
   <translation>采用哪个版本的默认值；auto：日志的版本，否则为 4.0</translation></message>
+<message><source>think</source><comment>parameter</comment>
+  <translation>思考时间</translation></message>
 <message><source>threads</source><comment>parameter</comment>
   <translation>线程数</translation></message>
 <message><source>threshold</source><comment>parameter</comment>

@@ -117,7 +117,8 @@ def main() -> None:
             simulated = [simulate(options.binary, scenario, seed, intervals) for seed in seeds]
             misses = misses_of(run, simulated)
             held += not misses
-            cells = [f"{run['measured'][key]:.0f}, {sorted(each[key] for each in simulated)[len(simulated) // 2]:.0f}" for key in FIGURES]
+            medians = {key: sorted(each[key] for each in simulated)[len(simulated) // 2] for key in FIGURES}
+            cells = [f"{run['measured'][key]:.0f}, {medians[key]:.0f}" for key in FIGURES]
             print(f"{name:24}" + "".join(f"{cell:>26}" for cell in cells) + ("  misses " + ", ".join(misses) if misses else ""))
     print(f"{held} of {len(runs)} runs hold")
 

@@ -172,6 +172,12 @@ TEST(SavedScheduleByHand, IsKeptWithItsRun) {
     EXPECT_NE(clusterloom("compare format-17-manual.loom", saved()).errors.find("changed by hand"), std::string::npos);
 }
 
+// Two instances behind a balancer call a database with one connection.
+TEST(SavedService, KeepsItsTiers) {
+    for (const std::string command : {"replay", "run"})
+        EXPECT_EQ(savedJson(command + " format-17-service.loom --json")["fingerprint"], "a112f4246a42903f");
+}
+
 // The three tasks of a Nextflow trace were released at their recorded times.
 TEST(SavedRecordedRun, FromBeforeReplaysOpensWhole) {
     const json run = savedJson("replay former-pipeline.loom --check --json");

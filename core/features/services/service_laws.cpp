@@ -33,18 +33,38 @@ double meanLatencyByErlang(const ServicePlan& plan) {
     return latencies.front();
 }
 
+constexpr Text kIgnoredWaits("The formula ignores waiting for cores, and for the slowest of parallel calls.");
+
+bool hasParallelCalls(const ServiceJob& job) {
+    return ranges::any_of(job.tiers, [](const ServiceTier& tier) {
+        return ranges::any_of(tier.steps, [](const ServiceStep& step) { return step.callees.size() > 1; });
+    });
+}
+
+// The busiest part of a log exceeds the mean rate even if its requests arrive steadily at random.
+bool hasPeak(const ServiceJob& job) { return job.peakRate > (job.changes.empty() ? 1.5 : 1) * job.meanRate; }
+
+// Crashes, slow instances, parallel calls and an autoscaler's maximum lower the limit of the formula. A queue that only
+// fluctuates is short beside the run. Empty unless requests pile up under a steady load.
+Message pileUpClause(const ServiceJob& job, std::span<const Figure> all) {
+    constexpr double kShortfall = 0.05;
+    if (job.meanRate == 0 || job.backlog > 0 || hasPeak(job) || figureValue(all, "meanQueueTime") <= kShortfall * job.span)
+        return {};
+    return Message("requests pile up, because %1 arrive a second and %2 are answered",
+                   {formatNumber(job.meanRate, 3), formatNumber(figureValue(all, "throughput").value_or(0), 3)});
+}
+
 // The assumption that matters most among those which the service breaks; may be empty.
 Message erlangNote(const ServicePlan& plan) {
     const ServiceJob& job = *plan.job;
-    if (job.changes.empty() ? job.peakRate > 1.5 * job.meanRate : job.peakRate > job.meanRate)
-        return Text("The formula assumes a constant rate.");
+    if (hasPeak(job)) return Text("The formula assumes a constant rate.");
+    if (hasParallelCalls(job)) return kIgnoredWaits;
     for (std::size_t t = 0; t < job.tiers.size(); ++t) {
         if (plan.instancesOf(t) > 1 && plan.policyOf(t).balancer != BalancerPolicy::oneQueue)
             return Text("Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.");
         if (plan.policyOf(t).timeout > 0 || job.tiers[t].queue)
             return Text("The formula ignores timeouts, retries and full queues.");
-        if (ranges::any_of(job.tiers[t].steps, [](const ServiceStep& step) { return step.computes || step.callees.size() > 1; }))
-            return Text("The formula ignores waiting for cores, and for the slowest of parallel calls.");
+        if (ranges::any_of(job.tiers[t].steps, [](const ServiceStep& step) { return step.computes; })) return kIgnoredWaits;
     }
     return {};
 }
@@ -90,7 +110,9 @@ std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan) {
                                      Message("workers or cores of '%1' / the time for which a request holds one",
                                              {plan.job->tiers[bottleneckOf(plan).tier].name}),
                                      "Little 1961",
-                                     {}}};
+                                     hasParallelCalls(*plan.job)
+                                         ? Message("The limit is too high, because parallel calls last as long as their slowest.")
+                                         : Message()}};
     if (const double latency = plan.job->meanRate > 0 && plan.job->meanRate < bottleneckOf(plan).rate && plan.job->backlog == 0
                                    ? meanLatencyByErlang(plan)
                                    : HUGE_VAL;
@@ -108,24 +130,21 @@ Message serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
     if (const double failed = value("failedRequests"); failed > 0)
         said.push_back(
             Message("%1 of %2 requests fail.", {formatNumber(failed, 15), formatNumber(failed + value("requests"), 15)}));
-    if (plan.job->peakRate >= bottleneckOf(plan).rate)
-        said.push_back(Message("At the peak, %1.", {limitClause(plan, plan.job->peakRate)}));
+    if (const double peak = hasPeak(*plan.job) ? plan.job->peakRate : plan.job->meanRate; peak >= bottleneckOf(plan).rate)
+        said.push_back(Message("At the peak, %1.", {limitClause(plan, peak)}));
+    else if (const Message pileUp = pileUpClause(*plan.job, all); !pileUp.empty())
+        said.push_back(Message("It is overloaded: %1.", {pileUp}));
     return joinSentences(said);
 }
 
 Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all) {
-    constexpr double kTolerableErrors = 0.01, kShortfall = 0.05;
+    constexpr double kTolerableErrors = 0.01;
     const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
     const double lasting = std::max(plan.job->meanRate, plan.job->changes.empty() ? 0 : plan.job->changes.back().rate);
     if (lasting * (1 + 1e-9) >= bottleneckOf(plan).rate) return limitClause(plan, lasting);
     if (value("errorRate") > kTolerableErrors)
         return Message("%1 % of the requests fail", {formatNumber(100 * value("errorRate"), 3)});
-    // Crashes, slow instances and an autoscaler's maximum lower the limit. A queue that only fluctuates is short beside the run.
-    if (plan.job->meanRate == 0 || plan.job->backlog > 0 || plan.job->peakRate > plan.job->meanRate ||
-        value("meanQueueTime") <= kShortfall * plan.job->span)
-        return {};
-    return Message("requests pile up, because %1 arrive a second and %2 are answered",
-                   {formatNumber(plan.job->meanRate, 3), formatNumber(value("throughput"), 3)});
+    return pileUpClause(*plan.job, all);
 }
 
 }  // namespace loom

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/param_defs.h"
+#include "core/base/ranges.h"
 #include "core/features/services/service_laws.h"
 #include "core/features/services/service_messages.h"
 #include "core/features/services/service_rules.h"
@@ -101,6 +102,10 @@ Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
         plan->warnings.push_back(Message("assumed: the balancer is round robin; the system's parameter 'balancer' changes that"));
     if (!(*job)->statesWorkers)
         plan->warnings.push_back(Message("assumed: an instance has %1 workers; 'workers' changes that", {first.workers}));
+    if (ranges::none_of(first.steps, [](const ServiceStep& step) { return step.computes; }) &&
+        ranges::any_of(plan->instances, [](const ServicePlan::Instance& each) { return each.speed != 1; }))
+        plan->warnings.push_back(
+            Message("service: the speed of the nodes has no effect, because no step of '%1' computes", {first.name}));
     plan->requestsPerReplica = first.workers;
     plan->jobs = {"requests"};
     plan->holdsIdleCores = true;

@@ -45,7 +45,8 @@ std::optional<ServiceLoad::Sending> ServiceLoad::nextOf(std::uint32_t user, Time
     const double thinking = !rows.thinking.empty() ? rows.thinking[row]
                             : job_.think > 0       ? streamOfRequest(seed_, row, 0).exponential(job_.think.value_or(0))
                                                    : 0;
-    if (now.seconds() + thinking >= job_.span) return std::nullopt;
+    // The users of a table send all their requests, unless a duration is stated.
+    if ((rows.ofUsers.empty() || job_.duration) && now.seconds() + thinking >= job_.span) return std::nullopt;
     return Sending{now + Time::fromSeconds(thinking), user, row};
 }
 

@@ -12,12 +12,6 @@ namespace {
 
 constexpr double kSumTolerance = 0.005;  // relative; a CSV holds the rounded values that the cells show
 
-bool isJustTotal(const std::string& name) {
-    constexpr std::string_view kTotalNames =
-        "|total|total:|totals|grand total|subtotal|sub-total|summe|gesamt|zwischensumme|合计|总计|小计|";
-    return kTotalNames.find("|" + name + "|") != std::string_view::npos;
-}
-
 // "Total runtime", or "Align total" as spreadsheets call their subtotals; not "Compute order totals".
 bool mentionsTotal(std::string name) {
     std::ranges::replace_if(
@@ -31,6 +25,12 @@ bool mentionsTotal(std::string name) {
 }
 
 }  // namespace
+
+bool isJustTotal(const std::string& name) {
+    constexpr std::string_view kTotalNames =
+        "|total|total:|totals|grand total|subtotal|sub-total|summe|gesamt|zwischensumme|合计|总计|小计|";
+    return kTotalNames.find("|" + name + "|") != std::string_view::npos;
+}
 
 bool TotalRows::isSumAbove(const Row& row) const {
     return row.seconds > 0 && ranges::any_of(std::array{all_, section_}, [&](const Sum& sum) {

@@ -9,6 +9,9 @@
 
 namespace loom {
 
+// Whether a name in lower case is "total" or a word like it.
+bool isJustTotal(const std::string& name);
+
 // A total has a name that says so, no dependencies either way, and the sum of the durations above it: of all, or of those since
 // the total before. A row called just "Total" needs no such sum.
 class TotalRows {

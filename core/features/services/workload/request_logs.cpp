@@ -115,8 +115,9 @@ Result<RequestLog> readJmeterResults(SheetRows rows, Messages& warnings) {
     while (rows.next()) {
         if (rows.cells() == titles || cellAt(rows, message).starts_with("Number of samples in transaction")) continue;
         const std::optional<double> millis = finiteNumber(cellAt(rows, elapsed)), count = finiteNumber(cellAt(rows, start));
-        const double unit = count > 1e17 ? 1e-9 : 1e-3;  // s; some builds write both columns in nanoseconds
-        const Result<double> arrival = count ? clock.count(*count, unit) : clock.date(cellAt(rows, start));
+        const double unit = count > 1e17 ? 1e-9 : 1e-3;        // s; some builds write both columns in nanoseconds
+        const bool isInSeconds = count > 1e9 && count < 1e10;  // as milliseconds, it would be a date in 1970
+        const Result<double> arrival = count ? clock.count(*count, isInSeconds ? 1 : unit) : clock.date(cellAt(rows, start));
         if (!arrival || !millis || *millis < 0)
             return failureAt(std::to_string(rows.line()),
                              "'timeStamp' must be a date or milliseconds, and 'elapsed' milliseconds");
@@ -145,10 +146,16 @@ bool isLocustHeading(const std::vector<std::string>& titles) {
 // locust/stats.py: NAME_stats.csv has one row "Aggregated", and NAME_stats_history.csv has one for each second.
 Result<LoadSummary> readLocustStatistics(SheetRows rows) {
     const std::vector<std::string> titles = rows.cells();
-    const auto number = [&](const char* title) { return finiteNumber(cellAt(rows, placeOfTitle(titles, {title}))).value_or(0); };
+    SheetNumbers numbers(rows.separator());
+    for (SheetRows survey = rows; survey.next();) numbers.learn(cellAt(survey, placeOfTitle(titles, {"Requests/s"})));
+    const auto number = [&](const char* title) {
+        const Result<double> value = numbers.read(cellAt(rows, placeOfTitle(titles, {title})), "", Dimension::number);
+        return value ? *value : 0;
+    };
     std::vector<LoadSummary> all;
     while (rows.next())
-        if (cellAt(rows, placeOfTitle(titles, {"Name"})) == "Aggregated" && number("Requests/s") > 0 && number("50%") > 0)
+        if (cellAt(rows, placeOfTitle(titles, {"Name"})) == "Aggregated" && number("Requests/s") > 0 && number("50%") > 0 &&
+            number("99%") > 0)
             all.push_back({number("Requests/s"), number("50%") / 1000, number("99%") / 1000});
     if (all.empty()) return failure("has no row 'Aggregated' with requests");
     std::ranges::sort(all, {}, [](const LoadSummary& each) { return std::tuple(each.rate, each.median, each.tail); });

@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/base/typed_text.h"
 #include "core/features/readers/column_matcher.h"
 #include "core/features/readers/table/log_table.h"
+#include "core/features/readers/table/total_rows.h"
 #include "core/features/services/workload/request_logs.h"
 
 namespace loom {
@@ -42,7 +45,15 @@ public:
         std::vector<ColumnDef> defs;
         defs.reserve(titles_.size());
         for (const std::string& synonyms : titles_) defs.push_back({synonyms, UnitSuffix::word});
-        const MatchedColumns matched = matchColumns(heading->cells(), defs);
+        MatchedColumns matched = matchColumns(heading->cells(), defs);
+        const auto has = [&](RequestColumn column) { return matched.columns[column].index != std::string::npos; };
+        const auto ignore = [&](RequestColumn column) {
+            if (has(column))
+                matched.ignored.push_back(heading->cells()[std::exchange(matched.columns[column].index, std::string::npos)]);
+        };
+        // Users who think send when they have their answer, so their arrivals are outcomes.
+        ignore(!has(arrival) || (has(user) && has(think)) ? arrival : user);
+        if (!has(user)) ignore(think);
         if (!matched.ignored.empty())
             warnings_.push_back(Message("these columns are ignored: %1", {joinTexts(matched.ignored, ", ")}));
         if (const Status cells = readCells(*heading, matched.columns); !cells) return cells.error();
@@ -63,11 +74,16 @@ private:
         values_.resize(columns.size());
         std::map<std::string, double, std::less<>> users;
         while (rows.next()) {
+            if (!rows.cells().empty() && isJustTotal(lowerCase(rows.cells().front()))) {
+                warnings_.push_back(Message("line %1 is taken for a total, not a request", {std::to_string(rows.line())}));
+                continue;
+            }
             order_.push_back(static_cast<std::uint32_t>(order_.size()));
             for (std::size_t c = 0; c < columns.size(); ++c) {
-                // Users send when they have their answer, whatever the table says of arrivals.
-                if (columns[c].index == std::string::npos || (c == arrival && columns[user].index != std::string::npos)) continue;
+                if (columns[c].index == std::string::npos) continue;
                 const std::string_view cell = cellOf(rows, columns[c]);
+                if (cell.empty())
+                    return failureAt(std::to_string(rows.line()), "%1: %2", {titles[columns[c].index], Message("is empty")});
                 const Result<double> value = c == user ? users.emplace(cell, users.size()).first->second
                                                        : numbers.read(cell, columns[c].unit, Dimension::time);
                 if (!value || *value < 0)

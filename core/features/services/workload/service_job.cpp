@@ -93,6 +93,18 @@ void settleRatesOfRows(ServiceJob& job) {
             job.peakRate = std::max(job.peakRate, static_cast<double>(window) / seconds);
 }
 
+// The time that the slowest user of a table needs, if requests take the mean time and never wait.
+double spanOfUsers(const ServiceJob& job) {
+    const double holding = job.holdingTimes().front();
+    double longest = 0;
+    for (const std::vector<std::uint32_t>& rows : job.rows.ofUsers) {
+        double seconds = 0;
+        for (const std::uint32_t row : rows) seconds += holding + (job.rows.thinking.empty() ? 0 : job.rows.thinking[row]);
+        longest = std::max(longest, seconds);
+    }
+    return longest;
+}
+
 Status settleLoad(ServiceJob& job) {
     const bool hasRate = job.rate || !job.changes.empty(), hasUsers = job.users > 0 || !job.rows.ofUsers.empty();
     if (hasRate && hasUsers) return failure("the load is either a rate or users");
@@ -100,6 +112,10 @@ Status settleLoad(ServiceJob& job) {
     if (!(job.holdingTimes().front() > 0)) return failure("a request must take some time; state 'time', or 'p50' and 'p99'");
     if (!job.rows.arrivals.empty()) {
         settleRatesOfRows(job);
+        return Done{};
+    }
+    if (!job.rows.ofUsers.empty()) {
+        job.span = job.duration.value_or(spanOfUsers(job));
         return Done{};
     }
     if (!hasRate && !hasUsers && job.backlog == 0) return failure("the load needs a 'rate', 'users', a 'backlog' or 'requests'");

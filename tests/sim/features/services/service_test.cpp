@@ -4,9 +4,11 @@
 
 #include <algorithm>
 
+#include "core/features/services/service_laws.h"
 #include "core/features/services/workload/request_rows.h"
 #include "core/model/laws/queueing.h"
 #include "core/systems/system.h"
+#include "sim/features/services/service_load.h"
 #include "tests/support/system_run.h"
 
 namespace loom::test::service_test {
@@ -53,6 +55,19 @@ TEST(Service, ParallelCallsEndWithTheSlowest) {
     };
     EXPECT_DOUBLE_EQ(latencyOf("{'calls': ['a', 'b']}"), 3);
     EXPECT_DOUBLE_EQ(latencyOf("{'calls': 'a'}, {'calls': 'b'}"), 4);
+}
+
+// The slower of two exponential calls of 0.1 s takes 0.15 s, so four workers pass 26.7 requests a second, and not 40.
+TEST(Service, SaysThatRequestsPileUpBelowTheLimitOfTheFormula) {
+    const RunPtr run = runOf(
+        "{'rate': 35, 'tiers': [{'name': 'web', 'workers': 4, 'steps': [{'calls': ['a', 'b']}]},"
+        "{'name': 'a', 'workers': 9, 'steps': [{'time': 0.1}]}, {'name': 'b', 'workers': 9, 'steps': [{'time': 0.1}]}]}",
+        1);
+    const std::vector<Figure> figures{{"throughput", systemFigure(*run, "throughput")},
+                                      {"meanQueueTime", systemFigure(*run, "meanQueueTime")}};
+    EXPECT_NEAR(systemFigure(*run, "throughput"), 26.7, 1.5);
+    EXPECT_THAT(serviceSummary(static_cast<const ServicePlan&>(*run->scenario->system), figures).english(),
+                HasSubstr("requests pile up"));
 }
 
 TEST(Service, WorkersShareTheCoresOfTheirNode) {
@@ -115,6 +130,32 @@ TEST(RequestFile, ATableIsSortedByArrival) {
     EXPECT_THAT(file.step().samples, near({0.01, 0.03}));
     EXPECT_EQ(file.said, "these columns are ignored: note");
     EXPECT_THAT(ReadFile("arrival,work\n1,2\n2,soon\n").said, HasSubstr("file.txt:3"));
+}
+
+TEST(RequestFile, ArrivalsCountUnlessUsersThink) {
+    const ReadFile open("arrival,user,work\n1,a,2\n"), closed("arrival,user,think,work\n1,a,3,2\n");
+    EXPECT_THAT(open.job.rows.arrivals, near({1}));
+    EXPECT_EQ(open.said, "these columns are ignored: user");
+    EXPECT_THAT(closed.job.rows.thinking, near({3}));
+    EXPECT_EQ(closed.said, "these columns are ignored: arrival");
+}
+
+TEST(RequestFile, OnlyAStatedDurationStopsItsUsers) {
+    ReadFile file("user,think,work\na,100,1\n");
+    const Time late = Time::fromSeconds(500);
+    EXPECT_TRUE(ServiceLoad(file.job, 1).nextOf(0, late));
+    file.job.duration = file.job.span = 550;
+    EXPECT_FALSE(ServiceLoad(file.job, 1).nextOf(0, late));
+}
+
+TEST(RequestFile, ReadsWhatSpreadsheetsSave) {
+    const ReadFile total("user,work\na,1\nb,2\nTotal,3\n");
+    EXPECT_THAT(total.step().samples, near({1, 2}));
+    EXPECT_EQ(total.said, "line 4 is taken for a total, not a request");
+    EXPECT_THAT(ReadFile("arrival_s,work\n,2\n").said, HasSubstr("arrival_s: is empty"));
+    EXPECT_THAT(ReadFile("timeStamp,elapsed\n1799091514,120\n1799091516.5,80\n").job.rows.arrivals, near({0, 2.5}));
+    EXPECT_EQ(ReadFile("Name;Requests/s;50%;99%\nAggregated;12,5;100;400\n").job.rate, 12.5);
+    EXPECT_THAT(ReadFile("Name,Requests/s,50%,99%\nAggregated,12.5,100,N/A\n").said, HasSubstr("has no row"));
 }
 
 // The second request arrives after 0.1 s and waits 0.4 s for the only worker.
