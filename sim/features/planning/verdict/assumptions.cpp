@@ -197,6 +197,37 @@ bool missesOnlyCost(const PlanQuestion& question, const PlanOutcome& cell) {
     return cell.runs > 0 && cell.unfinished == 0 && !cell.isOverloaded;
 }
 
+// The changes that would each lift one cause of missing the goals. That of the rules comes first.
+std::vector<LiftedCause> remediesOf(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    const PlanSubject& subject = *question.subject;
+    const PlanOutcome& nearest = result.answer();
+    const auto scaled = [&](const char* path, Dimension dimension, double factor) {
+        const double value = assumedValue(subject, nearest.point, path, dimension);
+        return value > 0 ? PlanPoint{{path, settingText(value * factor)}} : PlanPoint();
+    };
+    const BatchRules& rules = subject.file->batch;
+    const bool hasRules = !rules.users.empty() || !rules.queues.empty() || !rules.accounts.empty() || !rules.qos.empty();
+    const std::optional<Spec>& scaler = subject.file->autoscaling.rule;
+    const double largest = std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes;
+    const std::string raised = settingText(question.variesOnlyMinimum() ? 2 * largest : largest);
+    const auto liftsMaximum = [&](const Axis& axis) {
+        return axis.path == "autoscaler.max" && settingNumber(axis.values.back()) >= largest;
+    };
+    std::vector<LiftedCause> remedies{
+        {LimitKind::rules,
+         hasRules ? PlanPoint{{"users", "[]"}, {"queues", "[]"}, {"accounts", "[]"}, {"qos", "[]"}} : PlanPoint()},
+        {LimitKind::autoscaler, scaler && scaler->find("max") != nullptr && ranges::none_of(question.axes, liftsMaximum)
+                                    ? PlanPoint{{kClusterNodes, raised}, {"autoscaler.max", raised}}
+                                    : PlanPoint()},
+        {LimitKind::nodes, {{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}}},
+        {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
+        {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},
+        {LimitKind::speed, scaled(kClusterSpeed, Dimension::speed, 2)}};
+    ranges::erase_if(remedies, [](const LiftedCause& each) { return each.changes.empty(); });
+    return remedies;
+}
+
 }  // namespace
 
 Result<std::vector<PlanAssumption>> rankAssumptions(PlanResult& result, RunCache& cache, Progress& progress) {
@@ -223,29 +254,8 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     if (goalsExcludeEachOther(result)) return {LimitKind::conflict};
     if (subject.isCostly()) return {};
     if (subject.isLongLog()) return {};  // the causes of its waits tell as much as further runs
-    const auto scaled = [&](const char* path, Dimension dimension, double factor) {
-        const double value = assumedValue(subject, nearest.point, path, dimension);
-        return value > 0 ? PlanPoint{{path, settingText(value * factor)}} : PlanPoint();
-    };
-    const BatchRules& rules = subject.file->batch;
-    const bool hasRules = !rules.users.empty() || !rules.queues.empty() || !rules.accounts.empty() || !rules.qos.empty();
-    const std::optional<Spec>& scaler = subject.file->autoscaling.rule;
-    const double largest = std::ranges::max(result.outcomes, {}, &PlanOutcome::nodes).nodes;
-    const std::string raised = settingText(question.variesOnlyMinimum() ? 2 * largest : largest);
-    const auto liftsMaximum = [&](const Axis& axis) {
-        return axis.path == "autoscaler.max" && settingNumber(axis.values.back()) >= largest;
-    };
-    std::vector<LiftedCause> remedies{
-        {LimitKind::rules,
-         hasRules ? PlanPoint{{"users", "[]"}, {"queues", "[]"}, {"accounts", "[]"}, {"qos", "[]"}} : PlanPoint()},
-        {LimitKind::autoscaler, scaler && scaler->find("max") != nullptr && ranges::none_of(question.axes, liftsMaximum)
-                                    ? PlanPoint{{kClusterNodes, raised}, {"autoscaler.max", raised}}
-                                    : PlanPoint()},
-        {LimitKind::nodes, {{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}}},
-        {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
-        {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},
-        {LimitKind::speed, scaled(kClusterSpeed, Dimension::speed, 2)}};
-    ranges::erase_if(remedies, [](const LiftedCause& each) { return each.changes.empty(); });
+    std::vector<LiftedCause> remedies = remediesOf(result);
+    const bool hasRules = !remedies.empty() && remedies.front().kind == LimitKind::rules;
     const std::size_t runs = std::min(kRunsOfCase, question.maxRuns);
     const auto tried = [&](const std::vector<LiftedCause>& some) {
         PlanLimit limit{some.size() == 1 ? some.front().kind : LimitKind::several};
