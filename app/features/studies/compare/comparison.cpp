@@ -9,6 +9,7 @@
 #include "app/session/workspace/script_file.h"
 #include "app/text/scheduler_text.h"
 #include "app/text/text.h"
+#include "app/views/dag/task_diagram.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -252,8 +253,7 @@ void Comparison::moveTask(std::size_t side, TaskId task, NodeId node, Time time)
     const CompareSide& from = *sides_.at(side);
     if (from.seconds() <= 0) return;
     ComparisonChoices choices = choices_;
-    const ManualSchedule earlier = from.isManual ? choices_.manual : ManualSchedule{from.savedName(), {}};
-    choices.manual = withMovedTask(*from.run, earlier, task, node, time);
+    choices.manual = withMovedTask(*from.run, from.isManual ? choices_.manual : ManualSchedule{from.savedName(), {}}, task, node, time);
     choose(choices, tr("move %1 to %2").arg(shortName(scenario_->graph->name(task)), shortName(scenario_->platform->node(node).name)));
 }
 
