@@ -25,6 +25,7 @@ namespace loom {
 
 class ReportTable;
 struct Scenario;
+struct ScenarioFile;
 struct System;
 struct SystemTotals;
 class TypedValues;
@@ -44,6 +45,14 @@ struct RequestLatencies {
     std::vector<double> values;  // ascending; empty for other metrics
     std::vector<std::pair<Message, double>>
         phases;  // of the mean request, or of the one at the percentile; they add up to the metric
+};
+
+// A resource beside the nodes that may limit a system, such as a pool of connections.
+struct SystemResource {
+    std::string path;  // of the setting that states its size
+    std::string name;
+    bool countsInstances = false;        // and not workers
+    std::uint32_t size = 1, needed = 1;  // the latter to carry the highest load, by the formulas
 };
 
 using TrafficListener = Function<void(NodeId from, NodeId to, double bytes)>;
@@ -79,6 +88,8 @@ public:
     [[nodiscard]] virtual Message summary(std::span<const Figure>, double /*makespan*/) const { return {}; }
     // A clause that says how a run with these metrics fell behind its load, and what limits it. Empty if it kept up.
     [[nodiscard]] virtual Message overload(std::span<const Figure>) const { return {}; }
+    // What a capacity plan may enlarge where more nodes do not help. `file` is that of its scenario.
+    [[nodiscard]] virtual std::vector<SystemResource> resources(const ScenarioFile& /*file*/) const { return {}; }
     // What %named stands for in the sentence of a rule, by the `b` of its record, which may be any number.
     [[nodiscard]] virtual std::string named(std::uint32_t) const { return {}; }
 
@@ -93,6 +104,11 @@ public:
     // The metrics that runs are judged by, beside the makespan. Reports give them in the place of speed-up and critical path.
     std::vector<std::string> keyFigures;
     std::string defaultGoal;  // of a capacity plan, such as "system.p99Latency < 1 s"; empty: the end of the run
+    // If work can fail, a capacity plan adds this goal unless it has one on that metric. Work fails in crashes, or by
+    // `shedsWork`.
+    std::string errorGoal;
+    bool shedsWork = false;
+    bool ignoresSpeed = false;                  // faster nodes change nothing
     std::vector<std::string> tabulatedFigures;  // metrics that one of its tables shows, so that their list need not
     std::string currency;                       // empty if the system pays nobody
     std::vector<NodeStay> stays;                // at most one per node
@@ -175,6 +191,8 @@ struct System {
     // A comparison with few systems also tries these values of one parameter. The first is the default.
     const char* variedParameter = nullptr;
     std::vector<std::string> variedValues = {};
+    // The settings that a comparison tries in place of those values. The scenario's own are the first.
+    std::vector<Spec> (*variants)(const Spec& own) = nullptr;
     bool variesByDefault = false;    // `compare` and `plan` vary that choice by default; `plan` only without a defaultGoal
     bool runsOnlyOwnJobs = false;    // it is compared only on jobs that take it by default
     bool pinsTasks = false;          // each task of its plan names one node, and only its inputs go there; it takes "privacy"

@@ -217,7 +217,7 @@ Result<PlanAnswer> answerForCluster(const loom::PlanRequest& request, const loom
     const loom::PlanResult& result = *study.result;
     PlanAnswer answer = answerOfReport(loom::reportOfStage(study, loom::PlanStage::answered), loom::dataOfStudy(study), "cells",
                                        unitsOfCells(result.question));
-    return withWinningCell(std::move(answer), result, study.check, result.answer(), result.varied(result.chosen));
+    return withWinningCell(std::move(answer), result, study.check, result.answer(), result.chosenFor(result.chosen));
 }
 
 Result<PlanAnswer> answerForPeople(const loom::PlanRequest& request, const loom::ScenarioPtr& scenario, loom::PlanHost& host) {
@@ -294,6 +294,13 @@ Result<PlanAnswer> answerForScenario(const Scenario& given, const PlanOptions& o
     if (!history) return history.error();
     Result<loom::PlanRequest> request = planRequestOf(options, *history);
     if (!request) return request.error();
+    if (const std::vector<loom::Setting> load = loom::takeRateOfRequest(*request, history->file); !load.empty()) {
+        Scenario loaded = given;
+        for (const loom::Setting& each : load) loaded.setPaths({{each.path, each.value}});
+        PlanOptions rest = options;
+        rest.serving.erase("rate");
+        return answerForScenario(loaded, rest, host);
+    }
     if (loom::asksForSizing(*request, history->file)) return answerForServing(*request, history->file, host);
     if (loom::asksAboutTraining(history->file)) return answerForTraining(*request, history->file, host);
     const loom::Result<loom::PodStudy> pods =

@@ -114,7 +114,7 @@ Result<Study> sweep(const Scenario& scenario, const SweepOptions& options) {
         const auto results = sweptResults({&*plan, 1}, options.jobs, call, watched);
         if (!results) return results.error();
         const loom::SweepResult& result = results->front();
-        loom::warnOfNodesThatStayDown(*plan, result, call.caller());
+        loom::warnOfNodesInSweep(*plan, result, call.caller());
         const loom::SweepTableOptions shown{.deadline = *terms};
         return studyOfSweeps(loom::sweepSection(*plan, result, shown).data, {{{}, &*plan, &result}}, call, shown);
     });

@@ -185,6 +185,16 @@ bool Drawing::button(Rect& room, const std::string& words, const Target& target)
     return true;
 }
 
+void Drawing::control(const Rect& plate, const std::string& words, std::vector<Edit> edits) {
+    if (hasButtons && !edits.empty()) {
+        box(plate, {Ink::panel}, {Ink::border}, 4, {.control = static_cast<std::uint32_t>(controls_.size())});
+        controls_.push_back(std::move(edits));
+        text(plate, words, {Ink::accent, 0.5});
+    } else {
+        text(plate, words, {Ink::text, 0.5});
+    }
+}
+
 std::string roundedQuantity(double value, Dimension dimension) {
     const std::string text = formatQuantity(value, dimension);
     double number = 0;

@@ -99,12 +99,19 @@ enum class Command : std::uint8_t { none, fail, slowDown, repair, addNode };
 // What a shape stands for.
 struct Target {
     Selection thing = {};
-    Command command = Command::none;       // of a button, which applies it to `thing`
-    NodeId node = {};                      // where a task runs; or without a `thing`, a node of the rack or site
-    std::uint32_t vertex = Record::kNone;  // of a switch
+    Command command = Command::none;        // of a button, which applies it to `thing`
+    NodeId node = {};                       // where a task runs; or without a `thing`, a node of the rack or site
+    std::uint32_t vertex = Record::kNone;   // of a switch
+    std::uint32_t control = Record::kNone;  // its place in Drawing::controls()
     [[nodiscard]] bool empty() const {
-        return thing.empty() && command == Command::none && !node.valid() && vertex == Record::kNone;
+        return thing.empty() && control == Record::kNone && command == Command::none && !node.valid() && vertex == Record::kNone;
     }
+};
+
+// A change of the scenario that a picture offers, as a Setting of core/scenario/variation.h.
+struct Edit {
+    Message what;
+    std::string path, value;
 };
 
 struct Shape {
@@ -167,6 +174,12 @@ public:
     // Takes its place from the right of `room`.
     bool button(Rect& room, const std::string& text, const Target& target);
 
+    // A button that makes the edit, or offers the choice among several.
+    void control(const Rect& plate, const std::string& text, std::vector<Edit> edits);
+    [[nodiscard]] const std::vector<std::vector<Edit>>& controls() const { return controls_; }
+    // Whether whoever shows the picture acts on buttons.
+    bool hasButtons = false;
+
     // Keeps later texts away.
     void occupy(const Rect& rect) { texts_.push_back(rect); }
     // Whether it lies within the bounds, and covers no text.
@@ -177,6 +190,7 @@ private:
     Typeface typeface_;
     std::vector<Shape> shapes_;
     std::vector<Rect> texts_;
+    std::vector<std::vector<Edit>> controls_;
 };
 
 // With three digits.

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include <QEvent>
+#include <QMenu>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -11,6 +12,7 @@
 #include "app/style/theme.h"
 #include "app/text/text.h"
 #include "app/views/canvas/box_painting.h"
+#include "app/views/canvas/fault_menu.h"
 #include "app/views/canvas/paint_helpers.h"
 
 namespace loom {
@@ -51,14 +53,55 @@ bool PictureView::event(QEvent* event) {
     return RunCanvas::event(event);
 }
 
+void PictureView::offerButtons(Function<void(const picture::Edit&)> edit) {
+    edit_ = std::move(edit);
+    drawing_.reset();
+}
+
+void PictureView::addEdits(QMenu& menu, const std::vector<picture::Edit>& edits) const {
+    for (const picture::Edit& edit : edits) menu.addAction(messageText(edit.what), this, [this, edit] { edit_(edit); });
+}
+
+bool PictureView::pressed(const CanvasPointer& pointer) {
+    pressed_ = drawing().targetAt(fromQt(pointer.position));
+    return false;
+}
+
+void PictureView::clicked(const CanvasPointer& pointer) {
+    const picture::Target target = std::exchange(pressed_, {});
+    if (target.command != picture::Command::none) return requestFault(faultTargetOf(*state(), target.thing), target.command);
+    if (target.control >= drawing().controls().size()) return RunCanvas::clicked(pointer);
+    const std::vector<picture::Edit> edits = drawing().controls()[target.control];
+    if (edits.size() == 1) return edit_(edits.front());
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    addEdits(*menu, edits);
+    menu->popup(mapToGlobal(pointer.position.toPoint()));
+}
+
+Qt::CursorShape PictureView::pointedAt(QPointF position) {
+    const Qt::CursorShape shape = RunCanvas::pointedAt(position);
+    const picture::Target target = drawing().targetAt(fromQt(position));
+    return target.command != picture::Command::none || target.control != Record::kNone ? Qt::PointingHandCursor : shape;
+}
+
+// The keyboard reaches the controls through the menu.
+void PictureView::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
+    RunCanvas::fillMenu(menu, position, byMouse);
+    if (drawing().controls().empty()) return;
+    QMenu& changes = *menu.addMenu(messageText(Text("Change", "menu of a picture's controls")));
+    for (const std::vector<picture::Edit>& edits : drawing().controls()) addEdits(changes, edits);
+}
+
 picture::RunPicture* PictureView::subject() const {
     if (const RunPtr& run = state()->run(); !subject_ && run && kind_.suits(*run)) subject_ = kind_.make(run);
     return subject_.get();
 }
 
-picture::Drawing PictureView::draw(const QRect& area, double textSize) const {
+picture::Drawing PictureView::draw(const QRect& area, double textSize, bool hasButtons) const {
     const picture::Typeface typeface = shapes_.useFont(pixelFont(font(), textSize, false), state()->aliases());
     picture::Drawing out(fromQt(area).inset(0.6 * typeface.line, 0.3 * typeface.line), typeface);
+    out.hasButtons = hasButtons;
     if (subject() == nullptr || out.bounds().empty()) return out;
     picture::PictureScale scale;
     for (const PictureView* other : neighbours_)
@@ -73,7 +116,7 @@ const picture::Drawing& PictureView::drawing() const {
     if (drawing_) return *drawing_;
     // On a large screen the text grows, so that a class can read it.
     const double room = std::min(width() / 50.0, height() / 24.0) / fontMetrics().height();
-    return drawing_.emplace(draw(rect(), kPictureTextSize * std::clamp(room, 1.0, 1.6)));
+    return drawing_.emplace(draw(rect(), kPictureTextSize * std::clamp(room, 1.0, 1.6), static_cast<bool>(edit_)));
 }
 
 void PictureView::paintDrawing(QPainter& painter, const QRect& area, const picture::Drawing& drawing) const {
@@ -95,7 +138,7 @@ void PictureView::paintCanvas(QPainter& painter) {
 }
 
 void PictureView::paintVector(QPainter& painter, const QRect& target) {
-    paintDrawing(painter, target, draw(target, kPictureTextSize));
+    paintDrawing(painter, target, draw(target, kPictureTextSize, false));
     drawing_.reset();  // the painter's font is now that of the figure
 }
 

@@ -26,6 +26,9 @@ public:
     // From now on, the scale also covers that of `other`, if that shows the same kind of picture.
     void shareScaleOf(const PictureView& other);
 
+    // From now on the picture has buttons. Those for faults ask the state, and the others call `edit`.
+    void offerButtons(Function<void(const picture::Edit&)> edit);
+
     // What is on screen. It has no shapes while the kind does not suit the run.
     [[nodiscard]] const picture::Drawing& drawing() const;
 
@@ -42,17 +45,25 @@ public:
 protected:
     void paintCanvas(QPainter& painter) override;
     bool event(QEvent* event) override;
+    bool pressed(const CanvasPointer& pointer) override;
+    void clicked(const CanvasPointer& pointer) override;
+    Qt::CursorShape pointedAt(QPointF position) override;
+    void fillMenu(QMenu& menu, QPointF position, bool byMouse) override;
 
 private:
     // Null while the kind does not suit the run.
     [[nodiscard]] picture::RunPicture* subject() const;
-    [[nodiscard]] picture::Drawing draw(const QRect& area, double textSize) const;
+    [[nodiscard]] picture::Drawing draw(const QRect& area, double textSize, bool hasButtons) const;
     [[nodiscard]] const ReportTable& table() const;
     [[nodiscard]] bool standsFor(const Selection& shown, const Selection& thing) const;
     [[nodiscard]] std::vector<QPolygonF> outlinesOf(const Selection& thing) const;
     void paintDrawing(QPainter& painter, const QRect& area, const picture::Drawing& drawing) const;
 
+    void addEdits(QMenu& menu, const std::vector<picture::Edit>& edits) const;
+
     const picture::PictureKind& kind_;
+    Function<void(const picture::Edit&)> edit_;
+    picture::Target pressed_;  // the picture may have moved on by the end of the click
     std::vector<QPointer<const PictureView>> neighbours_;
     mutable DrawingPainter shapes_;
     mutable std::unique_ptr<picture::RunPicture> subject_;

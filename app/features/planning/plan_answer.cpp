@@ -53,12 +53,15 @@ private:
         return std::nullopt;
     }
 
-    // Builds the question again, including the node types that the search has added.
+    // Builds the question again, including the node types and the resources that the search has added.
     std::optional<PlanQuestion> askAgain(const PlanInputs& inputs, const std::vector<Axis>& axes) {
         std::optional<PlanQuestion> question = ask(inputs, axes);
         const PlanPoint& chosen = answer_.question.settings;
         if (const auto added = ranges::find(chosen, kClusterAdd, &Setting::path); question && added != chosen.end())
             question->settings.push_back(*added);
+        if (question) question->enlarged = answer_.question.enlarged;
+        for (const SystemResource& each : answer_.question.enlarged)
+            if (question) question->settings.push_back({each.path, std::to_string(each.size)});
         return question;
     }
 

@@ -49,7 +49,8 @@ std::string goalWithMetricName(const std::string& goal, const PlanBasis& basis) 
 }  // namespace
 
 QString PlanLabels::axisName(const std::string& path, const PlanBasis& basis) {
-    if (path == kClusterNodes) return countsWorkers(basis) ? tr("Workers") : tr("Nodes");
+    if (path == kClusterNodes)
+        return countsInstances(basis) ? tr("Instances") : countsWorkers(basis) ? tr("Workers") : tr("Nodes");
     if (path == kClusterBandwidth) return tr("Links");
     if (path == kClusterMttf) return tr("A node fails every");
     if (path == kPlanScheduler) return tr("Scheduler");

@@ -68,7 +68,7 @@ public:
 
 const AnswersWording* servingAnswersWording(const Scenario& scenario) {
     static const ServingAnswersWording wording;
-    return isOfRequests(scenario) ? &wording : nullptr;
+    return servingPlanIn(scenario) != nullptr ? &wording : nullptr;
 }
 
 }  // namespace loom

@@ -119,7 +119,7 @@ bool fillPaneWithRequests(RunPane& pane, LessonPlayer& player) {
 Message explainChangedService(const Run& run, const Run& baseline) {
     using enum MeasureUnit;
     for (const Run* each : {&run, &baseline})
-        if (!each->scenario->system || each->scenario->system->replicas.empty()) return {};
+        if (!servesModel(*each->scenario)) return {};
     const FigurePair figure{run, baseline};
     const ChangeFactor firstToken = figure("p99Ttft", seconds);
     const ChangeFactor queue = figure("meanQueueTime", seconds, Text("a request waits for %1 instead of %2"));

@@ -68,6 +68,19 @@ Qt::CursorShape RunCanvas::pointedAt(QPointF position) {
     return thing.empty() ? Qt::ArrowCursor : Qt::PointingHandCursor;
 }
 
+void RunCanvas::requestFault(FaultRequest fault, picture::Command command) {
+    using enum picture::Command;
+    // After the end a fault could change nothing, and that is where the cursor stands once the run has played.
+    const Time end = state()->run()->trace->end();
+    if (state()->run()->world == WorldKind::simulated && state()->cursor() >= end && command != repair) {
+        state()->setCursor(Time::fromNanoseconds(end.nanoseconds() / 2));
+        state()->finishTravelling();
+    }
+    fault.at = state()->cursor();
+    if (command != fail) fault.kind = command == repair ? FaultRequest::Kind::repair : FaultRequest::Kind::slowDown;
+    emit state()->faultRequested(fault);
+}
+
 bool RunCanvas::openSelected() {
     const Selection thing = state_->selection();
     if (!thing.empty()) emit opened(thing);

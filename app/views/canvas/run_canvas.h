@@ -1,6 +1,7 @@
 // A canvas that shows the run of a ViewState: selection, hover and faults work alike in all of them.
 #pragma once
 
+#include "app/common/picture/drawing.h"
 #include "app/state/view_state.h"
 #include "app/views/canvas/canvas.h"
 
@@ -40,6 +41,9 @@ protected:
     // What the keyboard breaks.
     [[nodiscard]] virtual FaultRequest selectedFaultTarget() const;
     [[nodiscard]] virtual Time faultTimeAt(QPointF /*position*/) const { return state_->cursor(); }
+
+    // Does what a button of a picture says to the target, at the cursor.
+    void requestFault(FaultRequest fault, picture::Command command);
 
     void clicked(const CanvasPointer& pointer) override { state_->select(at(pointer.position)); }
     void doubleClicked(const CanvasPointer& pointer) override;

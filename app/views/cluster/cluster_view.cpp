@@ -198,16 +198,7 @@ if (target.thing.task().valid()) selectedOn_ = target.node;
 return invalidate();
 }
     if (target.command == addNode) return addNode_ ? addNode_->trigger() : void();
-    // After the end a fault could change nothing, and that is where the cursor stands once the run has played.
-    const Time end = state()->run()->trace->end();
-    if (state()->run()->world == WorldKind::simulated && state()->cursor() >= end && target.command != repair) {
-        state()->setCursor(Time::fromNanoseconds(end.nanoseconds() / 2));
-        state()->finishTravelling();
-    }
-    FaultRequest fault = faultOf(target);
-    if (target.command != fail)
-        fault.kind = target.command == repair ? FaultRequest::Kind::repair : FaultRequest::Kind::slowDown;
-    emit state()->faultRequested(fault);
+    requestFault(faultOf(target), target.command);
 }
 
 Qt::CursorShape ClusterView::pointedAt(QPointF position) {

@@ -69,15 +69,18 @@ Message erlangNote(const ServicePlan& plan) {
     return {};
 }
 
-// A later tier that cannot pass the rate is named first, because it is the limit at any size of the first.
-Message limitClause(const ServicePlan& plan, double rate) {
-    const TierLimit limit = std::ranges::min(limitsOfTiers(plan), {}, [rate](const TierLimit& each) {
-        return std::pair(each.tier == 0 || each.rate > rate * (1 + 1e-9), each.rate > rate * (1 + 1e-9) ? HUGE_VAL : each.rate);
-    });
-    const Message clause("the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive",
-                         {limit.isOfCores, plan.job->tiers[limit.tier].name, formatNumber(limit.rate, 3), formatNumber(rate, 3)});
-    return limit.tier == 0 ? clause
-                           : Message("%1; more instances of '%2' would not help", {clause, plan.job->tiers.front().name});
+// None if all tiers pass the rate. A later tier comes first, because it is the limit at any size of the first.
+std::optional<TierLimit> limitBelow(const ServicePlan& plan, double rate) {
+    std::vector<TierLimit> all = limitsOfTiers(plan);
+    ranges::erase_if(all, [rate](const TierLimit& each) { return each.rate > rate * (1 + 1e-9); });
+    if (all.empty()) return std::nullopt;
+    return std::ranges::min(all, {}, [](const TierLimit& each) { return std::pair(each.tier == 0, each.rate); });
+}
+
+Message limitClause(const ServicePlan& plan, const TierLimit& limit, double rate, bool isOfPeak) {
+    return Message(
+        "the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive%select{| at the peak}5",
+        {limit.isOfCores, plan.job->tiers[limit.tier].name, formatNumber(limit.rate, 3), formatNumber(rate, 3), isOfPeak});
 }
 
 }  // namespace
@@ -106,14 +109,14 @@ TierLimit bottleneckOf(const ServicePlan& plan) {
 }
 
 std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan) {
-    std::vector<ExpectedFigure> all{{{"capacity", bottleneckOf(plan).rate},
-                                     Message("workers or cores of '%1' / the time for which a request holds one",
-                                             {plan.job->tiers[bottleneckOf(plan).tier].name}),
-                                     "Little 1961",
-                                     hasParallelCalls(*plan.job)
-                                         ? Message("The limit is too high, because parallel calls last as long as their slowest.")
-                                         : Message()}};
-    if (const double latency = plan.job->meanRate > 0 && plan.job->meanRate < bottleneckOf(plan).rate && plan.job->backlog == 0
+    const TierLimit limit = bottleneckOf(plan);
+    std::vector<ExpectedFigure> all{
+        {{"capacity", limit.rate},
+         Message("workers or cores of '%1' / the time for which a request holds one", {plan.job->tiers[limit.tier].name}),
+         "Little 1961",
+         hasParallelCalls(*plan.job) ? Message("The limit is too high, because parallel calls last as long as their slowest.")
+                                     : Message()}};
+    if (const double latency = plan.job->meanRate > 0 && plan.job->meanRate < limit.rate && plan.job->backlog == 0
                                    ? meanLatencyByErlang(plan)
                                    : HUGE_VAL;
         std::isfinite(latency))
@@ -122,29 +125,35 @@ std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan) {
     return all;
 }
 
-Message serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
+Messages serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
     const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
-    Messages said{value("requests") == 0 ? Message("No request was completed.")
-                                         : Message("The service answers %1 requests a second, 99 % of them within %2.",
-                                                   {formatNumber(value("throughput"), 3), formatDuration(value("p99Latency"))})};
+    const double peak = hasPeak(*plan.job) ? plan.job->peakRate : plan.job->meanRate;
+    const std::optional<TierLimit> limit = limitBelow(plan, peak);
+    Messages said;
+    if (limit)
+        said.push_back(Message("Bottleneck: %1.", {limitClause(plan, *limit, peak, hasPeak(*plan.job))}));
+    else if (const Message pileUp = pileUpClause(*plan.job, all); !pileUp.empty())
+        said.push_back(Message("The service is overloaded: %1.", {pileUp}));
     if (const double failed = value("failedRequests"); failed > 0)
         said.push_back(
             Message("%1 of %2 requests fail.", {formatNumber(failed, 15), formatNumber(failed + value("requests"), 15)}));
-    if (const double peak = hasPeak(*plan.job) ? plan.job->peakRate : plan.job->meanRate; peak >= bottleneckOf(plan).rate)
-        said.push_back(Message("At the peak, %1.", {limitClause(plan, peak)}));
-    else if (const Message pileUp = pileUpClause(*plan.job, all); !pileUp.empty())
-        said.push_back(Message("It is overloaded: %1.", {pileUp}));
-    return joinSentences(said);
+    said.push_back(value("requests") == 0 ? Message("No request was completed.")
+                                          : Message("The service answers %1 requests a second, 99 % of them within %2.",
+                                                    {formatNumber(value("throughput"), 3), formatDuration(value("p99Latency"))}));
+    if (limit && limit->tier > 0)
+        said.push_back(Message("More instances of '%1' would not help.", {plan.job->tiers.front().name}));
+    return said;
 }
 
+// A limit on the first queue turns an overload into errors.
 Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all) {
-    constexpr double kTolerableErrors = 0.01;
-    const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
-    const double lasting = std::max(plan.job->meanRate, plan.job->changes.empty() ? 0 : plan.job->changes.back().rate);
-    if (lasting * (1 + 1e-9) >= bottleneckOf(plan).rate) return limitClause(plan, lasting);
-    if (value("errorRate") > kTolerableErrors)
-        return Message("%1 % of the requests fail", {formatNumber(100 * value("errorRate"), 3)});
-    return pileUpClause(*plan.job, all);
+    const ServiceJob& job = *plan.job;
+    if (job.tiers.front().queue) return {};
+    const double lasting = std::max(job.meanRate, job.changes.empty() ? 0 : job.changes.back().rate);
+    const std::optional<TierLimit> limit = limitBelow(plan, lasting);
+    if (!limit) return pileUpClause(job, all);
+    const Message clause = limitClause(plan, *limit, lasting, false);
+    return limit->tier == 0 ? clause : Message("%1; more instances of '%2' would not help", {clause, job.tiers.front().name});
 }
 
 }  // namespace loom

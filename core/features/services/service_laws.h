@@ -16,9 +16,9 @@ struct TierLimit {
 std::vector<TierLimit> limitsOfTiers(const ServicePlan& plan);
 TierLimit bottleneckOf(const ServicePlan& plan);
 
-// These are the functions of SystemPlan.
+// These are the functions of SystemPlan. The first sentence of a summary matters most.
 std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan);
-Message serviceSummary(const ServicePlan& plan, std::span<const Figure> all);
+Messages serviceSummary(const ServicePlan& plan, std::span<const Figure> all);
 Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all);
 
 }  // namespace loom

@@ -28,8 +28,10 @@ constexpr RuleText kServiceRuleTexts[] = {
             Text("calls lost in crashes")),
     counted(Text("The caller stops waiting for request %named, whose work goes on."), "timeouts", Text("calls timed out")),
     counted(Text("Request %named is sent again."), "retries", Text("retries")),
+    {Text("A thread sleeps for a step of request %named.")},
+    {Text("A thread computes a step of request %named.")},
 };
-static_assert(std::size(kServiceRuleTexts) == static_cast<std::size_t>(ServiceRule::retried) + 1);
+static_assert(std::size(kServiceRuleTexts) == static_cast<std::size_t>(ServiceRule::computes) + 1);
 
 // In the order of ServiceGauge.
 constexpr GaugeText kServiceGaugeTexts[] = {
@@ -50,6 +52,7 @@ constexpr MeasureDef kServiceFigureTexts[] = {
     {"p50Latency", Text("median latency"), MeasureUnit::seconds, Better::less},
     {"p95Latency", Text("p95 latency"), MeasureUnit::seconds, Better::less},
     {"p99Latency", Text("p99 latency"), MeasureUnit::seconds, Better::less},
+    {"spikeP99Latency", Text("p99 latency in the spike"), MeasureUnit::seconds, Better::less},
     {"maxLatency", Text("longest latency"), MeasureUnit::seconds, Better::less},
     {"meanQueueTime", Text("mean queue time"), MeasureUnit::seconds, Better::less},
 };

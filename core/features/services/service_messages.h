@@ -24,6 +24,8 @@ enum class ServiceRule : std::uint8_t {
     unreachable,
     timedOut,
     retried,
+    sleeps,  // this and `computes` are only in real runs, directly before the timer that a thread carries out
+    computes,
 };
 
 // All but `held` are set for the nodes of the first tier.

@@ -10,6 +10,7 @@
 #include "core/features/services/service_messages.h"
 #include "core/features/services/service_rules.h"
 #include "core/features/services/service_tally.h"
+#include "core/features/services/workload/service_fields.h"
 #include "core/io/archive/run_schema.h"
 #include "core/io/report/report.h"
 #include "core/model/graph/graph_builder.h"
@@ -28,6 +29,7 @@ RegistryEntry serviceEntry() {
             "Instances with workers behind a load balancer, as with nginx and gunicorn",
             "Franks et al., IEEE TSE 2009; Mitzenmacher, IEEE TPDS 2001",
             {choiceParam("balancer", balancerWords(), "how the instance of a request is chosen"),
+             textParam("script", "", "a Lua file whose function choose(instances) takes the place of the balancer"),
              span("timeout", "0", "time after which a client gives up an attempt, whose work goes on; 0 = never"),
              integerParam("retries", "0", 0, 100, "how often a client tries again after a timeout, a refusal or an error")
                  .mayHaveNoEffect("no request may fail"),
@@ -78,6 +80,40 @@ Status placeInstances(ServicePlan& plan, const Platform& platform) {
     return Done{};
 }
 
+Status readBalancerScript(ServicePlan& plan, const SystemInput& input) {
+    if ((plan.script = input.params.text("script")).empty()) return Done{};
+    if (input.params.isGiven("balancer")) return failure("service: give either 'balancer' or 'script'");
+    if (!input.setting.read || !namesJobFile(plan.script))
+        return failure("service: 'script' must be a file such as balancer.lua");
+    Result<std::string> text = input.setting.read(plan.script);
+    if (!text) return text.error();
+    plan.scriptText = std::move(*text);
+    return Done{};
+}
+
+// The balancers, and the usual policies for retries where requests can time out or are retried.
+std::vector<Spec> serviceVariants(const Spec& own) {
+    std::vector<Spec> all;
+    const auto add = [&](std::initializer_list<std::pair<const char*, std::string>> changes) {
+        Spec variant = own;
+        for (const auto& [key, value] : changes)
+            if (value.empty())
+                ranges::erase_if(variant.arguments, [name = key](const auto& argument) { return argument.first == name; });
+            else
+                variant.set(key, value);
+        if (ranges::count(all, variant) == 0) all.push_back(std::move(variant));
+    };
+    const bool isUsual = own.find("balancer") == nullptr && own.find("script") == nullptr;
+    isUsual ? add({{"balancer", balancerWords().front()}}) : add({});
+    for (const std::string& balancer : balancerWords()) add({{"script", ""}, {"balancer", balancer}});
+    if (own.find("timeout") == nullptr && own.find("retries") == nullptr) return all;
+    if (own.find("retries") != nullptr) add({{"retries", ""}, {"backoff", ""}});
+    const std::string retries = own.find("retries") != nullptr && *own.find("retries") != "0" ? *own.find("retries") : "2";
+    if (own.find("retries") == nullptr || own.find("backoff") != nullptr) add({{"retries", retries}, {"backoff", ""}});
+    if (own.find("backoff") == nullptr) add({{"retries", retries}, {"backoff", "1s"}});
+    return all;
+}
+
 Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
     const auto plan = std::make_shared<ServicePlan>();
     const auto job = input.job.get<ServiceJob>();
@@ -89,6 +125,7 @@ Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
     plan->resends = params.boolean("resend");
     plan->detection = params.number("detection");
     plan->startup = params.number("startup");
+    if (const Status read = readBalancerScript(*plan, input); !read) return read.error();
     if (const Status placed = placeInstances(*plan, input.platform); !placed) return placed.error();
     const double seconds = std::max((*job)->span, ((*job)->backlog + (*job)->meanRate * (*job)->span) / bottleneckOf(*plan).rate);
     if (!(seconds <= kMaxJobSeconds)) return failure("service: the requests could take more than thirty years");
@@ -98,14 +135,18 @@ Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
     if (first.instances.value_or(plan->instancesOf(0)) != plan->instancesOf(0))
         plan->warnings.push_back(Message("service: the platform decides the number of instances, which is %1 and not %2",
                                          {plan->instancesOf(0), first.instances.value_or(0)}));
-    if (!params.isGiven("balancer") && plan->instancesOf(0) > 1)
+    if (!params.isGiven("balancer") && plan->script.empty() && plan->instancesOf(0) > 1)
         plan->warnings.push_back(Message("assumed: the balancer is round robin; the system's parameter 'balancer' changes that"));
     if (!(*job)->statesWorkers)
         plan->warnings.push_back(Message("assumed: an instance has %1 workers; 'workers' changes that", {first.workers}));
-    if (ranges::none_of(first.steps, [](const ServiceStep& step) { return step.computes; }) &&
-        ranges::any_of(plan->instances, [](const ServicePlan::Instance& each) { return each.speed != 1; }))
+    plan->ignoresSpeed = ranges::none_of(first.steps, [](const ServiceStep& step) { return step.computes; });
+    if (plan->ignoresSpeed && ranges::any_of(plan->instances, [](const ServicePlan::Instance& each) { return each.speed != 1; }))
         plan->warnings.push_back(
             Message("service: the speed of the nodes has no effect, because no step of '%1' computes", {first.name}));
+    plan->errorGoal = "system.errorRate <= 1 %";
+    plan->shedsWork = plan->policy.timeout > 0 || ranges::any_of((*job)->tiers, [](const ServiceTier& tier) {
+                          return tier.queue || tier.policy.timeout > 0;
+                      });
     plan->requestsPerReplica = first.workers;
     plan->jobs = {"requests"};
     plan->holdsIdleCores = true;
@@ -137,14 +178,33 @@ RequestLatencies ServicePlan::latencies(const SystemTotals& totals, std::string_
 std::vector<ExpectedFigure> ServicePlan::laws() const { return serviceLaws(*this); }
 std::unique_ptr<RuleFold> ServicePlan::rules() const { return serviceRules(*this); }
 std::shared_ptr<RecordSink> ServicePlan::tally() const { return serviceTally(*this); }
-Message ServicePlan::summary(std::span<const Figure> all, double /*makespan*/) const { return serviceSummary(*this, all); }
+Message ServicePlan::summary(std::span<const Figure> all, double /*makespan*/) const {
+    return joinSentences(serviceSummary(*this, all));
+}
 Message ServicePlan::overload(std::span<const Figure> all) const { return serviceOverload(*this, all); }
+
+// A tier of one instance is a pool, and grows by workers.
+std::vector<SystemResource> ServicePlan::resources(const ScenarioFile& file) const {
+    std::vector<SystemResource> all;
+    for (const TierLimit& limit : limitsOfTiers(*this)) {
+        if (limit.tier == 0) continue;
+        const ServiceTier& tier = job->tiers[limit.tier];
+        const bool ofInstances = instancesOf(limit.tier) > 1 || limit.isOfCores;
+        const std::uint32_t size = ofInstances ? instancesOf(limit.tier) : tier.workers;
+        const double needed = std::max(job->peakRate / limit.rate * size, job->users / (ofInstances ? 1.0 * tier.workers : 1));
+        all.push_back({ServicePaths(file).ofTier(limit.tier, ofInstances ? "instances" : "workers"), tier.name, ofInstances, size,
+                       static_cast<std::uint32_t>(std::clamp(std::ceil(needed), 1.0, kMaxInstances / 10.0))});
+    }
+    return all;
+}
 
 std::string ServicePlan::named(std::uint32_t code) const {
     const std::uint32_t instance = code % instanceCount(), tier = instances[instance].tier;
     return std::to_string(code / instanceCount()) + " (" + job->tiers[tier].name +
            (instancesOf(tier) > 1 ? std::to_string(instance - firstOfTier[tier]) : "") + ")";
 }
+
+const ServicePlan* servicePlanIn(const Scenario& scenario) { return dynamic_cast<const ServicePlan*>(scenario.system.get()); }
 
 System serviceSystem() {
     return {.entry = serviceEntry(),
@@ -154,10 +214,12 @@ System serviceSystem() {
             .family = "service",
             .variedParameter = "balancer",
             .variedValues = balancerWords(),
+            .variants = serviceVariants,
             .variesByDefault = true,
             .runsOnlyOwnJobs = true,
             .runsContinuously = true,
             .hasPhases = false,
+            .fileParameter = "script",
             .savedFormat = kWithContention,
             .checkScenario = checkServiceRun};
 }

@@ -22,6 +22,7 @@ public:
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
     [[nodiscard]] Message summary(std::span<const Figure> all, double makespan) const override;
     [[nodiscard]] Message overload(std::span<const Figure> all) const override;
+    [[nodiscard]] std::vector<SystemResource> resources(const ScenarioFile& file) const override;
     [[nodiscard]] std::string named(std::uint32_t code) const override;
 
     // A record has one number for a request and an instance. The numbers of requests repeat after codedRequests().
@@ -34,13 +35,17 @@ public:
     [[nodiscard]] const CallPolicy& policyOf(std::size_t tier) const { return tier == 0 ? policy : job->tiers[tier].policy; }
 
     std::shared_ptr<const ServiceJob> job;
-    CallPolicy policy;  // of the clients
+    CallPolicy policy;               // of the clients
+    std::string script, scriptText;  // the path and the text of the clients' balancer in Lua; empty without one
     bool resends = false;
+    bool isOnThreads = false;                         // each step is a timer of its own, which a real run gives to a thread
     double detection = 0, startup = 0, interval = 0;  // s
     std::vector<Instance> instances;                  // tier after tier; the number of one of the first is that of its task
     std::vector<std::uint32_t> firstOfTier;           // with the number of all instances at its end
 };
 
 System serviceSystem();
+// Null if the scenario is no service.
+const ServicePlan* servicePlanIn(const Scenario& scenario);
 
 }  // namespace loom

@@ -1,11 +1,11 @@
 #include "core/features/services/service_tally.h"
 
 #include <algorithm>
-#include <bit>
 #include <cmath>
 #include <deque>
+#include <numeric>
 
-#include "core/base/statistics.h"
+#include "core/base/latency_histogram.h"
 #include "core/features/services/service_laws.h"
 #include "core/features/services/service_messages.h"
 #include "core/io/report/report.h"
@@ -18,40 +18,6 @@ namespace {
 
 constexpr std::pair<const char*, double> kPercentiles[]{
     {"p50Latency", 0.5}, {"p95Latency", 0.95}, {"p99Latency", 0.99}, {"maxLatency", 1}};
-
-// Latencies in buckets that are at most 0.2 % wide, as in HdrHistogram. A quantile is the greatest value of its bucket.
-class RequestHistogram {
-public:
-    struct Bucket {
-        double count = 0, greatest = 0, queued = 0;  // the last is the sum of its requests' waits for their first worker, in s
-    };
-
-    void add(double latency, double queued) {
-        constexpr unsigned kDroppedBits = 43;  // of the 52 of the mantissa
-        constexpr double kShortest = 1e-6;     // s
-        const std::uint64_t key = std::bit_cast<std::uint64_t>(std::max(latency, kShortest)) >> kDroppedBits;
-        if (buckets_.empty()) first_ = key;
-        for (; key < first_; --first_) buckets_.emplace_front();
-        if (key - first_ >= buckets_.size()) buckets_.resize(key - first_ + 1);
-        for (Bucket* bucket : {&buckets_[key - first_], &all_})
-            *bucket = {bucket->count + 1, std::max(bucket->greatest, latency), bucket->queued + queued};
-        sum_ += latency;
-    }
-    [[nodiscard]] Bucket at(double share) const {
-        if (buckets_.empty()) return {};
-        auto before = static_cast<double>(nearestRankIndex(static_cast<std::size_t>(all_.count), share));
-        return *std::find_if(buckets_.begin(), buckets_.end() - 1,
-                             [&](const Bucket& each) { return (before -= each.count) < 0; });
-    }
-    [[nodiscard]] const Bucket& all() const { return all_; }
-    [[nodiscard]] double mean() const { return all_.count > 0 ? sum_ / all_.count : 0; }
-
-private:
-    std::deque<Bucket> buckets_;
-    std::uint64_t first_ = 0;
-    Bucket all_;
-    double sum_ = 0;
-};
 
 // A count over time, with its integral in s.
 struct Occupancy {
@@ -85,7 +51,7 @@ public:
         if (rule <= failed) return readRequest(rule, record.b);
         const std::uint32_t number = plan_.instances[record.b % plan_.instanceCount()].tier;
         Tier& tier = tiers[number];
-        if (rule == held || rule == queued) tier.waiting.change(1, end);
+        if (rule == held || rule == ServiceRule::queued) tier.waiting.change(1, end);
         if (rule == forwarded || rule == dequeued || rule == lostWaiting) tier.waiting.change(-1, end);
         if (rule == left || rule == lostRunning) tier.working.change(-1, end);
         if (rule != admitted && rule != dequeued) return;
@@ -101,8 +67,10 @@ public:
 
     std::vector<Tier> tiers;
     std::vector<Interval> intervals;
-    RequestHistogram latencies;
-    double end = 0;  // s, of the latest record of a request
+    // Of the answered requests. `queued` weights each by its wait for a worker, and `ofSpike` has those sent at the highest rate.
+    LatencyHistogram latencies, queued, ofSpike;
+    double answeredInSpan = 0;  // while requests were still sent
+    double end = 0;             // s, of the latest record of a request
 
 private:
     struct OpenRequest {
@@ -125,7 +93,10 @@ private:
         own.hasEnded = true;
         ++(rule == ServiceRule::answered ? interval.answered : interval.failed);
         if (rule == ServiceRule::answered) {
-            latencies.add(end - own.arrival, own.admission - own.arrival);
+            latencies.add(end - own.arrival);
+            if (own.admission > own.arrival) queued.add(end - own.arrival, own.admission - own.arrival);
+            if (plan_.job->hasSpike() && plan_.job->rateAt(own.arrival) == plan_.job->peakRate) ofSpike.add(end - own.arrival);
+            answeredInSpan += end <= plan_.job->span ? 1 : 0;
             interval.slowest = std::max(interval.slowest, end - own.arrival);
         }
         for (; !open_.empty() && open_.front().hasEnded; ++oldest_) open_.pop_front();
@@ -138,6 +109,14 @@ private:
 
 const ServiceTally& tallyIn(const SystemTotals& totals) { return static_cast<const ServiceTally&>(*totals.own); }
 double ratioOf(double part, double whole) { return whole > 0 ? part / whole : 0; }
+double latencyAt(const LatencyHistogram& all, double share) { return share < 1 ? all.quantile(share) : all.longest(); }
+
+// The s for which the instances of the first tier have been up, all together.
+double secondsOfInstances(const SystemTotals& totals) {
+    double sum = 0;
+    for (const auto& phases : totals.rankSeconds) sum = std::accumulate(phases.begin(), phases.end(), sum);
+    return sum;
+}
 
 }  // namespace
 
@@ -145,15 +124,18 @@ std::shared_ptr<RecordSink> serviceTally(const ServicePlan& plan) { return std::
 
 std::vector<Figure> serviceFigures(const ServicePlan& plan, const SystemTotals& totals) {
     const ServiceTally& own = tallyIn(totals);
-    const RequestHistogram::Bucket& answered = own.latencies.all();
+    const double answered = own.latencies.total().weight;
+    // A few slow requests at the end must not lower the throughput.
+    const double throughput = std::max(ratioOf(answered, own.end), ratioOf(own.answeredInSpan, plan.job->span));
     std::vector<Figure> all{{"instances", static_cast<double>(plan.instancesOf(0))},
-                            {"requests", answered.count},
-                            {"failedRequests", own.arrivals() - answered.count},
-                            {"errorRate", ratioOf(own.arrivals() - answered.count, own.arrivals())},
-                            {"throughput", ratioOf(answered.count, own.end)},
-                            {"meanLatency", own.latencies.mean()}};
-    for (const auto& [name, share] : kPercentiles) all.push_back({name, own.latencies.at(share).greatest});
-    all.push_back({"meanQueueTime", ratioOf(answered.queued, answered.count)});
+                            {"requests", answered},
+                            {"failedRequests", own.arrivals() - answered},
+                            {"errorRate", ratioOf(own.arrivals() - answered, own.arrivals())},
+                            {"throughput", throughput},
+                            {"meanLatency", own.latencies.total().mean()}};
+    for (const auto& [name, share] : kPercentiles) all.push_back({name, latencyAt(own.latencies, share)});
+    if (plan.job->hasSpike()) all.push_back({"spikeP99Latency", own.ofSpike.quantile(0.99)});
+    all.push_back({"meanQueueTime", ratioOf(own.queued.total().weight, answered)});
     return all;
 }
 
@@ -168,8 +150,9 @@ std::vector<ReportTable> serviceTables(const ServicePlan& plan, const SystemTota
         const ServiceTally::Tier& tier = own.tiers[limit.tier];
         const double count = plan.instancesOf(limit.tier), workers = plan.job->tiers[limit.tier].workers,
                      working = tier.working.until(own.end);
+        const double up = limit.tier == 0 && secondsOfInstances(totals) > 0 ? secondsOfInstances(totals) : count * own.end;
         ofTiers.addNamed(plan.job->tiers[limit.tier].name,
-                         {count, workers, limit.rate, ratioOf(working, count * workers * own.end),
+                         {count, workers, limit.rate, std::min(1.0, ratioOf(working, up * workers)),
                           ratioOf(tier.waiting.until(own.end), tier.calls + tier.waiting.count), ratioOf(working, tier.calls)});
     }
     ReportTable overTime = namedTable({"intervals", Text("Requests a second")}, {"from", Text("from")});
@@ -183,20 +166,21 @@ std::vector<ReportTable> serviceTables(const ServicePlan& plan, const SystemTota
     return {ofTiers, overTime};
 }
 
+// A percentile is split like the requests within half a percentile of it.
 RequestLatencies serviceLatencies(const SystemTotals& totals, std::string_view metric) {
     constexpr int kQuantiles = 200;
-    const RequestHistogram& histogram = tallyIn(totals).latencies;
+    constexpr double kNear = 0.005;
+    const LatencyHistogram& all = tallyIn(totals).latencies;
     const auto* percentile =
         std::ranges::find(kPercentiles, metric, [](const auto& each) { return std::string_view(each.first); });
     const bool isMean = metric == "meanLatency";
-    if ((!isMean && percentile == std::end(kPercentiles)) || histogram.all().count == 0) return {};
-    const RequestHistogram::Bucket bucket = isMean ? histogram.all() : histogram.at(percentile->second);
-    const double queued = bucket.queued / bucket.count;
-    RequestLatencies found{
-        Text("latency"),
-        {},
-        {{Text("queue time"), queued}, {Text("time with a worker"), (isMean ? histogram.mean() : bucket.greatest) - queued}}};
-    for (int i = 1; i <= kQuantiles; ++i) found.values.push_back(histogram.at(1.0 * i / kQuantiles).greatest);
+    if ((!isMean && percentile == std::end(kPercentiles)) || all.total().weight == 0) return {};
+    const double value = isMean ? all.total().mean() : latencyAt(all, percentile->second),
+                 low = isMean ? 0 : latencyAt(all, percentile->second - kNear),
+                 high = latencyAt(all, isMean ? 1 : percentile->second + kNear);
+    const double queued = value * ratioOf(tallyIn(totals).queued.between(low, high).weight, all.between(low, high).seconds);
+    RequestLatencies found{Text("latency"), {}, {{Text("queue time"), queued}, {Text("time with a worker"), value - queued}}};
+    for (int i = 1; i <= kQuantiles; ++i) found.values.push_back(latencyAt(all, 1.0 * i / kQuantiles));
     return found;
 }
 

@@ -19,26 +19,6 @@ void accumulateInPlace(std::vector<double>& values) { std::partial_sum(values.be
 
 }  // namespace
 
-void LatencyHistogram::add(double latency, double weight) {
-    constexpr int kBinsPerOctave = 128;
-    int octave = 0;
-    const double fraction = std::frexp(latency, &octave);
-    for (Sum* sum : {&total_, &bins_[octave * kBinsPerOctave + static_cast<int>(fraction * 2 * kBinsPerOctave)]}) {
-        sum->weight += weight;
-        sum->seconds += weight * latency;
-    }
-    longest_ = std::max(longest_, latency);
-}
-
-double LatencyHistogram::quantile(double share) const {
-    double above = 0;
-    for (auto bin = bins_.rbegin(); bin != bins_.rend(); ++bin) {
-        above += bin->second.weight;
-        if (above > (1 - share) * total_.weight) return std::min(bin->second.mean(), longest_);
-    }
-    return 0;
-}
-
 double subtaskResponseTime(const StreamJob& job, std::size_t op, const FluidOperator& fluid, const FluidQueue& queue) {
     if (queue.capacity == 0) return 0;
     const double cores = fluid.servers * queue.coreShare;

@@ -1,28 +1,10 @@
 // End-to-end latency, measured on a stratified sample of events that are followed through the queues of the fluid.
 #pragma once
 
+#include "core/base/latency_histogram.h"
 #include "core/features/streams/backpressure.h"
 
 namespace loom {
-
-// Weighted latencies in s. Bins are at most 0.8 % wide, and each answers with the mean of what it holds.
-class LatencyHistogram {
-public:
-    struct Sum {
-        double weight = 0, seconds = 0;
-        [[nodiscard]] double mean() const { return weight > 0 ? seconds / weight : 0; }
-    };
-
-    void add(double latency, double weight);
-    [[nodiscard]] const Sum& total() const { return total_; }
-    [[nodiscard]] double quantile(double share) const;
-    [[nodiscard]] double longest() const { return longest_; }
-
-private:
-    std::map<int, Sum> bins_;
-    Sum total_;
-    double longest_ = 0;
-};
 
 // The mean time in s that an event spends at a subtask, apart from waiting behind the fluid: its service time, or with
 // exponential times the response time of an M/M/1 queue, which the buffer bounds.

@@ -96,6 +96,16 @@ Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntr
                    {formatNumber(most.value), most.name, formatNumber(fewest.value), fewest.name});
 }
 
+Message unequalErrorsSentence(const RankMetric& metric, std::span<const RankedEntrant> errors) {
+    constexpr double kNegligible = 0.01;
+    if (errors.empty() || metric.unit != MeasureUnit::seconds) return {};
+    const RankedEntrant fewest = std::ranges::min(errors, {}, &RankedEntrant::value);
+    if (errors.front().value <= fewest.value + kNegligible) return {};
+    return Message(
+        "%1 fails the fewest requests: %2 %, against %3 % under %4. Latencies count only the answered ones.",
+        {fewest.name, formatNumber(100 * fewest.value, 3), formatNumber(100 * errors.front().value, 3), errors.front().name});
+}
+
 Message optimalityClause(const RankMetric& metric, double value, const LeastMakespan& least) {
     if (!metric.isMakespan() || !least.isReachedBy(value)) return {};
     return Message(", and no scheduler can be faster%select{| without preemption}1", {least.isOfSearch});

@@ -61,6 +61,9 @@ struct RankedEntrant {
 };
 // The values are the numbers of tasks that did not run to their end. Empty if those do not distort the ranking.
 Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntrant> unfinished);
+inline constexpr const char* kErrorRateMetric = "system.errorRate";
+// The values are the error rates, with that of the leader first. Empty unless failing more may be why it leads.
+Message unequalErrorsSentence(const RankMetric& metric, std::span<const RankedEntrant> errors);
 // The clause that calls a value optimal, with its comma. Empty unless it is a makespan that reaches the bound.
 Message optimalityClause(const RankMetric& metric, double value, const LeastMakespan& least);
 // The headline of a comparison.

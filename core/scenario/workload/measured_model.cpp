@@ -51,7 +51,8 @@ Message modelSentence(const ScenarioFile& file, double speed) {
     const auto* workload = std::get_if<Spec>(&file.workload);
     const bool isOfImages = workload != nullptr && workload->name == "image-recognition";
     const std::string* work = isOfImages ? workload->find("work") : nullptr;
-    if (!measured.model.empty() && work != nullptr && *work == measured.work) {
+    const std::string* stated = workload != nullptr && !isOfImages ? workload->find("time") : work;
+    if (!measured.model.empty() && stated != nullptr && *stated == measured.work) {
         // The range comes from tests/bench/inference.py, which predicts a run on two threads from a run on one.
         Message where(
             "The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. "

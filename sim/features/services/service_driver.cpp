@@ -47,6 +47,7 @@ public:
         isWarm_ = false;
         const std::size_t before = network_.endedRequests();
         network_.advance();
+        if (!network_.scriptError().empty()) return runtime_.fail(network_.scriptError());
         if (network_.endedRequests() > before) {
             startsInVain_ = 0;
             runtime_.noteProgress();

@@ -53,7 +53,8 @@ std::optional<ServiceLoad::Sending> ServiceLoad::nextOf(std::uint32_t user, Time
 double ServiceLoad::secondsOf(const ServiceStep& step, std::uint64_t row, std::uint64_t branch) const {
     constexpr std::uint64_t kMaxSteps = 16'384;
     if (!step.samples.empty()) return step.samples[row];
-    return step.mean * step.shape.draw(streamOfRequest(seed_, row, 1 + step.number + branch * kMaxSteps));
+    return std::min(step.longest,
+                    step.scale * step.shape.draw(streamOfRequest(seed_, row, 1 + step.number + branch * kMaxSteps)));
 }
 
 }  // namespace loom

@@ -21,6 +21,11 @@ ServiceNetwork::ServiceNetwork(SystemRuntime& runtime)
         if (each.tier > 0) tiers_[each.tier].open.push_back(instances_.size());
         instances_.push_back({{ProcessorSharing(HUGE_VAL), ProcessorSharing(each.cores)}});
     }
+    if (!plan_.script.empty()) {
+        Result<std::unique_ptr<ScriptBalancer>> opened = ScriptBalancer::open(plan_, runtime.scenario().file.seed);
+        if (opened) script_ = std::move(*opened);
+        if (!opened) scriptError_ = opened.error().message();
+    }
     expect(load_.nextArrival());
     for (std::uint32_t user = 0; user < load_.users(); ++user) expect(load_.nextOf(user, Time::zero()));
 }
@@ -133,9 +138,19 @@ std::optional<std::size_t> ServiceNetwork::chooseInstance(std::uint32_t number) 
         servers = candidates_;
     }
     if (servers.empty()) return std::nullopt;
+    if (number == 0 && script_) return askScript(servers);
     if (policy == BalancerPolicy::leastConnections) return tier.balancer.leastLoaded(servers, loadOf);
     if (policy == BalancerPolicy::twoChoices) return tier.balancer.betterOfTwo(servers, loadOf);
     return policy == BalancerPolicy::random ? tier.balancer.atRandom(servers) : tier.balancer.inTurn(servers);
+}
+
+std::size_t ServiceNetwork::askScript(Balancer::Servers servers) {
+    if (!scriptError_.empty()) return servers.front();
+    std::vector<ScriptBalancer::Candidate> candidates;
+    for (const std::size_t each : servers) candidates.push_back({each, instances_[each].running, instances_[each].queue.size()});
+    const Result<std::size_t> chosen = script_->choose(std::move(candidates));
+    if (!chosen) scriptError_ = chosen.error().message();
+    return chosen ? *chosen : servers.front();
 }
 
 void ServiceNetwork::deliver(std::uint32_t slot, std::size_t number) {
@@ -179,6 +194,7 @@ void ServiceNetwork::takeStep(std::uint32_t slot) {
     if (step.callees.empty()) {
         const double seconds =
             load_.secondsOf(step, call.row, call.branch) / (step.computes ? plan_.instances[call.instance].speed : 1);
+        if (plan_.isOnThreads) return workOnThread(slot, seconds, step.computes);
         instances_[call.instance].work[step.computes ? 1 : 0].add(slot, seconds, runtime_.now());
         return postWork(call.instance, step.computes);
     }
@@ -187,6 +203,17 @@ void ServiceNetwork::takeStep(std::uint32_t slot) {
     for (std::uint64_t branch = (call.branch * kBranches + step.number) * kBranches; const std::uint32_t callee : step.callees)
         post(runtime_.now(), Event::Kind::attempt,
              open({call.row, ++branch, call.request, call.user, callee, {slot, call.life}}));
+}
+
+// A thread cannot change its pace, so the speed at the beginning of the step counts. A pause holds its result back.
+void ServiceNetwork::workOnThread(std::uint32_t slot, double seconds, bool computes) {
+    const Call& call = calls_[slot];
+    note(computes ? ServiceRule::computes : ServiceRule::sleeps, call, call.instance);
+    runtime_.after(Time::fromSeconds(seconds / instances_[call.instance].speed), [this, slot, life = call.life] {
+        if (calls_[slot].life != life) return;
+        instances_[calls_[slot].instance].work[0].add(slot, 0, runtime_.now());
+        postWork(calls_[slot].instance, false);
+    });
 }
 
 void ServiceNetwork::postWork(std::size_t number, bool computes) {
@@ -250,6 +277,7 @@ void ServiceNetwork::setOpen(std::size_t instance, bool isOpen) {
 }
 
 void ServiceNetwork::setSpeed(std::size_t instance, double speed) {
+    if (speed > 0) instances_[instance].speed = speed;
     for (const bool computes : {false, true}) {
         instances_[instance].work[computes ? 1 : 0].setSpeed(speed, runtime_.now());
         postWork(instance, computes);

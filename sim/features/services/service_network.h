@@ -9,6 +9,7 @@
 #include "core/features/services/service_messages.h"
 #include "core/features/services/service_plan.h"
 #include "sim/features/services/processor_sharing.h"
+#include "sim/features/services/script_balancer.h"
 #include "sim/features/services/service_load.h"
 #include "sim/features/systems/balancer.h"
 #include "sim/logic/coordinator/recovery/retry_gate.h"
@@ -34,6 +35,9 @@ public:
     [[nodiscard]] std::size_t openRequests() const { return sent_ - ended_; }
     [[nodiscard]] std::size_t endedRequests() const { return ended_; }
     [[nodiscard]] bool isDone() const { return openRequests() == 0 && senders_ == 0; }
+
+    // Empty unless the script of the balancer has failed, which must end the run.
+    [[nodiscard]] const Message& scriptError() const { return scriptError_; }
 
     // The rest is about the instances of the first tier.
     // Whether the balancer sends requests there. Opening also ends a crash.
@@ -73,6 +77,7 @@ private:
         std::deque<std::uint32_t> queue{};
         std::size_t running = 0;
         bool hasCrashed = false;
+        double speed = 1;
     };
     struct Tier {
         Balancer balancer;
@@ -100,10 +105,12 @@ private:
     void attempt(CallRef call);
     void route(std::uint32_t slot);
     [[nodiscard]] std::optional<std::size_t> chooseInstance(std::uint32_t number);
+    [[nodiscard]] std::size_t askScript(Balancer::Servers servers);
     void deliver(std::uint32_t slot, std::size_t number);
     void forwardHeld(std::uint32_t number);
     void admit(std::uint32_t slot, ServiceRule rule);
     void takeStep(std::uint32_t slot);
+    void workOnThread(std::uint32_t slot, double seconds, bool computes);
     void postWork(std::size_t number, bool computes);
     void leave(std::uint32_t slot);
     void end(std::uint32_t slot, bool hasSucceeded);
@@ -122,6 +129,8 @@ private:
     std::uint32_t sent_ = 0, ended_ = 0;
     std::size_t senders_ = 0;  // requests that are posted and have not arrived
     std::vector<std::size_t> candidates_;
+    std::unique_ptr<ScriptBalancer> script_;  // null without one
+    Message scriptError_;
 };
 
 }  // namespace loom

@@ -1,12 +1,54 @@
+#include "core/base/units.h"
+#include "core/scenario/cluster/measured_cluster.h"
+#include "core/scenario/variation.h"
+#include "core/scenario/workload/measured_model.h"
+#include "core/workloads/registry.h"
 #include "sim/extension/sim_feature.h"
+#include "sim/features/services/script_balancer.h"
 #include "sim/features/services/service_driver.h"
 #include "sim/features/systems/system_part.h"
 
 namespace loom {
 
+namespace {
+
+// A request of an image job is one image, and each core of a node is a worker.
+std::vector<Setting> settingsOfServiceRate(const ScenarioFile& file, const std::string& rate) {
+    if (file.system && file.system->name == "service") return {{"workload.rate", rate}};
+    const Spec* job = std::get_if<Spec>(&file.workload);
+    if (job == nullptr || job->name != "image-recognition") return {};
+    const Result<const RegistryEntry*> entry = findEntry(workloadRegistry(), job->name, Message("workload"));
+    const Result<Params> params = entry ? checkParams(*job, **entry) : entry.error();
+    const ScenarioVariation variation(file);
+    const Result<MeasuredCluster>& cluster = variation.cluster(nullptr);
+    if (!params || !cluster) return {};
+    const std::string time = formatQuantity((params->number("work") + params->number("load-work")) / 1e9, Dimension::time);
+    const Spec service{"service",
+                       {{"rate", rate},
+                        {"time", time},
+                        {"spread", "0"},
+                        {"computes", "true"},
+                        {"workers", std::to_string(cluster->measures.cores)}}};
+    std::vector<Setting> settings{{"workload", service.text()}};
+    if (const std::string* work = job->find("work"); work != nullptr && *work == file.of<MeasuredModel>().work)
+        settings.push_back({"measured.work", time});
+    return settings;
+}
+
+Status checkBalancerScript(const Scenario& scenario) {
+    const ServicePlan* plan = servicePlanIn(scenario);
+    if (plan == nullptr || plan->script.empty()) return Done{};
+    const auto opened = ScriptBalancer::open(*plan, scenario.file.seed);
+    return opened ? Status(Done{}) : opened.error();
+}
+
+}  // namespace
+
 SimFeature servicesSimFeature() {
     SimFeature feature;
     feature.parts = {systemPart("service", makeServiceDriver)};
+    feature.checkRun = checkBalancerScript;
+    feature.settingsOfRate = settingsOfServiceRate;
     return feature;
 }
 

@@ -99,6 +99,7 @@ int runPlanCommand(PlanCommandOptions& options) {
     const HeldWarnings held;
     const ScenarioInput opened = openInput(options.input.name);
     if (const Result<ScenarioFile>& file = opened.file; file && options.shards.empty()) {
+        takeRateOfRequest(options, *file);
         const std::span<const CommandPlanner> planners = commandPlanners();
         // The last feature is asked first, because it may take over the work of one that it builds on.
         for (auto planner = planners.rbegin(); planner != planners.rend(); ++planner) {

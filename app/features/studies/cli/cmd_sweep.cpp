@@ -57,7 +57,7 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     if (asksForCurves(options))
         if (const Status written = curves ? writeCurveFiles(options, *curves) : curves.error().in(options.input); !written)
             status = std::max(status, reportError(written.error(), kRunFailed));
-    warnOfNodesThatStayDown(plan, *result, kCommandLine);
+    warnOfNodesInSweep(plan, *result, kCommandLine);
     return status;
 }
 

@@ -1,6 +1,7 @@
 #include "app/features/studies/compare/compared_systems.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "app/text/scheduler_text.h"
 #include "core/base/ranges.h"
@@ -60,7 +61,9 @@ std::vector<Spec> comparedSystems(const ScenarioFile& file) {
     for (const System* system : systems) {
         Spec spec = file.system && file.system->name == system->entry.name ? *file.system : Spec{system->entry.name, {}};
         if (own != nullptr) spec = withSharedArguments(std::move(spec), file);
-        if (system->variedParameter != nullptr && systems.size() <= kFewSystems) {
+        if (system->variants != nullptr) {
+            for (const Spec& variant : system->variants(spec) | std::views::drop(1)) choices.push_back(choiceOfSystem(variant));
+        } else if (system->variedParameter != nullptr && systems.size() <= kFewSystems) {
             addSystemVariants(spec, system->variedParameter, system->variedValues, choices);
             choices.resize(std::min(choices.size(), kMaxVariants));
         } else if (choiceOfSystem(spec) != choices.front()) {

@@ -129,6 +129,12 @@ Headline comparisonHeadline(const Comparison& comparison, int better, int worse)
     const QString verdict = messageText(comparisonVerdict(comparison.metric(), entrant(better), entrant(worse), bound));
     const QString tradeOff = bestByAccuracyAndCost(comparison, ranked);
     const QString caveat = messageText(unequalFailuresSentence(filesOfSides(comparison)));
+    std::vector<RankedEntrant> errors;
+    for (const CompareSide* side : ranked)
+        if (const std::optional<double> rate = systemFigureOf(*side->run, "errorRate"))
+            errors.push_back({comparison.nameOf(*side).toStdString(), *rate});
+    if (const Message unequal = unequalErrorsSentence(comparison.metric(), errors); !unequal.empty())
+        return {joinedSentences({caveat, messageText(unequal)}), joinedSentences({verdict, detail})};
     return tradeOff.isEmpty() ? Headline{joinedSentences({caveat, verdict}), detail}
                               : Headline{joinedSentences({caveat, tradeOff}), joinedSentences({verdict, detail})};
 }

@@ -4,12 +4,14 @@
 #include <vector>
 
 #include "app/cli/common/output.h"
+#include "app/cli/runs/steps_report.h"
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/features/formats/system_series.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/results/trace/metrics/stage_waits.h"
+#include "core/systems/system_figures.h"
 #include "core/systems/system_reasons.h"
 #include "core/systems/system_text.h"
 
@@ -112,6 +114,32 @@ Report explainUnderSystem(const Run& run, TaskId task) {
                                         {"attempts", attempts.data()},
                                         {"decisions", decisions.data()}});
     return {section};
+}
+
+RealRunReport reportOfRequestAnswers(const SameJob& job, std::initializer_list<const char*> metrics, ReportSection section) {
+    const Run& real = *job.real.run;
+    const SystemPlan& plan = *real.scenario->system;
+    const std::vector<ExpectedFigure> laws = plan.laws();
+    ReportTable table(
+        {{"", Text("metric")}, {"formula", Text("formula")}, {"simulation", Text("simulation")}, {"real", Text("real run")}});
+    for (const char* name : metrics) {
+        const auto cell = [&](std::optional<double> value) {
+            return value ? ReportCell(*value, systemFigureText(plan, {name, *value})) : ReportCell();
+        };
+        const ExpectedFigure* law = findExpected(laws, name);
+        table.add({systemFigureTitle(*plan.system, name), law != nullptr ? cell(law->figure.value) : ReportCell(),
+                   cell(figureValue(job.simulated->systemFigures, name)), cell(figureValue(real.systemFigures, name))});
+        section.data["threeAnswers"][name] = table.data(table.size() - 1);
+    }
+    section.table(std::move(table));
+    if (!job.real.results.answers.empty()) section.paragraph(Message("Result of the real run: %1.", {job.real.results.summary}));
+    for (const ExpectedFigure& law : laws) section.line(law.note);
+    section.lines(job.notes);
+    section.data.merge(ReportValue::object({{"summary", job.real.results.summary}, {"notes", job.notes}}));
+    ReportValue data = section.data;
+    data.merge(answerStepsSection(job.answers, {}).data);
+    data["real"] = job.real.measuredMakespan;
+    return RealRunReport{{section}, data};
 }
 
 }  // namespace loom::cli

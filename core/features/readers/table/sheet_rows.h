@@ -21,6 +21,10 @@ public:
     bool next();
     // The trimmed cells of the row, without trailing empty ones.
     [[nodiscard]] const std::vector<std::string>& cells() const { return cells_; }
+    // Empty where the row has no such cell.
+    [[nodiscard]] std::string_view cell(std::size_t column) const {
+        return column < cells_.size() ? cells_[column] : std::string_view();
+    }
     // The number of cells with the trailing empty ones.
     [[nodiscard]] std::size_t writtenCells() const { return written_; }
     // Appends the `count` cells behind that at `index` to it, with their separators.

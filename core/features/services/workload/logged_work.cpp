@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <functional>
+#include <numeric>
 #include <queue>
 #include <span>
 
+#include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 
@@ -19,7 +21,7 @@ std::vector<double> workBehindQueues(const RequestLog& log, std::size_t workers)
     std::vector<std::priority_queue<double, std::vector<double>, std::greater<>>> ends(std::max(1U, log.instances));
     std::vector<double> work;
     std::size_t refuted = 0;
-    for (const auto& [arrival, seconds, instance] : log.requests) {
+    for (const auto& [arrival, seconds, instance, hasFailed] : log.requests) {
         double start = arrival;
         if (ends[instance].size() == workers) {
             start = std::max(start, ends[instance].top());
@@ -51,6 +53,9 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     ServiceTier& tier = job.tiers.front();
     const std::size_t instancesOfQueue = log.instances > 0 ? 1 : tier.instances.value_or(0);
     if (!tier.instances && log.instances > 0) tier.instances = log.instances;
+    if (const auto failed = ranges::count(log.requests, true, &LoggedRequest::hasFailed); failed > 0)
+        warnings.push_back(
+            Message("%1 of its %2 requests failed; the simulation answers them like the others", {failed, log.requests.size()}));
     if (!log.hasTimes) return;
     if (step.time || step.p50) return addOnce(warnings, Message("the stated time replaces the times of the file"));
     if (job.statesWorkers && log.hasExactArrivals && instancesOfQueue > 0) {
@@ -61,9 +66,16 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
         if (!step.samples.empty()) return;
         warnings.push_back(Message("more requests ran at once than %1 workers allow", {instancesOfQueue * tier.workers}));
     }
+    std::vector<double> times(log.requests.size());
+    std::ranges::transform(log.requests, times.begin(), &LoggedRequest::seconds);
+    constexpr double kIdleLoad = 0.1;  // requests under way on average, below which hardly any can have waited
+    if (std::accumulate(times.begin(), times.end(), 0.0) < kIdleLoad * job.rows.arrivals.back())
+        return step.setSamples(std::move(times));
+    // A request that fails at once says nothing of the work.
+    if (!ranges::all_of(log.requests, [](const LoggedRequest& each) { return each.hasFailed; }))
+        ranges::erase_if(log.requests, [](const LoggedRequest& each) { return each.hasFailed; });
     const std::span<const LoggedRequest> quiet = quietestPeriod(log.requests);
     RandomStream draws(0, Purpose::workload, 0);  // a log is the same under every seed
-    std::vector<double> times(log.requests.size());
     for (std::size_t i = 0; i < times.size(); ++i)
         times[i] = quiet[quiet.size() == times.size() ? i : draws.below(quiet.size())].seconds;
     step.setSamples(std::move(times));

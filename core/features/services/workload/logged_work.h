@@ -11,6 +11,7 @@ namespace loom {
 struct LoggedRequest {
     double arrival = 0, seconds = 0;  // s; the latter until its end
     std::uint32_t instance = 0;
+    bool hasFailed = false;
 };
 
 struct RequestLog {

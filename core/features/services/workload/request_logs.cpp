@@ -6,6 +6,7 @@
 
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/readers/table/log_table.h"
 #include "core/features/services/workload/logged_work.h"
 #include "core/io/text/json_value.h"
@@ -73,7 +74,10 @@ private:
         log_.hasExactArrivals = log_.hasExactArrivals && end;
         if (!end) end = *second + spread_.uniform();
         const std::size_t instance = upstream.empty() ? 0 : upstreams_.emplace(upstream, upstreams_.size()).first->second;
-        log_.requests.push_back({*end - seconds.value_or(0), seconds.value_or(0), static_cast<std::uint32_t>(instance)});
+        // $status follows the request. nginx logs 499 when the client has given up.
+        const std::string_view status = line.substr(std::min(line.find("\" ", at + 29), line.size() - 2) + 2, 3);
+        log_.requests.push_back({*end - seconds.value_or(0), seconds.value_or(0), static_cast<std::uint32_t>(instance),
+                                 status.starts_with('5') || status == "499"});
         return true;
     }
 
@@ -100,34 +104,25 @@ bool isJmeterHeading(const std::vector<std::string>& titles) {
     return placeOfTitle(titles, {"timeStamp"}) != kAbsent && placeOfTitle(titles, {"elapsed"}) != kAbsent;
 }
 
-std::string_view cellAt(const SheetRows& rows, std::size_t column) {
-    return column < rows.cells().size() ? std::string_view(rows.cells()[column]) : std::string_view();
-}
-
 // With the shipped jmeter.properties, timeStamp is the start of a sample. A transaction controller repeats its samples' time.
-Result<RequestLog> readJmeterResults(SheetRows rows, Messages& warnings) {
+Result<RequestLog> readJmeterResults(SheetRows rows) {
     const std::vector<std::string> titles = rows.cells();
     const std::size_t start = placeOfTitle(titles, {"timeStamp"}), elapsed = placeOfTitle(titles, {"elapsed"}),
                       message = placeOfTitle(titles, {"responseMessage"}), success = placeOfTitle(titles, {"success"});
     RequestLog log;
     LogClock clock;
-    std::size_t failed = 0;
     while (rows.next()) {
-        if (rows.cells() == titles || cellAt(rows, message).starts_with("Number of samples in transaction")) continue;
-        const std::optional<double> millis = finiteNumber(cellAt(rows, elapsed)), count = finiteNumber(cellAt(rows, start));
+        if (rows.cells() == titles || rows.cell(message).starts_with("Number of samples in transaction")) continue;
+        const std::optional<double> millis = finiteNumber(rows.cell(elapsed)), count = finiteNumber(rows.cell(start));
         const double unit = count > 1e17 ? 1e-9 : 1e-3;        // s; some builds write both columns in nanoseconds
         const bool isInSeconds = count > 1e9 && count < 1e10;  // as milliseconds, it would be a date in 1970
-        const Result<double> arrival = count ? clock.count(*count, isInSeconds ? 1 : unit) : clock.date(cellAt(rows, start));
+        const Result<double> arrival = count ? clock.count(*count, isInSeconds ? 1 : unit) : clock.date(rows.cell(start));
         if (!arrival || !millis || *millis < 0)
             return failureAt(std::to_string(rows.line()),
                              "'timeStamp' must be a date or milliseconds, and 'elapsed' milliseconds");
-        failed += cellAt(rows, success) == "false" ? 1 : 0;
-        log.requests.push_back({*arrival, *millis * unit});
+        log.requests.push_back({*arrival, *millis * unit, 0, rows.cell(success) == "false"});
     }
     if (log.requests.empty()) return failure("has no requests");
-    if (failed > 0)
-        warnings.push_back(
-            Message("%1 %plural{request has failed, and counts|requests have failed, and count}1 as any other", {failed}));
     return log;
 }
 
@@ -135,6 +130,7 @@ Result<RequestLog> readJmeterResults(SheetRows rows, Messages& warnings) {
 
 struct LoadSummary {
     double rate = 0, median = 0, tail = 0, shareOfTail = 0.99;  // requests/s; s; s
+    double longest = 0, failed = 0;                             // s, 0 if it is not stated; the share of the requests
     bool isOfQuietest = false;
 };
 
@@ -147,21 +143,24 @@ bool isLocustHeading(const std::vector<std::string>& titles) {
 Result<LoadSummary> readLocustStatistics(SheetRows rows) {
     const std::vector<std::string> titles = rows.cells();
     SheetNumbers numbers(rows.separator());
-    for (SheetRows survey = rows; survey.next();) numbers.learn(cellAt(survey, placeOfTitle(titles, {"Requests/s"})));
+    for (SheetRows survey = rows; survey.next();) numbers.learn(survey.cell(placeOfTitle(titles, {"Requests/s"})));
     const auto number = [&](const char* title) {
-        const Result<double> value = numbers.read(cellAt(rows, placeOfTitle(titles, {title})), "", Dimension::number);
+        const Result<double> value = numbers.read(rows.cell(placeOfTitle(titles, {title})), "", Dimension::number);
         return value ? *value : 0;
     };
     std::vector<LoadSummary> all;
     while (rows.next())
-        if (cellAt(rows, placeOfTitle(titles, {"Name"})) == "Aggregated" && number("Requests/s") > 0 && number("50%") > 0 &&
+        if (rows.cell(placeOfTitle(titles, {"Name"})) == "Aggregated" && number("Requests/s") > 0 && number("50%") > 0 &&
             number("99%") > 0)
-            all.push_back({number("Requests/s"), number("50%") / 1000, number("99%") / 1000});
-    if (all.empty()) return failure("has no row 'Aggregated' with requests");
+            all.push_back({number("Requests/s"), number("50%") / 1000, number("99%") / 1000, 0.99, number("100%") / 1000,
+                           number("Failures/s") / number("Requests/s")});
+    if (all.empty()) return failure("has no row 'Aggregated' with requests; the test may have made none");
     std::ranges::sort(all, {}, [](const LoadSummary& each) { return std::tuple(each.rate, each.median, each.tail); });
     // The very quietest second has too few requests for a percentile.
     const LoadSummary& quiet = all[all.size() / 10];
-    return LoadSummary{all.back().rate, quiet.median, quiet.tail, 0.99, all.size() > 1};
+    return LoadSummary{
+        all.back().rate,   quiet.median,  quiet.tail, 0.99, std::ranges::max(all, {}, &LoadSummary::longest).longest,
+        all.back().failed, all.size() > 1};
 }
 
 bool isK6Summary(std::string_view text) {
@@ -180,6 +179,8 @@ Result<LoadSummary> readK6Summary(std::string_view text) {
         return (values["values"] ? values["values"] : values)[name].number().value_or(0);
     };
     LoadSummary found{number("http_reqs", "rate"), number("http_req_duration", "med") / 1000};
+    found.longest = number("http_req_duration", "max") / 1000;
+    found.failed = std::max(number("http_req_failed", "rate"), number("http_req_failed", "value"));
     for (const int percent : {90, 95, 99})
         if (const double millis = number("http_req_duration", "p(" + std::to_string(percent) + ")"); millis > 0)
             std::tie(found.tail, found.shareOfTail) = std::pair(millis / 1000, percent / 100.0);
@@ -191,17 +192,22 @@ Result<LoadSummary> readK6Summary(std::string_view text) {
 Status takeSummary(const Result<LoadSummary>& summary, ServiceJob& job, ServiceStep& step, Messages& warnings) {
     if (!summary) return summary.error();
     if (!job.rate && job.users == 0) job.rate = summary->rate;
+    if (summary->failed > 0)
+        warnings.push_back(Message("%1 % of the test's requests failed; the simulation answers them like the others",
+                                   {formatNumber(100 * std::min(1.0, summary->failed), 3)}));
     if (step.time || step.p50) {
         warnings.push_back(Message("the stated time replaces the times of the file"));
         return Done{};
     }
     step.p50 = summary->median;
-    step.p99 = portable(summary->median * std::pow(std::max(1.0, summary->tail / summary->median),
-                                                   inverseNormal(0.99) / inverseNormal(summary->shareOfTail)));
-    warnings.push_back(
-        Message("the work is taken to be lognormal, with the percentiles of %select{the whole test|its quietest period}1; they "
-                "include queueing, so latencies may come out too long",
-                {summary->isOfQuietest}));
+    const double power = inverseNormal(0.99) / inverseNormal(summary->shareOfTail);
+    step.p99 = std::max(summary->median, portable(summary->median * std::pow(summary->tail / summary->median, power)));
+    if (summary->longest >= summary->tail) step.longest = summary->longest;
+    warnings.push_back(Message(
+        "the test had %select{|up to }1%2 requests a second, and%select{| in a quiet period}1 a median of %3 and a p%4 of "
+        "%5; the work is drawn lognormal with these times, which include queueing, so latencies may come out too long",
+        {summary->isOfQuietest, formatNumber(summary->rate, 3), formatDuration(summary->median),
+         formatNumber(100 * summary->shareOfTail), formatDuration(summary->tail)}));
     return step.settleTime();
 }
 
@@ -229,7 +235,7 @@ Status readRequestLog(std::string_view text, ServiceJob& job, Messages& warnings
         return takeSummary(readLocustStatistics(*heading), job, step, warnings);
     const std::optional<SheetRows> heading = findHeadingRow(text, isJmeterHeading);
     if (!heading && !isAccessLog(text)) return takeSummary(readK6Summary(text), job, step, warnings);
-    Result<RequestLog> log = heading ? readJmeterResults(*heading, warnings) : AccessLogReader().read(text, warnings);
+    Result<RequestLog> log = heading ? readJmeterResults(*heading) : AccessLogReader().read(text, warnings);
     if (!log) return log.error();
     if (!log->hasTimes && !step.time && !step.p50)
         return failure(

@@ -65,12 +65,9 @@ public:
 private:
     Status readCells(SheetRows rows, const std::vector<MatchedColumn>& columns) {
         const std::vector<std::string> titles = rows.cells();
-        const auto cellOf = [](const SheetRows& row, const MatchedColumn& column) {
-            return column.index < row.cells().size() ? std::string_view(row.cells()[column.index]) : std::string_view();
-        };
         SheetNumbers numbers(rows.separator());
         for (SheetRows survey = rows; survey.next();)
-            for (const MatchedColumn& column : columns) numbers.learn(cellOf(survey, column));
+            for (const MatchedColumn& column : columns) numbers.learn(survey.cell(column.index));
         values_.resize(columns.size());
         std::map<std::string, double, std::less<>> users;
         while (rows.next()) {
@@ -81,7 +78,7 @@ private:
             order_.push_back(static_cast<std::uint32_t>(order_.size()));
             for (std::size_t c = 0; c < columns.size(); ++c) {
                 if (columns[c].index == std::string::npos) continue;
-                const std::string_view cell = cellOf(rows, columns[c]);
+                const std::string_view cell = rows.cell(columns[c].index);
                 if (cell.empty())
                     return failureAt(std::to_string(rows.line()), "%1: %2", {titles[columns[c].index], Message("is empty")});
                 const Result<double> value = c == user ? users.emplace(cell, users.size()).first->second

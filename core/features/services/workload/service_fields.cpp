@@ -8,6 +8,7 @@
 #include "core/features/services/workload/request_logs.h"
 #include "core/features/services/workload/service_job.h"
 #include "core/io/fields/fields.h"
+#include "core/scenario/scenario.h"
 
 namespace loom {
 
@@ -129,7 +130,11 @@ Result<SystemJob> buildService(const std::string& /*name*/, const Params& params
         const double duration = job.duration.emplace(job.duration.value_or(kUsualDuration));
         job.changes = {{duration / 4, params.number("spike")}, {duration / 2, job.rate.value_or(0)}};
     }
-    ServiceStep own{.time = stated("time"), .spread = stated("spread"), .p50 = stated("p50"), .p99 = stated("p99")};
+    ServiceStep own{.time = stated("time"),
+                    .spread = stated("spread"),
+                    .p50 = stated("p50"),
+                    .p99 = stated("p99"),
+                    .computes = params.boolean("computes")};
     if (!own.time && !own.p50 && !own.p99 && job.requests.empty()) own.time = kUsualTime;
     job.tiers = {{.name = "web",
                   .instances = params.optionalCount("instances"),
@@ -153,6 +158,22 @@ void describeServiceJob(Fields& f, JobPointer& job) {
     if (f.reads()) job = std::make_shared<ServiceDescription>(std::move(stated));
 }
 
+ServicePaths::ServicePaths(const ScenarioFile& file) : isGenerator_(std::holds_alternative<Spec>(file.workload)) {}
+
+std::string ServicePaths::rate(std::size_t change) const {
+    return isGenerator_ ? "workload.spike" : "workload.changes." + std::to_string(change) + ".rate";
+}
+
+std::string ServicePaths::ofTier(std::size_t tier, const std::string& key) const {
+    if (!isGenerator_) return "workload.tiers." + std::to_string(tier) + "." + key;
+    return tier == 0 ? "workload." + key : "workload.pool";
+}
+
+std::string ServicePaths::ofStep(std::size_t tier, std::size_t step, const std::string& key) const {
+    if (!isGenerator_) return ofTier(tier, "steps." + std::to_string(step) + "." + key);
+    return tier == 0 ? "workload." + key : "workload.query";
+}
+
 Generator serviceGenerator() {
     const auto time = [](const char* name, const char* help) {
         return quantityParam(name, "", Dimension::time, 0, kMaxStepSeconds, help);
@@ -170,6 +191,8 @@ Generator serviceGenerator() {
                                "standard deviation over mean of lognormal times; 0 = fixed; empty = exponential"),
                    time("p50", "in place of time and spread: the median of a lognormal time"),
                    time("p99", "the 99th percentile of that time"),
+                   booleanParam("computes", false, "that time needs a core of 1 Gflop/s; otherwise it only waits")
+                       .mayHaveNoEffect("an instance may have a core for each worker"),
                    integerParam("queue", "", 0, kMaxServiceRequests, "requests that may wait at an instance; empty = any number"),
                    integerParam("pool", "", 1, kMaxWorkers, "connections to a database, which all instances share"),
                    time("query", "mean time for which a request holds such a connection"),

@@ -9,4 +9,21 @@ void describeServiceJob(Fields& f, JobPointer& job);
 
 Generator serviceGenerator();
 
+struct ScenarioFile;
+
+// The paths of a service's settings, in the way in which a scenario writes it. The generator's second tier has only its
+// workers and its time, and its first change of the rate is the spike.
+class ServicePaths {
+public:
+    explicit ServicePaths(const ScenarioFile& file);
+
+    [[nodiscard]] bool isGenerator() const { return isGenerator_; }
+    [[nodiscard]] std::string rate(std::size_t change) const;
+    [[nodiscard]] std::string ofTier(std::size_t tier, const std::string& key) const;
+    [[nodiscard]] std::string ofStep(std::size_t tier, std::size_t step, const std::string& key) const;
+
+private:
+    bool isGenerator_;
+};
+
 }  // namespace loom

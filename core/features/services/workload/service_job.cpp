@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 #include <numeric>
 #include <utility>
 
@@ -136,10 +137,15 @@ Status ServiceStep::settleTime() {
         if (time || spread) return failure("a time is stated by 'time' and 'spread', or by 'p50' and 'p99'");
         if (!(*p50 > 0 && *p99 >= *p50)) return failure("'p50' must be positive, and 'p99' must not be less");
         const double sigma = portableLog(*p99 / *p50) / inverseNormal(0.99);
-        mean = portable(*p50 * std::exp(sigma * sigma / 2));
+        mean = scale = portable(*p50 * std::exp(sigma * sigma / 2));
         variation = portable(std::sqrt(std::expm1(sigma * sigma)));
+        if (std::isfinite(longest) && sigma > 0) {  // the limited expected value of a lognormal distribution
+            const auto above = [](double z) { return std::erfc(z / std::numbers::sqrt2) / 2; };
+            const double z = portableLog(longest / *p50) / sigma;
+            mean = portable(scale * above(sigma - z) + longest * above(z));
+        }
     } else {
-        mean = time.value_or(0);
+        mean = scale = time.value_or(0);
         variation = spread.value_or(1);
     }
     if (p50 || spread) shape = {variation > 0 ? "lognormal" : "fixed", variation};
@@ -155,6 +161,11 @@ void ServiceStep::setSamples(std::vector<double> times) {
 }
 
 std::vector<std::string> balancerWords() { return {"round-robin", "least-connections", "random", "two-choices", "one-queue"}; }
+
+double ServiceJob::rateAt(double time) const {
+    const auto next = ranges::upper_bound(changes, time, {}, &ServiceRate::at);
+    return next == changes.begin() ? rate.value_or(0) : (next - 1)->rate;
+}
 
 std::vector<double> ServiceJob::holdingTimes() const {
     std::vector<double> times(tiers.size());

@@ -1,6 +1,7 @@
 // A service: a load of requests, and the tiers that answer them. It is a layered queueing network (Franks et al., IEEE TSE 2009).
 #pragma once
 
+#include <cmath>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -37,6 +38,8 @@ struct ServiceStep {
     // The rest is set by makeServiceJob().
     std::vector<std::uint32_t> callees{};
     double mean = 0, variation = 1;  // the latter is the standard deviation over the mean
+    // A time is a draw of `shape` times `scale`, but at most `longest`.
+    double scale = 0, longest = HUGE_VAL;
     UnitDistribution shape{"exponential", 1};
     std::uint32_t number = 0;       // counts the steps of all tiers
     std::vector<double> samples{};  // by row of the table of requests; empty: the times are drawn
@@ -82,6 +85,9 @@ struct ServiceJob {
     double span = 0;                    // s for which requests are sent
     double meanRate = 0, peakRate = 0;  // requests/s; 0 for users and for a backlog alone
 
+    // The stated requests/s at a time in s.
+    [[nodiscard]] double rateAt(double time) const;
+    [[nodiscard]] bool hasSpike() const { return !changes.empty() && peakRate > meanRate; }
     // The mean s for which a request holds a worker of each tier, if it never waits for one. Parallel calls count with the
     // longest mean, so this errs low.
     [[nodiscard]] std::vector<double> holdingTimes() const;

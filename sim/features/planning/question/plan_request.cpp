@@ -51,6 +51,21 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
     return keys;
 }
 
+std::vector<Setting> takeRateOfRequest(PlanRequest& request, const ScenarioFile& file) {
+    const auto rate = request.serving.find("rate");
+    for (const SimFeature& feature : simFeatures()) {
+        if (rate == request.serving.end() || feature.settingsOfRate == nullptr) continue;
+        const std::vector<Setting> settings = feature.settingsOfRate(file, rate->second);
+        if (settings.empty()) continue;
+        std::vector<std::string>& words = request.input.overrides.settings;
+        for (auto place = words.begin(); const Setting& each : settings)
+            place = words.insert(place, each.path + "=" + each.value) + 1;
+        request.serving.erase(rate);
+        return settings;
+    }
+    return {};
+}
+
 Error errorOfQuestion(const Error& error, const PlanRequest& request) {
     for (const auto& [key, option, given] : {std::tuple("goals", "--goal", !request.goals.empty()),
                                              {"deadline", "--deadline", !request.deadline.empty()},

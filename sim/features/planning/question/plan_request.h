@@ -80,6 +80,8 @@ using PlanListener = Function<void()>;
 
 // The question that the scenario keeps, unless there are goals; then what the request says.
 PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file);
+// Turns the option --rate into overrides where that makes the scenario a service, and returns them.
+std::vector<Setting> takeRateOfRequest(PlanRequest& request, const ScenarioFile& file);
 // Rewrites an error about a member of "plan" so that it names the option that gave the member.
 Error errorOfQuestion(const Error& error, const PlanRequest& request);
 // Refuses the options for training, except the one whose key is `but`.

@@ -53,6 +53,12 @@ bool PlanResult::steady() const {
     return ranges::all_of(outcomes, [](const PlanOutcome& cell) { return cell.fixed || cell.runs == 0; });
 }
 
+PlanPoint PlanResult::chosenFor(std::size_t cell) const {
+    PlanPoint point = varied(cell);
+    for (const SystemResource& each : question.enlarged) point.push_back({each.path, std::to_string(each.size)});
+    return point;
+}
+
 std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t value) const {
     const std::size_t stride = question.strideOfAxis(axis);
     return cell - question.indexOnAxis(axis, cell) * stride + value * stride;

@@ -7,6 +7,7 @@
 
 #include "core/base/function.h"
 #include "sim/features/planning/search/race.h"
+#include "sim/features/planning/search/system_resources.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/round_values.h"
 
@@ -89,6 +90,8 @@ private:
 Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progress,
                   const Function<void(const PlanResult&)>& publish) {
     cache.openFor(question);
+    const Result<PlanQuestion> equipped = withEnoughResources(question, cache, progress);
+    if (!equipped) return equipped.error();
     std::optional<PlanResult> first;
     const auto holdBack = [&](const PlanResult& result) {
         if (result.settled)
@@ -96,7 +99,7 @@ Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progr
         else
             publish(result);
     };
-    if (Status raced = raceCells(question, cache, progress, holdBack); !raced || !first) return raced;
+    if (Status raced = raceCells(*equipped, cache, progress, holdBack); !raced || !first) return raced;
     PlanRunner runner(first->question, cache, progress);
     if (const Autoscaling& scaling = question.subject->file->autoscaling;
         question.growsSizes && scaling.rule && scaling.pools.empty())

@@ -54,6 +54,8 @@ struct PlanResult {
     // No configuration has anything random.
     [[nodiscard]] bool steady() const;
     [[nodiscard]] PlanPoint varied(std::size_t cell) const { return question.varied(cell); }
+    // The same with the enlarged resources: all that the search has chosen for it.
+    [[nodiscard]] PlanPoint chosenFor(std::size_t cell) const;
     // The configuration that has the `value`-th value of an axis, and else is like `cell`.
     [[nodiscard]] std::size_t along(std::size_t cell, std::size_t axis, std::size_t value) const;
     // The configurations that no other beats in both cost and time, cheapest first.

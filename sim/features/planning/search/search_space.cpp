@@ -31,6 +31,7 @@ public:
               &QuestionReader::readObjective, &QuestionReader::readSettings, &QuestionReader::checkValues})
             if (const Status status = (this->*step)(); !status) return status.error();
         observeWaits();
+        limitErrors();
         return std::move(question_);
     }
 
@@ -58,6 +59,18 @@ private:
         if (!question_.choosesKinds() || !subject_.isJobQueue) return;
         const std::optional<GroupMetric> metric = parseGroupMetric(question_.timeMeasure().name);
         observe(metric && question_.goals.size() == 1 ? GroupMetric{"mean(wait)", metric->group}.name() : "meanWait");
+    }
+
+    // Percentiles count only the work that succeeds, so a cluster that sheds its load would meet any goal on them.
+    void limitErrors() {
+        const SystemPlan* system = subject_.scenario->system.get();
+        if (system == nullptr || system->errorGoal.empty()) return;
+        const auto isOfSize = [](const Axis& axis) { return isPathOfSize(axis.path); };
+        if (!system->shedsWork && subject_.file->failures.empty() && !failsAtRandom() && ranges::all_of(question_.axes, isOfSize))
+            return;
+        const Result<PlanGoal> goal = parsePlanGoal(system->errorGoal, subject_, question_.begins, question_.currency);
+        question_.assumesErrorGoal = goal && ranges::count(question_.goals, goal->measure, &PlanGoal::measure) == 0;
+        if (question_.assumesErrorGoal) question_.goals.push_back(*goal);
     }
 
     Status readTerms() {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/systems/system.h"
 #include "sim/features/planning/subject/default_question.h"
 #include "sim/features/planning/subject/goal.h"
 #include "sim/features/studies/sweep/axis.h"
@@ -38,9 +39,15 @@ struct PlanQuestion {
     std::vector<PlanPoint> listed{};        // the configurations, in the place of a grid; they need an objective
     std::vector<PlanMeasure> observed{};    // metrics that outcomes report besides those of the goals
     bool assumesGoals = false;              // neither the user nor the scenario has stated them
-    bool spellsOutMetrics = false;          // sentences have the titles of metrics, and not the names that a command takes
+    bool assumesErrorGoal = false;          // the last goal is SystemPlan::errorGoal
+    // The system's resources that the search has enlarged, with their new sizes. `settings` has them too.
+    std::vector<SystemResource> enlarged{};
+    bool spellsOutMetrics = false;  // sentences have the titles of metrics, and not the names that a command takes
 
     [[nodiscard]] Message titleOf(const PlanMeasure& measure) const;
+    [[nodiscard]] std::span<const PlanGoal> statedGoals() const {
+        return {goals.data(), goals.size() - (assumesErrorGoal ? 1 : 0)};
+    }
     [[nodiscard]] bool limitsEnd() const;
     // Whether costs are compared by the month: the load is steady, and no goal makes it one job with an end.
     [[nodiscard]] bool countsMonths() const { return subject->isSteadyLoad && !limitsEnd(); }

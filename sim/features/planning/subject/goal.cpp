@@ -134,6 +134,15 @@ Result<PlanGoal> goalOfParts(std::string_view left, const RelationWord& relation
     return goal;
 }
 
+// A system's metric may go without its prefix, and a latency as "p99" or "p99(latency)".
+std::optional<PlanMeasure> systemMeasureOf(std::string_view word, const PlanSubject& subject) {
+    std::string key = lowerCase(word);
+    std::erase_if(key, [](char c) { return c == ' ' || c == '(' || c == ')'; });
+    for (const auto& [name, unit] : subject.partUnits)
+        if (lowerCase(name) == "system." + key || lowerCase(name) == "system." + key + "latency") return PlanMeasure{name, unit};
+    return std::nullopt;
+}
+
 Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject& subject) {
     const std::string word(trim(plainTyped(typed)));
     for (const char* end : {"end", "ends", "done", "finish", "time"})
@@ -143,6 +152,7 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
     if (const auto figure = subject.partUnits.find("system." + word); subject.ofPeople && figure != subject.partUnits.end())
         return PlanMeasure{figure->first, figure->second};
     if (subject.ofPeople && sameWord(word, "accuracy")) return PlanMeasure{kPlanAccuracy, MeasureUnit::share};
+    if (const std::optional<PlanMeasure> own = systemMeasureOf(word, subject); own && countsInstances(subject)) return *own;
     for (const MeasureDef& measure : measureTable())
         if (sameWord(word, measure.name) || (!measure.alias.empty() && sameWord(word, measure.alias)))
             return PlanMeasure{measure.name, measure.unit};
@@ -151,11 +161,7 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
         return PlanMeasure{word, time ? MeasureUnit::seconds : MeasureUnit::number};
     }
     if (const auto part = subject.partUnits.find(word); part != subject.partUnits.end()) return PlanMeasure{word, part->second};
-    // A service's latency goes by "p99", "p99(latency)" and the like.
-    const std::string ofLatency = lowerCase(word.substr(0, std::min(word.find('('), lowerCase(word).find("latency"))));
-    if (const auto part = subject.partUnits.find("system." + std::string(trim(ofLatency)) + "Latency");
-        part != subject.partUnits.end() && (word.find('(') == std::string::npos || lowerCase(word).ends_with("(latency)")))
-        return PlanMeasure{part->first, part->second};
+    if (const std::optional<PlanMeasure> own = systemMeasureOf(word, subject)) return *own;
     // The latency of a request is its response time, unless a system has a latency of its own.
     if (const std::size_t at = lowerCase(word).find("latency"); at != std::string::npos && !subject.file->system)
         if (const std::string response = std::string(word).replace(at, 7, "response"); parseTaskStatistic(response))

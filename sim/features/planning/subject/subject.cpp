@@ -170,6 +170,11 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
     return subject;
 }
 
+bool countsInstances(const PlanSubject& subject) {
+    return subject.scenario != nullptr && !replicasOf(*subject.scenario).empty() &&
+           replicasOf(*subject.scenario).front().size() == 1;
+}
+
 double leastNodesFor(const PlanSubject& subject, double cores) {
     const double step = subject.cluster.nodeStep;
     return std::max(1.0, std::ceil(subject.widestJob / std::max(cores, 1.0) / step)) * step;

@@ -49,6 +49,8 @@ double assumedValue(const PlanSubject& subject, const PlanPoint& point, const ch
         const bool independent = graph.edgeCount() == 0 && graph.dataCount() == 0 && hasOneSource(*subject.file);
         return subject.isJobQueue && independent && !std::holds_alternative<Spec>(subject.file->workload) ? 1 : 0;
     }
+    if (const auto& system = subject.scenario->system; path == std::string_view(kClusterSpeed) && system && system->ignoresSpeed)
+        return 0;
     // A speed is set relative to the largest node of the cluster as given, which a resized cluster may lack.
     PlanPoint unresized = point;
     if (path == std::string_view(kClusterSpeed))

@@ -1,5 +1,6 @@
 #include "sim/features/planning/words/bottleneck.h"
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/results/trace/limiting_path.h"
 #include "sim/features/planning/verdict/shards.h"
@@ -42,6 +43,21 @@ Message overloadClause(const PlanOutcome& cell) {
     return Message(
         "the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do}2",
         {formatNumber(100 * (ofCores ? bounds.coreLoad : bounds.linkLoad), 3), ofCores, bounds.link.name});
+}
+
+Message systemSentences(const PlanQuestion& question) {
+    Messages said;
+    if (const Scenario& scenario = *question.subject->scenario; !question.enlarged.empty())
+        for (const SystemResource& own : scenario.system->resources(scenario.file))
+            if (ranges::count(question.enlarged, own.path, &SystemResource::path) > 0)
+                said.push_back(
+                    Message("More instances alone would not help: '%1' is a bottleneck with today's %2 "
+                            "%select{%plural{worker|workers}2|%plural{instance|instances}2}3.",
+                            {own.name, own.size, own.countsInstances}));
+    if (question.assumesErrorGoal)
+        said.push_back(Message("At most %1 of the requests may fail; a goal on errorRate changes that.",
+                               {percentPhrase(question.goals.back().limit)}));
+    return joinSentences(said);
 }
 
 Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal) {
@@ -121,6 +137,7 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
     if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||
         !result.policies.empty())
         return {};
+    if (countsInstances(*question.subject)) return Message("More instances would not help.");
     return Message(
         "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
         "or together%select{|; another scheduler may help}1.",

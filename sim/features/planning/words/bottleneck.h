@@ -7,6 +7,8 @@ namespace loom {
 
 // "the backlog grows without end, as the offered load is 280 % of what the cores can do". The configuration must be overloaded.
 Message overloadClause(const PlanOutcome& cell);
+// Names the resources that the search has enlarged, and the assumed limit on errors. May be empty.
+Message systemSentences(const PlanQuestion& question);
 // Empty unless a bound, and not the simulation, gives the configuration's figure for that goal.
 Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal);
 // That of a sufficient answer, or else the one that rules out the next smaller size or the autoscaler's minimum. May be empty.

@@ -35,7 +35,7 @@ ReportValue gridCellData(const ClusterStudy& study, const PlanResult& result, st
     const PlanQuestion& question = result.question;
     const PlanOutcome& cell = result.outcomes[index];
     ReportValue row;
-    for (const Setting& setting : result.varied(index)) {
+    for (const Setting& setting : result.chosenFor(index)) {
         const double number = settingNumber(setting.value);
         row[setting.path] = std::isnan(number) ? setting.value : number < 1e15 ? ReportValue::wholeIfExact(number) : number;
     }

@@ -107,8 +107,7 @@ private:
         summary_.axis = ofNodes           ? PlanSummary::Axis::counts
                         : numbers.empty() ? PlanSummary::Axis::names
                                           : PlanSummary::Axis::quantities;
-        summary_.sizeTitle =
-            ofNodes ? (countsWorkers(subject_) ? Text("workers") : Text("nodes")) : pathTitle(axis.path, *subject_.file);
+        summary_.sizeTitle = ofNodes ? sizeTitle(subject_) : pathTitle(axis.path, *subject_.file);
         summary_.metricTitle = judgedTitle(result_, goal_);
         summary_.unit = goal().measure.isCost() && !question_.currency.empty() ? MeasureUnit::money : goal().measure.unit;
         summary_.currency = question_.currency;
@@ -157,7 +156,8 @@ private:
         const SummaryPoint* point = cell ? pointAt(*cell) : nullptr;
         if (point == nullptr) return;
         const PlanOutcome& runs = result_.outcomes[point->source];
-        const bool isToday = question_.variesOnlyNodes() && knowsToday() && runs.nodes == subject_.cluster.nodes;
+        const bool isToday =
+            question_.variesOnlyNodes() && question_.enlarged.empty() && knowsToday() && runs.nodes == subject_.cluster.nodes;
         summary_.offer({Message(isToday       ? Text("Keep today's %1")
                                 : runs.enough ? Text("Use %1")
                                               : Text("Closest: %1"),
@@ -172,7 +172,7 @@ private:
         offerCell(result_.chosen, {});
         if (const SummaryPoint* safer = saferSize()) offerCell(safer->source, Text("Its whole range meets the goal."));
         offerCell(result_.cheaper, Text("It costs less and takes no longer."));
-        if (!question_.variesOnlyNodes() || !knowsToday()) return;
+        if (!question_.variesOnlyNodes() || !knowsToday() || !question_.enlarged.empty()) return;
         const auto today = ranges::find(summary_.points, static_cast<double>(subject_.cluster.nodes), &SummaryPoint::size);
         if (today != summary_.points.end()) offerCell(today->source, {});
     }
@@ -241,7 +241,7 @@ private:
     [[nodiscard]] Message enoughAnswer() const {
         const PlanOutcome& cell = result_.answer();
         Messages goals;
-        for (const PlanGoal& each : question_.goals) goals.push_back(goalPhrase(each, question_, cell.nodes == 1));
+        for (const PlanGoal& each : question_.statedGoals()) goals.push_back(goalPhrase(each, question_, cell.nodes == 1));
         const Message name = withKeptNodes(cellPhrase(result_, result_.chosen, names_), cell);
         const Message meet("%select{meet|meets}1 the %plural{goal|goals}2", {cell.nodes == 1, goals.size()});
         const Text withCost("%1 %2, for %3.", "not enough"), alone("%1 %2.", "not enough");
@@ -321,8 +321,8 @@ private:
     // Notes that would change the decision go into the line, and the others become warnings.
     [[nodiscard]] Message trust(const std::optional<PlanLimit>& limit) {
         const bool isMet = advised().verdict != PlanVerdict::misses;
-        Messages sentences{isMet ? rangeSentence() : whyShortSentence(limit), unexplainedBacklogSentence(subject_),
-                           recordSentence(question_, result_.answer())};
+        Messages sentences{isMet ? rangeSentence() : whyShortSentence(limit), systemSentences(question_),
+                           unexplainedBacklogSentence(subject_), recordSentence(question_, result_.answer())};
         if (isMet)
             sentences.insert(sentences.end(), {minimisedSentence(result_, goal_), boundOfAnswerSentence(result_, goal_, names_)});
         if (!isMet || advised().source == result_.chosen) sentences.push_back(shortcomingsSentence(result_));

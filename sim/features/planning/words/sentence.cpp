@@ -190,7 +190,12 @@ bool countsWorkers(const PlanSubject& subject) {
     return replay && !replay->hasTests && subject.cluster.cores == 1;
 }
 
+Text sizeTitle(const PlanSubject& subject) {
+    return countsInstances(subject) ? Text("instances") : countsWorkers(subject) ? Text("workers") : Text("nodes");
+}
+
 Message sizePhrase(const PlanSubject& subject, std::uint32_t nodes) {
+    if (countsInstances(subject)) return Message("%1 %plural{instance|instances}1", {nodes});
     return countsWorkers(subject) ? Message(Text("%1 %plural{worker|workers}1", "plan"), {nodes}) : nodesPhrase(nodes);
 }
 
@@ -271,8 +276,13 @@ Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t
     if (hasNoFixedSize(question)) return {Text("nodes with %1", "plan"), {settingsPhrase(varied, names)}};
     const Axis* size = question.sizeAxis();
     ranges::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });
-    if (varied.empty()) return sizePhrase(*question.subject, nodes);
-    return {Text("%1 with %2", "plan"), {nodesPhrase(nodes), settingsPhrase(varied, names)}};
+    Messages others;
+    for (const SystemResource& each : question.enlarged)
+        others.push_back(Message("%1 %select{workers|instances}2 in '%3'", {each.size, each.countsInstances, each.name}));
+    if (!varied.empty()) others.push_back(settingsPhrase(varied, names));
+    if (others.empty()) return sizePhrase(*question.subject, nodes);
+    return {Text("%1 with %2", "plan"),
+            {countsInstances(*question.subject) ? sizePhrase(*question.subject, nodes) : nodesPhrase(nodes), joinAsList(others)}};
 }
 
 Message cellLabel(const PlanResult& result, std::size_t cell, const SettingNames& names) {

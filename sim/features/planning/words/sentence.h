@@ -26,6 +26,7 @@ std::string moneyDigits(double amount);
 Message nodesPhrase(std::uint32_t nodes);
 // The nodes are the workers of a recorded run, and sizePhrase() calls them so.
 bool countsWorkers(const PlanSubject& subject);
+Text sizeTitle(const PlanSubject& subject);
 Message sizePhrase(const PlanSubject& subject, std::uint32_t nodes);
 // "night", "nights".
 Text runNoun(RunWord word, bool plural);

@@ -1,4 +1,4 @@
-#include "core/scenario/managed_nodes.h"
+#include "core/features/serving/system/serving_plan.h"
 #include "sim/extension/real_feature.h"
 #include "sim/features/serving/real/real_serving.h"
 #include "sim/real/system_runs.h"
@@ -7,7 +7,7 @@ namespace loom {
 
 RealFeature servingRealFeature() {
     static constexpr RealSystem kServing{checkServesForReal, servingOnThreads, measureServing};
-    return {[](const Scenario& scenario) { return replicasOf(scenario).empty() ? nullptr : &kServing; }};
+    return {[](const Scenario& scenario) { return servingPlanIn(scenario) == nullptr ? nullptr : &kServing; }};
 }
 
 }  // namespace loom

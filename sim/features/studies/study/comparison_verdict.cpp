@@ -168,7 +168,10 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::strin
     if (const auto ties = ranges::count(ranked, valueOf(best), valueOf) - 1; ties > 0 && !allTie)
         verdict =
             joinSentences({verdict, Message("%select{%2 ties|%3 others tie}1 for first.", {ties > 1, ranked[1].name, ties})});
-    verdict = joinSentences({caveat, verdict});
+    std::vector<RankedEntrant> errors;
+    for (const ComparedEntrant& each : ranked)
+        if (const SweptMeasure* rate = sweptMeasure(*each.row, kErrorRateMetric)) errors.push_back({each.name, rate->mean});
+    verdict = joinSentences({caveat, unequalErrorsSentence(metric, errors), verdict});
     section.line(verdict);
     section.data["sentence"] = verdict;
     if (const SweptMeasure* wait = sweptMeasure(*best.row, "mean(wait)"); allTie && wait != nullptr && wait->mean == 0)

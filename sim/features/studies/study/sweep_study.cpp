@@ -166,7 +166,15 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Calle
                             {shellLine(missing)}));
 }
 
-void warnOfNodesThatStayDown(const SweepPlan& plan, const SweepResult& result, const Caller& caller) {
+void warnOfNodesInSweep(const SweepPlan& plan, const SweepResult& result, const Caller& caller) {
+    const auto isOfWorkload = [](const Axis& axis) {
+        return axis.path.starts_with("workload.") && !axis.path.ends_with("instances");
+    };
+    if (plan.base->system && ranges::all_of(plan.axes, isOfWorkload) && !result.rows.empty())
+        if (const auto [fewest, most] = std::ranges::minmax(result.rows, {}, &SweepRow::nodes);
+            fewest.nodes > 0 && most.nodes > fewest.nodes)
+            caller.warn(Message("the default cluster follows the workload, so the rows have %1 to %2 nodes; %3 keeps one size",
+                                {fewest.nodes, most.nodes, caller.option("platform")}));
     if (result.rows.empty() || sweepVaries(plan, kClusterMttr)) return;
     const auto failed = ranges::find_if(result.rows, [](const SweepRow& row) { return !row.failure.empty(); });
     if (failed == result.rows.end() && !sweepVaries(plan, kClusterMttf)) return;

@@ -29,6 +29,10 @@ constexpr std::array<std::pair<const char*, const char*>, 6> kSystemColumns{{{"p
 // The system with each choice of its varied parameter.
 std::vector<std::string> everyVariant(const System& row, Spec system) {
     std::vector<std::string> systems;
+    if (row.variants != nullptr) {
+        for (const Spec& variant : row.variants(system)) systems.push_back(variant.text());
+        return systems;
+    }
     for (const std::string& choice : ranges::find(row.entry.params, row.variedParameter, &ParamDef::name)->choices) {
         system.set(row.variedParameter, choice);
         systems.push_back(system.text());
@@ -47,6 +51,18 @@ std::vector<std::string> everySystemFor(const Result<ScenarioFile>& file) {
     std::vector<std::string> texts(systems.size());
     std::ranges::transform(systems, texts.begin(), &Spec::text);
     return texts;
+}
+
+// A system's variants start from its settings, which must then not be made again. So they are taken from the overrides.
+Result<ScenarioInput> withSettingsOfSystem(ScenarioInput input, Overrides& overrides, const Caller& caller) {
+    const System* row = input.file && input.file->system ? findSystem(input.file->system->name) : nullptr;
+    if (row == nullptr || row->variants == nullptr) return input;
+    Overrides own{.settings = overrides.settings};
+    ranges::erase_if(own.settings, [](const std::string& word) { return !word.starts_with("system"); });
+    ranges::erase_if(overrides.settings, [](const std::string& word) { return word.starts_with("system"); });
+    if (!overrides.system.empty()) own.settings.insert(own.settings.begin(), "system=" + overrides.system);
+    if (const Status set = applySettings(own, *input.file, caller); !set) return set.error();
+    return input;
 }
 
 Result<std::vector<SystemEntrant>> systemEntrants(const ScenarioInput& input, const ComparisonRequest& request,
@@ -95,9 +111,11 @@ Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& 
         if (values->size() > 1)
             return failure("systems are compared on one %1; 'sweep' compares several with %2 '%1=%3'",
                            {key, caller.option("vary"), joinTexts(*values, ",")});
-    const Result<std::vector<SystemEntrant>> entrants = systemEntrants(inputs.front(), request, caller);
-    if (!entrants) return entrants.error();
     Overrides overrides = request.grid.overrides;
+    const Result<ScenarioInput> own =
+        request.systems.empty() ? withSettingsOfSystem(inputs.front(), overrides, caller) : inputs.front();
+    const Result<std::vector<SystemEntrant>> entrants = own ? systemEntrants(*own, request, caller) : own.error();
+    if (!entrants) return entrants.error();
     if (!request.platforms.empty()) overrides.platform = request.platforms.front();
     if (!request.grid.networks.empty()) overrides.network = request.grid.networks.front();
     overrides.besideSystems = true;

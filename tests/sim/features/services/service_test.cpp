@@ -66,8 +66,7 @@ TEST(Service, SaysThatRequestsPileUpBelowTheLimitOfTheFormula) {
     const std::vector<Figure> figures{{"throughput", systemFigure(*run, "throughput")},
                                       {"meanQueueTime", systemFigure(*run, "meanQueueTime")}};
     EXPECT_NEAR(systemFigure(*run, "throughput"), 26.7, 1.5);
-    EXPECT_THAT(serviceSummary(static_cast<const ServicePlan&>(*run->scenario->system), figures).english(),
-                HasSubstr("requests pile up"));
+    EXPECT_THAT(run->scenario->system->summary(figures, 0).english(), HasSubstr("requests pile up"));
 }
 
 TEST(Service, WorkersShareTheCoresOfTheirNode) {

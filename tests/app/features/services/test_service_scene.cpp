@@ -1,0 +1,80 @@
+// The scene of a service at 1280x720: what it shows, and what its buttons do.
+#include <QMenu>
+
+#include "app/features/pictures/picture_view.h"
+#include "app/features/services/remedies_view.h"
+#include "core/features/services/service_plan.h"
+#include "tests/app/support/opening_test.h"
+#include "tests/app/support/qt_test.h"
+
+using namespace loom;
+
+class TestServiceScene : public test::OpeningTest {
+    Q_OBJECT
+
+    PictureView& view() { return *child<PictureView>("servicePicture"); }
+    const ServicePlan& plan() { return *servicePlanIn(*studio().view().run()->scenario); }
+    double figure(const char* name) { return figureValue(studio().view().run()->systemFigures, name).value_or(-1); }
+    // Of the last text that begins so; empty without one.
+    QRectF placeOf(const std::string& text) {
+        QRectF place;
+        for (const picture::Shape& shape : view().drawing().shapes())
+            if (shape.text.starts_with(text)) place = toQt(shape.rect);
+        return place;
+    }
+    void press(const std::string& text) { QTest::mouseClick(&view(), Qt::LeftButton, {}, placeOf(text).center().toPoint()); }
+
+private slots:
+    // The pool passes 80 requests a second, and 100 arrive from 15 s to 30 s.
+    void init() {
+        QVERIFY(installLanguage("en"));
+        QVERIFY(show());
+        window_->resize(1280, 720);
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("shop.json", R"({"clusterloom": 1, "workload":
+            "service[rate=55,spike=100,time=30ms,spread=0.5,workers=8,pool=8,query=100ms]"})")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        studio().playback().toEnd();
+        studio().view().setCursor(Time::fromSeconds(25));
+    }
+    void cleanup() { closeWindow(); }
+
+    void theBottleneckIsMarkedWhileItLasts() {
+        QCOMPARE(window_->page().sentence().text,
+                 "Bottleneck: the workers of 'database' pass 80 requests a second, and 100 arrive at the peak.");
+        QCOMPARE(placeOf("Bottleneck").center().y(), placeOf("database").center().y());
+        studio().view().setCursor(Time::fromSeconds(10));
+        QVERIFY(placeOf("Bottleneck").isEmpty());
+    }
+
+    void thePoolGrowsAtItsButton() {
+        const std::uint32_t instances = plan().instancesOf(0);
+        press("+");
+        QTRY_COMPARE_WITH_TIMEOUT(plan().job->tiers.back().workers, 9U, test::kHangTimeout);
+        QCOMPARE(plan().instancesOf(0), instances);
+    }
+
+    void theBalancerIsChosenFromAMenu() {
+        press("round-robin");
+        auto* menu = view().findChild<QMenu*>();
+        QVERIFY(menu != nullptr);
+        QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions().last()).center());
+        QTRY_VERIFY_WITH_TIMEOUT(plan().policy.balancer == BalancerPolicy::oneQueue, test::kHangTimeout);
+    }
+
+    void aCrashFailsRequests() {
+        press("Crash");
+        QTRY_VERIFY_WITH_TIMEOUT(figure("failedRequests") > 0, test::kHangTimeout);
+    }
+
+    void aRemedyGivesWhatItPromises() {
+        RemediesView& remedies = *child<RemediesView>("remediesView");
+        QTRY_VERIFY_WITH_TIMEOUT(remedies.twinRowCount() > 0, test::kHangTimeout);
+        QCOMPARE(remedies.twinCell(0, 0).text, "12 workers in database");
+        const double promised = remedies.twinCell(0, 1).bare.toDouble();
+        QTest::mouseClick(&remedies, Qt::LeftButton, {}, remedies.twinRect(0).center().toPoint());
+        QTRY_COMPARE_WITH_TIMEOUT(figure("p99Latency"), promised, test::kHangTimeout);
+    }
+};
+
+#include "test_service_scene.moc"

@@ -1,0 +1,1 @@
+function choose(instances) return 1 end
