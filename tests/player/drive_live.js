@@ -164,7 +164,7 @@ async function faultsByHand([lesson, button, ...things]) {
   await browser.picture(inFolder(`fault-${lesson}.png`));
 }
 
-const course = Array.from({ length: 50 }, (_, index) => String(index + 1)).filter((lesson) => lesson !== "25");
+const course = Array.from({ length: 51 }, (_, index) => String(index + 1)).filter((lesson) => lesson !== "25");
 runTests([slidersAndAnswers, aCrashByMouse, aCrashByKeysOnATablet, ownFilesAndMarkup, monitoringIsRecorded,
   [faultsByHand, ["3", "Slow down", "n0"]], [faultsByHand, ["23", "Crash", "no. 1", "no. 7", "no. 11"]], [faultsByHand, ["33", "Drop", "charge: ok"]],
   ...(choices.length > 0 ? choices : course).map((lesson) => [hasTheNativeRuns, lesson])]);
