@@ -32,6 +32,7 @@ for language in zh en; do
   [ $language = zh ] || still election examples/13-raft-partition/scenario.json --at 0.85
   still night-crash crash.loom --at 9h
   still night-plan plan.json --view plan
+  still service-spike examples/56-web-service/scenario.json --at 25
   still compare examples/01-canonical-graph/scenario.json --view compare --at 122
   still tournament ranks.json
   [ $language = zh ] || still gallery examples/gallery/04-fraud-detection/scenario.json --at 25min
