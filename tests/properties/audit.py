@@ -15,6 +15,8 @@ law, but at most one question in fifty may be refused.
   option   an accepted option changes the output or is named in a warning
   agree    run, analyze, compare, plan and the record agree at today's size
   winner   the scheduler that is named first is the best in the metric's real direction
+
+Plans for services follow the other questions, one for every twelve. Their load counts the workers and the pool.
 """
 import argparse
 import itertools
@@ -27,11 +29,12 @@ import subprocess
 import sys
 import tempfile
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
 from random import Random
 from typing import Iterator, Optional
 
-from audit_works import KINDS, Args, Json, Product, Work, twisted
+from audit_works import KINDS, Args, Json, Product, Service, Work, erlang_p99, service, twisted
 
 Faults = Iterator[tuple[str, str, list[Args]]]  # the law, what is wrong, and the commands that show it
 OPTIONS = [
@@ -199,7 +202,60 @@ def check_compare(product: Product, work: Work, rng: Random) -> Faults:
         yield "agree", f"compare gives {values[named]:g}, but run {run:g}", [args, again]
 
 
+def check_service(product: Product, work: Service) -> Faults:
+    if not (plan := product.ask(args := work.question())):
+        return
+    if not plan["met"]:
+        yield "least", f"denies a goal of {work.limit:g} s, although a large service meets it", [args]
+        return
+    own, held = plan["answer"], work.time + work.query
+    size, pool, time = own["nodes"], own.get("workload.pool", work.pool), own["time"]
+    capacity = min(size * work.workers / held, pool / work.query if pool else math.inf)  # by Little's law
+    if capacity <= work.mean_rate:
+        yield "load", f"{size} instances and a pool of {pool} pass {capacity:g} of {work.mean_rate:g} requests a second", [args]
+    if time < 0.8 * math.log(100) * max(work.time, work.query):  # a fifth less for chance
+        yield "bound", f"{size} instances promise {time:g} s, which the longer step alone exceeds", [args]
+    if not pool:
+        # Behind a random balancer each instance is M/M/c, and the other balancers do better.
+        load = work.spike * work.rate * held
+        enough = next(
+            n
+            for n in itertools.count(math.floor(load / work.workers) + 1)
+            if held * erlang_p99(1.001 * load / n, work.workers) <= 0.7 * work.limit
+        )
+        if size > enough:
+            yield "least", f"{size} instances, although {enough} are enough by Erlang's formula", [args]
+    run = product.ask(again := shlex.split(own["command"])[1:]).get("system", {})
+    figures, said = run.get("figures", {}), run.get("laws", {}).get("capacity", {}).get("value", 0)
+    if figures.get("instances") != size or (own["share"] == 1 and figures["p99Latency"] > work.limit):
+        yield "agree", f"the run has {figures.get('instances')} instances and {figures.get('p99Latency')} s", [args, again]
+    elif differs(capacity, said) or differs(work.mean_rate * work.duration, figures["requests"], 0.15):
+        yield "agree", f"the run has {figures['requests']} requests, and passes {said:g} a second", [args, again]
+    for law, other in [
+        ("same", work.question("ms")),
+        ("order", replace(work, limit=0.8 * work.limit).question()),
+        ("order", replace(work, rate=1.5 * work.rate).question()),
+    ]:
+        if then := product.ask(other):
+            reply = then["answer"] if then["met"] else {"nodes": math.inf}
+            nodes, connections = reply["nodes"], reply.get("workload.pool", work.pool)
+            if (nodes, connections) != (size, pool) if law == "same" else nodes < size and connections <= pool:
+                yield law, f"{size} instances and a pool of {pool} become {nodes} and {connections}", [args, other]
+
+
 CHECKS = {"plan": check_plan, "analyze": check_analyze, "compare": check_compare}
+
+
+def draw_question(rng: Random, product: Product, kind: str) -> tuple[str, str, Faults]:
+    """The command, the complication and the faults. The product is not asked until the faults are read."""
+    if kind == "service":
+        twist = rng.choice(["plain", "pool", "spike", "balancer"])
+        return "plan", twist, check_service(product, service(rng, twist))
+    work = KINDS[kind](rng, product, kind)
+    command = "plan" if kind == "pods" else rng.choice(["plan"] * 4 + ["analyze", "compare"])
+    twists = [each for each in work.twists.split() if (command, each) != ("compare", "price")]
+    twist = rng.choice(twists) if rng.random() < 0.5 else "plain"
+    return command, twist, CHECKS[command](product, twisted(work, twist, product), rng)
 
 
 def main() -> int:
@@ -214,20 +270,13 @@ def main() -> int:
         Counter[str](),
         Counter[str](),
     )
-    refusals = 0
-    for number, kind in zip(range(options.count), itertools.cycle(KINDS)):
+    refusals, kinds = 0, [*itertools.islice(itertools.cycle(KINDS), options.count), *["service"] * (options.count // 12)]
+    for number, kind in enumerate(kinds):
         rng, product = Random(f"{options.seed}/{number}"), Product(str(Path(options.binary).resolve()), root / str(number))
         product.folder.mkdir()
-        work, command = KINDS[kind](rng, product, kind), "plan" if kind == "pods" else rng.choice(
-            ["plan"] * 4 + ["analyze", "compare"]
-        )
-        twist = (
-            rng.choice([each for each in work.twists.split() if (command, each) != ("compare", "price")])
-            if rng.random() < 0.5
-            else "plain"
-        )
+        command, twist, found = draw_question(rng, product, kind)
         try:
-            faults = list(CHECKS[command](product, twisted(work, twist, product), rng))
+            faults = list(found)
         except subprocess.SubprocessError as error:  # a crash, or no end
             faults = [("ends", str(error), [])]
         for law, what, commands in faults:
@@ -241,12 +290,12 @@ def main() -> int:
         broken.update([kind, command, twist, "all"] if faults else [])
         laws.update({law for law, _, _ in faults})
     print("questions that break each law:", ", ".join(f"{law} {count}" for law, count in laws.most_common()) or "none")
-    for names in (KINDS, CHECKS, sorted(asked.keys() - KINDS.keys() - CHECKS.keys())):
+    for names in (dict.fromkeys(kinds), CHECKS, sorted(asked.keys() - kinds - CHECKS.keys())):
         print("broken of asked:", ", ".join(f"{name} {broken[name]}/{asked[name]}" for name in names))
-    print(f"{options.count - broken['all']} of {options.count} questions hold; {refusals} were refused")
+    print(f"{len(kinds) - broken['all']} of {len(kinds)} questions hold; {refusals} were refused")
     if not broken:
         shutil.rmtree(root)
-    return 1 if broken or refusals > options.count / 50 else 0
+    return 1 if broken or refusals > len(kinds) / 50 else 0
 
 
 if __name__ == "__main__":
