@@ -83,6 +83,7 @@ struct SceneInfo {
     bool hasOwnSide = false;                       // the main view draws the selection and the cluster itself
     bool inspectorFollowsSelection = false;        // a selection unfolds the inspector, so a picture selects nothing by itself
     bool opensZoomed = false;                      // the scene picks its own time range, and screenshots keep it
+    bool offersRealRun = false;                    // the headline has the buttons for a real run and the three answers
     bool choosesScheduler = true, choosesNetwork = true;
     void (*pose)(Studio&) = nullptr;  // may choose the moment of a --screenshot without --at
     const char* after = "";           // the key of the preceding scene, as in Listing::add()

@@ -9,6 +9,7 @@
 #include "core/model/process/program.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom {
 
@@ -27,7 +28,9 @@ ViewState::ViewState(QObject* parent)
 ViewState::~ViewState() = default;
 
 void ViewState::setRun(RunPtr run) {
-    const bool sameGraph = run_ && run && run_->scenario->graph->taskCount() == run->scenario->graph->taskCount();
+    // The tasks of a service are its replicas, and its requests stay when their number changes.
+    const bool sameGraph = run_ && run && (run_->scenario->graph->taskCount() == run->scenario->graph->taskCount() ||
+                                           (!replicasOf(*run_->scenario).empty() && !replicasOf(*run->scenario).empty()));
     selection_ = run_ && run ? counterpartOf(selection_, *run_->scenario, *run->scenario) : Selection();
     hovered_ = {};
     const Time journeyEnd = cursorTravels() && !wantedRecord_ ? wantedTime_ : Time::zero();

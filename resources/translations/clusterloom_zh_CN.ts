@@ -1422,6 +1422,14 @@
         <source>One GPU crashes, and a third of the fleet is gone.</source>
         <translation>一块 GPU 崩溃，三分之一的副本就停了。</translation>
     </message>
+    <message>
+        <source>A web service in a spike</source>
+        <translation>流量高峰中的 Web 服务</translation>
+    </message>
+    <message>
+        <source>Servers or Celery workers behind a load balancer. Which tier is the bottleneck?</source>
+        <translation>负载均衡器后的服务器或 Celery 工作进程。哪个层级是瓶颈？</translation>
+    </message>
 </context>
 <context>
     <name>Export</name>
@@ -3714,6 +3722,10 @@
     <message>
         <source>Workers</source>
         <translation>工作节点</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
     </message>
 </context>
 <context>
@@ -6733,6 +6745,106 @@
     </message>
 </context>
 <context>
+    <name>ServiceAnswersWording</name>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln 个实例</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>the mean latency of %Ln request(s)</source>
+        <translation>
+            <numerusform>%Ln 个请求的平均延迟</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Formula</source>
+        <translation>公式</translation>
+    </message>
+    <message>
+        <source>mean latency</source>
+        <translation>平均延迟</translation>
+    </message>
+    <message>
+        <source>Erlang&apos;s formula, for one queue in each tier</source>
+        <translation>Erlang 公式，假定每层只有一个队列</translation>
+    </message>
+    <message>
+        <source>of the same requests</source>
+        <translation>使用相同的请求</translation>
+    </message>
+    <message>
+        <source>In the real run, each worker is a thread, which sleeps or computes for each step.</source>
+        <translation>在真实运行中，每个工作进程是一个线程，它为每个步骤休眠或计算。</translation>
+    </message>
+    <message>
+        <source>A step that computes classifies an image, which took %1 beforehand.</source>
+        <translation>需要计算的步骤会对一张图像分类，事先测得耗时 %1。</translation>
+    </message>
+    <message>
+        <source>On the scenario&apos;s cluster, the mean latency is %1.</source>
+        <translation>在场景的集群上，平均延迟为 %1。</translation>
+    </message>
+    <message>
+        <source>1/%1 of the duration</source>
+        <translation>时长的 1/%1</translation>
+    </message>
+    <message>
+        <source>Take 1/%1 of the duration</source>
+        <translation>只运行时长的 1/%1</translation>
+    </message>
+    <message>
+        <source>What the formula leaves out.</source>
+        <translation>公式忽略的部分。</translation>
+    </message>
+    <message>
+        <source>Spikes, a queue at each instance, timeouts, failures and chance.</source>
+        <translation>高峰、各实例自己的队列、超时、故障和随机性。</translation>
+    </message>
+    <message>
+        <source>Steps took longer.</source>
+        <translation>步骤耗时更长。</translation>
+    </message>
+    <message>
+        <source>Steps were faster.</source>
+        <translation>步骤更快。</translation>
+    </message>
+    <message>
+        <source>Smaller differences.</source>
+        <translation>较小的差异。</translation>
+    </message>
+    <message>
+        <source>Requests queued for longer.</source>
+        <translation>请求排队更久。</translation>
+    </message>
+    <message>
+        <source>Requests queued for less time.</source>
+        <translation>请求排队更短。</translation>
+    </message>
+</context>
+<context>
+    <name>ServiceTraits</name>
+    <message numerus="yes">
+        <source>%Ln instance(s)</source>
+        <translation>
+            <numerusform>%Ln 个实例</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Number of instances</source>
+        <translation>实例数</translation>
+    </message>
+    <message>
+        <source>Click an instance to inspect its node.</source>
+        <translation>点击实例可查看其节点。</translation>
+    </message>
+    <message>
+        <source>The system %1 runs these tiers. Change them in Watch, by their parameters or as text.</source>
+        <translation>系统 %1 运行这些层级。可在“观看”中、通过参数或以文本方式修改。</translation>
+    </message>
+</context>
+<context>
     <name>ServingAnswersWording</name>
     <message numerus="yes">
         <source>%Ln replica(s)</source>
@@ -8744,6 +8856,18 @@
     <message>
         <source>Compare</source>
         <translation>比较</translation>
+    </message>
+    <message>
+        <source>This run is no service.</source>
+        <translation>这次运行不是服务。</translation>
+    </message>
+    <message>
+        <source>What would help the service</source>
+        <translation>怎样改进服务</translation>
+    </message>
+    <message>
+        <source>Size a web service</source>
+        <translation>规划 Web 服务的规模</translation>
     </message>
 </context>
 <context>
@@ -14341,7 +14465,7 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
     <message>
         <source>A bad %1</source>
-        <translation>较差的%1</translation>
+        <translation>较差的一%1</translation>
     </message>
 </context>
 <context>
@@ -15519,6 +15643,29 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Cost</source>
         <translation>费用</translation>
+    </message>
+</context>
+<context>
+    <name>loom::RemediesView</name>
+    <message>
+        <source>What would help</source>
+        <translation>怎样改进</translation>
+    </message>
+    <message>
+        <source>Simulating changes…</source>
+        <translation>正在模拟各项改动…</translation>
+    </message>
+    <message>
+        <source>Click to try it.</source>
+        <translation>点击即可尝试。</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>更改</translation>
+    </message>
+    <message>
+        <source>p99 latency</source>
+        <translation>p99 延迟</translation>
     </message>
 </context>
 <context>

@@ -106,10 +106,10 @@
   <translation>日志中 %1% 的提示词词元命中了缓存；假定每个请求与近期的某个提示词共享这些词元，有多个副本时用 router=prefix 最能利用这一点</translation></message>
 <message><source>%1 % of the operations succeeded, and %2 % must</source>
   <translation>%1% 的操作成功，而要求是 %2%</translation></message>
-<message><source>%1 % of the requests fail</source>
-  <translation>%1% 的请求失败</translation></message>
 <message><source>%1 % of the tasks of this run and of %2 have no counterpart in the other</source>
   <translation>此运行与 %2 的任务中有 %1% 在另一方没有对应任务</translation></message>
+<message><source>%1 % of the test's requests failed; the simulation answers them like the others</source>
+  <translation>测试中有 %1% 的请求失败；模拟会像对待其他请求一样应答它们</translation></message>
 <message><source>%1 % right%select{| by a model-labelled truth}2: %3</source>
   <translation>%select{|以模型标注的真值为准，}2正确率 %1%：%3</translation></message>
 <message><source>%1 %2</source>
@@ -262,6 +262,8 @@
   <translation>%1 台主机的角色是主控或存储，不接任务（第一个：%2）</translation></message>
 <message><source>%1 %plural{image|images}1</source>
   <translation>%1 张图像</translation></message>
+<message><source>%1 %plural{instance|instances}1</source>
+  <translation>%1 个实例</translation></message>
 <message><source>%1 %plural{is|are}3 enough too, %select{at a cost that is %5 % higher|for %2}4.</source>
   <translation>%1 也够用，%select{成本高 %5%|成本为 %2}4。</translation></message>
 <message><source>%1 %plural{job asks for more GPUs, cores or memory on a node than fit; it is|jobs ask for more GPUs, cores or memory on a node than fit; they are}1 spread over more nodes</source>
@@ -464,8 +466,6 @@
   <translation>%1 个副本</translation></message>
 <message><source>%1 %plural{replica|replicas}1 of %2</source>
   <translation>%1 个副本（每个 %2）</translation></message>
-<message><source>%1 %plural{request has failed, and counts|requests have failed, and count}1 as any other</source>
-  <translation>有 %1 个请求失败，它们与其他请求一样计入</translation></message>
 <message><source>%1 %plural{request is|requests are}1 rounded to whole slots, of which a core has %2 and a GPU %3</source>
   <translation>%1 个资源申请已按槽位取整；每个核心有 %2 个槽位，每个 GPU 有 %3 个</translation></message>
 <message><source>%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out</source>
@@ -646,6 +646,8 @@
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
 <message><source>%1 %select{less|more}2 a month</source>
   <translation>每月%select{少|多}2花 %1</translation></message>
+<message><source>%1 %select{workers|instances}2 in '%3'</source>
+  <translation>“%3”中 %1 个%select{工作进程|实例}2</translation></message>
 <message><source>%1 %select{|long |short |wide }2jobs</source>
   <translation>%1 个%select{|长|短|宽}2作业</translation></message>
 <message><source>%1 '%2' %plural{node|nodes}1%select{| (assumed to have the GPU type '%4')}3</source>
@@ -782,6 +784,8 @@
   <translation>%1 取代 %4 成为“%2”，时间为 %3。</translation></message>
 <message><source>%1 billion</source>
   <translation>%2 亿</translation></message>
+<message><source>%1 busy</source>
+  <translation>忙碌 %1</translation></message>
 <message><source>%1 by percentile</source>
   <translation>%1 的百分位数</translation></message>
 <message><source>%1 by rack</source>
@@ -880,6 +884,8 @@
   <translation>%1 个专家无法分配到 %2 个 GPU 上</translation></message>
 <message><source>%1 failed permanently</source>
   <translation>%1 个彻底失败</translation></message>
+<message><source>%1 fails the fewest requests: %2 %, against %3 % under %4. Latencies count only the answered ones.</source>
+  <translation>%1 的失败请求最少：%2%，而 %4 为 %3%。延迟只统计得到应答的请求。</translation></message>
 <message><source>%1 fails the node over</source>
   <translation>%1 对该节点做故障切换</translation></message>
 <message><source>%1 file %plural{size is negative and counts|sizes are negative and count}1 as unknown</source>
@@ -1236,6 +1242,8 @@
   <translation>%2 个任务中还剩 %1 个；%3</translation></message>
 <message><source>%1 of %2 x %3 tokens, %4 each</source>
   <translation>%1 步，每步 %2 × %3 个词元，用时 %4</translation></message>
+<message><source>%1 of its %2 requests failed; the simulation answers them like the others</source>
+  <translation>其 %2 个请求中有 %1 个失败；模拟会像对待其他请求一样应答它们</translation></message>
 <message><source>%1 of the %2</source><comment>group of jobs</comment>
   <translation>%2 的 %1</translation></message>
 <message><source>%1 of the %2 like '%3'</source>
@@ -1305,6 +1313,8 @@
 <message><source>%1 repeats without time passing</source>
   <translation>%1 不断重复，时间却不前进</translation></message>
 <message><source>%1 requests a second</source>
+  <translation>每秒 %1 个请求</translation></message>
+<message><source>%1 requests/s</source>
   <translation>每秒 %1 个请求</translation></message>
 <message><source>%1 restricted</source>
   <translation>%1 受限</translation></message>
@@ -1426,6 +1436,8 @@
   <translation>%1（%2）</translation></message>
 <message><source>%1 wait for space in the store of %node, of whose %2 there are %3 taken.</source>
   <translation>%1 在等待 %node 的对象存储腾出空间：容量 %2，已占 %3。</translation></message>
+<message><source>%1 waiting</source>
+  <translation>%1 个在等待</translation></message>
 <message><source>%1 waiting %plural{task fits|tasks or parts fit}1 on no node</source>
   <translation>%1 个等待的任务或任务部分在任何节点上都放不下</translation></message>
 <message><source>%1 waiting for a core</source>
@@ -1478,6 +1490,8 @@
   <translation>要求了 %1 个工作线程；最多接受 256 个</translation></message>
 <message><source>%1 workers do not fit: the cluster has %2 cores or GPUs for them</source>
   <translation>放不下 %1 个工作进程：集群只有 %2 个核心或 GPU 可供它们使用</translation></message>
+<message><source>%1 workers in %2</source>
+  <translation>%2 使用 %1 个工作进程</translation></message>
 <message><source>%1 workers share %2 %plural{processor core|processor cores}2, so each is slower than alone.</source>
   <translation>%1 个工作线程共用 %2 个处理器核心，所以每个都比单独运行时慢。</translation></message>
 <message><source>%1 workloads share the nodes by priority, then %select{in their order|in equal shares}2</source>
@@ -1520,6 +1534,8 @@
   <translation>最满的 GPU 占用 %1%select{| / %3}2：权重 %4，梯度 %5，优化器 %6，激活值 %7</translation></message>
 <message><source>%1%select{| on %3}5 %plural{takes|take}2 %4</source>
   <translation>%1 %select{|在 %3 上}5用时 %4</translation></message>
+<message><source>%1%select{|, %3 fail}2</source>
+  <translation>%1%select{|，%3 失败}2</translation></message>
 <message><source>%1() takes %2 %plural{argument, not|arguments, not}2 %3</source>
   <translation>%1() 需要 %2 个参数，而不是 %3 个</translation></message>
 <message><source>%1() takes %2 here, not %3</source>
@@ -1978,6 +1994,8 @@
   <translation>%select{无法完成|无法运行}2：%1</translation></message>
 <message><source>%select{nodes that fail one by one|the loss of a rack|the loss of two racks|power cuts|bursts of failures}1</source>
   <translation>%select{节点相继故障|整个机架损毁|两个机架损毁|停电|连带故障}1</translation></message>
+<message><source>%select{off|crashed}1</source>
+  <translation>%select{已关闭|已崩溃}1</translation></message>
 <message><source>%select{other |}2tasks wait%select{ for a core| for data|}1</source>
   <translation>%select{其他|}2任务等待%select{核心|数据|}1</translation></message>
 <message><source>%select{partition|GPU type|account|QOS}1 '%2'</source>
@@ -2002,6 +2020,8 @@
   <translation>%select{“%2”的结构未知|文件未指明模型}1，因此假定为 %3；可用“model”给出 config.json 的路径</translation></message>
 <message><source>%select{truth|model-labelled truth}1</source>
   <translation>%select{真值|真值（模型标注）}1</translation></message>
+<message><source>%select{waits for a worker|works|waits for %2|in %2}1</source>
+  <translation>%select{等待工作进程|处理中|等待 %2|在 %2 中}1</translation></message>
 <message><source>%select{with %2 nodes|with ten times the bandwidth|without failures|with twice the speed|without the limits on users and queues|without the autoscaler's maximum}1</source>
   <translation>%select{使用 %2 个节点|带宽提高到十倍|没有故障|速度加倍|取消对用户和队列的限额|取消自动扩缩器的最大节点数}1</translation></message>
 <message><source>%select{workers|nodes|cores}1</source>
@@ -3128,6 +3148,10 @@
   <translation>有一项测试用时超过 %1。</translation></message>
 <message><source>A thread classifies the images of a batch one after another, so batching saves less than on a GPU.</source>
   <translation>线程逐张识别一个批次中的图像，因此批处理节省的时间比在 GPU 上少。</translation></message>
+<message><source>A thread computes a step of request %named.</source>
+  <translation>一个线程计算请求 %named 的一个步骤。</translation></message>
+<message><source>A thread sleeps for a step of request %named.</source>
+  <translation>一个线程为请求 %named 的一个步骤休眠。</translation></message>
 <message><source>A worker has fewer than two answers per class, too few for Dawid–Skene: trust the other methods more.</source>
   <translation>每名标注员在每个类别上平均不到两个回答，对 Dawid–Skene 来说太少：其他方法更可信。</translation></message>
 <message><source>ANY launches</source>
@@ -3374,8 +3398,8 @@
   <translation>最好的情况是 %1 %2。</translation></message>
 <message><source>At best, %1 give %2.</source>
   <translation>最好的情况是 %1，结果为 %2。</translation></message>
-<message><source>At the peak, %1.</source>
-  <translation>在峰值时，%1。</translation></message>
+<message><source>At most %1 of the requests may fail; a goal on errorRate changes that.</source>
+  <translation>最多允许 %1 的请求失败；对 errorRate 设定目标可改变这一点。</translation></message>
 <message><source>At the worse end of its range, every size that was tried misses the goal.</source>
   <translation>按范围中较差的一端，尝试过的每种规模都达不到目标。</translation></message>
 <message><source>Attempts</source>
@@ -3414,6 +3438,10 @@
   <translation>回测：对 4 个在多种规模下都有记录的作业，每 10 例中有 9 例的实际时间与预测相差不超过 1.6 倍。模型的常数是根据这些作业选定的。</translation></message>
 <message><source>Backtest: with nothing learnt, the simulation gives %1 of the %2 recorded starts.</source>
   <translation>回测：不做任何学习，仿真就复现了 %2 个记录的开始时间中的 %1 个。</translation></message>
+<message><source>Balancer</source>
+  <translation>均衡器</translation></message>
+<message><source>Balancer %1</source>
+  <translation>均衡器改为 %1</translation></message>
 <message><source>Bandwidth</source>
   <translation>带宽</translation></message>
 <message><source>Bars narrower than a pixel are merged; zoom in to see each.</source><comment>player</comment>
@@ -3442,6 +3470,12 @@
   <translation>区块</translation></message>
 <message><source>Blocks and forks</source>
   <translation>区块与分叉</translation></message>
+<message><source>Bottleneck</source>
+  <translation>瓶颈</translation></message>
+<message><source>Bottleneck: %1.</source>
+  <translation>瓶颈：%1。</translation></message>
+<message><source>Bottleneck: the %select{workers|cores}1 of '%2' pass %3 requests a second, and the users wait for them.</source>
+  <translation>瓶颈：“%2”的%select{工作进程|核心}1每秒只能处理 %3 个请求，用户都在等待。</translation></message>
 <message><source>Bruck</source>
   <translation>Bruck</translation></message>
 <message><source>Buckets of the first step</source>
@@ -3476,6 +3510,8 @@
   <translation>累计碳排放</translation></message>
 <message><source>Causes of the violation</source>
   <translation>违规的起因</translation></message>
+<message><source>Change</source><comment>menu of a picture's controls</comment>
+  <translation>更改</translation></message>
 <message><source>Change the policy%select{| and add %2}1</source>
   <translation>更改策略%select{|并增加 %2}1</translation></message>
 <message><source>Checked with %1 fresh seeds: %2 % of %3 (%4), %5. %6</source>
@@ -3511,6 +3547,8 @@
 <message><source>Click or tap a bar or an arrow to see what happened and why.</source><comment>player</comment>
   <translation>点击色块或箭头，查看发生了什么及其原因。</translation></message>
 <message><source>Client</source>
+  <translation>客户端</translation></message>
+<message><source>Clients</source>
   <translation>客户端</translation></message>
 <message><source>Clock of %1</source>
   <translation>%1 的时钟</translation></message>
@@ -3892,8 +3930,6 @@
   <translation>不清楚这里的 '%1' 指什么。</translation></message>
 <message><source>It is not enough to %1, which gives %2.</source>
   <translation>仅仅 %1 还不够，结果为 %2。</translation></message>
-<message><source>It is overloaded: %1.</source>
-  <translation>服务过载：%1。</translation></message>
 <message><source>It is queued behind %1, which does not fit and which no job may pass.</source>
   <translation>它排在 %1 后面；那个作业空位不够，又不允许插队。</translation></message>
 <message><source>It is released at %1; nobody may start it before.</source>
@@ -4052,8 +4088,12 @@
   <translation>发送方迟到：%task 等了 %1，%other 才发送 %2。</translation></message>
 <message><source>Latencies</source>
   <translation>延迟</translation></message>
+<message><source>Latency</source>
+  <translation>延迟</translation></message>
 <message><source>Latency against load</source>
   <translation>延迟与负载</translation></message>
+<message><source>Latency and goodput</source>
+  <translation>延迟与有效吞吐量</translation></message>
 <message><source>Learnt from the log: %1 of the nodes are usable, and so of any that are added.</source>
   <translation>从日志学得：%1 的节点可用，新增的节点也按此比例计。</translation></message>
 <message><source>Learnt from the log: cores are given out again %1 after a job has ended.</source>
@@ -4182,6 +4222,12 @@
   <translation>各月长短不一，请写天数，例如“30 天”。</translation></message>
 <message><source>More %select{tensor|data}1 parallelism, up to %2 %plural{GPU|GPUs}2 for a replica, does not help. Pipeline parallelism is not simulated; it or a quantised model may fit where these do not.</source>
   <translation>提高%select{张量|数据}1并行度（每个副本最多 %2 个 GPU）也无济于事。仿真不包含流水线并行；改用它或量化模型也许能容纳得下。</translation></message>
+<message><source>More instances alone would not help: '%1' is a bottleneck with today's %2 %select{%plural{worker|workers}2|%plural{instance|instances}2}3.</source>
+  <translation>仅增加实例没有帮助：“%1”现有的 %2 个%select{工作进程|实例}3是瓶颈。</translation></message>
+<message><source>More instances of '%1' would not help.</source>
+  <translation>增加“%1”的实例没有帮助。</translation></message>
+<message><source>More instances would not help.</source>
+  <translation>增加实例没有帮助。</translation></message>
 <message><source>More jobs were drawn than in a plain run, so that the queue settles.</source>
   <translation>随机选取的作业多于普通运行，以使队列达到稳态。</translation></message>
 <message><source>More nodes alone will not %1: on any number, limits and downtime leave about %2.</source>
@@ -4286,6 +4332,8 @@
   <translation>场景中的随机故障都不会毁掉节点上的数据。</translation></message>
 <message><source>No request was completed.</source>
   <translation>没有任何请求完成。</translation></message>
+<message><source>No retries</source>
+  <translation>不重试</translation></message>
 <message><source>No rival meets the scenario's %1, so that all meet the same failures.</source>
   <translation>为使各方遇到相同的故障，场景中的 %1 不用于任何一方。</translation></message>
 <message><source>No run gets to its end: %1.</source>
@@ -4794,6 +4842,8 @@
   <translation>总用时 %2，串行部分 %1，占 %3</translation></message>
 <message><source>Servers for offloading</source>
   <translation>可供卸载的服务器</translation></message>
+<message><source>Service</source>
+  <translation>服务</translation></message>
 <message><source>Set-up of a worker</source>
   <translation>工作节点的准备时间</translation></message>
 <message><source>Sets of nodes</source>
@@ -4912,6 +4962,10 @@
   <translation>仿真第 %1 步。</translation></message>
 <message><source>Step %1 of %2</source><comment>player</comment>
   <translation>第 %1 步，共 %2 步</translation></message>
+<message><source>Steps of %1 20 % shorter</source>
+  <translation>%1 的步骤缩短 20%</translation></message>
+<message><source>Steps that compute share the %1 cores of this computer, and not those of their instances.</source>
+  <translation>需要计算的步骤共用本机的 %1 个核心，而不是各自实例的核心。</translation></message>
 <message><source>Still more would help.</source>
   <translation>继续增加仍有帮助。</translation></message>
 <message><source>Stop</source><comment>player</comment>
@@ -5578,6 +5632,10 @@
   <translation>服务每秒回答 %1 个请求，其中 99% 在 %2 内完成。</translation></message>
 <message><source>The service answers %1 requests a second. At the 99th percentile, the first token takes %2 and each further one %3.</source>
   <translation>服务每秒回答 %1 个请求。按第 99 百分位计，首个词元需要 %2，此后每个需要 %3。</translation></message>
+<message><source>The service has its own workers, so the number of threads that was asked for is not used.</source>
+  <translation>服务有自己的工作进程，因此不使用所要求的线程数。</translation></message>
+<message><source>The service is overloaded: %1.</source>
+  <translation>服务过载：%1。</translation></message>
 <message><source>The session on %node ends after %1.</source>
   <translation>%node 上的会话在持续 %1 后结束。</translation></message>
 <message><source>The shuffle of the job of %task has %1 pairs of a map and a reduce: equal fetches are simulated together.</source>
@@ -5858,6 +5916,8 @@
   <translation>第 %1 次试验发现了缺陷。</translation></message>
 <message><source>Tue</source>
   <translation>周二</translation></message>
+<message><source>Twice the instances</source>
+  <translation>实例数加倍</translation></message>
 <message><source>Type a number, such as 2.5</source><comment>player</comment>
   <translation>请输入数字，例如 2.5</translation></message>
 <message><source>Under %1, %2.</source>
@@ -5948,6 +6008,8 @@
   <translation>如果较小的规模缺少发生故障的节点，则由另一个节点代替它发生故障。</translation></message>
 <message><source>Where the scheduler ran</source>
   <translation>调度器所在的节点</translation></message>
+<message><source>Where the slowest recent request spent its %1</source>
+  <translation>最近最慢的请求把 %1 花在哪里</translation></message>
 <message><source>Where the tasks ran</source>
   <translation>任务的运行位置</translation></message>
 <message><source>Where the time goes</source>
@@ -6376,6 +6438,8 @@
   <translation>路径中缺少一个键</translation></message>
 <message><source>a key is no text; put a value such as '{{item}}' in quotes</source>
   <translation>有一个键不是文本；'{{item}}' 这样的值请加上引号</translation></message>
+<message><source>a later tier</source>
+  <translation>后续层级</translation></message>
 <message><source>a layout is a number of replicas or an erasure code, and may name a placement: 3, 6+3, 3@copysets[scatter=10]</source>
   <translation>存放方式是副本数或纠删码，还可以指明放置方式：3、6+3、3@copysets[scatter=10]</translation></message>
 <message><source>a lesson begins with a header: a line '---', 'title: ...' and another line '---'</source>
@@ -6612,6 +6676,8 @@
   <translation>实际运行无法训练 %1：只知道它的各项用时，不知道它的层和数据 %2</translation></message>
 <message><source>a real run cannot train a transformer: that takes the GPUs that the scenario describes%1</source>
   <translation>实际运行无法训练 Transformer：那需要场景所描述的 GPU %1</translation></message>
+<message><source>a real run has a thread for each worker, and at most %1; this service has %2</source>
+  <translation>真实运行为每个工作进程分配一个线程，最多 %1 个；此服务有 %2 个</translation></message>
 <message><source>a real run is made once: it cannot have a 'repeat'</source>
   <translation>实际运行只执行一次：不能有 'repeat'</translation></message>
 <message><source>a real run logs every message and phase, at most two million, and this one has more; take fewer ranks, iterations or steps</source>
@@ -6758,6 +6824,8 @@
   <translation>语句</translation></message>
 <message><source>a step either takes a time or calls; write two steps</source>
   <translation>一个步骤要么花费时间，要么发起调用；请写成两个步骤</translation></message>
+<message><source>a step failed: %1</source>
+  <translation>一个步骤失败：%1</translation></message>
 <message><source>a step needs one of call, start, put, get, wait, compute, reserve, remove, kill, del and repeat</source>
   <translation>每一步需要 call、start、put、get、wait、compute、reserve、remove、kill、del、repeat 之一</translation></message>
 <message><source>a step of '%1' has neither a time nor a call</source>
@@ -7474,6 +7542,10 @@
   <translation>回到</translation></message>
 <message><source>back to an earlier kind</source>
   <translation>回到前面的类别</translation></message>
+<message><source>backlog</source>
+  <translation>积压</translation></message>
+<message><source>backoff</source>
+  <translation>退避</translation></message>
 <message><source>backoff multiplier</source>
   <translation>退避倍数</translation></message>
 <message><source>backpressure</source>
@@ -7488,6 +7560,8 @@
   <translation>余额</translation></message>
 <message><source>balanced</source>
   <translation>均衡迁移</translation></message>
+<message><source>balancer</source>
+  <translation>均衡器</translation></message>
 <message><source>bandwidth</source>
   <translation>带宽</translation></message>
 <message><source>bandwidth and setup of the %1 of %2 must be finite and not negative</source>
@@ -9018,8 +9092,8 @@
   <translation>缺少对象“body”</translation></message>
 <message><source>has no requests</source>
   <translation>没有请求</translation></message>
-<message><source>has no row 'Aggregated' with requests</source>
-  <translation>没有含请求的 'Aggregated' 行</translation></message>
+<message><source>has no row 'Aggregated' with requests; the test may have made none</source>
+  <translation>没有含请求的“Aggregated”行；测试可能没有发出请求</translation></message>
 <message><source>has no string '%1'</source>
   <translation>缺少字符串“%1”</translation></message>
 <message><source>has no tasks to plan for</source>
@@ -9714,6 +9788,8 @@
   <translation>最可能的格式：%1；手册列出了全部格式</translation></message>
 <message><source>limit</source><comment>cause of waiting</comment>
   <translation>限额</translation></message>
+<message><source>limit of %1: %2</source>
+  <translation>%1 的上限：%2</translation></message>
 <message><source>limited by</source>
   <translation>受限于</translation></message>
 <message><source>limits on users and queues</source>
@@ -10006,6 +10082,8 @@
   <translation>释放后的平均等待时间</translation></message>
 <message><source>mean wait by cause</source>
   <translation>平均等待时间（按原因）</translation></message>
+<message><source>mean wait of all calls</source>
+  <translation>所有调用的平均等待</translation></message>
 <message><source>mean work</source>
   <translation>平均计算</translation></message>
 <message><source>measured</source>
@@ -10990,6 +11068,8 @@
   <translation>非阻塞 </translation></message>
 <message><source>none</source>
   <translation>无</translation></message>
+<message><source>none</source><comment>no timeout or retry</comment>
+  <translation>无</translation></message>
 <message><source>none found</source>
   <translation>试过的都不够</translation></message>
 <message><source>none is named</source>
@@ -11338,6 +11418,10 @@
   <translation>TTFT 的 p99</translation></message>
 <message><source>p99 latency</source>
   <translation>p99 延迟</translation></message>
+<message><source>p99 latency in the spike</source>
+  <translation>高峰期间的 p99 延迟</translation></message>
+<message><source>p99 of the whole run: %1</source>
+  <translation>全程 p99：%1</translation></message>
 <message><source>packed with %1, which is not read; unpack it first</source>
   <translation>不支持 %1 压缩包；请先解压</translation></message>
 <message><source>paid</source>
@@ -11792,6 +11876,8 @@
   <translation>把限额（%1）提高到 %2%select{|（另有 %4 项限额按比例提高）}3</translation></message>
 <message><source>random failures are drawn node by node: another order would be another scenario</source>
   <translation>随机故障是逐个节点生成的：换一种次序就成了另一个场景</translation></message>
+<message><source>random failures of instances</source>
+  <translation>实例的随机故障</translation></message>
 <message><source>range</source>
   <translation>范围</translation></message>
 <message><source>range</source><comment>of a prediction</comment>
@@ -11828,6 +11914,8 @@
   <translation>未导致中断的进程丢失数</translation></message>
 <message><source>ranks need MPI, and %1 cannot be loaded; install it with 'apt install %select{mpich|openmpi-bin}2', set CLUSTERLOOM_MPI to its path, or run without mpirun</source>
   <translation>多进程运行需要 MPI，但无法加载 %1；请用 'apt install %select{mpich|openmpi-bin}2' 安装，或把 CLUSTERLOOM_MPI 设为它的路径，或不用 mpirun 运行</translation></message>
+<message><source>rate</source><comment>of requests</comment>
+  <translation>请求率</translation></message>
 <message><source>ray takes no additions: write tasks that start tasks as "calls"</source>
   <translation>ray 不支持运行中加入的任务：请把会启动其他任务的任务写成 "calls"</translation></message>
 <message><source>ray.get in the driver raised %1</source>
@@ -12310,6 +12398,10 @@
   <translation>维修中的服务器</translation></message>
 <message><source>service</source>
   <translation>服务</translation></message>
+<message><source>service: 'script' must be a file such as balancer.lua</source>
+  <translation>service：“script”必须是文件，例如 balancer.lua</translation></message>
+<message><source>service: give either 'balancer' or 'script'</source>
+  <translation>service：“balancer”和“script”只能给出一个</translation></message>
 <message><source>service: the cluster has no node for an instance</source>
   <translation>service：集群中没有可运行实例的节点</translation></message>
 <message><source>service: the platform decides the number of instances, which is %1 and not %2</source>
@@ -12590,6 +12682,8 @@
   <translation>胜出的推测任务</translation></message>
 <message><source>speed</source>
   <translation>速度</translation></message>
+<message><source>speed %1</source>
+  <translation>速度 %1</translation></message>
 <message><source>speed for %1</source>
   <translation>%1 的速度</translation></message>
 <message><source>speed must not be negative, found '%1'</source>
@@ -12608,6 +12702,8 @@
   <translation>速度：%1</translation></message>
 <message><source>speed: '%1' is not a number; decimals are written with a point</source>
   <translation>speed：'%1' 不是数字；小数请用小数点书写</translation></message>
+<message><source>spike</source>
+  <translation>高峰</translation></message>
 <message><source>spill-backs</source>
   <translation>溢回次数</translation></message>
 <message><source>spilled</source>
@@ -13096,8 +13192,8 @@
   <translation>%select{节点|磁盘|机架|区域|故障域|可用区}1</translation></message>
 <message><source>the %select{truth|model-labelled truth}1</source>
   <translation>%select{真值|模型标注的真值}1</translation></message>
-<message><source>the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive</source>
-  <translation>“%2”的%select{工作进程|核}1每秒可通过 %3 个请求，而到达的有 %4 个</translation></message>
+<message><source>the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive%select{| at the peak| on average}5</source>
+  <translation>“%2”的%select{工作进程|核心}1每秒只能处理 %3 个请求，而%select{|高峰时|平均}5每秒到达 %4 个</translation></message>
 <message><source>the (n/2)-th shortest round trip to a follower + sync</source>
   <translation>到各跟随者的往返时间中第 (n/2) 短的 + 落盘时间</translation></message>
 <message><source>the GPU %1 needs a price for an hour%hint{; --price gives one}</source>
@@ -13234,6 +13330,8 @@
   <translation>这个块需要名称，如 '%1 first'</translation></message>
 <message><source>the block that begins here is not closed by a line '```'</source>
   <translation>从这里开始的块没有用一行 '```' 结束</translation></message>
+<message><source>the bottleneck passes %1 requests a second instead of %2</source>
+  <translation>瓶颈每秒处理 %1 个请求，而不是 %2 个</translation></message>
 <message><source>the budget ends the run earlier</source>
   <translation>预算用完，运行会提前结束</translation></message>
 <message><source>the build files include each other without end</source>
@@ -13314,6 +13412,8 @@
   <translation>声明必须是由键和值组成的对象</translation></message>
 <message><source>the declared makespan of %1 s is no time and is ignored</source>
   <translation>声明的完工时间 %1 s 不是时间，已忽略</translation></message>
+<message><source>the default cluster follows the workload, so the rows have %1 to %2 nodes; %3 keeps one size</source>
+  <translation>默认集群随工作负载变化，因此各行有 %1 到 %2 个节点；%3 可固定规模</translation></message>
 <message><source>the delays of its master are parameters of the system</source>
   <translation>其主节点的延迟是系统的参数</translation></message>
 <message><source>the demand after %1 months</source>
@@ -14202,6 +14302,8 @@
   <translation>最早的任务，它的数据不靠近任何节点</translation></message>
 <message><source>the requests have too many prefix blocks to be repeated %1 times</source>
   <translation>请求的前缀块过多，无法重复 %1 次</translation></message>
+<message><source>the requests keep %1 cores busy, and this computer has %2; lower the rate for a real run</source>
+  <translation>这些请求会占满 %1 个核心，而本机只有 %2 个；请降低请求率再真实运行</translation></message>
 <message><source>the requests span more than three years; check the rate, or state the unit in the title, as in 'arrival_ms'</source>
   <translation>请求的时间跨度超过三年；请检查速率，或在列名中注明单位，如“arrival_ms”</translation></message>
 <message><source>the requests span more than three years; state the unit in the title, as in 'arrival_ms'</source>
@@ -14560,6 +14662,8 @@
   <translation>模板生成的任务和依赖关系过多</translation></message>
 <message><source>the tempting answer %1 is too near the right one, %2: nobody would be surprised</source>
   <translation>容易误选的答案 %1 与正确答案 %2 太接近：没有人会感到意外</translation></message>
+<message><source>the test had %select{|up to }1%2 requests a second, and%select{| in a quiet period}1 a median of %3 and a p%4 of %5; the work is drawn lognormal with these times, which include queueing, so latencies may come out too long</source>
+  <translation>测试中每秒%select{有|最多有}1 %2 个请求，%select{|空闲时段的}1中位数为 %3，p%4 为 %5；处理时间按这些值从对数正态分布中抽取，其中包含排队，因此延迟可能偏长</translation></message>
 <message><source>the tests of a split file share its set-up time, although each worker may need all of it</source>
   <translation>拆分后的各个测试分摊文件的准备时间，但实际上每个工作节点可能都需要全部准备时间</translation></message>
 <message><source>the text %1 must be in double quotes</source>
@@ -14684,8 +14788,6 @@
   <translation>放入权重（%1）后没有空间留给 KV 缓存</translation></message>
 <message><source>the what-if has more than %1 tasks; lower 'dataScale'</source>
   <translation>假设的情形中任务超过 %1 个；请减小 'dataScale'</translation></message>
-<message><source>the work is taken to be lognormal, with the percentiles of %select{the whole test|its quietest period}1; they include queueing, so latencies may come out too long</source>
-  <translation>假定处理时间服从对数正态分布，其百分位数取自%select{整个测试|最空闲的时段}1；它们包含排队，因此算出的延迟可能偏长</translation></message>
 <message><source>the work that is done again is not on the critical path</source>
   <translation>重做的工作不在关键路径上</translation></message>
 <message><source>the workbook is too large; save the sheet as CSV</source>
@@ -15342,6 +15444,8 @@
   <translation>最多 %1</translation></message>
 <message><source>up to %1 cores were busy, but tasks queued at about %2, which are taken to be all that they can use</source>
   <translation>最多有 %1 个核心忙碌，但任务在约 %2 个核心时就开始排队，因此假定它们只能使用这么多</translation></message>
+<message><source>up to %1 requests arrive a second instead of %2</source>
+  <translation>每秒最多到达 %1 个请求，而不是 %2 个</translation></message>
 <message><source>update</source>
   <translation>更新</translation></message>
 <message><source>updates missed</source>
@@ -15372,6 +15476,8 @@
   <translation>用户“%1”</translation></message>
 <message><source>user '%1' in %2</source>
   <translation>%2 中的用户“%1”</translation></message>
+<message><source>users</source>
+  <translation>用户</translation></message>
 <message><source>users / throughput</source>
   <translation>用户数 / 吞吐量</translation></message>
 <message><source>utilisation</source>
@@ -16226,6 +16332,8 @@
   <translation>数据倾斜：各 reduce 任务的数据量和计算量的 Zipf 指数；0 = 均匀</translation></message>
 <message><source>Zipf exponent of the keys' frequencies</source>
   <translation>键频率的 Zipf 指数</translation></message>
+<message><source>a Lua file whose function choose(instances) takes the place of the balancer</source>
+  <translation>一个 Lua 文件，其函数 choose(instances) 代替均衡器</translation></message>
 <message><source>a banned person's answers are discarded, and others are asked</source>
   <translation>被封禁者的回答作废，并改问别人</translation></message>
 <message><source>a bucket travels as soon as the backward pass has filled it</source>
@@ -17010,6 +17118,8 @@
   <translation>计算时间</translation></message>
 <message><source>compute efficiency</source><comment>parameter</comment>
   <translation>计算效率</translation></message>
+<message><source>computes</source><comment>parameter</comment>
+  <translation>占用核心</translation></message>
 <message><source>computing nodes</source>
   <translation>计算节点数</translation></message>
 <message><source>computing time between two checkpoints of a task, s; 0 = never</source>
@@ -19718,6 +19828,8 @@
   <translation>临时内存</translation></message>
 <message><source>screening</source><comment>parameter</comment>
   <translation>入门测试题数</translation></message>
+<message><source>script</source><comment>parameter</comment>
+  <translation>脚本</translation></message>
 <message><source>searches</source>
   <translation>搜索</translation></message>
 <message><source>second</source><comment>parameter</comment>
@@ -20440,6 +20552,8 @@
   <translation>终止性</translation></message>
 <message><source>terms</source>
   <translation>计费方式</translation></message>
+<message><source>that time needs a core of 1 Gflop/s; otherwise it only waits</source>
+  <translation>这段时间需要一个 1 Gflop/s 的核心；否则只是等待</translation></message>
 <message><source>the 99th percentile of that time</source>
   <translation>该时间的第 99 百分位数</translation></message>
 <message><source>the GPU; it decides all values that are left empty</source>

@@ -166,6 +166,7 @@ Feature servicesFeature() {
                        .opensWith = isService,
                        .foldsSide = true,
                        .keepsMainViews = true,
+                       .offersRealRun = true,
                        .choosesScheduler = false,
                        .choosesNetwork = false}};
     feature.questions = {{.key = "service",

@@ -68,7 +68,7 @@ void extendWatchForRealRuns(WatchPage& page, QObject* owner) {
     };
     QObject::connect(&page.studio(), &Studio::answersChanged, owner, follow);
     QObject::connect(&page, &WatchPage::arranged, owner, [&page, run, answers] {
-        for (QAction* action : {run, answers}) action->setVisible(page.showsScene("throughput"));
+        for (QAction* action : {run, answers}) action->setVisible(page.offersRealRun());
     });
     QObject::connect(qobject_cast<RealRunPanel*>(page.view("real-run")), &RealRunPanel::closeRequested, owner,
                      [&page] { page.setHeldBack("real-run", true); });
@@ -105,6 +105,7 @@ Feature overviewFeature() {
          .focus = "timeline",
          .foldsSide = true,
          .keepsMainViews = true,
+         .offersRealRun = true,
          .choosesNetwork = false}};
     return feature;
 }

@@ -58,6 +58,8 @@ std::vector<ExampleCard> ExamplePhrases::known() {
          tr("Its blocks are re-replicated. Did each have a replica on another rack?"), schedule},
         {"23-lost-work", tr("Back to the start"), tr("One lost result, and its whole lineage runs again."), schedule},
         {"24-save-points", tr("How often to checkpoint?"), tr("Too seldom loses work, too often loses time."), schedule},
+        {"56-web-service", tr("A web service in a spike"),
+         tr("Servers or Celery workers behind a load balancer. Which tier is the bottleneck?"), schedule},
         {"26-retry-storm", tr("A retry storm"), tr("A short overload that never ends."), schedule},
         {"27-late-alert", tr("The alert that came too late"), tr("The rule was right, and the damage was done."), schedule},
         {"28-mapreduce", tr("MapReduce"), tr("A shuffle fills the uplinks, and a straggler gets a speculative attempt."),

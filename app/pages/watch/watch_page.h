@@ -50,6 +50,7 @@ public:
     using Page::studio;
     // Makes the view from its row, once. The caller places the result.
     [[nodiscard]] QWidget* makeView(const QString& key);
+    [[nodiscard]] bool offersRealRun() const { return scene_->offersRealRun; }
     [[nodiscard]] bool showsScene(const char* key) const { return qstrcmp(scene_->key, key) == 0; }
     [[nodiscard]] const SideColumn& sideColumn() const { return side_; }
     [[nodiscard]] static bool isSideView(const QString& key);

@@ -17,6 +17,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/task_workload.h"
 #include "core/schedule/scheduler.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -152,7 +153,9 @@ void Studio::showVariant(const FilePtr& file, const FilePtr& of, const QString& 
         if (!mayReplace()) return;
         adopt(file, {});
     }
-    emit viewWanted(QStringLiteral("timeline"));
+    // The schedule of tasks that last for the whole run shows nothing.
+    const System* system = file->system ? findSystem(file->system->name) : nullptr;
+    emit viewWanted(system != nullptr && system->runsContinuously ? QStringLiteral("watch") : QStringLiteral("timeline"));
 }
 
 // --- files ---

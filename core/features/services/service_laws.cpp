@@ -77,10 +77,13 @@ std::optional<TierLimit> limitBelow(const ServicePlan& plan, double rate) {
     return std::ranges::min(all, {}, [](const TierLimit& each) { return std::pair(each.tier == 0, each.rate); });
 }
 
-Message limitClause(const ServicePlan& plan, const TierLimit& limit, double rate, bool isOfPeak) {
+enum class RateKind : std::uint8_t { steady, peak, mean };
+
+Message limitClause(const ServicePlan& plan, const TierLimit& limit, double rate, RateKind kind) {
     return Message(
-        "the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive%select{| at the peak}5",
-        {limit.isOfCores, plan.job->tiers[limit.tier].name, formatNumber(limit.rate, 3), formatNumber(rate, 3), isOfPeak});
+        "the %select{workers|cores}1 of '%2' pass %3 requests a second, and %4 arrive%select{| at the peak| on average}5",
+        {limit.isOfCores, plan.job->tiers[limit.tier].name, formatNumber(limit.rate, 3), formatNumber(rate, 3),
+         static_cast<int>(kind)});
 }
 
 }  // namespace
@@ -128,10 +131,18 @@ std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan) {
 Messages serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
     const auto value = [&](const char* name) { return figureValue(all, name).value_or(0); };
     const double peak = hasPeak(*plan.job) ? plan.job->peakRate : plan.job->meanRate;
-    const std::optional<TierLimit> limit = limitBelow(plan, peak);
+    // Users wait for their answers, so they can only come near a limit.
+    constexpr double kNearLimit = 1.05;
+    const bool hasUsers = plan.job->users > 0 || !plan.job->rows.ofUsers.empty();
+    const std::optional<TierLimit> limit = limitBelow(plan, hasUsers ? kNearLimit * value("throughput") : peak);
     Messages said;
-    if (limit)
-        said.push_back(Message("Bottleneck: %1.", {limitClause(plan, *limit, peak, hasPeak(*plan.job))}));
+    if (limit && hasUsers)
+        said.push_back(
+            Message("Bottleneck: the %select{workers|cores}1 of '%2' pass %3 requests a second, and the users wait for them.",
+                    {limit->isOfCores, plan.job->tiers[limit->tier].name, formatNumber(limit->rate, 3)}));
+    else if (limit)
+        said.push_back(Message("Bottleneck: %1.",
+                               {limitClause(plan, *limit, peak, hasPeak(*plan.job) ? RateKind::peak : RateKind::steady)}));
     else if (const Message pileUp = pileUpClause(*plan.job, all); !pileUp.empty())
         said.push_back(Message("The service is overloaded: %1.", {pileUp}));
     if (const double failed = value("failedRequests"); failed > 0)
@@ -152,7 +163,8 @@ Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all) {
     const double lasting = std::max(job.meanRate, job.changes.empty() ? 0 : job.changes.back().rate);
     const std::optional<TierLimit> limit = limitBelow(plan, lasting);
     if (!limit) return pileUpClause(job, all);
-    const Message clause = limitClause(plan, *limit, lasting, false);
+    const Message clause =
+        limitClause(plan, *limit, lasting, hasPeak(job) && lasting == job.meanRate ? RateKind::mean : RateKind::steady);
     return limit->tier == 0 ? clause : Message("%1; more instances of '%2' would not help", {clause, job.tiers.front().name});
 }
 

@@ -144,7 +144,7 @@ std::vector<ReportTable> serviceTables(const ServicePlan& plan, const SystemTota
     ReportTable ofTiers = namedTable({"tiers", Text("Tiers")}, {"tier", Text("tier")});
     ofTiers.addColumns({quantityColumn({"instances", Text("instances")}), quantityColumn({"workers", Text("workers of each")}),
                         quantityColumn({"limit", Text("passes at most, a second")}), shareColumn({"busy", Text("busy")}),
-                        quantityColumn({"meanWait", Text("mean wait")}, kAsTime),
+                        quantityColumn({"meanWait", Text("mean wait of all calls")}, kAsTime),
                         quantityColumn({"meanHeld", Text("holds a worker")}, kAsTime)});
     for (const TierLimit& limit : limitsOfTiers(plan)) {
         const ServiceTally::Tier& tier = own.tiers[limit.tier];

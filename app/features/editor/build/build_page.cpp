@@ -16,6 +16,7 @@
 #include "core/base/function.h"
 #include "core/scenario/failures/failure_lists.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/systems/system.h"
 
 namespace loom {
 
@@ -146,6 +147,9 @@ Headline BuildPage::jobSentence() const {
     if (metrics.tasks == 0)
         return {tr("Your programs handle %1 events on this cluster.").arg(countText(now->run->totals.events))};
     Headline said{makespanSentence(metrics.makespan)};
+    if (const auto& system = now->run->scenario->system; system && system->system->runsContinuously)
+        if (const Message own = system->summary(now->run->systemFigures, metrics.makespan); !own.empty())
+            said = {messageText(own)};
     if (const auto& jobs = now->digest->jobs)
         said = {
             tr("The mean wait is %1, and 95 % start within %2.").arg(briefSeconds(jobs->meanWait), briefSeconds(jobs->p95Wait)),

@@ -14,7 +14,11 @@ namespace {
 
 class LatencyPicture {
 public:
-    explicit LatencyPicture(const Run& run) : history_(run), job_(*history_.plan.job), limit_(bottleneckOf(history_.plan)) {}
+    explicit LatencyPicture(const Run& run) : history_(run), job_(*history_.plan.job), limit_(bottleneckOf(history_.plan)) {
+        // The limit of the first tier is no line if its instances come and go.
+        const ScenarioFile& file = run.scenario->file;
+        if (limit_.tier == 0 && (!file.failures.empty() || file.autoscaling.rule)) limit_.rate = HUGE_VAL;
+    }
 
     void fold(const Record& record) { history_.fold(record); }
 
@@ -88,7 +92,7 @@ private:
     void drawSlowRequest(Drawing& out, Rect& room, const ServiceHistory::Parts& seconds) const {
         std::vector<ChartPart> parts;
         for (std::size_t state = 0; state < seconds.size(); ++state)
-            parts.push_back({history_.titleOf(static_cast<RequestState>(state)), {kInksOfRequests[state]}, seconds[state]});
+            parts.push_back({history_.titleOf(static_cast<RequestState>(state), out), {kInksOfRequests[state]}, seconds[state]});
         const double sum = std::max(sumOfParts(parts), 1e-12);
         drawStackedBar(out, room, Message("Where the slowest recent request spent its %1", {roundedSeconds(sum)}), parts,
                        roundedSeconds, sum);
@@ -126,7 +130,7 @@ private:
                      {Ink::muted, 0.5});
         if (chart.limit < steps * step) {
             out.line({at(0, chart.limit), at(span, chart.limit)}, {Ink::failed, 1.2, true});
-            out.text({plot.x, at(0, chart.limit).y - line, plot.w, line},
+            out.text({plot.x, at(0, chart.limit).y + 1, plot.w, line},
                      Message("limit of %1: %2", {out.nameOf(job_.tiers[limit_.tier].name), chart.format(chart.limit)}),
                      {Ink::failed, 1});
         }

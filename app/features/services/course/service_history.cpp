@@ -110,10 +110,10 @@ RequestState ServiceHistory::stateOf(std::uint32_t request) const {
                                             : RequestState::working;
 }
 
-Message ServiceHistory::titleOf(RequestState state) const {
-    return Message(
-        "%select{waits for a worker|works|waits for %2|in %2}1",
-        {static_cast<int>(state), tiers.size() == 2 ? Message::verbatim(plan.job->tiers.back().name) : Message("a later tier")});
+Message ServiceHistory::titleOf(RequestState state, const Drawing& out) const {
+    return Message("%select{waits for a worker|works|waits for %2|in %2}1",
+                   {static_cast<int>(state),
+                    tiers.size() == 2 ? Message::verbatim(out.nameOf(plan.job->tiers.back().name)) : Message("a later tier")});
 }
 
 std::size_t ServiceHistory::intervalsUntil(double now) const {

@@ -51,7 +51,7 @@ public:
 
     [[nodiscard]] RequestState stateOf(std::uint32_t request) const;
     // "waits for 'database'".
-    [[nodiscard]] Message titleOf(RequestState state) const;
+    [[nodiscard]] Message titleOf(RequestState state, const Drawing& out) const;
     // The number of intervals that are over at `now`, in s.
     [[nodiscard]] std::size_t intervalsUntil(double now) const;
     // The share of a tier's workers that were busy in the last intervals that are over.

@@ -42,24 +42,19 @@ public:
         Rect room = out.bounds();
         std::vector<ChartPart> legend;
         for (std::size_t state = 0; state < (job_.tiers.size() > 1 ? 4 : 2); ++state)
-            legend.push_back({history_.titleOf(static_cast<RequestState>(state)), {kInksOfRequests[state]}});
+            legend.push_back({history_.titleOf(static_cast<RequestState>(state), out), {kInksOfRequests[state]}});
         drawChartLegend(out, room, legend);
         room.takeBottom(0.3 * line);
         const std::vector<std::vector<std::size_t>> columns = laterTiersByDepth();
         const auto later = static_cast<double>(columns.size());
-        // The widths of the boxes are in units of about a line. What is left goes to the wires.
-        const double units = 55 + 16 * later, unit = std::min(1.1 * line, room.w / (units + 3 * (2 + later)));
-        const double gap = std::min(9 * line, (room.w - units * unit) / (2 + later));
-        room = room.inset((room.w - units * unit - gap * (2 + later)) / 2, 0);
-        const double clientsWidth = std::max(11 * unit, 9.6 * line), balancerWidth = std::max(10 * unit, 9 * line);
-        const auto centred = [](const Rect& column, double height) {
-            return Rect::around(column.centre(), column.w, std::min(height, column.h));
-        };
-        const Rect clients =
-            centred(room.takeLeft(clientsWidth), (3.9 + 1.5 * static_cast<double>(controls_.rowsOfClients())) * line);
-        room.takeLeft(gap);
-        const Rect balancer = centred(room.takeLeft(balancerWidth), (history_.tiers[0].held > 0 ? 7.5 : 3.8) * line);
-        room.takeLeft(gap);
+        // The widths of the boxes are in units of about a line. What is left goes to the wires. A narrow picture has only tiers.
+        const bool hasClients = room.w > (44 + 11 * later) * line;
+        const double units = (hasClients ? 55 : 30) + 16 * later, gaps = std::max(1.0, later + (hasClients ? 2 : 0));
+        const double unit = std::min(1.1 * line, room.w / (units + 3 * gaps)),
+                     gap = std::min(9 * line, (room.w - units * unit) / gaps);
+        room = room.inset((room.w - units * unit - gap * gaps) / 2, 0);
+        const std::optional<Point> source = hasClients ? std::optional(drawFront(out, room, unit, gap)) : std::nullopt;
+        if (!hasClients) drawRate(out, room.takeTop(1.4 * line));
         boxes_.assign(job_.tiers.size(), {});
         for (auto column = columns.rbegin(); column != columns.rend(); ++column) {
             Rect area = room.takeRight(16 * unit);
@@ -68,10 +63,7 @@ public:
             for (const std::size_t tier : *column) boxes_[tier] = centred(area.takeTop(height).inset(0, 2), 14 * line);
         }
         boxes_[0] = room;
-        drawClients(out, clients);
-        drawBalancer(out, balancer);
-        drawFirstTier(out, {balancer.right(), balancer.centre().y});
-        drawWire(out, {{clients.right(), clients.centre().y}, {balancer.x, balancer.centre().y}}, 0, plan_.instancesOf(0), false);
+        drawFirstTier(out, source);
         for (std::size_t tier = 1; tier < job_.tiers.size(); ++tier) drawLaterTier(out, tier);
     }
 
@@ -99,6 +91,24 @@ private:
             if (tier > 0) columns[depths[tier] - 1].push_back(tier);
         }
         return columns;
+    }
+
+    static Rect centred(const Rect& column, double height) {
+        return Rect::around(column.centre(), column.w, std::min(height, column.h));
+    }
+
+    // The clients and the balancer take their room from the left. Returns the point at which requests leave them.
+    Point drawFront(Drawing& out, Rect& room, double unit, double gap) const {
+        const double line = out.lineHeight(), rows = static_cast<double>(controls_.rowsOfClients());
+        const Rect clients = centred(room.takeLeft(std::max(11 * unit, 9.6 * line)), (3.9 + 1.5 * rows) * line);
+        room.takeLeft(gap);
+        const Rect balancer =
+            centred(room.takeLeft(std::max(10 * unit, 9 * line)), (history_.tiers[0].held > 0 ? 7.5 : 3.8) * line);
+        room.takeLeft(gap);
+        drawClients(out, clients);
+        drawBalancer(out, balancer);
+        drawWire(out, {{clients.right(), clients.centre().y}, {balancer.x, balancer.centre().y}}, 0, plan_.instancesOf(0), false);
+        return {balancer.right(), balancer.centre().y};
     }
 
     static Rect drawPanel(Drawing& out, const Rect& box, bool isMarked, const Target& target = {}) {
@@ -152,17 +162,20 @@ private:
                 out.box(Rect::around(pathUntil(path, (now_ - each.time) / travel).back(), size, size), {Ink::accent}, {}, size);
     }
 
-    void drawClients(Drawing& out, const Rect& box) const {
-        const double line = out.lineHeight();
-        Rect room = drawPanel(out, box, false);
-        out.text(room.takeTop(1.3 * line), Text("Clients"), {.bold = true});
+    void drawRate(Drawing& out, const Rect& row) const {
         const std::size_t over = history_.intervalsUntil(now_);
         const double rate = job_.rate  ? (now_ < job_.span ? job_.rateAt(now_) : 0)
                             : over > 0 ? history_.intervals[over - 1].arrived / history_.width
                                        : 0;
-        out.text(room.takeTop(1.7 * line),
-                 Message("%1 requests/s", {rate < 1000 ? formatNumber(rate, 3) : formatNumber(std::round(rate))}),
+        out.text(row, Message("%1 requests/s", {rate < 1000 ? formatNumber(rate, 3) : formatNumber(std::round(rate))}),
                  {job_.hasSpike() && rate == job_.peakRate ? Ink::failed : Ink::text, 0, true});
+    }
+
+    void drawClients(Drawing& out, const Rect& box) const {
+        const double line = out.lineHeight();
+        Rect room = drawPanel(out, box, false);
+        out.text(room.takeTop(1.3 * line), Text("Clients"), {.bold = true});
+        drawRate(out, room.takeTop(1.7 * line));
         controls_.drawClients(out, room, 1.5 * line);
     }
 
@@ -187,15 +200,16 @@ private:
         out.text(plate, word, {Ink::none, 0.5, true, {Ink::failed}});
     }
 
-    void drawFirstTier(Drawing& out, Point source) {
+    void drawFirstTier(Drawing& out, std::optional<Point> source) {
         const double line = out.lineHeight();
         const std::uint32_t count = plan_.instancesOf(0);
         Rect room = boxes_[0], heading = room.takeTop(1.5 * line);
-        controls_.drawWorkers(
-            out, heading.takeRight(std::min(0.52 * heading.w, out.widthOf(out.say(Text("workers of each"))) + 5 * line)), 0);
-        heading.takeRight(0.9 * line);
-        controls_.drawInstances(out, heading.takeRight(out.widthOf(out.say(Text("instances"))) + 5 * line), 0);
-        heading.takeRight(0.6 * line);
+        Rect below = room.w < 32 * line ? room.takeTop(1.5 * line) : Rect();
+        Rect& row = below.empty() ? heading : below;
+        controls_.drawWorkers(out, row.takeRight(out.widthOf(out.say(Text("workers of each"))) + 5 * line), 0);
+        row.takeRight(0.9 * line);
+        controls_.drawInstances(out, row.takeRight(out.widthOf(out.say(Text("instances"))) + 5 * line), 0);
+        row.takeRight(0.6 * line);
         out.text(heading, out.nameOf(job_.tiers[0].name), {.bold = true});
         drawBusyShare(out, heading, 0);
         room.takeTop(0.2 * line);
@@ -211,12 +225,12 @@ private:
                                  .inset(columns > 1 ? 2 : 0, 2);
             drawInstance(out, box, i);
             if (columns > 1) continue;
-            drawWire(out, {source, {box.x, box.centre().y}}, i, i + 1, false);
+            if (source) drawWire(out, {*source, {box.x, box.centre().y}}, i, i + 1, false);
             if (job_.tiers.size() == 2)
                 drawWire(out, {{box.right(), box.centre().y}, {boxes_[1].x, boxes_[1].centre().y}}, 0, 0, bottleneck_ == 1);
         }
         hasOwnWires_ = columns == 1 && job_.tiers.size() == 2;
-        if (columns > 1) drawWire(out, {source, {room.x, room.centre().y}}, 0, count, false);
+        if (columns > 1 && source) drawWire(out, {*source, {room.x, room.centre().y}}, 0, count, false);
         if (isSummed) drawSum(out, drawPanel(out, room, bottleneck_ == 0), 0);
     }
 
@@ -225,7 +239,7 @@ private:
         const ServiceHistory::Instance& own = history_.instances[number];
         const NodeId node = plan_.replicas[number].front();
         Rect room = drawPanel(out, box, bottleneck_ == 0 && own.isUp, {node});
-        const bool isTall = room.h > 2.1 * line, isWide = room.w > 19 * line;
+        const bool isTall = room.h > 2.4 * line, isWide = room.w > 19 * line;
         Rect heading = isTall ? room.takeTop(1.25 * line)
                               : room.takeLeft(isWide              ? 0.45 * room.w
                                               : room.w > 9 * line ? 3 * line
@@ -239,10 +253,10 @@ private:
         }
         out.text(heading, out.nameOf(plan_.graph->name(TaskId(number))), {own.isUp ? Ink::text : Ink::muted, 0, true});
         if (!own.isUp)
-            return static_cast<void>(out.text(room, Message("%select{off|crashed}1", {own.hasCrashed}),
+            return static_cast<void>(out.text(box, Message("%select{off|crashed}1", {own.hasCrashed}),
                                               {own.hasCrashed ? Ink::failed : Ink::muted, 0.5, true}));
         if (own.speed < 1) out.text(heading, Message("speed %1", {roundedPercent(own.speed)}), {Ink::warning, 1});
-        if (own.waiting > 0) out.text(heading, Message("%1 waiting", {own.waiting}), {Ink::muted, 0.5});
+        if (own.waiting > 0) out.text(heading, Message("%1 waiting", {own.waiting}), {Ink::muted, isTall ? 0.5 : 1});
         drawWorkers(out, room.takeRight(0.5 * room.w), number, number + 1);
         room.takeRight(0.3 * line);
         drawQueue(out, room, own.waiting, RequestState::queued);

@@ -90,7 +90,7 @@ private:
 Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progress,
                   const Function<void(const PlanResult&)>& publish) {
     cache.openFor(question);
-    const Result<PlanQuestion> equipped = withEnoughResources(question, cache, progress);
+    const Result<PlanQuestion> equipped = withEnoughResources(question, false, cache, progress);
     if (!equipped) return equipped.error();
     std::optional<PlanResult> first;
     const auto holdBack = [&](const PlanResult& result) {
@@ -100,6 +100,12 @@ Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progr
             publish(result);
     };
     if (Status raced = raceCells(*equipped, cache, progress, holdBack); !raced || !first) return raced;
+    if (!first->answer().enough) {
+        const Result<PlanQuestion> ample = withEnoughResources(question, true, cache, progress);
+        if (!ample) return ample.error();
+        if (settingsText(ample->settings) != settingsText(equipped->settings) && !ample->enlarged.empty())
+            return raceCells(*ample, cache, progress, publish);
+    }
     PlanRunner runner(first->question, cache, progress);
     if (const Autoscaling& scaling = question.subject->file->autoscaling;
         question.growsSizes && scaling.rule && scaling.pools.empty())

@@ -16,8 +16,8 @@ PlanPoint withSizes(PlanPoint point, const std::vector<SystemResource>& resource
 
 }  // namespace
 
-Result<PlanQuestion> withEnoughResources(PlanQuestion question, RunCache& cache, Progress& progress) {
-    constexpr std::size_t kLeastRuns = 8, kMostRuns = 60, kShareOfRuns = 10;
+Result<PlanQuestion> withEnoughResources(PlanQuestion question, bool withMargin, RunCache& cache, Progress& progress) {
+    constexpr std::size_t kLeastRuns = 8, kMostRuns = 60, kRunsOfMargin = 150, kShareOfRuns = 10;
     constexpr std::uint32_t kAmple = 4;  // times what is needed
     const PlanSubject& subject = *question.subject;
     if (subject.scenario->system == nullptr || !question.variesOnlyNodes() || !question.fillsSizes) return question;
@@ -29,15 +29,23 @@ Result<PlanQuestion> withEnoughResources(PlanQuestion question, RunCache& cache,
     if (trial.goals.empty()) return question;
     PlanRunner runner(trial, cache, progress);
     const double most = settingNumber(question.axes.front().values.back());
-    const PlanPoint nodes = question.pointWith({{kClusterNodes, settingText(question.growsSizes ? 2 * kAmple * most : most)}});
+    double nodes = most;
     const std::size_t runs =
-        std::min(question.maxRuns, std::clamp(question.affordableRuns / kShareOfRuns, kLeastRuns, kMostRuns));
+        withMargin ? std::clamp(question.affordableRuns / 2, kLeastRuns, kRunsOfMargin)
+                   : std::min(question.maxRuns, std::clamp(question.affordableRuns / kShareOfRuns, kLeastRuns, kMostRuns));
+    if (withMargin) trial.share = 1;
     const auto suffice = [&](const std::vector<SystemResource>& resources) {
-        return runner.outcomeUnlessShort(withSizes(nodes, resources), runs).value_or(PlanOutcome{}).enough;
+        const PlanPoint point = withSizes(question.pointWith({{kClusterNodes, settingText(nodes)}}), resources);
+        return runner.outcomeUnlessShort(point, runs).value_or(PlanOutcome{}).enough;
     };
     std::vector<SystemResource> chosen = own;
     for (SystemResource& each : chosen) each.size = kAmple * std::max(each.size, each.needed);
-    if (suffice(own) || !suffice(chosen)) return runner.status() ? Result<PlanQuestion>(question) : runner.status().error();
+    bool hasEnough = suffice(own);
+    while (!hasEnough && !suffice(chosen) && question.growsSizes && nodes < kAmple * most) {
+        nodes *= 2;
+        hasEnough = suffice(own);
+    }
+    if (hasEnough || !suffice(chosen)) return runner.status() ? Result<PlanQuestion>(question) : runner.status().error();
     trial.share = 1;  // a size that only just meets the goals would fail the many runs of the race
     // The deepest resource goes first, because its queue holds the workers of the others.
     for (std::size_t i = chosen.size(); i-- > 0;) {
@@ -49,6 +57,7 @@ Result<PlanQuestion> withEnoughResources(PlanQuestion question, RunCache& cache,
         chosen[i].size = enough;
         if (enough > own[i].size) question.enlarged.push_back(chosen[i]);
     }
+    if (nodes > most) question.axes.front().values.push_back(settingText(nodes));
     question.settings = withSizes(question.settings, question.enlarged);
     return runner.status() ? Result<PlanQuestion>(question) : runner.status().error();
 }

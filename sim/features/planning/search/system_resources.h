@@ -6,7 +6,8 @@
 namespace loom {
 
 // The question with the least resources at which enough nodes meet its goals. It stays as it is if nodes alone can meet them,
-// if no resources can, and if it varies anything but a range of sizes.
-Result<PlanQuestion> withEnoughResources(PlanQuestion question, RunCache& cache, Progress& progress);
+// if no resources can, and if it varies anything but a range of sizes. `withMargin` asks for resources at which no run of many
+// misses the goals, for a second search after those that only just met them have failed.
+Result<PlanQuestion> withEnoughResources(PlanQuestion question, bool withMargin, RunCache& cache, Progress& progress);
 
 }  // namespace loom

@@ -273,7 +273,7 @@ Message assumedGoalSentence(const PlanSubject& subject) {
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {
-    if (!subject.assumesCluster) return {};
+    if (!subject.assumesCluster || countsInstances(subject)) return {};
     if (subject.file->taskChanges.contention.cores > 0)
         return subject.cluster.cores > 1 ? Message("A node has %1 cores, as in the record.", {subject.cluster.cores}) : Message();
     if (const double recorded = subject.scenario->recordedMakespan.value_or(0);
