@@ -35,7 +35,7 @@ void addCommands(const QList<QAction*>& actions, const QString& where, std::vect
         };
         // Menus own only the examples and other files that they offer to open. Of a reason, only the first sentence has room.
         const QString whyNot = leftOut != nullptr ? entry->text().section(". ", 0, 0, QString::SectionIncludeTrailingSep) : QString();
-        commands.push_back({text, action->shortcut().toString(QKeySequence::NativeText), action->objectName(), trigger,
+        commands.push_back({text, action->shortcut().toString(QKeySequence::NativeText), action->objectName() + action->whatsThis(), trigger,
                             leftOut == nullptr && qobject_cast<QMenu*>(action->parent()) == nullptr, whyNot.trimmed()});
     }
 }

@@ -115,7 +115,12 @@ void FileOpener::openDropped(const QStringList& paths) {
 
 void FileOpener::fillExamples(QMenu* menu) {
     menu->clear();
-    for (const QString& path : exampleFiles()) menu->addAction(exampleTitle(path), this, [this, path] { openPaths({path}); });
+    const std::vector<ExampleCard> cards = exampleCards();
+    for (const QString& path : exampleFiles()) {
+        QAction* action = menu->addAction(exampleTitle(path), this, [this, path] { openPaths({path}); });
+        for (const ExampleCard& card : cards)
+            if (card.path == path) action->setWhatsThis(card.sentence);  // the search finds it by these words, too
+    }
     menu->addSeparator();
     for (const ExampleCard& card : galleryCards()) menu->addAction(card.title, this, [this, path = card.path] { openPaths({path}); });
     if (exampleFiles().isEmpty()) menu->addAction(QStringLiteral("Cholesky"), this, [this] { studio_.openFirstExample(); });

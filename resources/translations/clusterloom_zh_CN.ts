@@ -6776,7 +6776,7 @@
     </message>
     <message>
         <source>In the real run, each worker is a thread, which sleeps or computes for each step.</source>
-        <translation>在真实运行中，每个工作进程是一个线程，它为每个步骤休眠或计算。</translation>
+        <translation>在实际运行中，每个工作进程是一个线程，它为每个步骤休眠或计算。</translation>
     </message>
     <message>
         <source>A step that computes classifies an image, which took %1 beforehand.</source>
@@ -6821,6 +6821,10 @@
     <message>
         <source>Requests queued for less time.</source>
         <translation>请求排队更短。</translation>
+    </message>
+    <message>
+        <source>a thread for each worker</source>
+        <translation>每个工作进程一个线程</translation>
     </message>
 </context>
 <context>
@@ -15653,7 +15657,7 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
     <message>
         <source>Simulating changes…</source>
-        <translation>正在模拟各项改动…</translation>
+        <translation>正在仿真各项改动…</translation>
     </message>
     <message>
         <source>Click to try it.</source>

@@ -109,7 +109,7 @@
 <message><source>%1 % of the tasks of this run and of %2 have no counterpart in the other</source>
   <translation>此运行与 %2 的任务中有 %1% 在另一方没有对应任务</translation></message>
 <message><source>%1 % of the test's requests failed; the simulation answers them like the others</source>
-  <translation>测试中有 %1% 的请求失败；模拟会像对待其他请求一样应答它们</translation></message>
+  <translation>测试中有 %1% 的请求失败；仿真会像对待其他请求一样应答它们</translation></message>
 <message><source>%1 % right%select{| by a model-labelled truth}2: %3</source>
   <translation>%select{|以模型标注的真值为准，}2正确率 %1%：%3</translation></message>
 <message><source>%1 %2</source>
@@ -1243,7 +1243,7 @@
 <message><source>%1 of %2 x %3 tokens, %4 each</source>
   <translation>%1 步，每步 %2 × %3 个词元，用时 %4</translation></message>
 <message><source>%1 of its %2 requests failed; the simulation answers them like the others</source>
-  <translation>其 %2 个请求中有 %1 个失败；模拟会像对待其他请求一样应答它们</translation></message>
+  <translation>其 %2 个请求中有 %1 个失败；仿真会像对待其他请求一样应答它们</translation></message>
 <message><source>%1 of the %2</source><comment>group of jobs</comment>
   <translation>%2 的 %1</translation></message>
 <message><source>%1 of the %2 like '%3'</source>
@@ -2502,6 +2502,8 @@
   <translation>%2 中的 '%1' 是数据量，不是带宽；请写成 %1/s</translation></message>
 <message><source>'%1' is %2, but there are only %3 nodes</source>
   <translation>'%1' 为 %2，但只有 %3 个节点</translation></message>
+<message><source>'%1' is a bottleneck with today's %2 %select{%plural{worker|workers}2|%plural{instance|instances}2}3</source>
+  <translation>“%1”现有的 %2 个%select{工作进程|实例}3是瓶颈</translation></message>
 <message><source>'%1' is a list; its parts are numbers from 0, not '%2'</source>
   <translation>'%1' 是列表；各项用从 0 开始的编号表示，而不是 '%2'</translation></message>
 <message><source>'%1' is a parameter of the %2; its path is %2.%1</source>
@@ -4222,10 +4224,10 @@
   <translation>各月长短不一，请写天数，例如“30 天”。</translation></message>
 <message><source>More %select{tensor|data}1 parallelism, up to %2 %plural{GPU|GPUs}2 for a replica, does not help. Pipeline parallelism is not simulated; it or a quantised model may fit where these do not.</source>
   <translation>提高%select{张量|数据}1并行度（每个副本最多 %2 个 GPU）也无济于事。仿真不包含流水线并行；改用它或量化模型也许能容纳得下。</translation></message>
-<message><source>More instances alone would not help: '%1' is a bottleneck with today's %2 %select{%plural{worker|workers}2|%plural{instance|instances}2}3.</source>
-  <translation>仅增加实例没有帮助：“%1”现有的 %2 个%select{工作进程|实例}3是瓶颈。</translation></message>
 <message><source>More instances of '%1' would not help.</source>
   <translation>增加“%1”的实例没有帮助。</translation></message>
+<message><source>More instances of the first tier alone would not help: %1.</source>
+  <translation>仅增加第一个层级的实例没有帮助：%1。</translation></message>
 <message><source>More instances would not help.</source>
   <translation>增加实例没有帮助。</translation></message>
 <message><source>More jobs were drawn than in a plain run, so that the queue settles.</source>
@@ -5318,6 +5320,8 @@
   <translation>拐点在每秒 %1 个请求附近；超过之后，平均%select{延迟|首词元延迟}2比负载增长得更快。</translation></message>
 <message><source>The labels are those of %1.</source>
   <translation>标签来自 %1。</translation></message>
+<message><source>The largest loss of %1 is this: %2 (%3), which its %4 (%5) partly offsets.</source>
+  <translation>%1 的最大损失是：%2（%3），其%4（%5）抵消了一部分。</translation></message>
 <message><source>The largest loss of %1 is this: %2 (%3).</source>
   <translation>%1 最大的损失是：%2（%3）。</translation></message>
 <message><source>The largest loss: %1 (%2).</source>
@@ -5410,6 +5414,8 @@
   <translation>守护进程（nanny）重启 %node：进程占用 %1，超过 %2；其中 %3 是非托管内存。</translation></message>
 <message><source>The network was partitioned from %1 to %2.</source><comment>player</comment>
   <translation>%1 到 %2 发生了网络分区。</translation></message>
+<message><source>The next limit is '%1', which passes %2 a second.</source>
+  <translation>下一个限制是“%1”，它每秒能处理 %2 个。</translation></message>
 <message><source>The nodes do not name several zones, so the loss of a zone is not examined.</source>
   <translation>节点没有标明多个可用区，因此未考察可用区失效的情形。</translation></message>
 <message><source>The nodes that are up are not enough for it (cores needed: %1).</source>
@@ -6677,7 +6683,7 @@
 <message><source>a real run cannot train a transformer: that takes the GPUs that the scenario describes%1</source>
   <translation>实际运行无法训练 Transformer：那需要场景所描述的 GPU %1</translation></message>
 <message><source>a real run has a thread for each worker, and at most %1; this service has %2</source>
-  <translation>真实运行为每个工作进程分配一个线程，最多 %1 个；此服务有 %2 个</translation></message>
+  <translation>实际运行为每个工作进程分配一个线程，最多 %1 个；此服务有 %2 个</translation></message>
 <message><source>a real run is made once: it cannot have a 'repeat'</source>
   <translation>实际运行只执行一次：不能有 'repeat'</translation></message>
 <message><source>a real run logs every message and phase, at most two million, and this one has more; take fewer ranks, iterations or steps</source>
@@ -14303,7 +14309,7 @@
 <message><source>the requests have too many prefix blocks to be repeated %1 times</source>
   <translation>请求的前缀块过多，无法重复 %1 次</translation></message>
 <message><source>the requests keep %1 cores busy, and this computer has %2; lower the rate for a real run</source>
-  <translation>这些请求会占满 %1 个核心，而本机只有 %2 个；请降低请求率再真实运行</translation></message>
+  <translation>这些请求会占满 %1 个核心，而本机只有 %2 个；请降低请求率再实际运行</translation></message>
 <message><source>the requests span more than three years; check the rate, or state the unit in the title, as in 'arrival_ms'</source>
   <translation>请求的时间跨度超过三年；请检查速率，或在列名中注明单位，如“arrival_ms”</translation></message>
 <message><source>the requests span more than three years; state the unit in the title, as in 'arrival_ms'</source>
@@ -14663,7 +14669,7 @@
 <message><source>the tempting answer %1 is too near the right one, %2: nobody would be surprised</source>
   <translation>容易误选的答案 %1 与正确答案 %2 太接近：没有人会感到意外</translation></message>
 <message><source>the test had %select{|up to }1%2 requests a second, and%select{| in a quiet period}1 a median of %3 and a p%4 of %5; the work is drawn lognormal with these times, which include queueing, so latencies may come out too long</source>
-  <translation>测试中每秒%select{有|最多有}1 %2 个请求，%select{|空闲时段的}1中位数为 %3，p%4 为 %5；处理时间按这些值从对数正态分布中抽取，其中包含排队，因此延迟可能偏长</translation></message>
+  <translation>测试中每秒%select{有|最多有}1 %2 个请求，%select{|空闲时段的}1中位数为 %3，p%4 为 %5；处理时间按这些值从对数正态分布中随机选取，其中包含排队，因此延迟可能偏长</translation></message>
 <message><source>the tests of a split file share its set-up time, although each worker may need all of it</source>
   <translation>拆分后的各个测试分摊文件的准备时间，但实际上每个工作节点可能都需要全部准备时间</translation></message>
 <message><source>the text %1 must be in double quotes</source>
@@ -15224,6 +15230,8 @@
   <translation>剩下的数据节点太少</translation></message>
 <message><source>too few nodes were free</source>
   <translation>空闲节点不足</translation></message>
+<message><source>too few runs to tell</source>
+  <translation>运行次数太少，无法判断</translation></message>
 <message><source>too many blocks are nested</source>
   <translation>语句块嵌套太深</translation></message>
 <message><source>too many clusters</source>

@@ -34,7 +34,8 @@ from pathlib import Path
 from random import Random
 from typing import Iterator, Optional
 
-from audit_works import KINDS, Args, Json, Product, Service, Work, erlang_p99, service, twisted
+from audit_services import Service, service
+from audit_works import KINDS, Args, Json, Product, Work, erlang_p99, twisted
 
 Faults = Iterator[tuple[str, str, list[Args]]]  # the law, what is wrong, and the commands that show it
 OPTIONS = [

@@ -56,6 +56,7 @@ class ServiceAnswersWording final : public AnswersWording {
 public:
     [[nodiscard]] bool hasKernel() const override { return false; }
     [[nodiscard]] QString workers(int count) const override { return tr("%Ln instance(s)", nullptr, count); }
+    [[nodiscard]] QString threads() const override { return tr("a thread for each worker"); }
     [[nodiscard]] QStringList jobSize(const ThreeAnswers& answers) const override {
         return {tr("the mean latency of %Ln request(s)", nullptr, static_cast<int>(answers.tasks)),
                 workers(static_cast<int>(answers.simulated.cores))};

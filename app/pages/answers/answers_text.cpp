@@ -127,6 +127,7 @@ QString AnswersText::realDetail(int workers) const {
         longest = measured[task] - alone[task];
         delayed = TaskId(task);
     }
+    if (!wording_.threads().isEmpty()) return wording_.threads();
     if (!delayed.valid()) return tr("on %Ln thread(s)", nullptr, workers);
     return tr("delayed most: %1, by %2")
         .arg(toQString(real_->job.real.run->scenario->graph->name(delayed)), figure(shown_.scale.round(longest)));

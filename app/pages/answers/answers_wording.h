@@ -19,6 +19,8 @@ public:
     [[nodiscard]] virtual bool hasKernel() const;
     [[nodiscard]] virtual bool canSpin() const { return hasKernel(); }
     [[nodiscard]] virtual QString workers(int count) const;
+    // What the real run of so many workers ran on; empty if each has one thread.
+    [[nodiscard]] virtual QString threads() const { return {}; }
     [[nodiscard]] virtual QStringList jobSize(const ThreeAnswers& answers) const;
     [[nodiscard]] virtual AnswerLine formulaLine(const Scenario& scenario) const;
     [[nodiscard]] virtual QString calibratedSimulation() const;

@@ -10,6 +10,8 @@
 #include "app/pages/watch/watch_page.h"
 #include "app/session/engine/real_answer.h"
 #include "app/session/studio/studio.h"
+#include "app/text/run_messages.h"
+#include "app/text/text.h"
 #include "core/model/platform/computing_nodes.h"
 
 namespace loom {
@@ -54,16 +56,20 @@ void extendWatchForRealRuns(WatchPage& page, QObject* owner) {
     RealRunner& real = page.studio().real();
     QAction* run = page.addSentenceAction("runOnThreads", {}, [&page, &real] {
         if (real.running()) return real.stop();
-        real.start({.isWatched = true});
+        // Without the panel, nothing could ask whether a long run is wanted; the button stops it.
+        real.start({.anyLength = !page.showsScene("throughput"), .isWatched = true});
         page.setHeldBack("real-run", false);
         page.setInspectorWanted(false);
     });
     WatchPage::setPrimary(run);
     QAction* answers =
         page.addSentenceAction("threeAnswers", findView("answers")->title(), [&page] { emit page.viewRequested("answers"); });
-    const auto follow = [&page, &real, run, hadAnswer = std::make_shared<bool>(true)] {
+    const auto follow = [&page, &real, run, hadAnswer = std::make_shared<bool>(true), hadFailed = std::make_shared<bool>()] {
         run->setText(real.running() ? RealRunPanel::tr("Stop the real run") : RealRunPanel::tr("Run on real threads"));
         const bool hasAnswer = real.answer() != nullptr;
+        const bool hasFailed = hasAnswer && real.answer()->state == RealAnswer::State::failed;
+        if (!std::exchange(*hadFailed, hasFailed) && hasFailed && page.isVisible() && !page.showsScene("throughput"))
+            emit page.studio().failed(errorText(real.answer()->error));
         if (std::exchange(*hadAnswer, hasAnswer) != hasAnswer) page.setHeldBack("real-run", !hasAnswer);
     };
     QObject::connect(&page.studio(), &Studio::answersChanged, owner, follow);

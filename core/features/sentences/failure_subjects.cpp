@@ -47,10 +47,9 @@ void acceptNouns(SentenceParts& said, FaultScope wanted) {
 }
 
 // Otherwise "zone" is only another word for a region.
-bool hasZonesWithinRegions(const Scenario& scenario) {
+bool hasZones(const Scenario& scenario) {
     for (std::size_t n = 0; scenario.platform && n < scenario.platform->nodeCount(); ++n)
-        if (const NodeLocation at = locationOf(scenario.platform->node(NodeId(n))); !at.zone.empty() && at.zone != at.region)
-            return true;
+        if (!locationOf(scenario.platform->node(NodeId(n))).zone.empty()) return true;
     return false;
 }
 
@@ -95,7 +94,7 @@ std::vector<FailureSubject> saidSubjects(SentenceParts& said, const Scenario& sc
         all.push_back({scope, name.meaning});
     }
     if (all.empty() && !noun) said.complain(Message("Say which node, by its name."));
-    const bool ofZones = noun == FaultScope::region && said.about("zone*|site*|可用区|站点") && hasZonesWithinRegions(scenario);
+    const bool ofZones = noun == FaultScope::region && said.about("zone*|site*|可用区|站点") && hasZones(scenario);
     if (all.empty()) all.push_back({noun.value_or(FaultScope::node), ofZones ? kEveryZone : "*"});
     if (all.front().scope == FaultScope::domain && scenario.file.failures.domains.empty())
         said.complain(Message("Say first which nodes form a failure domain: “n0 and n1 share a power feed”."));

@@ -69,12 +69,12 @@ Message erlangNote(const ServicePlan& plan) {
     return {};
 }
 
-// None if all tiers pass the rate. A later tier comes first, because it is the limit at any size of the first.
-std::optional<TierLimit> limitBelow(const ServicePlan& plan, double rate) {
+// The tiers that cannot pass the rate, from the lowest limit up. Of equal ones the later comes first, as it holds the others.
+std::vector<TierLimit> limitsBelow(const ServicePlan& plan, double rate) {
     std::vector<TierLimit> all = limitsOfTiers(plan);
     ranges::erase_if(all, [rate](const TierLimit& each) { return each.rate > rate * (1 + 1e-9); });
-    if (all.empty()) return std::nullopt;
-    return std::ranges::min(all, {}, [](const TierLimit& each) { return std::pair(each.tier == 0, each.rate); });
+    std::ranges::sort(all, {}, [](const TierLimit& each) { return std::pair(static_cast<float>(each.rate), ~each.tier); });
+    return all;
 }
 
 enum class RateKind : std::uint8_t { steady, peak, mean };
@@ -134,13 +134,14 @@ Messages serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
     // Users wait for their answers, so they can only come near a limit.
     constexpr double kNearLimit = 1.05;
     const bool hasUsers = plan.job->users > 0 || !plan.job->rows.ofUsers.empty();
-    const std::optional<TierLimit> limit = limitBelow(plan, hasUsers ? kNearLimit * value("throughput") : peak);
+    const std::vector<TierLimit> limits = limitsBelow(plan, hasUsers ? kNearLimit * value("throughput") : peak);
+    const TierLimit* limit = limits.empty() ? nullptr : limits.data();
     Messages said;
-    if (limit && hasUsers)
+    if (limit != nullptr && hasUsers)
         said.push_back(
             Message("Bottleneck: the %select{workers|cores}1 of '%2' pass %3 requests a second, and the users wait for them.",
                     {limit->isOfCores, plan.job->tiers[limit->tier].name, formatNumber(limit->rate, 3)}));
-    else if (limit)
+    else if (limit != nullptr)
         said.push_back(Message("Bottleneck: %1.",
                                {limitClause(plan, *limit, peak, hasPeak(*plan.job) ? RateKind::peak : RateKind::steady)}));
     else if (const Message pileUp = pileUpClause(*plan.job, all); !pileUp.empty())
@@ -151,7 +152,10 @@ Messages serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
     said.push_back(value("requests") == 0 ? Message("No request was completed.")
                                           : Message("The service answers %1 requests a second, 99 % of them within %2.",
                                                     {formatNumber(value("throughput"), 3), formatDuration(value("p99Latency"))}));
-    if (limit && limit->tier > 0)
+    if (limits.size() > 1)
+        said.push_back(Message("The next limit is '%1', which passes %2 a second.",
+                               {plan.job->tiers[limits[1].tier].name, formatNumber(limits[1].rate, 3)}));
+    if (limit != nullptr && limit->tier > 0)
         said.push_back(Message("More instances of '%1' would not help.", {plan.job->tiers.front().name}));
     return said;
 }
@@ -161,8 +165,9 @@ Message serviceOverload(const ServicePlan& plan, std::span<const Figure> all) {
     const ServiceJob& job = *plan.job;
     if (job.tiers.front().queue) return {};
     const double lasting = std::max(job.meanRate, job.changes.empty() ? 0 : job.changes.back().rate);
-    const std::optional<TierLimit> limit = limitBelow(plan, lasting);
-    if (!limit) return pileUpClause(job, all);
+    const std::vector<TierLimit> limits = limitsBelow(plan, lasting);
+    if (limits.empty()) return pileUpClause(job, all);
+    const TierLimit* limit = limits.data();
     const Message clause =
         limitClause(plan, *limit, lasting, hasPeak(job) && lasting == job.meanRate ? RateKind::mean : RateKind::steady);
     return limit->tier == 0 ? clause : Message("%1; more instances of '%2' would not help", {clause, job.tiers.front().name});

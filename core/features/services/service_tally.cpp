@@ -5,10 +5,10 @@
 #include <deque>
 #include <numeric>
 
-#include "core/base/latency_histogram.h"
 #include "core/features/services/service_laws.h"
 #include "core/features/services/service_messages.h"
 #include "core/io/report/report.h"
+#include "core/systems/latency_histogram.h"
 #include "core/systems/system_figures.h"
 #include "core/systems/system_text.h"
 

@@ -1,8 +1,8 @@
 // End-to-end latency, measured on a stratified sample of events that are followed through the queues of the fluid.
 #pragma once
 
-#include "core/base/latency_histogram.h"
 #include "core/features/streams/backpressure.h"
+#include "core/systems/latency_histogram.h"
 
 namespace loom {
 

@@ -331,6 +331,11 @@ Message reasonSentence(const RunGap& gap, const GapCause& cause, const std::stri
     if (!(gap.total > 1e-9)) return {};
     const GapPart& largest =
         *std::ranges::max_element(gap.parts, {}, [](const GapPart& part) { return part.name.is(kAllElse) ? 0 : part.amount; });
+    if (gap.kind == RunGap::Kind::other && gap.parts.size() == 2 && largest.amount > 1.1 * gap.total) {
+        const GapPart& other = gap.parts[&largest == gap.parts.data() ? 1 : 0];
+        return Message("The largest loss of %1 is this: %2 (%3), which its %4 (%5) partly offsets.",
+                       {nameOfWorse, largest.name, gap.signedText(largest.amount), other.name, gap.signedText(other.amount)});
+    }
     return Message("The largest loss of %1 is this: %2 (%3).", {nameOfWorse, largest.name, gap.signedText(largest.amount)});
 }
 

@@ -160,6 +160,8 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
         if (isClient[n]) subject.cores -= scenario.platform->node(NodeId(n)).cores;
     subject.isMixed = !std::holds_alternative<Spec>(file->platform) &&
                       (nodeKindsOf(*scenario.platform, true).size() > 1 || !instanceTypesOf(scenario).empty());
+    // A search for the best nodes would put the instances where the stated failures do not strike.
+    if (countsInstances(subject) && !file->failures.crashes.empty()) subject.isMixed = false;
     readDemandsOfTasks(subject, *scenario.graph);
     readFiguresOfRun(subject, RunMeasures(*run));
     subject.statedAxis = statedAxisOf(subject);

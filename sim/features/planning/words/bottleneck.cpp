@@ -45,15 +45,26 @@ Message overloadClause(const PlanOutcome& cell) {
         {formatNumber(100 * (ofCores ? bounds.coreLoad : bounds.linkLoad), 3), ofCores, bounds.link.name});
 }
 
+Message remarkOnVerdict(const PlanResult& result, const PlanOutcome& cell, bool meetsShown) {
+    if (cell.isOverloaded) return Text("overloaded", "verdict");
+    if (cell.enough) return {};
+    // The search spends few runs on sizes above its answer.
+    if (result.answer().enough && cell.nodes > result.answer().nodes && !cell.fixed &&
+        cell.interval.high >= result.question.share)
+        return Text("too few runs to tell");
+    return meetsShown ? Text("misses another goal") : Message();
+}
+
 Message systemSentences(const PlanQuestion& question) {
-    Messages said;
+    Messages said, limits;
     if (const Scenario& scenario = *question.subject->scenario; !question.enlarged.empty())
         for (const SystemResource& own : scenario.system->resources(scenario.file))
             if (ranges::count(question.enlarged, own.path, &SystemResource::path) > 0)
-                said.push_back(
-                    Message("More instances alone would not help: '%1' is a bottleneck with today's %2 "
-                            "%select{%plural{worker|workers}2|%plural{instance|instances}2}3.",
-                            {own.name, own.size, own.countsInstances}));
+                limits.push_back(Message(
+                    "'%1' is a bottleneck with today's %2 %select{%plural{worker|workers}2|%plural{instance|instances}2}3",
+                    {own.name, own.size, own.countsInstances}));
+    if (!limits.empty())
+        said.push_back(Message("More instances of the first tier alone would not help: %1.", {joinAsList(limits)}));
     if (question.assumesErrorGoal)
         said.push_back(Message("At most %1 of the requests may fail; a goal on errorRate changes that.",
                                {percentPhrase(question.goals.back().limit)}));

@@ -7,6 +7,8 @@ namespace loom {
 
 // "the backlog grows without end, as the offered load is 280 % of what the cores can do". The configuration must be overloaded.
 Message overloadClause(const PlanOutcome& cell);
+// The words that take the place of a configuration's usual verdict; may be empty. `meetsShown` is about the goal that is shown.
+Message remarkOnVerdict(const PlanResult& result, const PlanOutcome& cell, bool meetsShown);
 // Names the resources that the search has enlarged, and the assumed limit on errors. May be empty.
 Message systemSentences(const PlanQuestion& question);
 // Empty unless a bound, and not the simulation, gives the configuration's figure for that goal.

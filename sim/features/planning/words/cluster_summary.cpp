@@ -94,9 +94,7 @@ private:
             : isSure     ? PlanVerdict::sure
                          : PlanVerdict::likely,
             source,
-            cell.isOverloaded                                               ? Text("overloaded", "verdict")
-            : !cell.enough && goal().isMetBy(value) && std::isfinite(value) ? Text("misses another goal")
-                                                                            : Message(),
+            remarkOnVerdict(result_, cell, goal().isMetBy(value) && std::isfinite(value)),
             cell.isOverloaded ? HUGE_VAL : cell.objective};
     }
 

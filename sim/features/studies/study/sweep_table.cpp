@@ -88,7 +88,8 @@ public:
           figures_(columnsOfSweptRows(result, &SweepRow::figures)),
           measures_(columnsOfSweptRows(result, &SweepRow::measures)),
           recorded_(recordedWaitsOf(*plan.base)) {
-        ranksByMakespan_ = plan.rankBy == "makespan";
+        // The run of a service lasts as long as its load, so a shorter one is no better.
+        ranksByMakespan_ = plan.rankBy == "makespan" && !(plan.base->system && plan.base->system->system->runsContinuously);
         for (const SweepRow& row : result.rows) {
             if (row.failure.empty()) best_ = std::min(best_, mean(row.makespans));
             usual_ = std::max(usual_, mean(row.makespans));

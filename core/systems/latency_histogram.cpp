@@ -1,4 +1,4 @@
-#include "core/base/latency_histogram.h"
+#include "core/systems/latency_histogram.h"
 
 #include <algorithm>
 #include <cmath>
