@@ -5435,6 +5435,10 @@
         <source>Your schedule is a fixed plan, and does not react as %1 does.</source>
         <translation>你的调度方案是固定的，不会像 %1 那样随情况调整。</translation>
     </message>
+    <message>
+        <source>%1 ranks first. Of the two that are shown:</source>
+        <translation>%1 排名第一。在显示的两个之中：</translation>
+    </message>
 </context>
 <context>
     <name>RunMenus</name>

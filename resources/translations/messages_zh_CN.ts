@@ -3448,6 +3448,8 @@
   <translation>带宽</translation></message>
 <message><source>Bars narrower than a pixel are merged; zoom in to see each.</source><comment>player</comment>
   <translation>不足一个像素宽的色块已合并，放大可逐个查看。</translation></message>
+<message><source>Baseline: p99 %1%select{|, %3 fail}2.</source>
+  <translation>基线：p99 为 %1%select{|，%3 失败}2。</translation></message>
 <message><source>Because:</source>
   <translation>理由：</translation></message>
 <message><source>Begin</source>
@@ -4228,8 +4230,8 @@
   <translation>增加“%1”的实例没有帮助。</translation></message>
 <message><source>More instances of the first tier alone would not help: %1.</source>
   <translation>仅增加第一个层级的实例没有帮助：%1。</translation></message>
-<message><source>More instances would not help.</source>
-  <translation>增加实例没有帮助。</translation></message>
+<message><source>More instances would not help%select{|: a service ends only after its last request, and 'duration' says for how long requests arrive}1.</source>
+  <translation>增加实例没有帮助%select{|：服务要等最后一个请求之后才结束，而“duration”规定请求持续到达多久}1。</translation></message>
 <message><source>More jobs were drawn than in a plain run, so that the queue settles.</source>
   <translation>随机选取的作业多于普通运行，以使队列达到稳态。</translation></message>
 <message><source>More nodes alone will not %1: on any number, limits and downtime leave about %2.</source>
@@ -7438,6 +7440,8 @@
   <translation>评估</translation></message>
 <message><source>assumed: an instance has %1 workers; 'workers' changes that</source>
   <translation>假定：每个实例有 %1 个工作进程；可用 'workers' 更改</translation></message>
+<message><source>assumed: further requests arrive for %1; 'duration' changes that</source>
+  <translation>假定：后续请求持续到达 %1；可用“duration”更改</translation></message>
 <message><source>assumed: the balancer is round robin; the system's parameter 'balancer' changes that</source>
   <translation>假定：负载均衡器采用轮询；可用系统的参数 'balancer' 更改</translation></message>
 <message><source>assumed: times vary exponentially; state 'spread', or 'p50' and 'p99'</source>
@@ -13540,6 +13544,8 @@
   <translation>文件是空的</translation></message>
 <message><source>the file is larger than 1 GiB</source>
   <translation>文件超过 1 GiB</translation></message>
+<message><source>the file itself has a p99 of %1; a simulation that is far above it has too few workers or instances</source>
+  <translation>文件本身的 p99 为 %1；若仿真结果远高于它，说明工作进程或实例太少</translation></message>
 <message><source>the file lists no node</source>
   <translation>文件中没有节点</translation></message>
 <message><source>the file names no instances, so only the wait in one common queue is taken off its times</source>
@@ -15064,6 +15070,8 @@
   <translation>每次决策的耗时</translation></message>
 <message><source>time for each call</source>
   <translation>每次调用的用时</translation></message>
+<message><source>time in ms</source>
+  <translation>耗时（ms）</translation></message>
 <message><source>time in supersteps</source>
   <translation>超步时间</translation></message>
 <message><source>time in supersteps so far</source>
@@ -15450,6 +15458,8 @@
   <translation>最多</translation></message>
 <message><source>up to %1</source><comment>queue</comment>
   <translation>最多 %1</translation></message>
+<message><source>up to %1 autoscaled %plural{instance|instances}1</source>
+  <translation>最多 %1 个自动伸缩的实例</translation></message>
 <message><source>up to %1 cores were busy, but tasks queued at about %2, which are taken to be all that they can use</source>
   <translation>最多有 %1 个核心忙碌，但任务在约 %2 个核心时就开始排队，因此假定它们只能使用这么多</translation></message>
 <message><source>up to %1 requests arrive a second instead of %2</source>

@@ -108,10 +108,11 @@ struct Target {
     }
 };
 
-// A change of the scenario that a picture offers, as a Setting of core/scenario/variation.h.
+// A change of the scenario that a picture offers, as settings of core/scenario/variation.h that get one value.
 struct Edit {
     Message what;
-    std::string path, value;
+    std::vector<std::string> paths;
+    std::string value;
 };
 
 struct Shape {

@@ -64,9 +64,9 @@ void takeFiguresOfService(const Run& run, ServiceRemedy& remedy) {
     remedy.errorRate = figureValue(run.systemFigures, "errorRate").value_or(0);
 }
 
-// Failed requests count first, as the latency leaves them out.
+// Many failed requests count first, as the latency leaves them out.
 std::pair<double, double> rankOfRemedy(const ServiceRemedy& remedy) {
-    return {std::round(100 * remedy.errorRate), remedy.latency};
+    return {std::floor(20 * remedy.errorRate), remedy.latency};
 }
 
 std::vector<ServiceRemedy> simulatedRemedies(const Scenario& scenario, RunControl& control) {

@@ -106,21 +106,32 @@ Message explainChangedTiers(const Run& run, const Run& baseline) {
          figure("meanQueueTime", seconds, Text("a request waits for %1 instead of %2"))});
 }
 
-// Only the first sentence of the summary is large.
+// Only the first sentence of the summary is large. What is said of a baseline is short, so that the controls stay in place.
 Headline headlineOfService(Studio& studio) {
     Headline headline = runHeadline(studio);
     const RunPtr& run = studio.view().run();
     if (!run || !isService(*run->scenario) || !run->complete()) return headline;
-    const QString first = messageText(serviceSummary(*servicePlanIn(*run->scenario), run->systemFigures).front());
+    Messages said = serviceSummary(*servicePlanIn(*run->scenario), run->systemFigures);
+    const QString first = messageText(said.front());
     if (!headline.text.startsWith(first)) return headline;
-    return {first, joinedSentences({headline.text.mid(first.size()).trimmed(), headline.detail})};
+    said.erase(said.begin());
+    if (const RunPtr& before = studio.view().ghost(); before && before->complete() && isService(*before->scenario)) {
+        const double errors = figureValue(before->systemFigures, "errorRate").value_or(0);
+        said.push_back(Message("Baseline: p99 %1%select{|, %3 fail}2.",
+                               {formatDuration(figureValue(before->systemFigures, "p99Latency").value_or(0)), errors > 0,
+                                picture::roundedPercent(errors)}));
+        headline.detail.clear();
+    }
+    return {first, joinedSentences({messageText(joinSentences(said)), headline.detail})};
 }
 
 void extendWatchForServices(WatchPage& page, QObject* /*owner*/) {
     Studio& studio = page.studio();
     page.setSceneTexts("service", [&studio] { return headlineOfService(studio); });
     static_cast<PictureView*>(page.view("service"))->offerButtons([&studio](const picture::Edit& edit) {
-        editService(studio, edit.what, {{edit.path, edit.value}});
+        std::vector<Setting> settings;
+        for (const std::string& path : edit.paths) settings.push_back({path, edit.value});
+        editService(studio, edit.what, std::move(settings));
     });
 }
 

@@ -155,7 +155,8 @@ Messages serviceSummary(const ServicePlan& plan, std::span<const Figure> all) {
     if (limits.size() > 1)
         said.push_back(Message("The next limit is '%1', which passes %2 a second.",
                                {plan.job->tiers[limits[1].tier].name, formatNumber(limits[1].rate, 3)}));
-    if (limit != nullptr && limit->tier > 0)
+    // More instances do lose fewer requests in a crash.
+    if (limit != nullptr && limit->tier > 0 && value("lostCalls") == 0)
         said.push_back(Message("More instances of '%1' would not help.", {plan.job->tiers.front().name}));
     return said;
 }

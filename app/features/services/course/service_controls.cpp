@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "core/base/ranges.h"
 #include "core/io/report/number_formats.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/scenario.h"
@@ -11,14 +10,14 @@ namespace loom::picture {
 
 namespace {
 
-Edit editOfService(const Message& title, const std::string& path, const std::string& value) {
-    return {Message("%1 set to %2", {title, value}), path, value};
+Edit editOfService(const Message& title, const std::vector<std::string>& paths, const std::string& value) {
+    return {Message("%1 set to %2", {title, value}), paths, value};
 }
 
 void drawServiceChoice(Drawing& out, Rect row, const Message& title, const std::string& path, const std::string& shown,
                        std::initializer_list<const char*> values) {
     std::vector<Edit> edits;
-    for (const char* value : values) edits.push_back(editOfService(title, path, value));
+    for (const char* value : values) edits.push_back(editOfService(title, {path}, value));
     out.control(row.takeRight(4.6 * out.lineHeight()).inset(0, 1), shown + (out.hasButtons ? " ▾" : ""), std::move(edits));
     out.text(row, title, {Ink::muted});
 }
@@ -27,11 +26,25 @@ void drawServiceChoice(Drawing& out, Rect row, const Message& title, const std::
 
 ServiceControls::ServiceControls(const Scenario& scenario) : plan_(*servicePlanIn(scenario)), paths_(scenario.file) {
     const ServiceJob& job = *plan_.job;
-    if (job.rate) load_.push_back({Text("rate", "of requests"), "workload.rate", *job.rate});
-    if (const auto peak = ranges::find(job.changes, job.peakRate, &ServiceRate::rate); peak != job.changes.end())
-        load_.push_back({Text("spike"), paths_.rate(static_cast<std::size_t>(peak - job.changes.begin())), job.peakRate});
-    if (job.users > 0) load_.push_back({Text("users"), "workload.users", 1.0 * job.users});
-    if (job.backlog > 0) load_.push_back({Text("backlog"), "workload.backlog", 1.0 * job.backlog});
+    // A control changes every period that has its rate, such as those before and after a spike.
+    const auto withChanges = [&](std::vector<std::string> paths, double rate) {
+        for (std::size_t i = 0; i < (paths_.isGenerator() ? 0 : job.changes.size()); ++i)
+            if (job.changes[i].rate == rate) paths.push_back(paths_.rate(i));
+        return paths;
+    };
+    if (job.rate) {
+        std::vector<std::string> paths = withChanges({"workload.rate"}, *job.rate);
+        // A spike that has come down to the rate keeps its own control.
+        if (paths.size() > 2 && paths[1] == paths_.rate(0)) paths.erase(paths.begin() + 1);
+        load_.push_back({Text("rate", "of requests"), paths, *job.rate});
+    }
+    if (!job.changes.empty()) {
+        const double first = job.changes.front().rate, spike = job.peakRate > job.rate.value_or(0) ? job.peakRate : first;
+        const bool isOne = paths_.isGenerator() || spike == job.rate;
+        load_.push_back({Text("spike"), isOne ? std::vector{paths_.rate(0)} : withChanges({}, spike), spike});
+    }
+    if (job.users > 0) load_.push_back({Text("users"), {"workload.users"}, 1.0 * job.users});
+    if (job.backlog > 0) load_.push_back({Text("backlog"), {"workload.backlog"}, 1.0 * job.backlog});
 }
 
 // Steps are round numbers of about a tenth of the value.
@@ -41,7 +54,7 @@ void ServiceControls::drawStepper(Drawing& out, Rect row, const Number& number) 
     const auto button = [&](const char* sign, double next) {
         const Rect plate = row.takeRight(1.3 * line).inset(0, 1);
         if (out.hasButtons && next > 1e-9)
-            out.control(plate, sign, {editOfService(number.title, number.path, formatNumber(next))});
+            out.control(plate, sign, {editOfService(number.title, number.paths, formatNumber(next) + number.unit)});
     };
     button("+", (std::floor(value / step + 1e-9) + 1) * step);
     const std::string text = value < 1000 ? formatNumber(value, 3) : formatNumber(std::round(value));
@@ -70,19 +83,32 @@ void ServiceControls::drawClients(Drawing& out, Rect room, double height) const 
 void ServiceControls::drawBalancer(Drawing& out, const Rect& row) const {
     if (!plan_.script.empty()) return out.control(row, "Lua", {});
     std::vector<Edit> edits;
-    for (const std::string& word : balancerWords()) edits.push_back(editOfService(Text("balancer"), "system.balancer", word));
+    for (const std::string& word : balancerWords()) edits.push_back(editOfService(Text("balancer"), {"system.balancer"}, word));
     const std::string shown = edits[static_cast<std::size_t>(plan_.policy.balancer)].value + (out.hasButtons ? " ▾" : "");
     out.control(row, shown, std::move(edits));
 }
 
 void ServiceControls::drawInstances(Drawing& out, const Rect& row, std::size_t tier) const {
-    drawStepper(out, row,
-                {Text("instances"), tier == 0 ? kClusterNodes : paths_.ofTier(tier, "instances"), 1.0 * plan_.instancesOf(tier)});
+    drawStepper(
+        out, row,
+        {Text("instances"), {tier == 0 ? kClusterNodes : paths_.ofTier(tier, "instances")}, 1.0 * plan_.instancesOf(tier)});
+}
+
+void ServiceControls::drawTime(Drawing& out, const Rect& row, std::size_t tier) const {
+    const std::vector<ServiceStep>& steps = plan_.job->tiers[tier].steps;
+    const auto longest = std::ranges::max_element(steps, {}, &ServiceStep::mean);
+    if (longest->time && longest->samples.empty())
+        drawStepper(out, row,
+                    {Text("time in ms"),
+                     {paths_.ofStep(tier, static_cast<std::size_t>(longest - steps.begin()), "time")},
+                     1000 * longest->mean,
+                     " ms"});
 }
 
 void ServiceControls::drawWorkers(Drawing& out, const Rect& row, std::size_t tier) const {
     drawStepper(out, row,
-                {plan_.instancesOf(tier) > 1 ? Text("workers of each") : Text("workers"), paths_.ofTier(tier, "workers"),
+                {plan_.instancesOf(tier) > 1 ? Text("workers of each") : Text("workers"),
+                 {paths_.ofTier(tier, "workers")},
                  1.0 * plan_.job->tiers[tier].workers});
 }
 

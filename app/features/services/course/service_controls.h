@@ -17,13 +17,16 @@ public:
     void drawClients(Drawing& out, Rect room, double height) const;
     void drawBalancer(Drawing& out, const Rect& row) const;
     void drawInstances(Drawing& out, const Rect& row, std::size_t tier) const;
+    // The mean time of the tier's longest step. Draws nothing unless that is stated.
+    void drawTime(Drawing& out, const Rect& row, std::size_t tier) const;
     void drawWorkers(Drawing& out, const Rect& row, std::size_t tier) const;
 
 private:
     struct Number {
         Message title;
-        std::string path;
+        std::vector<std::string> paths;
         double value = 0;
+        const char* unit = "";  // of the setting
     };
     static void drawStepper(Drawing& out, Rect row, const Number& number);
 

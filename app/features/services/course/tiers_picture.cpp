@@ -213,6 +213,9 @@ private:
         out.text(heading, out.nameOf(job_.tiers[0].name), {.bold = true});
         drawBusyShare(out, heading, 0);
         room.takeTop(0.2 * line);
+        if (out.hasButtons)
+            controls_.drawTime(out, room.takeBottom(1.4 * line).takeRight(out.widthOf(out.say(Text("time in ms"))) + 5.2 * line),
+                               0);
         // Many instances stand in columns. Still more are one box.
         const auto rows = static_cast<std::uint32_t>(std::clamp(room.h / (1.5 * line), 1.0, 1.0 * count));
         const std::uint32_t columns = (count + rows - 1) / rows, used = (count + columns - 1) / columns;
@@ -291,6 +294,7 @@ private:
         const Rect heading = room.takeTop(std::min(room.h, 1.5 * line));
         drawBusyShare(out, heading, tier);
         out.text(heading, out.nameOf(job_.tiers[tier].name), {.bold = true});
+        if (room.h > 5.5 * line && out.hasButtons) controls_.drawTime(out, room.takeBottom(1.4 * line), tier);
         if (room.h > 2.4 * line) controls_.drawWorkers(out, room.takeBottom(1.4 * line), tier);
         if (room.h > 2.4 * line && plan_.instancesOf(tier) > 1) controls_.drawInstances(out, room.takeBottom(1.4 * line), tier);
         drawSum(out, room, tier);

@@ -1,7 +1,6 @@
 #include "app/features/studies/compare/compared_systems.h"
 
 #include <algorithm>
-#include <ranges>
 
 #include "app/text/scheduler_text.h"
 #include "core/base/ranges.h"
@@ -62,7 +61,8 @@ std::vector<Spec> comparedSystems(const ScenarioFile& file) {
         Spec spec = file.system && file.system->name == system->entry.name ? *file.system : Spec{system->entry.name, {}};
         if (own != nullptr) spec = withSharedArguments(std::move(spec), file);
         if (system->variants != nullptr) {
-            for (const Spec& variant : system->variants(spec) | std::views::drop(1)) choices.push_back(choiceOfSystem(variant));
+            const std::vector<Spec> variants = system->variants(spec);
+            for (std::size_t i = 1; i < variants.size(); ++i) choices.push_back(choiceOfSystem(variants[i]));
         } else if (system->variedParameter != nullptr && systems.size() <= kFewSystems) {
             addSystemVariants(spec, system->variedParameter, system->variedValues, choices);
             choices.resize(std::min(choices.size(), kMaxVariants));

@@ -126,7 +126,10 @@ Headline comparisonHeadline(const Comparison& comparison, int better, int worse)
     // A saved run may be of another cluster, and a system has other tasks.
     const CompareSide& best = *sides[static_cast<std::size_t>(better)];
     const LeastMakespan bound = best.serial < 0 && !isSystemChoice(best.scheduler) ? lowerBoundOf(comparison) : LeastMakespan();
-    const QString verdict = messageText(comparisonVerdict(comparison.metric(), entrant(better), entrant(worse), bound));
+    QString verdict = messageText(comparisonVerdict(comparison.metric(), entrant(better), entrant(worse), bound));
+    if (const CompareSide& first = *ranked.front(); isSystemChoice(first.scheduler) && first.value != best.value)
+        verdict = joinedSentences(
+            {ComparisonPhrases::tr("%1 ranks first. Of the two that are shown:").arg(comparison.nameOf(first)), verdict});
     const QString tradeOff = bestByAccuracyAndCost(comparison, ranked);
     const QString caveat = messageText(unequalFailuresSentence(filesOfSides(comparison)));
     std::vector<RankedEntrant> errors;

@@ -8,6 +8,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/base/statistics.h"
 #include "core/base/units.h"
 
 namespace loom {
@@ -71,6 +72,10 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     constexpr double kIdleLoad = 0.1;  // requests under way on average, below which hardly any can have waited
     if (std::accumulate(times.begin(), times.end(), 0.0) < kIdleLoad * job.rows.arrivals.back())
         return step.setSamples(std::move(times));
+    std::ranges::sort(times);
+    warnings.push_back(
+        Message("the file itself has a p99 of %1; a simulation that is far above it has too few workers or instances",
+                {formatDuration(times[nearestRankIndex(times.size(), 0.99)])}));
     // A request that fails at once says nothing of the work.
     if (!ranges::all_of(log.requests, [](const LoggedRequest& each) { return each.hasFailed; }))
         ranges::erase_if(log.requests, [](const LoggedRequest& each) { return each.hasFailed; });

@@ -193,6 +193,9 @@ Result<SystemJob> makeServiceJob(ServiceJob stated, const JobSources& sources) {
     if (!stated.requests.empty())
         if (const Status read = readRequestFile(stated, sources, warnings); !read) return read.error();
     if (const Status load = settleLoad(stated); !load) return load.error();
+    if (stated.backlog > 0 && stated.meanRate > 0 && !stated.duration)
+        warnings.push_back(
+            Message("assumed: further requests arrive for %1; 'duration' changes that", {formatDuration(stated.span)}));
     for (const ServiceTier& tier : stated.tiers)
         for (const ServiceStep& step : tier.steps) {
             if (!step.calls.empty() || !step.samples.empty() || step.p50) continue;

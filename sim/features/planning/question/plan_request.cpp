@@ -55,7 +55,7 @@ std::vector<Setting> takeRateOfRequest(PlanRequest& request, const ScenarioFile&
     const auto rate = request.serving.find("rate");
     for (const SimFeature& feature : simFeatures()) {
         if (rate == request.serving.end() || feature.settingsOfRate == nullptr) continue;
-        const std::vector<Setting> settings = feature.settingsOfRate(file, rate->second);
+        std::vector<Setting> settings = feature.settingsOfRate(file, rate->second);
         if (settings.empty()) continue;
         std::vector<std::string>& words = request.input.overrides.settings;
         for (auto place = words.begin(); const Setting& each : settings)

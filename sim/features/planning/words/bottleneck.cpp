@@ -148,7 +148,11 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
     if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||
         !result.policies.empty())
         return {};
-    if (countsInstances(*question.subject)) return Message("More instances would not help.");
+    if (countsInstances(*question.subject))
+        return Message(
+            "More instances would not help%select{|: a service ends only after its last request, and 'duration' says for how "
+            "long requests arrive}1.",
+            {question.limitsEnd()});
     return Message(
         "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
         "or together%select{|; another scheduler may help}1.",

@@ -273,6 +273,9 @@ Message goalsPhrase(const PlanQuestion& question) {
 Message cellPhrase(const PlanQuestion& question, PlanPoint varied, std::uint32_t nodes, const SettingNames& names) {
     if (nodes == 0) return settingsPhrase(varied, names);
     if (question.variesOnlyMinimum()) return Message("%1 to %2 autoscaled nodes", {varied.front().value, nodes});
+    if (countsInstances(*question.subject) && question.subject->file->autoscaling.rule && question.variesOnlyNodes() &&
+        question.enlarged.empty())
+        return Message("up to %1 autoscaled %plural{instance|instances}1", {nodes});
     if (hasNoFixedSize(question)) return {Text("nodes with %1", "plan"), {settingsPhrase(varied, names)}};
     const Axis* size = question.sizeAxis();
     ranges::erase_if(varied, [&](const Setting& each) { return each.path == (size != nullptr ? size->path : kClusterNodes); });

@@ -54,6 +54,17 @@ private slots:
         QCOMPARE(plan().instancesOf(0), instances);
     }
 
+    void theRateAlsoChangesAfterTheSpike() {
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("tiers.json", R"({"clusterloom": 1, "workload": {"rate": 10, "duration": "30 s",
+            "changes": [{"at": 10, "rate": 20}, {"at": 20, "rate": 10}], "tiers": [{"name": "web", "steps": [{"time": 0.1}]}]}})")});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        const auto plus = std::ranges::find(view().drawing().shapes(), "+", &picture::Shape::text);
+        QTest::mouseClick(&view(), Qt::LeftButton, {}, toQt(plus->rect).center().toPoint());
+        QTRY_COMPARE_WITH_TIMEOUT(plan().job->rateAt(25), 11.0, test::kHangTimeout);
+        QCOMPARE(plan().job->rateAt(15), 20.0);
+    }
+
     void theBalancerIsChosenFromAMenu() {
         press("round-robin");
         auto* menu = view().findChild<QMenu*>();
@@ -76,5 +87,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(figure("p99Latency"), promised, test::kHangTimeout);
     }
 };
+
+LOOM_QT_TEST(TestServiceScene)
 
 #include "test_service_scene.moc"
