@@ -98,10 +98,8 @@ Status playService(const Kernel* inference, RunControl& control, const SameJobOp
     run->world = WorldKind::real;
     job.real.run = run;
     if (options.started) options.started(job);
-    Result<KernelResults> results =
-        playOnStepThreads(*run, inference, static_cast<std::uint32_t>(workersOfService(*plan)), control);
-    if (!results) return results.error();
-    job.real.results = std::move(*results);
+    const auto threads = static_cast<std::uint32_t>(workersOfService(*plan));
+    if (Status played = playOnStepThreads(*run, inference, threads, control); !played) return played;
     job.real.measuredMakespan = run->wallSeconds = run->trace->end().seconds();
     if (job.answers && run->complete()) job.answers->real = answerTimeOf(*run);
     return Done{};

@@ -39,6 +39,7 @@ private:
 
         KernelOutput run(TaskId task, const std::atomic<bool>& cancelled) override {
             constexpr double kLongestSleep = 0.05;  // s
+            if (!task.valid()) return {};           // the start of an instance
             const ThreadStep step = kernel_.steps[task.index()];
             if (step.computes && inference_) return inference_->run(TaskId(0), cancelled);
             const auto clock = step.computes ? threadSeconds : steadySeconds;
@@ -57,7 +58,7 @@ private:
 };
 
 // The threads are the lanes of the platform's last node, which the scenario does not have. A step's timer becomes a computation
-// there, and fires when that has ended.
+// there, and fires when that has ended. Steps have the odd numbers of activities, and the run's own have the even ones.
 class StepWorld final : public RealWorld {
 public:
     StepWorld(const Run& run, const Platform& platform, StepKernel& kernel, const RunControl& control)
@@ -69,34 +70,43 @@ public:
     }
 
     void apply(LogicId from, const Effect& effect) override {
-        const auto* timer = std::get_if<Timer>(&effect);
-        if (timer == nullptr || std::exchange(read_, trace_.size()) == trace_.size()) return RealWorld::apply(from, effect);
-        const Record& last = trace_[trace_.size() - 1];
-        const auto rule = static_cast<ServiceRule>(last.extra);
-        // After a crash, the steps that it has made void can keep all threads.
-        if (last.kind != RecordKind::ruleApplied || rule < ServiceRule::sleeps || idle_.empty())
-            return RealWorld::apply(from, effect);
-        const std::uint32_t lane = idle_.back();
-        idle_.pop_back();
-        kernel_.steps[lane] = {timer->delay.seconds(), rule == ServiceRule::computes, timer->id};
-        RealWorld::apply(from,
-                         Compute{.id = ActivityId(lane), .task = TaskId(lane), .node = host_, .lane = lane, .duration = {}});
+        if (const auto* timer = std::get_if<Timer>(&effect); timer != nullptr && startStep(from, *timer)) return;
+        Effect own = effect;
+        if (ActivityId* activity = activityOf(own)) *activity = ActivityId(2 * activity->index());
+        if (auto* compute = std::get_if<Compute>(&own)) compute->task = TaskId::none();
+        RealWorld::apply(from, own);
     }
 
     std::span<const Delivery> next() override {
         const std::span<const Delivery> all = RealWorld::next();
         delivered_.assign(all.begin(), all.end());
         for (Delivery& each : delivered_) {
-            const auto* done = std::get_if<ComputeDone>(&each.event);
-            const auto* failed = std::get_if<ComputeFailed>(&each.event);
-            if (done == nullptr && failed == nullptr) continue;
-            idle_.push_back((done != nullptr ? done->id : failed->id).value);
+            ActivityId* activity = activityOf(each.event);
+            if (activity == nullptr) continue;
+            const bool isStep = activity->value % 2 == 1;
+            *activity = ActivityId(activity->index() / 2);
+            if (!isStep) continue;
+            idle_.push_back(activity->value);
             each.event = TimerFired{kernel_.steps[idle_.back()].timer};
         }
         return delivered_;
     }
 
 private:
+    // False if the timer is of no step. After a crash, the steps that it has made void can also keep all threads.
+    bool startStep(LogicId from, const Timer& timer) {
+        if (std::exchange(read_, trace_.size()) == trace_.size() || idle_.empty()) return false;
+        const Record& last = trace_[trace_.size() - 1];
+        const auto rule = static_cast<ServiceRule>(last.extra);
+        if (last.kind != RecordKind::ruleApplied || rule < ServiceRule::sleeps) return false;
+        const std::uint32_t lane = idle_.back();
+        idle_.pop_back();
+        kernel_.steps[lane] = {timer.delay.seconds(), rule == ServiceRule::computes, timer.id};
+        RealWorld::apply(
+            from, Compute{.id = ActivityId(2 * lane + 1), .task = TaskId(lane), .node = host_, .lane = lane, .duration = {}});
+        return true;
+    }
+
     const Trace& trace_;
     StepKernel& kernel_;
     NodeId host_;
@@ -107,7 +117,7 @@ private:
 
 }  // namespace
 
-Result<KernelResults> playOnStepThreads(Run& run, const Kernel* inference, std::uint32_t threads, RunControl& control) {
+Status playOnStepThreads(Run& run, const Kernel* inference, std::uint32_t threads, RunControl& control) {
     const Platform& own = *run.scenario->platform;
     InlinePlatform listed;
     listed.bandwidth = {1};
@@ -124,7 +134,7 @@ Result<KernelResults> playOnStepThreads(Run& run, const Kernel* inference, std::
     StepWorld world(run, *platform, kernel, control);
     Conduct(run, {}).play(world, control);
     if (!world.kernelError().empty()) return failure("a step failed: %1", {world.kernelError()});
-    return resultsOf(world.collector(), inference != nullptr ? *inference : kernel);
+    return Done{};
 }
 
 }  // namespace loom

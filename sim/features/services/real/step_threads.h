@@ -7,7 +7,7 @@
 namespace loom {
 
 // Plays the run, whose plan is on threads, and fills its trace. A step that computes runs the task 0 of `inference`, or spins
-// for its time if that is null. Gives the kernel's results.
-Result<KernelResults> playOnStepThreads(Run& run, const Kernel* inference, std::uint32_t threads, RunControl& control);
+// for its time if that is null.
+Status playOnStepThreads(Run& run, const Kernel* inference, std::uint32_t threads, RunControl& control);
 
 }  // namespace loom
