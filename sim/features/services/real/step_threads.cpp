@@ -122,12 +122,17 @@ Status playOnStepThreads(Run& run, const Kernel* inference, std::uint32_t thread
     InlinePlatform listed;
     listed.bandwidth = {1};
     listed.latency = {0};
-    for (std::size_t n = 0; n <= own.nodeCount(); ++n) {
+    for (std::size_t n = 0; n < own.nodeCount(); ++n) {
+        const NodeInfo& original = own.node(NodeId(n));
         InlineNode& node = listed.nodes.emplace_back();
-        node.id = n < own.nodeCount() ? own.node(NodeId(n)).name : "threads of the steps";
-        node.group = n < own.nodeCount() ? own.node(NodeId(n)).group : "";
-        node.cores = n < own.nodeCount() ? 1 : threads;
+        node.id = original.name;
+        // Failures find their racks and zones by these two.
+        node.group = original.group;
+        node.labels = original.labels;
     }
+    InlineNode& host = listed.nodes.emplace_back();
+    host.id = "threads of the steps";
+    host.cores = threads;
     const Result<Platform> platform = resolvePlatform(listed, {}, run.scenario->file.seed);
     if (!platform) return platform.error();
     StepKernel kernel(inference, threads);
