@@ -8,6 +8,7 @@
 #include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "sim/features/planning/search/policy_changes.h"
+#include "sim/features/planning/search/system_resources.h"
 #include "sim/features/planning/words/plan_evidence.h"
 
 namespace loom {
@@ -56,12 +57,12 @@ private:
     // Builds the question again, including the node types and the resources that the search has added.
     std::optional<PlanQuestion> askAgain(const PlanInputs& inputs, const std::vector<Axis>& axes) {
         std::optional<PlanQuestion> question = ask(inputs, axes);
+        if (!question) return question;
         const PlanPoint& chosen = answer_.question.settings;
-        if (const auto added = ranges::find(chosen, kClusterAdd, &Setting::path); question && added != chosen.end())
+        if (const auto added = ranges::find(chosen, kClusterAdd, &Setting::path); added != chosen.end())
             question->settings.push_back(*added);
-        if (question) question->enlarged = answer_.question.enlarged;
-        for (const SystemResource& each : answer_.question.enlarged)
-            if (question) question->settings.push_back({each.path, std::to_string(each.size)});
+        question->enlarged = answer_.question.enlarged;
+        question->settings = withSizes(question->settings, question->enlarged);
         return question;
     }
 

@@ -119,6 +119,7 @@ QString AnswersText::whyMissing() const {
 
 // Names the task that was delayed most, if by more than a twentieth of the run.
 QString AnswersText::realDetail(int workers) const {
+    if (!wording_.threads().isEmpty()) return wording_.threads();
     const std::vector<double>&measured = real_->job.real.taskSeconds, &alone = real_->job.calibration.taskSeconds;
     double longest = answers_->real->makespan / 20;
     TaskId delayed;
@@ -127,7 +128,6 @@ QString AnswersText::realDetail(int workers) const {
         longest = measured[task] - alone[task];
         delayed = TaskId(task);
     }
-    if (!wording_.threads().isEmpty()) return wording_.threads();
     if (!delayed.valid()) return tr("on %Ln thread(s)", nullptr, workers);
     return tr("delayed most: %1, by %2")
         .arg(toQString(real_->job.real.run->scenario->graph->name(delayed)), figure(shown_.scale.round(longest)));

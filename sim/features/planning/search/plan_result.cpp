@@ -6,6 +6,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "sim/features/planning/search/search.h"
+#include "sim/features/planning/search/system_resources.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/waits/wait_causes.h"
 
@@ -53,11 +54,7 @@ bool PlanResult::steady() const {
     return ranges::all_of(outcomes, [](const PlanOutcome& cell) { return cell.fixed || cell.runs == 0; });
 }
 
-PlanPoint PlanResult::chosenFor(std::size_t cell) const {
-    PlanPoint point = varied(cell);
-    for (const SystemResource& each : question.enlarged) point.push_back({each.path, std::to_string(each.size)});
-    return point;
-}
+PlanPoint PlanResult::chosenFor(std::size_t cell) const { return withSizes(varied(cell), question.enlarged); }
 
 std::size_t PlanResult::along(std::size_t cell, std::size_t axis, std::size_t value) const {
     const std::size_t stride = question.strideOfAxis(axis);

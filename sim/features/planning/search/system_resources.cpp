@@ -7,14 +7,10 @@
 
 namespace loom {
 
-namespace {
-
 PlanPoint withSizes(PlanPoint point, const std::vector<SystemResource>& resources) {
     for (const SystemResource& each : resources) point = changedPoint(std::move(point), {{each.path, std::to_string(each.size)}});
     return point;
 }
-
-}  // namespace
 
 Result<PlanQuestion> withEnoughResources(PlanQuestion question, bool withMargin, RunCache& cache, Progress& progress) {
     constexpr std::size_t kLeastRuns = 8, kMostRuns = 60, kRunsOfMargin = 150, kShareOfRuns = 10;

@@ -5,6 +5,9 @@
 
 namespace loom {
 
+// The point with the settings that give the resources their sizes.
+PlanPoint withSizes(PlanPoint point, const std::vector<SystemResource>& resources);
+
 // The question with the least resources at which enough nodes meet its goals. It stays as it is if nodes alone can meet them,
 // if no resources can, and if it varies anything but a range of sizes. `withMargin` asks for resources at which no run of many
 // misses the goals, for a second search after those that only just met them have failed.

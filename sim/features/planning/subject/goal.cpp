@@ -152,7 +152,8 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
     if (const auto figure = subject.partUnits.find("system." + word); subject.ofPeople && figure != subject.partUnits.end())
         return PlanMeasure{figure->first, figure->second};
     if (subject.ofPeople && sameWord(word, "accuracy")) return PlanMeasure{kPlanAccuracy, MeasureUnit::share};
-    if (const std::optional<PlanMeasure> own = systemMeasureOf(word, subject); own && countsInstances(subject)) return *own;
+    const std::optional<PlanMeasure> own = systemMeasureOf(word, subject);
+    if (own && countsInstances(subject)) return *own;
     for (const MeasureDef& measure : measureTable())
         if (sameWord(word, measure.name) || (!measure.alias.empty() && sameWord(word, measure.alias)))
             return PlanMeasure{measure.name, measure.unit};
@@ -161,7 +162,7 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
         return PlanMeasure{word, time ? MeasureUnit::seconds : MeasureUnit::number};
     }
     if (const auto part = subject.partUnits.find(word); part != subject.partUnits.end()) return PlanMeasure{word, part->second};
-    if (const std::optional<PlanMeasure> own = systemMeasureOf(word, subject)) return *own;
+    if (own) return *own;
     // The latency of a request is its response time, unless a system has a latency of its own.
     if (const std::size_t at = lowerCase(word).find("latency"); at != std::string::npos && !subject.file->system)
         if (const std::string response = std::string(word).replace(at, 7, "response"); parseTaskStatistic(response))
