@@ -60,7 +60,14 @@ Message ReplayedRecord::misfitSentence() const {
 
 Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record) {
     Message replay = record.misfitSentence();
-    for (const auto& [cores, time, simulated] : scenario.file.taskChanges.contention.runs)
+    const std::vector<TaskContention::Record>& runs = scenario.file.taskChanges.contention.runs;
+    for (const auto& [cores, time, simulated, leastScale] : runs)
+        if (const double least = leastScale * simulated; least > time && isMisfit(time, least))
+            return Message(
+                "The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times "
+                "near its size may be too long.",
+                {formatDuration(time), formatDuration(least, 3, time)});
+    for (const auto& [cores, time, simulated, leastScale] : runs)
         if (isMisfit(time, simulated))
             return replay.empty() ? Message(
                                         "One slowdown does not fit all runs: it gives %2 for the run of %1, so task times are "
@@ -122,7 +129,8 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
         const Message differs("%1 % of the tasks of this run and of %2 have no counterpart in the other",
                               {std::lround(100 * unmatched), records.front().name});
         if (unmatched > kMostUnmatched) return failure("is no run of the same job: %1", {differs}).in(record.name);
-        if (unmatched > kNoticedUnmatched && differInSize) caller.warn(Message("%1: %2", {record.name, differs}));
+        if (unmatched > kNoticedUnmatched && differInSize)
+            caller.warn(Message("%1: %2, so only the times of its tasks are used", {record.name, differs}));
         if (const Message misfit = record.misfitSentence(); !misfit.empty() && differInSize && replays.size() > 1)
             caller.warn(Message("%1: %2", {record.name, misfit}));
     }
@@ -135,6 +143,7 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
         learnt.platform = replays[i]->file.platform;
         const Result<RunPtr> run = simulateRecord(resolveScenario(learnt, nullptr, *imports), progress);
         runs[i].simulated = run ? (*run)->totals.lastCommit.seconds() : 0;
+        if (shareOfUnmatchedTasks(*replays.front(), *replays[i]) > kNoticedUnmatched) runs[i].time = 0;
     }
     stableSort(runs, {}, [](const TaskContention::Record& run) { return std::pair(run.cores, run.time); });
     learnt.taskChanges.contention.runs = std::move(runs);

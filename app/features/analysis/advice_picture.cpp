@@ -191,7 +191,7 @@ private:
 
     // The mark is left out if it lies beyond the axes.
     void markRecorded() {
-        for (const auto& [cores, time, simulated] :
+        for (const auto& [cores, time, simulated, leastScale] :
              hasRuns() ? analysis_.contention().runs : std::vector<TaskContention::Record>{{recorded_.cores, recorded_.time}})
             if (const double workers = cores / analysis_.coresOf(1);
                 time > 0 && time <= longest_ && workers >= points_.front().workers && workers <= points_.back().workers) {

@@ -17,6 +17,8 @@
 namespace loom {
 namespace {
 
+constexpr std::string_view kVersion6 = "# ninja log v6";  // Ninja 1.12 introduced it, and also the order by chains
+
 struct NinjaEntry {
     double start = 0, end = 0;  // s
     double modified = 0;        // in the log's unit; 0: not known
@@ -85,7 +87,7 @@ public:
         stableSort(commands_, [](const NinjaCommand& a, const NinjaCommand& b) { return a.entry->start < b.entry->start; });
         for (const NinjaCommand& command : commands_) addTask(command);
         if (!buildFile.empty()) addDependencies();
-        replay(buildFile.empty());
+        replay(buildFile.empty(), withoutLeadingBlanks(content).substr(0, kVersion6.size()) >= kVersion6);
         return Done{};
     }
 
@@ -224,14 +226,57 @@ private:
     }
 
     void addDependencies() {
-        std::vector<std::uint32_t> taskOfFile(manifest_.files.size(), StepGraph::kNone);
-        for (std::uint32_t task = 0; task < commands_.size(); ++task) taskOfFile[commands_[task].build->outputs.front()] = task;
+        taskOfFile_.resize(manifest_.files.size(), StepGraph::kNone);
+        for (std::uint32_t task = 0; task < commands_.size(); ++task) taskOfFile_[commands_[task].build->outputs.front()] = task;
         for (std::uint32_t task = 0; task < commands_.size(); ++task)
-            for (const std::uint32_t file : commands_[task].parents) draft_.addEdge(taskOfFile[file], task);
+            for (const std::uint32_t file : commands_[task].parents) draft_.addEdge(taskOfFile_[file], task);
     }
 
-    void replay(bool lacksManifest) {
+    // Of the ready commands, Ninja takes the first in the build file; with `byChains`, the first of those that begin the longest
+    // chain of commands (EdgePriorityLess in its src/graph.h). The recorded starts do not tell this order, as they also show how
+    // long commands waited for inputs and pools. But a command that was passed over while it could start goes behind those that
+    // passed it, so that the replay follows the record where Ninja knew more, such as the dependencies of a dyndep file.
+    [[nodiscard]] std::vector<std::uint32_t> preferredOrder(bool byChains) const {
+        using Rank = std::pair<std::int64_t, const NinjaManifest::Build*>;  // the least goes first
+        std::vector<Rank> ranks(commands_.size());
+        for (std::size_t task = commands_.size(); byChains && task-- > 0;)
+            for (const std::uint32_t file : commands_[task].parents)
+                ranks[taskOfFile_[file]].first = std::min(ranks[taskOfFile_[file]].first, ranks[task].first - 1);
+        // Earlier starts, each of which has a greater rank than all later ones. The pool "" stands for all commands.
+        std::map<std::string_view, std::vector<std::pair<double, Rank>>> starts;
+        std::map<std::string_view, std::set<double>> endsOfPool;
+        std::vector<std::uint32_t> order;
+        for (std::uint32_t task = 0, earlier = 0; task < commands_.size(); ++task) {
+            const NinjaCommand& command = commands_[task];
+            for (; commands_[earlier].entry->start < command.entry->start; ++earlier)
+                for (auto* own : {&starts[""], &starts[commands_[earlier].build->pool]}) {
+                    while (!own->empty() && own->back().second <= ranks[earlier]) own->pop_back();
+                    own->emplace_back(commands_[earlier].entry->start, ranks[earlier]);
+                }
+            ranks[task].second = command.build;
+            double ready = 0;
+            const auto goBehind = [&](const std::vector<std::pair<double, Rank>>& others) {
+                const auto first = std::ranges::lower_bound(others, ready, {}, &std::pair<double, Rank>::first);
+                if (first != others.end()) ranks[task] = std::max(ranks[task], first->second);
+            };
+            for (const std::uint32_t file : command.parents) ready = std::max(ready, commands_[taskOfFile_[file]].entry->end);
+            if (const std::string_view pool = command.build->pool; !pool.empty()) {
+                goBehind(starts[pool]);
+                std::set<double>& ends = endsOfPool[pool];
+                if (const auto later = ends.upper_bound(command.entry->start); later != ends.begin())
+                    ready = std::max(ready, *std::prev(later));
+                ends.insert(command.entry->end);
+            }
+            goBehind(starts[""]);
+            order.push_back(task);
+        }
+        stableSort(order, [&](std::uint32_t a, std::uint32_t b) { return ranks[a] < ranks[b]; });
+        return order;
+    }
+
+    void replay(bool lacksManifest, bool byChains) {
         ToolRun run{.readsDependencies = true, .workersOption = "ninja -j"};
+        if (!lacksManifest && isOneBuild_) run.preference = preferredOrder(byChains);
         for (const auto& [name, depth] : manifest_.poolDepths) {
             TaskPool pool{name, depth};
             for (std::uint32_t task = 0; task < commands_.size() && !lacksManifest; ++task)
@@ -256,7 +301,8 @@ private:
     WorkloadDraft& draft_;
     std::vector<NinjaEntry> entries_;  // in the order of the lines
     NinjaManifest manifest_;
-    std::vector<NinjaCommand> commands_;  // in the end by task
+    std::vector<NinjaCommand> commands_;     // in the end by task
+    std::vector<std::uint32_t> taskOfFile_;  // by the first output of a command
     UniqueNames names_;
     bool isOneBuild_ = true;
 };

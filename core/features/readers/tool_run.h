@@ -48,6 +48,8 @@ struct ToolRun {
     // worker. They are no fixed part.
     std::optional<double> longestSleep = {};
     std::vector<TaskPool> pools = {};
+    // All tasks in the order in which the tool prefers them when several are ready. Empty: the order of the recorded starts.
+    std::vector<std::uint32_t> preference = {};
     std::string workersOption = {};  // see RecordedReplay for these four
     std::vector<RecordedStep> steps = {};
     std::vector<RecordedUse> uses = {};

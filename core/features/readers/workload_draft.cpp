@@ -115,7 +115,7 @@ void WorkloadDraft::replay(const ToolRun& run) {
             const std::string first = tasks_.nameOf(a), second = tasks_.nameOf(b);
             return first.size() != second.size() ? first.size() < second.size() : first < second;
         });
-    if (times.runCount() == 1) tasks_.prioritise(order);
+    if (times.runCount() == 1) tasks_.prioritise(run.preference.empty() ? order : run.preference);
 
     RecordedReplay& replay = report_.replay.emplace();
     // Tasks of several cores keep the machines that the file names.

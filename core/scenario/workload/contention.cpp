@@ -33,6 +33,22 @@ std::map<std::string_view, KindLoad> loadsOfKinds(const Scenario& run) {
     return loads;
 }
 
+// Only shorter tasks justify scaling the fitted times down. A run that was faster by its order would lend that gain to every
+// what-if, which could then beat the bounds.
+double leastScaleOf(const TaskContention& contention, const Scenario& simulated, const Scenario& run) {
+    const TaskGraph& graph = *simulated.graph;
+    const std::vector<double> slowdowns = slowdownsOfKinds(contention, graph, run.platform->totalCores());
+    const std::map<std::string_view, KindLoad> loads = loadsOfKinds(simulated), others = loadsOfKinds(run);
+    double recorded = 0, fitted = 0;
+    for (std::size_t kind = 0; kind < graph.kindCount(); ++kind)
+        if (const auto own = loads.find(graph.kindName(KindId(kind))), other = others.find(graph.kindName(KindId(kind)));
+            own != loads.end() && other != others.end()) {
+            recorded += own->second.tasks * other->second.work / other->second.tasks;
+            fitted += own->second.work * slowdowns[kind];
+        }
+    return recorded < fitted ? std::round(1e4 * recorded / fitted) / 1e4 : 1;
+}
+
 }  // namespace
 
 double relativeLoad(const TaskContention& contention, double cores) {
@@ -63,6 +79,8 @@ void describeContention(Fields& f, TaskContention& contention) {
                     keys.key("cores", "the cores of its cluster").required().whole(run.cores, 1, kMaxCores);
                     keys.key("time", "its makespan").required().seconds(run.time, 0, 1e9);
                     keys.key("simulated", "the makespan that was simulated for its cluster").seconds(run.simulated, 0, 1e9);
+                    keys.key("leastScale", "the least factor by which task times are scaled to match it; default 0")
+                        .quantity(run.leastScale, Dimension::number, 0, 1);
                 });
         });
 }
@@ -103,9 +121,9 @@ double correctionOfTimes(const TaskContention& contention, double fixed, double 
     if (contention.runs.empty()) return 1;
     cores = std::clamp<double>(cores, contention.runs.front().cores, contention.runs.back().cores);
     double sum = 0, weights = 0;
-    for (const auto& [size, time, simulated] : contention.runs) {
+    for (const auto& [size, time, simulated, leastScale] : contention.runs) {
         const double distance = portableLog(cores / size), weight = 1 / std::max(1e-12, distance * distance);
-        sum += weight * (std::min(time, simulated) > fixed ? (time - fixed) / (simulated - fixed) : 1);
+        sum += weight * (std::min(time, simulated) > fixed ? std::max(leastScale, (time - fixed) / (simulated - fixed)) : 1);
         weights += weight;
     }
     return sum / weights;
@@ -121,7 +139,6 @@ TaskContention learnContention(std::span<const ScenarioPtr> runs) {
     const std::map<std::string_view, KindLoad> loads = loadsOfKinds(*runs.front());
     std::map<std::string_view, std::pair<double, double>> sums;  // by kind: of products and of squares
     for (const ScenarioPtr& run : runs) {
-        contention.runs.push_back({run->platform->totalCores(), run->recordedMakespan.value_or(0), 0});
         const double change = relativeLoad(contention, run->platform->totalCores()) - 1;
         for (const auto& [kind, other] : loadsOfKinds(*run))
             if (const auto own = loads.find(kind); own != loads.end() && own->second.work > 0 && change != 0) {
@@ -140,6 +157,11 @@ TaskContention learnContention(std::span<const ScenarioPtr> runs) {
             std::clamp(sum.first / sum.second, 0.0, kMaxShare) * (kept > 0 ? std::clamp(fitted / kept, 0.0, 1.0) : 0);
         if (share >= 0.001) contention.steps.push_back({std::string(kind), std::round(share * 1000) / 1000});
     }
+    std::vector<TaskContention::Record> records;
+    for (const ScenarioPtr& run : runs)
+        records.push_back(
+            {run->platform->totalCores(), run->recordedMakespan.value_or(0), 0, leastScaleOf(contention, *runs.front(), *run)});
+    contention.runs = std::move(records);
     return contention;
 }
 

@@ -24,8 +24,8 @@ double contendingCores(const TaskContention& contention, const TaskGraph& graph,
 
 // Whether a recorded time and its simulation are both known, and differ by more than 10 %.
 bool isMisfit(double recorded, double simulated);
-// A further factor of all tasks' times, with which the runs take their recorded times. `fixed` is
-// the s before the first task.
+// A further factor of all tasks' times, with which the runs take their recorded times, as far as their least scales allow.
+// `fixed` is the s before the first task.
 double correctionOfTimes(const TaskContention& contention, double fixed, double cores);
 
 // Fits each kind's mean time to a line over the cores. The runs are replays on their recorded clusters, and the first is the one

@@ -41,6 +41,7 @@ struct TaskContention {
     struct Record {
         std::uint32_t cores = 1;
         double time = 0, simulated = 0;  // s; 0: not known
+        double leastScale = 0;           // of the fitted task times; below it, they would be shorter than in this run
         friend bool operator==(const Record&, const Record&) = default;
     };
     std::uint32_t cores = 0;  // on which the workload's times hold; 0: tasks do not slow each other

@@ -97,11 +97,12 @@ ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record
         return {.ratios = {{record.cores() / cores, ratio, record.recorded(), record.replayed()}}};
     }
     ModelError error{.factor = kErrorAtRecordedSize, .roomyNodes = contention.most / cores, .growth = kErrorPerDoubling};
-    for (const auto& [size, time, simulated] : contention.runs) {
+    for (const auto& [size, time, simulated, leastScale] : contention.runs) {
         // The times of a size are scaled to the mean of its runs; see correctionOfTimes().
         double sum = 0, count = 0;
         for (const TaskContention::Record& same : contention.runs) {
-            sum += same.cores != size ? 0 : same.time;
+            sum +=
+                same.cores != size ? 0 : std::max(same.time > 0 ? same.time : same.simulated, same.leastScale * same.simulated);
             count += same.cores == size ? 1 : 0;
         }
         error.ratios.push_back({size / cores, 1, time, sum / count});
