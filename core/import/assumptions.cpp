@@ -30,13 +30,15 @@ static Status readListOfTests(const std::string& path, std::vector<std::string>&
     for (std::string line; std::getline(lines, line) && (files.empty() || !line.starts_with("==="));) {
         constexpr std::string_view kMark = " › ";
         std::string_view name = trim(line);
-        if (name.starts_with('[') && name.find(kMark) != std::string_view::npos) name.remove_prefix(name.find(kMark) + kMark.size());
+        const bool hasProject = name.starts_with('[') && name.contains(kMark);  // of Playwright
+        const std::string project(name.substr(0, hasProject ? name.find(kMark) + kMark.size() : 0));
+        name.remove_prefix(project.size());
         if (name.starts_with("./")) name.remove_prefix(2);
         name = name.substr(0, std::min(name.find(kMark), name.find("::")));
         // The runners' own remarks, such as "12 tests collected in 0.1s", have spaces and do not end as a file does.
         const std::size_t space = name.rfind(' '), dot = name.rfind('.');
         const bool isRemark = space != std::string_view::npos && (dot == std::string_view::npos || dot < space || dot + 1 == name.size() || std::isalpha(static_cast<unsigned char>(name[dot + 1])) == 0);
-        if (!name.empty() && !isRemark) files.emplace_back(name.substr(0, name.find(':', 2)));
+        if (!name.empty() && !isRemark) files.push_back(project + std::string(name.substr(0, name.find(':', 2))));
     }
     std::ranges::sort(files);
     files.erase(std::unique(files.begin(), files.end()), files.end());

@@ -8,6 +8,31 @@
 
 namespace loom {
 
+namespace {
+
+// Playwright's "[project] › ", which may be empty, and the file.
+std::pair<std::string, std::string> projectAndFile(const std::string& name) {
+    const std::size_t mark = name.starts_with('[') ? name.find(kTitleMark) : std::string::npos;
+    const std::size_t begin = mark == std::string::npos ? 0 : mark + kTitleMark.size();
+    return {name.substr(0, begin), name.substr(begin)};
+}
+
+std::string withDots(std::string path) {
+    std::ranges::replace(path, '/', '.');
+    return path;
+}
+
+// The file or folder that pytest's report would call `module`, which has no ".py". Empty if there is none.
+std::string pathOfModule(const FilesBeside& beside, const std::string& folder, const std::string& module) {
+    if (beside.hasFile(folder + module + ".py")) return folder + module + ".py";
+    for (std::size_t dot = module.find('.', 1); dot != std::string::npos; dot = module.find('.', dot + 1))
+        if (const std::string inner = folder + module.substr(0, dot) + "/"; beside.hasFolder(inner))
+            if (std::string path = pathOfModule(beside, inner, module.substr(dot + 1)); !path.empty()) return path;
+    return module.empty() || folder.empty() || !beside.hasFolder(folder + module) ? "" : folder + module;
+}
+
+}  // namespace
+
 TestFiles::File& TestFiles::fileCalled(const std::string& name) {
     const std::uint32_t number = names_.number(name);
     if (number == files_.size()) files_.push_back({.name = name, .reportOfOverhead = report_});
@@ -45,48 +70,93 @@ bool TestFiles::wereSpread(std::uint32_t workers) const {
     return false;
 }
 
-// A report may name a file from a lower folder than the list does, and a Java class by its package.
+// pytest's report writes a/b/c.py and a.b/c.py alike. The report usually lies in the project's root, or in a folder of that.
+Message TestFiles::findPytestFiles(const FilesBeside& beside) {
+    constexpr std::string_view kEnding = ".py";
+    std::string missing, doubtful;
+    bool hasFoundAny = false;
+    for (File& file : files_) {
+        if (!file.name.ends_with(kEnding)) continue;
+        const std::string module = withDots(file.name.substr(0, file.name.size() - kEnding.size()));
+        std::string path;
+        for (const std::string root : {"", "../"})
+            if (path.empty())
+                path = beside.hasFile(root + file.name) ? file.name : pathOfModule(beside, root, module).erase(0, root.size());
+        hasFoundAny = hasFoundAny || !path.empty();
+        if (!path.empty()) {
+            file.name = path;
+            continue;
+        }
+        missing = file.name;
+        for (const char digit : std::string_view("0123456789"))
+            if (file.name.contains(std::string{'/', digit})) doubtful = file.name;
+    }
+    if (hasFoundAny ? missing.empty() : doubtful.empty()) return {};
+    return Message(
+        "%select{The report does not tell dots from slashes, so '%2' may be wrong|'%2' is not found}1, and pytest refuses a list "
+        "with "
+        "a missing file%hint{; --assume tests=FILE reads today's files}.",
+        {hasFoundAny, hasFoundAny ? missing : doubtful});
+}
+
+// A report may name a file from a lower folder than the list does, and a Java class by its package. A listed file without a
+// project is run by all projects.
 Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
     if (draft.assume().tests.empty()) return Done{};
+    const auto keyOf = [&](const std::string& path) { return runner == TestRunner::pytest ? withDots(path) : path; };
     std::map<std::string, std::vector<const File*>> reported;
-    std::set<std::string> projects;
+    std::set<std::string> projects, listedProjects, listedKeys;
     std::vector<double> times;
     for (const File& file : files_) {
-        const std::size_t mark = file.name.starts_with('[') ? file.name.find(kTitleMark) : std::string::npos;
-        const std::size_t begin = mark == std::string::npos ? 0 : mark + kTitleMark.size();
-        projects.insert(file.name.substr(0, begin));
-        reported[file.name.substr(begin, file.name.find('$') - begin)].push_back(&file);
+        const auto [project, path] = projectAndFile(file.name);
+        projects.insert(project);
+        reported[keyOf(path.substr(0, path.find('$')))].push_back(&file);
         times.push_back(std::max(0.0, timeOfTests(file) + file.overhead));
     }
+    for (const std::string& listed : draft.assume().tests) {
+        const auto [project, path] = projectAndFile(listed);
+        listedProjects.insert(project);
+        listedKeys.insert(keyOf(path));
+    }
+    // The report of a single project does not name it.
+    const bool namesProjects = !projects.contains("");
     std::ranges::sort(times);
     std::vector<File> kept;
+    std::set<const File*> taken;
     CaseTally added, deleted;
     std::string root;  // Jest lists absolute paths
     for (const std::string& listed : draft.assume().tests) {
-        auto found = reported.end();
-        for (std::size_t begin = 0; found == reported.end() && begin < listed.size();
-             begin = std::min(listed.find('/', begin), listed.size()) + 1) {
-            found = reported.find(listed.substr(begin));
-            std::string className = listed.substr(begin, listed.rfind('.') - begin);
-            std::ranges::replace(className, '/', '.');
-            if (found != reported.end() && listed.starts_with('/')) root = listed.substr(0, begin);
-            if (found == reported.end()) found = reported.find(className);
+        auto [project, path] = projectAndFile(listed);
+        if (!namesProjects && listedProjects.size() == 1) project.clear();
+        const std::size_t before = kept.size();
+        for (std::size_t begin = 0; kept.size() == before && begin < path.size();
+             begin = std::min(path.find('/', begin), path.size()) + 1) {
+            const std::string end = path.substr(begin);
+            if (begin > 0 && listedKeys.contains(keyOf(end))) continue;  // that is another file
+            auto found = reported.find(keyOf(end));
+            if (found != reported.end() && path.starts_with('/')) root = path.substr(0, begin);
+            if (found == reported.end()) found = reported.find(withDots(end.substr(0, end.rfind('.'))));
+            if (found == reported.end()) continue;
+            for (const File* file : found->second) {
+                const bool isOfOtherProject = namesProjects && !file->name.starts_with(project);
+                if (isOfOtherProject || (!taken.insert(file).second && (namesProjects || project.empty()))) continue;
+                File& copy = kept.emplace_back(*file);
+                if (!namesProjects)
+                    copy.name = project + (runner == TestRunner::pytest && found->first == keyOf(end) ? end : copy.name);
+            }
         }
-        if (found == reported.end()) {
-            added.add(listed);
-            for (const std::string& project : projects)
-                kept.push_back({.name = project + listed, .overhead = times[times.size() / 2]});
-            continue;
-        }
-        for (const File* file : found->second) kept.push_back(*file);
-        reported.erase(found);
+        if (kept.size() > before) continue;
+        added.add(listed);
+        for (const std::string& each : project.empty() ? projects : std::set{project})
+            kept.push_back({.name = each + path, .overhead = times[times.size() / 2]});
     }
     for (File& file : kept)
         if (file.name.starts_with(root)) file.name.erase(0, root.size());
     if (added.count() == draft.assume().tests.size())
         return failure("the report has none of the listed tests: it has '%1', and the list has '%2'",
                        {files_.front().name, draft.assume().tests.front()});
-    for (const auto& [name, files] : reported) deleted.add(name);
+    for (const File& file : files_)
+        if (!taken.contains(&file)) deleted.add(file.name);
     draft.tellAssumed(
         added,
         Text("%1 listed %plural{file is not in the report and takes|files are not in the report and take}1 its median time"));
@@ -126,6 +196,8 @@ Message TestFiles::listAdvice(bool namesSingleTests) const {
 Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
     if (files_.empty()) return failure("the report has no test");
     const bool spread = wereSpread(run.workers);
+    const Message missing =
+        runner == TestRunner::pytest && draft.assume().tests.empty() ? findPytestFiles(*draft.beside) : Message();
     if (Status listed = keepListedFiles(draft); !listed) return listed;
     const std::string mark(runner == TestRunner::playwright ? kTitleMark : runner == TestRunner::maven ? "#" : "::");
     const std::vector<std::string>& patterns = draft.assume().split;
@@ -164,7 +236,7 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
     draft.tellDropped(repeated_,
                       Text("%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once"));
     run.hasTests = true;
-    run.listAdvice = listAdvice(draft.taskCount() > files_.size());
+    run.listAdvice = joinSentences({missing, listAdvice(draft.taskCount() > files_.size())});
     draft.replayAs(std::move(run));
     return Done{};
 }

@@ -45,6 +45,8 @@ private:
     File& fileCalled(const std::string& name);
     static double timeOfTests(const File& file);
     [[nodiscard]] bool wereSpread(std::uint32_t workers) const;
+    // Renames the files to those on the disk. The result may be empty, or warns of a file that pytest would not find.
+    Message findPytestFiles(const FilesBeside& beside);
     // Follows Assumptions::tests. No test can be added after it.
     Status keepListedFiles(WorkloadDraft& draft);
     [[nodiscard]] Message listAdvice(bool namesSingleTests) const;

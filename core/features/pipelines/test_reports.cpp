@@ -160,6 +160,9 @@ private:
 
     double readTest(const XmlElement& test, const std::string& fileOfSuite, bool isOfPytest, std::set<std::string>& files) {
         std::string name = test.text("name"), owner = test.text("classname");
+        // A module that pytest skips or cannot import is a test without a class.
+        const bool isModule = isOfPytest && owner.empty();
+        if (isModule) owner = name;
         // pytest writes tests/test_api.py::TestGet::test_ok as the class tests.test_api.TestGet.
         std::string module = test.text("file");
         module.resize(module.ends_with(".py") ? module.size() - 3 : 0);
@@ -169,7 +172,7 @@ private:
             return isModuleStated ? owner != module
                                   : std::isupper(static_cast<unsigned char>(owner[dot + 1])) != 0 && !owner.ends_with("_test");
         };
-        for (std::size_t dot = 0; isOfPytest && (dot = owner.rfind('.')) != std::string::npos && endsInClass(dot);
+        for (std::size_t dot = 0; isOfPytest && !isModule && (dot = owner.rfind('.')) != std::string::npos && endsInClass(dot);
              owner.resize(dot))
             name.insert(0, owner.substr(dot + 1) + "::");
         if (isOfPytest && !owner.empty()) {
