@@ -15,6 +15,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/model/graph/graph_measures.h"
+#include "core/results/trace/limiting_path.h"
 
 namespace loom {
 
@@ -119,13 +120,17 @@ void TaskGroups::groupKinds() {
     stableSort(order, [&](std::size_t a, std::size_t b) { return work[a] > work[b]; });
     // Among those, colours go by the number of tasks, so that they stay when a kind is made faster.
     std::vector<std::size_t> tasks(work.size());
-    for (std::size_t t = 0; t < graph_->taskCount(); ++t) ++tasks[graph_->kind(TaskId(t)).index()];
+    std::vector<TaskId> examples(work.size());
+    for (std::size_t t = 0; t < graph_->taskCount(); ++t)
+        if (const std::size_t kind = graph_->kind(TaskId(t)).index(); tasks[kind]++ == 0) examples[kind] = TaskId(t);
     std::sort(order.begin(), order.begin() + std::min<std::ptrdiff_t>(std::ssize(order), kGroupColors),
               [&](std::size_t a, std::size_t b) { return std::pair(tasks[b], a) < std::pair(tasks[a], b); });
     group_.assign(work.size(), kOtherGroup);
     for (std::size_t i = 0; i < order.size() && i < kGroupColors; ++i) {
         group_[order[i]] = static_cast<std::uint8_t>(i);
-        const QString name = taskKindText(names.of(graph_->kindName(KindId(order[i]))));
+        const TaskId example = examples[order[i]];
+        const QString name =
+            taskKindText(names.of(example.valid() ? kindTitleOf(*graph_, example) : graph_->kindName(KindId(order[i]))));
         legend_.push_back({group_[order[i]], name.isEmpty() ? QCoreApplication::translate("TaskGroups", "no kind") : name});
     }
     if (order.size() > kGroupColors) {

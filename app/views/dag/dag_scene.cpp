@@ -5,6 +5,7 @@
 
 #include "app/text/system_text.h"
 #include "app/views/canvas/task_groups.h"
+#include "core/results/trace/limiting_path.h"
 
 namespace loom {
 
@@ -146,7 +147,7 @@ Camera DagScene::wholeIn(const QRectF& area) const {
 
 std::string DagScene::labelOf(KindId kind) const {
     const std::span<const TaskId> tasks = kinds->tasksOf(kind);
-    std::string name = names.of(taskKindText(aliases.nameOf(graph->kindName(kind))).toStdString()), first = labelOf(tasks.front());
+    std::string name = names.of(taskKindText(aliases.nameOf(kindTitleOf(*graph, tasks.front()))).toStdString()), first = labelOf(tasks.front());
     return name.empty() || (tasks.size() == 1 && first.find(name) == std::string::npos) ? first : name;
 }
 

@@ -1,6 +1,7 @@
 #include "core/results/trace/limiting_path.h"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
 #include <tuple>
 
@@ -26,6 +27,17 @@ LimitingPath limitingPathOf(const Run& run) {
     return path;
 }
 
+std::string_view kindTitleOf(const TaskGraph& graph, TaskId task) {
+    const std::string_view name = graph.name(task), kind = graph.kindName(graph.kind(task));
+    const std::size_t letter = name.find_first_not_of("0123456789", kind.size());
+    std::size_t end = letter;
+    while (end < name.size() && std::isalpha(static_cast<unsigned char>(name[end])) != 0) ++end;
+    if (!name.starts_with(kind) || letter == kind.size() || end == letter) return kind;
+    for (TaskId other(0); other.index() < graph.taskCount(); ++other.value)
+        if (graph.kind(other) == graph.kind(task) && !graph.name(other).starts_with(name.substr(0, end))) return kind;
+    return name.substr(0, end);
+}
+
 std::vector<StepTotal> timesBySteps(const TaskGraph& graph, std::span<const std::pair<TaskId, double>> tasks) {
     constexpr double kLeastShareOfTask = 0.1;
     constexpr std::size_t kShortestTellingKind = 9;  // "file" tells less than "file7"
@@ -47,6 +59,8 @@ std::vector<StepTotal> timesBySteps(const TaskGraph& graph, std::span<const std:
                              name.starts_with(std::string(kind) + (kind.size() < kShortestTellingKind ? " (" : "")));
             place = steps.size();
             steps.push_back({std::string(isKind ? kind : name)});
+            if (const std::string_view title = isKind ? kindTitleOf(graph, task) : kind; title != kind)
+                steps.back().name = sizeOfKind[graph.kind(task).index()] > 1 ? std::string(title) + "*" : std::string(name);
         }
         StepTotal& step = steps[place];
         if (step.tasks++ == 0 || seconds > step.longestSeconds)

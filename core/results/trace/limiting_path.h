@@ -27,6 +27,9 @@ struct LimitingPath {
 // Without the records of transfers, waiting for data counts as waiting for a core.
 LimitingPath limitingPathOf(const Run& run);
 
+// The task's kind as people call it. The default kind ends at the first digit, so it is "e" where all its tasks begin with "e2e".
+std::string_view kindTitleOf(const TaskGraph& graph, TaskId task);
+
 // The tasks of one kind. Where a graph has only one kind and single tasks matter, each task is a step.
 struct StepTotal {
     std::string name;  // the kind, or the name of its only task; as a pattern, it selects the tasks

@@ -9,6 +9,7 @@
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/scheduler_choice.h"
+#include "sim/features/analysis/improvements.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/verdict/shards.h"
 #include "sim/features/planning/words/sentence.h"
@@ -171,22 +172,6 @@ ReportSection limitSection(const RunAnalysis& analysis) {
     return section;
 }
 
-Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
-    const Scenario& scenario = *analysis.run->scenario;
-    Messages all{analysis.contention().cores > 0
-                     ? Text("Task times are assumed to grow linearly with the number of busy workers.")
-                 : isBestCase(scenario, HUGE_VAL) ? Text("Tasks are assumed not to slow each other; a second run on another "
-                                                         "number of workers would tell%hint{ (analyze RUN RUN)}.")
-                                                  : Text("Task times are assumed not to change with the number of workers.")};
-    if (scenario.system == nullptr) all.push_back(orderSentence(scenario));
-    const std::optional<RecordedReplay>& replay = scenario.report.replay;
-    if (replay && replay->hasTests && scenario.file.scheduler == replay->scheduler())
-        all.push_back(Message("A plan starts the longest first%hint{, as --scheduler priority-queue does}."));
-    if (!replay || scenario.platform->totalCores() != replay->cores) return all;
-    if (replay->assumesWorkers) all.push_back(Message("The number of workers is assumed%hint{; set it with --workers}."));
-    return all;
-}
-
 ReportSection changesSection(const RunAnalysis& analysis) {
     ReportTable table({{"change", Text("what would help")}, {"time", Text("time")}, {"gain", Text("gain")}, {"set"}});
     table.usualTime = analysis.own.time;
@@ -251,6 +236,9 @@ Message enoughWorkersSentence(const RunAnalysis& analysis) {
             {Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)}), pool});
     if (analysis.limit != Bottleneck::load || analysis.contention().cores > 0)
         return Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)});
+    if (constexpr double kLeastShareOfChain = 0.85; analysis.chainTime < kLeastShareOfChain * analysis.leastTime)
+        return Message("Beyond %1, more hardly help: the best is %2, although the longest chain needs only %3.",
+                       {size, analysis.timeText(analysis.leastTime), analysis.timeText(analysis.chainTime)});
     return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
                    {size, analysis.timeText(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
 }
@@ -301,6 +289,9 @@ Message analysisHeadline(const RunAnalysis& analysis) {
     if (const std::optional<double> other = analysis.own.timeIfIndependent;
         other && analysis.timeText(*other) != analysis.timeText(analysis.own.time))
         time += Message(", or %1 if the tasks are independent", {analysis.timeText(*other)});
+    if (const std::optional<double> better = analysis.timeIfRescheduled)
+        return Message("On %1, the run takes %2; its schedule limits it, as another takes %3.",
+                       {workers, time, analysis.timeText(*better)});
     // In the order of Bottleneck.
     constexpr Text kHeadlines[]{Text("On %1, the run takes %2; its critical path limits it, %3."),
                                 Text("On %1, the run takes %2; the load limits it, %3."),
@@ -377,6 +368,7 @@ Report analysisReport(const RunAnalysis& analysis) {
         head.data.merge(ReportValue::object({{"meanWait", analysis.waits->first}, {"p95Wait", analysis.waits->second}}));
     }
     if (scenario.recordedMakespan.value_or(0) > 0) head.data["recordedMakespan"] = scenario.recordedMakespan;
+    if (analysis.timeIfRescheduled) head.data["timeIfRescheduled"] = analysis.timeIfRescheduled;
     if (analysis.record) head.data["replayedMakespan"] = analysis.record->replayed();
     if (const std::uint32_t cores = recordedCores(scenario); cores > 0) head.data["recordedCores"] = cores;
     Report report{head, workersSection(analysis), limitSection(analysis), changesSection(analysis)};

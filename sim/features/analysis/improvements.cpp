@@ -1,12 +1,14 @@
 #include "sim/features/analysis/improvements.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/features/studies/tournament.h"
 #include "core/io/text/text_escape.h"
+#include "core/scenario/scheduler_choice.h"
 #include "sim/features/studies/study/rivals.h"
 
 namespace loom {
@@ -112,8 +114,13 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
     if (const auto best = ranges::find_if(analysis.changes, isOfScheduler); best != analysis.changes.end()) {
         if (const RunPtr better = !analysis.run->scenario->work.arrives && best->time < (1 - kNotableGain) * analysis.own.time
                                       ? variants.recordedRun(best->settings)
-                                      : nullptr)
+                                      : nullptr) {
             analysis.cause = causeOfGap(*analysis.run, *better, "makespan");
+            const std::vector<StepTotal>& steps = analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps;
+            if (analysis.limit <= Bottleneck::load && !steps.empty() &&
+                ranges::count(analysis.changes, steps.front().name, &Improvement::step) == 0)
+                analysis.timeIfRescheduled = best->time;
+        }
         analysis.changes.erase(std::remove_if(best + 1, analysis.changes.end(), isOfScheduler), analysis.changes.end());
         // Another order costs nothing, so it is shown even if several other changes gain more.
         if (std::cmp_greater_equal(best - analysis.changes.begin(), kShownChanges) &&
@@ -122,6 +129,28 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
     }
     analysis.changes.resize(std::min(analysis.changes.size(), kShownChanges));
     return Done{};
+}
+
+Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
+    const Scenario& scenario = *analysis.run->scenario;
+    Messages all{analysis.contention().cores > 0
+                     ? Text("Task times are assumed to grow linearly with the number of busy workers.")
+                 : isBestCase(scenario, HUGE_VAL) ? Text("Tasks are assumed not to slow each other; a second run on another "
+                                                         "number of workers would tell%hint{ (analyze RUN RUN)}.")
+                                                  : Text("Task times are assumed not to change with the number of workers.")};
+    if (scenario.system == nullptr) all.push_back(orderSentence(scenario));
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    if (replay && replay->hasTests && scenario.file.scheduler == replay->scheduler())
+        all.push_back(Message("A plan starts the longest first%hint{, as --scheduler priority-queue does}."));
+    if (replay && replay->hasTests && !replay->workersOption.empty() && replay->cores == 1 && analysis.contention().cores == 0)
+        all.push_back(Message("Each worker counts as a machine; on one machine, as with %1, more workers give a best case.",
+                              {replay->workersOption}));
+    if (ranges::any_of(analysis.changes, [](const Improvement& change) { return change.what.is(kUseScheduler); }))
+        all.push_back(
+            Message("Schedulers that search, such as annealing, are not tried%hint{; 'clusterloom compare' has them}."));
+    if (!replay || scenario.platform->totalCores() != replay->cores) return all;
+    if (replay->assumesWorkers) all.push_back(Message("The number of workers is assumed%hint{; set it with --workers}."));
+    return all;
 }
 
 }  // namespace loom

@@ -107,6 +107,7 @@ void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
     for (StepTotal& step : analysis.loadSteps) step.longestSeconds /= exactJobCores(graph, step.longest);
     analysis.limit =
         analysis.run->scenario->work.arrives ? Bottleneck::arrivals : limitOf(analysis.path.total, measures.metrics());
+    analysis.chainTime = analysis.path.total.beforeRelease + measures.metrics().criticalPathSeconds;
     constexpr std::uint32_t kLeastCoresToIdle = 4;
     if (analysis.limit <= Bottleneck::load && analysis.run->scenario->platform->totalCores() >= kLeastCoresToIdle)
         analysis.serial = serialStretchOf(analysis, spans);

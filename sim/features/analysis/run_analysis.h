@@ -74,6 +74,9 @@ struct RunAnalysis {
     // The fewest workers that come within 5 % of the least time. None if more may still help beyond the curve.
     std::optional<WorkerPoint> enough = {};
     double leastTime = 0;
+    double chainTime = 0;  // of the longest chain on the fastest nodes, with the time outside the tasks
+    // The time under a much better scheduler, if the schedule is so poor that a faster main step would not shorten the run.
+    std::optional<double> timeIfRescheduled = {};
     std::vector<Improvement> changes = {};  // at most three, with the best first
     // Only of jobs: the mean and the 95th percentile of the simulated waits in s, and why the recorded jobs waited, if they did.
     std::optional<std::pair<double, double>> waits = {};

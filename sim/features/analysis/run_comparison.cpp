@@ -6,6 +6,7 @@
 #include <cmath>
 #include <functional>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "core/base/stable_sort.h"
@@ -13,6 +14,7 @@
 #include "core/model/graph/job_cores.h"
 #include "core/results/trace/limiting_path.h"
 #include "core/scenario/workload/contention.h"
+#include "core/scenario/workload/import_cache.h"
 
 namespace loom {
 
@@ -39,6 +41,35 @@ Message changedStepSentence(const Scenario& slower, const Scenario& faster, doub
                    {shortStepName(name), formatDuration(times[0], 3, times[1]), formatDuration(times[1])});
 }
 
+// A reader may leave out a pool that has a slot for each of its tasks.
+Message smallerPoolSentence(const ReplayedRecord& slower, const ReplayedRecord& faster) {
+    const std::vector<RecordedPool>& others = faster.replay->scenario->report.replay->pools;
+    for (const RecordedPool& pool : slower.replay->scenario->report.replay->pools)
+        if (const auto other = std::ranges::find(others, pool.name, &RecordedPool::name);
+            pool.heldSlots.size() > pool.slotCount && (other == others.end() || other->slotCount > pool.slotCount))
+            return Message("The pool '%1' has only %2 %plural{slot|slots}2 in %3, and allows more in %4.",
+                           {pool.name, pool.slotCount, slower.name, faster.name});
+    return {};
+}
+
+// The parts of a gap may count a new step as idle cores.
+Message newStepsSentence(const ReplayedRecord& slower, const ReplayedRecord& faster) {
+    constexpr std::size_t kNamedSteps = 3;
+    const TaskGraph &graph = *slower.replay->scenario->graph, &other = *faster.replay->scenario->graph;
+    std::set<std::string_view> known;
+    for (std::size_t kind = 0; kind < other.kindCount(); ++kind) known.insert(other.kindName(KindId(kind)));
+    std::vector<std::pair<TaskId, double>> added;
+    for (TaskId task(0); task.index() < graph.taskCount(); ++task.value)
+        if (!known.contains(graph.kindName(graph.kind(task)))) added.emplace_back(task, graph.work(task));
+    const std::vector<StepTotal> steps = timesBySteps(graph, added);
+    Messages names;
+    for (const StepTotal& step : steps)
+        if (names.size() < kNamedSteps) names.push_back(Message::verbatim(shortStepName(step.name)));
+    if (steps.size() > kNamedSteps) names.back() = Message("%1 others", {steps.size() - kNamedSteps + 1});
+    return steps.empty() ? Message()
+                         : Message("%1 has the new %plural{step|steps}3 %2.", {slower.name, joinAsList(names), steps.size()});
+}
+
 }  // namespace
 
 RunComparison compareRecords(std::span<const ReplayedRecord> records) {
@@ -50,7 +81,9 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
         gap.parts.push_back({Text("waiting that the replays leave out"), total - gap.total});
     gap.total = total;
-    comparison.changedStep = changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total);
+    comparison.changes = joinSentences({smallerPoolSentence(slower, faster),
+                                        changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
+                                        newStepsSentence(slower, faster)});
     return comparison;
 }
 
@@ -64,7 +97,7 @@ Message comparisonSentence(const RunComparison& comparison) {
     return joinSentences({Message("%1 took %2, and %3 took %4; the largest single part of the difference is %5 (%6).",
                                   {comparison.slower, formatDuration(comparison.slowerTime, 3, comparison.fasterTime),
                                    comparison.faster, time, largest.name, gap.signedText(largest.amount)}),
-                          comparison.changedStep});
+                          comparison.changes});
 }
 
 ReportSection comparisonSection(const RunComparison& comparison) {
@@ -120,7 +153,10 @@ Message scalingSentence(const TaskContention& contention, std::span<const Slowed
     const std::vector<TaskContention::Record>& runs = contention.runs;
     const bool slows = !steps.empty();
     if (!(runs.front().time > 0 && runs.back().time > 0))
-        return Message("In the recorded runs, tasks %select{hardly |}1slow each other.", {slows});
+        return slows
+                   ? Message(
+                         "Tasks took longer on more cores. They are assumed to slow each other, but other data may be the cause.")
+                   : Message("Tasks took hardly longer on more cores.");
     return Message("%1 times the cores made the recorded run %2 times as fast: tasks %select{hardly |}3slow each other.",
                    {formatNumber(1.0 * runs.back().cores / runs.front().cores, 2),
                     formatNumber(runs.front().time / runs.back().time, 2), slows});

@@ -16,7 +16,7 @@ struct RunComparison {
     std::string slower, faster;
     double slowerTime = 0, fasterTime = 0;  // s
     RunGap gap = {};
-    Message changedStep = {};  // names the step whose work grew most
+    Message changes = {};  // names a smaller pool, the step whose work grew most, and new steps
 };
 RunComparison compareRecords(std::span<const ReplayedRecord> records);
 Message comparisonSentence(const RunComparison& comparison);
