@@ -1,6 +1,7 @@
 // What a feature adds to scenarios: keys, checks and steps of resolution.
 #pragma once
 
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
@@ -50,6 +51,8 @@ struct ScenarioHooks {
     Status (*addLimitsOfFile)(ScenarioFile&, const std::string& path) = nullptr;
     // Turns a file of prices that is no JSON into the JSON of a price list.
     Result<std::string> (*pricesOfSheet)(std::string_view content, Messages& warnings) = nullptr;
+    // Reads a table of carbon intensities or prices of electricity, by the time from which they hold (s since 1970).
+    Result<std::map<double, double>> (*traceOfSheet)(std::string_view content, const std::string& column, bool isPrice) = nullptr;
 
     // See core/scenario/resolve/resolve_steps.h.
     void (*addFileChecks)(Listing<FileCheck>&) = nullptr;

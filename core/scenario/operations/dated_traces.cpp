@@ -7,14 +7,12 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "core/base/join.h"
 #include "core/base/ranges.h"
-#include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
+#include "core/extension/core_feature.h"
 #include "core/import/importer.h"
 #include "core/io/fields/json_values.h"
-#include "core/io/text/lines.h"
 
 namespace loom {
 
@@ -34,72 +32,16 @@ void forEachCurveOfSheet(Sheet& sheet, Visit visit) {
         for (Sheet& row : sheet["nodes"]) look(row, "carbon");
 }
 
-// Reads "2026-03-02 22:00" and ISO 8601, such as "2026-03-02T22:00:00.000+01:00". A time with an offset is converted to UTC.
-std::optional<double> timeOfTraceRow(std::string_view text) {
-    constexpr std::size_t kDateLength = 10;
-    double offset = 0;
-    if (const std::size_t sign = text.find_first_of("+-", kDateLength); sign != std::string_view::npos) {
-        const Result<double> ahead = parseTimeOfDay(text.substr(sign + 1));
-        if (!ahead) return std::nullopt;
-        offset = text[sign] == '+' ? *ahead : -*ahead;
-        text = text.substr(0, sign);
-    }
-    const Result<WallTime> time = parseWallTime(text.substr(0, text.find_first_of(".Z", kDateLength)));
-    return time && time->dated ? std::optional(time->seconds - offset) : std::nullopt;
-}
-
-bool isTimeOfTraceRow(std::string_view text) { return timeOfTraceRow(text).has_value(); }
-
-// The one column of numbers whose title is `wanted`, or else contains it.
-Result<std::size_t> valueColumnOfTrace(const std::vector<std::string_view>& titles, const std::vector<std::string_view>& row,
-                                       const std::string& wanted) {
-    std::vector<std::size_t> fitting;
-    std::vector<std::string> offered;
-    for (std::size_t column = 0; column < row.size(); ++column) {
-        if (!finiteNumber(row[column])) continue;
-        const std::string title = column < titles.size() ? std::string(titles[column]) : std::to_string(column + 1);
-        if (!wanted.empty() && title == wanted) return column;
-        if (lowerCase(title).contains(lowerCase(wanted))) fitting.push_back(column);
-        offered.push_back(title);
-    }
-    if (fitting.size() == 1) return fitting.front();
-    if (offered.empty()) return failure("the first row of the trace has no number");
-    return failure("choose one column as in FILE.csv#TITLE, where a part of the title is enough; those with numbers are '%1'",
-                   {joinTexts(offered, "', '")});
-}
-
-Result<Json> readTraceTable(std::string_view text, const std::string& column) {
-    const std::string_view first = text.substr(0, text.find('\n'));
-    const char separator = first.contains('\t') ? '\t' : first.contains(';') ? ';' : ',';
-    Lines lines(text);
-    std::vector<std::string_view> titles, row;
-    std::size_t timeColumn = 0, valueColumn = 0;
-    std::map<double, double> values;
-    for (std::string_view line; lines.next(line);) {
-        if (trim(line).empty()) continue;
-        splitFields(line, separator, row);
-        if (values.empty()) {
-            timeColumn = static_cast<std::size_t>(ranges::find_if(row, isTimeOfTraceRow) - row.begin());
-            if (timeColumn == row.size() && titles.empty()) {
-                titles = row;
-                continue;
-            }
-            const Result<std::size_t> found = valueColumnOfTrace(titles, row, column);
-            if (!found && timeColumn < row.size()) return lines.wrong(line, found.error().cause);
-            if (found) valueColumn = *found;
-        }
-        const std::optional<double> time = timeColumn < row.size() ? timeOfTraceRow(row[timeColumn]) : std::nullopt;
-        if (!time) return lines.wrong(line, Message("expected a date and a time, such as 2026-03-02 22:00"));
-        const std::optional<double> value = valueColumn < row.size() ? finiteNumber(row[valueColumn]) : std::nullopt;
-        if (!value || *value < 0) return lines.wrong(line, Message("expected a value of 0 or more"));
-        if (!values.emplace(*time, *value).second) return lines.wrong(line, Message("this time is given twice"));
-    }
-    if (values.size() < 2 || values.size() > kMaxStepsOfTrace)
-        return failure("a trace has 2 to %1 values, not %2", {kMaxStepsOfTrace, values.size()});
+Result<Json> readTraceFile(const std::string& path, const std::string& column, bool isPrice) {
+    const auto traceOfSheet = findHook(coreFeatures(), &CoreFeature::traceOfSheet);
+    if (traceOfSheet == nullptr) return failure("this program reads no tables");
+    const Result<std::string> text = readContent(path, {.bytes = 64U << 20});
+    const Result<std::map<double, double>> values = text ? traceOfSheet(*text, column, isPrice) : text.error();
+    if (!values) return values.error();
     // The object's own insertion would search all keys for each new one.
     Json::object_t steps;
-    steps.reserve(values.size());
-    for (const auto& [time, value] : values) steps.emplace_back(formatWallTime({time, true}), value);
+    steps.reserve(values->size());
+    for (const auto& [time, value] : *values) steps.emplace_back(formatWallTime({time, true}), value);
     return Json(std::move(steps));
 }
 
@@ -141,14 +83,13 @@ bool namesTraceFile(const Json& value) {
 
 Status inlineTraceFiles(Json& sheet, const std::string& folder) {
     Status status = Done{};
-    forEachCurveOfSheet(sheet, [&](const char*, Json& value) {
+    forEachCurveOfSheet(sheet, [&](std::string_view key, Json& value) {
         if (!status || !namesTraceFile(value)) return;
         const std::string name = value.get<std::string>();
         const std::size_t mark = lowerCase(name).find(".csv#");
         const bool hasColumn = mark != std::string::npos;
         const std::string path = (std::filesystem::path(folder) / (hasColumn ? name.substr(0, mark + 4) : name)).string();
-        const Result<std::string> text = readContent(path, {.bytes = 64U << 20});
-        Result<Json> steps = text ? readTraceTable(*text, hasColumn ? name.substr(mark + 5) : "") : Result<Json>(text.error());
+        Result<Json> steps = readTraceFile(path, hasColumn ? name.substr(mark + 5) : "", key == "electricity");
         if (steps)
             value = std::move(*steps);
         else
