@@ -94,9 +94,7 @@ Result<Run> Run::read(const std::string& path) {
     return guarded(path, [&]() -> Result<Run> {
         const loom::Result<loom::RunPtr> loaded = loom::loadRun(path);
         if (!loaded) return errorOf(loaded.error());
-        auto run = std::make_shared<loom::Run>(**loaded);
-        run->totals.lastCommit = loom::Time::fromSeconds(loom::computeMetrics(*run).makespan);  // files hold no totals
-        return RunAccess::made(std::move(run), {path});
+        return RunAccess::made(*loaded, {path});
     });
 }
 

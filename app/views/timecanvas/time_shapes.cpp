@@ -40,7 +40,7 @@ double TimeShapes::cursorX() const {
 }
 
 BarLook TimeShapes::lookAtCursor(const TimeBar& bar) const {
-    const BarLook& look = scene_.looks[bar.look];
+    const BarLook& look = scene_.looks[cursor_ < bar.lookSince ? bar.earlierLook : bar.look];
     const QColor& other = bar.begin > cursor_ ? look.future : look.active;
     if (bar.end <= cursor_ || !other.isValid()) return look;
     return {other, {}, look.shape == BarShape::dashed ? BarShape::box : look.shape, {}, {}, look.pattern};

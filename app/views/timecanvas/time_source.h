@@ -91,6 +91,9 @@ struct TimeBar {
     bool doubleEdge = false;
     BarInlay inlay = BarInlay::none;
     bool hasInlays = false;
+    // While the cursor is before `lookSince`, the bar has `earlierLook`, as a result does until a crash destroys it.
+    std::uint8_t earlierLook = 0;
+    Time lookSince = Time::zero();
 };
 
 // One quantity over columns that divide a range evenly, 0 to 1 each. Areas are stacked, the first lowest; lines are not.

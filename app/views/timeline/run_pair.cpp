@@ -119,6 +119,10 @@ TimeBar RunPair::toTimeBar(const Bar& bar, const HeldLanes& part, TimeTrack trac
                                   : bar.down == DownCause::starting ? kStartingLook
                                                                     : kDownLook;
     shown.look = isOutage ? downLook : lookOf(use, all.groupOf(bar, part.node, colorBy()));
+    if (const NodeOutage* outage = main_->lost().outageOf(all.indexOf(bar)); outage != nullptr && bar.kind == BarKind::compute) {
+        shown.earlierLook = lookOf(GanttModel::useOf(bar), all.groupOf(bar, part.node, colorBy()));
+        shown.lookSince = outage->at;
+    }
     if (style() != nullptr && !isOutage && use == SlotUse::compute) shown.look = usefulLook(bar, part.node);
     if (bar.kind == BarKind::compute && main_->failures().verdictOf(bar.task, bar.attempt).wrong) shown.look = kWrongLook;
     shown.doubleEdge = bar.isCopy;

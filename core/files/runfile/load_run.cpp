@@ -17,6 +17,7 @@
 #include "core/files/runfile/run_file_records.h"
 #include "core/files/runfile/run_file_rows.h"
 #include "core/files/runfile/run_input_files.h"
+#include "core/results/trace/metrics/metrics.h"
 #include "core/scenario/cluster/compute_models.h"
 #include "core/scenario/cluster/former_gpu_memory.h"
 #include "core/results/trace/words.h"
@@ -243,6 +244,7 @@ Result<RunPtr> readRun(const std::string& path) {
         run->systemFigures = systemFigures(*system, systemTotals(*system, *run->trace));
     if (const Status status = readSearch(*parts, *run); !status) return status.error();
     run->plan = std::move(parts->plan);
+    run->totals.lastCommit = Time::fromSeconds(computeMetrics(*run).makespan);  // files hold no totals
     return RunPtr(std::move(run));
 }
 

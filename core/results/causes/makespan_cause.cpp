@@ -275,16 +275,23 @@ private:
         const double excess = (worse_.split[PathPart::moving] - better_.split[PathPart::moving]).seconds();
         if (!(excess > 0)) return {};
         const Platform& platform = worse_.platform;
-        const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, &ChainStep::moving);
+        // A wait that the task has in the better run too is no difference.
+        const auto longerBy = [&](const ChainStep& step) {
+            const ScheduledTask* other = otherRunOf(step.task);
+            return other != nullptr ? step.moving - std::min(step.moving, other->fetchEnd - other->fetchBegin) : step.moving;
+        };
+        const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, longerBy);
         const LinkId link = bottleneckOf(longest);
-        if (!link.valid()) return {};
+        if (!link.valid() || longerBy(longest) == Time::zero()) return {};
         const bool isSlow = platform.link(link).bandwidth <= slowBandwidthOf(platform);
         std::size_t count = 0;
-        Time moving;
-        for (const ChainStep& step : worse_.chain)
-            if (step.moving > Time::zero() && (!isSlow || bottleneckOf(step) == link))
+        Time moving, longer;
+        for (const ChainStep& step : worse_.chain) {
+            longer = longer + longerBy(step);
+            if (longerBy(step).seconds() > 1e-3 * step.moving.seconds() && (!isSlow || bottleneckOf(step) == link))
                 std::tie(count, moving) = std::pair(count + 1, moving + step.moving);
-        return {excess,
+        }
+        return {count > 0 ? std::min(excess, longer.seconds()) : 0,
                 {Kind::slowLink,
                  Message("%1 %plural{waits %3|wait %3 in all}2 for data over %select{%5 links|the slow link %6}4",
                          {worse_.tasksPhrase(longest.task, count), count, formatDuration(moving.seconds()), isSlow,

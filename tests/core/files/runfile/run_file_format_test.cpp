@@ -120,6 +120,7 @@ TEST_F(FormerRun, OfEveryFormatIsRead) {
         ASSERT_TRUE(loaded.ok()) << loaded.error().text();
         EXPECT_EQ(fingerprint(*(*loaded)->trace), fingerprint(*run_->trace));
         EXPECT_FALSE((*loaded)->search.has_value());
+        EXPECT_EQ((*loaded)->totals.lastCommit, run_->totals.lastCommit);
         runSql(path_, "PRAGMA user_version = " + std::to_string(version == 3 ? 2 : version + 1));
         EXPECT_FALSE(loadRun(path_.string()).ok()) << "the tables of one format under the number of another";
     }
