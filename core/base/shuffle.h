@@ -8,8 +8,8 @@
 
 namespace loom {
 
-template <class Element>
-void randomShuffle(std::vector<Element>& all, RandomStream& random) {
+template <class Element, class Random = RandomStream>
+void randomShuffle(std::vector<Element>& all, Random& random) {
     for (std::size_t left = all.size(); left > 1; --left) std::swap(all[left - 1], all[random.below(left)]);
 }
 

@@ -49,6 +49,8 @@ struct RecordedReplay {
 
     // Greedy, in the order of the recorded starts, which the priorities of one run's tasks hold.
     [[nodiscard]] Spec scheduler() const { return runs == 1 ? Spec{"priority-queue", {{"key", "user"}}} : Spec{"fifo", {}}; }
+    // The other order that a what-if tries.
+    [[nodiscard]] static Spec longestChainsFirst() { return {"priority-queue", {}}; }
 };
 
 struct ImportReport {

@@ -60,7 +60,7 @@ Message orderSentence(const Scenario& scenario) {
     if (scenario.report.isOfOneRun() && one == scenario.report.replay->scheduler())
         return Message("Tasks start in the recorded order.");
     if (one == Spec{"fifo", {}}) return Message("Tasks start in the order in which they become ready (fifo).");
-    if (one == Spec{"priority-queue", {}})
+    if (one == RecordedReplay::longestChainsFirst())
         return Message("The longest %select{chains|tasks}1 start first (priority-queue).", {scenario.graph->edgeCount() == 0});
     const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(one);
     // Ties among independent tasks matter only if these differ in what they need.

@@ -71,6 +71,8 @@ public:
     [[nodiscard]] virtual std::vector<ExpectedFigure> laws() const = 0;
     // The value that laws() gives the metric called `name`, if any.
     [[nodiscard]] std::optional<double> expected(std::string_view name) const;
+    // The value that a metric would have if nothing waited, which no number of nodes improves on. Empty if that is not known.
+    [[nodiscard]] virtual std::optional<double> withoutWaiting(std::string_view /*metric*/) const { return {}; }
     // Its invariants, checked without the driver's code. They are shown every record. The plan must outlive what it makes.
     [[nodiscard]] virtual std::unique_ptr<RuleFold> rules() const = 0;
     // What its metrics and tables need beyond the totals: it is shown every record, and is SystemTotals::own. May be null.

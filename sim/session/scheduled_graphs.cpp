@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/scenario/operations/billing_tariff.h"
+#include "core/scenario/workload/shapes_in_use.h"
 #include "core/schedule/group_rule.h"
 #include "core/schedule/planning/piece_plans.h"
 #include "core/schedule/search_budget.h"
@@ -46,15 +47,6 @@ private:
     std::uint32_t firstTask_;
 };
 
-// What a new plan of the waiting tasks cannot take into account; empty if there is nothing.
-Message obstacleToReplanning(const TaskGraph& graph, const CoordinatorOptions& options) {
-    if (!graph.additions().empty()) return Message("graphs that grow");
-    if (ranges::any_of(graph.distinctTerms(), [](const TaskTerms& terms) { return terms.parts > 1 || !terms.together.empty(); }))
-        return Message("gangs or tasks of several parts");
-    if (options.tariff != nullptr && options.tariff->rentsNodes) return Message("rented nodes");
-    return options.host.needsLink() ? Message("a scheduler on a node or with delays") : Message();
-}
-
 }  // namespace
 
 Result<ScheduledGraphs> ScheduledGraphs::open(const Scenario& scenario, Scheduler* own, RunLog* log, Progress* progress) {
@@ -85,7 +77,7 @@ Result<ScheduledGraphs> ScheduledGraphs::open(const Scenario& scenario, Schedule
         return failureAt("workloads", "every workload has a \"scheduler\"; none is left for the scheduler object");
     for (Graph& graph : all.graphs_) {
         if (graph.scheduler->replans())
-            if (const Message obstacle = obstacleToReplanning(graph.estimate.graph(), graph.options); !obstacle.empty())
+            if (const Message obstacle = obstacleToReplanning(graph.estimate.graph(), scenario); !obstacle.empty())
                 return failureAt("scheduler", "'replans' cannot be used with %1", {obstacle});
         if (!graph.scheduler->forgoesRunTimes() || !graph.estimate.isExact()) continue;
         Scenario blind = scenario;  // it shares the graph and the platform, to which the estimator refers

@@ -27,6 +27,8 @@ public:
     // Pictures of one kind that stand side by side each get the largest of their scales, so that lengths can be compared.
     [[nodiscard]] virtual PictureScale scaleAt(Time /*cursor*/) { return {}; }
     virtual void setLeastScale(const PictureScale& /*scale*/) {}
+    // A picture that marks goals takes those of this file, which must outlive it, in place of those with which the run was made.
+    virtual void takeGoalsOf(const ScenarioFile& /*file*/) {}
     // A picture that stands for the timeline shows only this span.
     virtual void zoom(Time /*from*/, Time /*to*/) {}
 };

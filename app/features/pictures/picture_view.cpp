@@ -59,8 +59,8 @@ void PictureView::offerButtons(Function<void(const picture::Edit&)> edit) {
 }
 
 void PictureView::takeGoalsOf(std::shared_ptr<const ScenarioFile> file) {
-    fileOfGoals_ = std::move(file);
     subject_.reset();
+    fileOfGoals_ = std::move(file);
     drawing_.reset();
     update();
 }
@@ -101,16 +101,10 @@ void PictureView::fillMenu(QMenu& menu, QPointF position, bool byMouse) {
 }
 
 picture::RunPicture* PictureView::subject() const {
-    RunPtr run = state()->run();
+    const RunPtr run = state()->run();
     if (subject_ || !run || !kind_.suits(*run)) return subject_.get();
-    if (fileOfGoals_ && fileOfGoals_->plan != run->scenario->file.plan && run->complete()) {
-        const auto scenario = std::make_shared<Scenario>(*run->scenario);
-        scenario->file.plan = fileOfGoals_->plan;
-        const auto copy = std::make_shared<Run>(*run);
-        copy->scenario = scenario;
-        run = copy;
-    }
     subject_ = kind_.make(run);
+    if (fileOfGoals_) subject_->takeGoalsOf(*fileOfGoals_);
     return subject_.get();
 }
 

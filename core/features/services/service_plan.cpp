@@ -176,6 +176,9 @@ RequestLatencies ServicePlan::latencies(const SystemTotals& totals, std::string_
     return serviceLatencies(totals, metric);
 }
 std::vector<ExpectedFigure> ServicePlan::laws() const { return serviceLaws(*this); }
+std::optional<double> ServicePlan::withoutWaiting(std::string_view metric) const {
+    return metric == "p99Latency" ? expected("p99LatencyAlone") : std::nullopt;
+}
 std::unique_ptr<RuleFold> ServicePlan::rules() const { return serviceRules(*this); }
 std::shared_ptr<RecordSink> ServicePlan::tally() const { return serviceTally(*this); }
 bool ServicePlan::isInTable(const Figure& figure, std::span<const Figure> all) const {

@@ -18,6 +18,7 @@ public:
     [[nodiscard]] std::vector<ReportTable> tables(const SystemTotals& totals) const override;
     [[nodiscard]] RequestLatencies latencies(const SystemTotals& totals, std::string_view metric) const override;
     [[nodiscard]] std::vector<ExpectedFigure> laws() const override;
+    [[nodiscard]] std::optional<double> withoutWaiting(std::string_view metric) const override;
     [[nodiscard]] std::unique_ptr<RuleFold> rules() const override;
     [[nodiscard]] std::shared_ptr<RecordSink> tally() const override;
     [[nodiscard]] bool isInTable(const Figure& figure, std::span<const Figure> all) const override;

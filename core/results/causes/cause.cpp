@@ -13,10 +13,7 @@ namespace loom {
 
 namespace {
 
-std::size_t admittedJobs(const Run& run) {
-    const std::size_t jobs = run.scenario->graph->taskCount();
-    return run.totals.commits == jobs ? jobs : jobs - taskFates(run).rejected;
-}
+std::size_t admittedJobs(const Run& run) { return run.scenario->graph->taskCount() - rejectedJobs(run); }
 
 // The mean share of their parts that the moldable jobs held; 1 without any.
 double meanHeldShare(const Run& run) {

@@ -79,7 +79,7 @@ constexpr MeasureDef kJobMeasures[] = {
 }  // namespace
 
 std::size_t rejectedJobs(const RunMeasures& measures) {
-    return measures.metrics().committed < measures.metrics().tasks ? measures.fates().rejected : 0;
+    return measures.metrics().committed < measures.metrics().tasks ? rejectedJobs(measures.run()) : 0;
 }
 
 std::span<const MeasureDef> jobMeasures() { return kJobMeasures; }

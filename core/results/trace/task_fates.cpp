@@ -154,6 +154,13 @@ TaskFates taskFates(const Run& run) {
     return fates;
 }
 
+std::size_t rejectedJobs(const Run& run) {
+    std::size_t count = 0;
+    for (const Record& record : RecordScan(*run.trace, {RecordKind::taskDropped}))
+        count += static_cast<Reason>(record.a) == Reason::rejected ? 1 : 0;
+    return count;
+}
+
 bool triesMatter(const ScenarioFile& file) {
     return limitsAttempts(file) || file.retry.budget || file.retry.breaker || file.copies.count > 1 || file.checksums ||
            !file.failures.taskErrors.empty() || !file.failures.corruption.empty();
@@ -177,7 +184,7 @@ Message fatesSentence(const TaskFates& fates) {
 }
 
 double shareNotDropped(const Run& run) {
-    if (!limitsAttempts(run.scenario->file) && taskFates(run).rejected == 0) return 1;
+    if (!limitsAttempts(run.scenario->file) && rejectedJobs(run) == 0) return 1;
     const TaskGraph& graph = *run.scenario->graph;
     double all = 0, work = 0, tasks = 0;
     for (std::size_t t = 0; t < graph.taskCount(); ++t) all += graph.work(TaskId(t)) * graph.cores(TaskId(t));

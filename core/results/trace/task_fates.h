@@ -42,6 +42,9 @@ struct TaskFates {
 // One pass over the records. Of a run that kept none, only the numbers of dropped tasks are known.
 TaskFates taskFates(const Run& run);
 
+// The jobs that the scheduler did not admit.
+std::size_t rejectedJobs(const Run& run);
+
 // The scenario has a key that is about attempts, or task errors or corruption.
 bool triesMatter(const ScenarioFile& file);
 

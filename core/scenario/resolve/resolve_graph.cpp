@@ -281,7 +281,7 @@ Result<std::uint32_t> resolveGraph(Scenario& scenario, ImportCache* imports) {
     if (!graph) return graph.error();
     scenario.graph = std::move(*graph);
     if (const Status changed = applyTaskChanges(scenario); !changed) return changed.error();
-    graph = withPools(scenario.graph, scenario.report, scenario, scenario.file.scheduler == Spec{"priority-queue", {}});
+    graph = withPools(scenario.graph, scenario.report, scenario, scenario.file.scheduler == RecordedReplay::longestChainsFirst());
     if (!graph) return graph.error();
     scenario.graph = std::move(*graph);
     if (scenario.file.anonymise) replaceUserNames(scenario);

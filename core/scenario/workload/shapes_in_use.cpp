@@ -5,6 +5,7 @@
 #include "core/base/ranges.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/managed_nodes.h"
+#include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 
@@ -35,6 +36,14 @@ ShapesInUse shapesInUse(const Scenario& scenario) {
     });
     has.programCores = scenario.population != nullptr && takesCores(*scenario.population);
     return has;
+}
+
+Message obstacleToReplanning(const TaskGraph& graph, const Scenario& scenario) {
+    if (!graph.additions().empty()) return Message("graphs that grow");
+    if (ranges::any_of(graph.distinctTerms(), [](const TaskTerms& terms) { return terms.parts > 1 || !terms.together.empty(); }))
+        return Message("gangs or tasks of several parts");
+    if (scenario.tariff != nullptr && scenario.tariff->rentsNodes) return Message("rented nodes");
+    return shapesInUse(scenario).hostedScheduler ? Message("a scheduler on a node or with delays") : Message();
 }
 
 bool nodesMayGoDown(const Scenario& scenario) {

@@ -26,6 +26,9 @@ struct ShapesInUse {
 // Skips the tasks if none has constraints.
 ShapesInUse shapesInUse(const Scenario& scenario);
 
+// What a new plan of the waiting tasks of one of the scenario's graphs cannot take into account; empty if there is nothing.
+Message obstacleToReplanning(const TaskGraph& graph, const Scenario& scenario);
+
 // Whether a failure, a profile or the autoscaler can take a node down.
 bool nodesMayGoDown(const Scenario& scenario);
 

@@ -47,8 +47,7 @@ std::vector<SchedulerTemplate> schedulerTemplatesFor(const Scenario& scenario) {
     const bool plans = !isQueue && !scenario.file.autoscaling.rule;
     const bool preempts = isQueue && !scenario.platform->sharesCores();
     const bool namesParts = has.parts > 0 && has.together == 0 && !scenario.file.fetchAhead;
-    const bool mayReplan = plans && has.parts + has.together == 0 && !has.additions && !has.hostedScheduler &&
-                           (tariff == nullptr || !tariff->rentsNodes);
+    const bool mayReplan = plans && obstacleToReplanning(graph, scenario).empty();
     const bool hasCarbon = tariff != nullptr && tariff->power && !tariff->power->nodes.front().carbon.empty();
     return {{"fifo", ScriptPanel::tr("first in, first out"), true},
             {"short-heft", ScriptPanel::tr("HEFT in ten lines"), plans},

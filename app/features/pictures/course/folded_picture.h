@@ -9,8 +9,9 @@
 
 namespace loom::picture {
 
-// A State is made from the run, and has fold(record), scale(now), draw(out, now, scale) and table(now). It gets only records
-// whose ids are in range, and `now` never passes the end of the trace. Playing reads each record once; a step back starts again.
+// A State is made from the run, and has fold(record), scale(now), draw(out, now, scale) and table(now), and may have
+// takeGoalsOf(file). It gets only records whose ids are in range, and `now` never passes the end of the trace. Playing reads each
+// record once; a step back starts again.
 template <class State>
 class FoldedPicture final : public RunPicture {
 public:
@@ -28,6 +29,10 @@ public:
         return state_->scale(now);
     }
     void setLeastScale(const PictureScale& scale) override { least_ = scale; }
+    void takeGoalsOf(const ScenarioFile& file) override {
+        goals_ = &file;
+        state_.reset();
+    }
     [[nodiscard]] ReportTable table(Time cursor) override {
         const Time now = seek(cursor);
         return state_->table(now);
@@ -40,6 +45,8 @@ private:
         const std::size_t end = trace.upperBound(now);
         if (!state_ || end < read_) {
             state_ = std::make_unique<State>(*run_);
+            if constexpr (requires { state_->takeGoalsOf(*goals_); })
+                if (goals_ != nullptr) state_->takeGoalsOf(*goals_);
             read_ = 0;
         }
         for (const RecordBounds bounds(*run_->scenario->graph, *run_->scenario->platform); read_ < end; ++read_)
@@ -48,6 +55,7 @@ private:
     }
 
     RunPtr run_;
+    const ScenarioFile* goals_ = nullptr;
     PictureScale least_;
     std::unique_ptr<State> state_;
     std::size_t read_ = 0;

@@ -8,6 +8,7 @@
 #include "core/base/typed_text.h"
 #include "core/features/services/service_laws.h"
 #include "core/io/report/number_formats.h"
+#include "core/io/text/goal_parts.h"
 #include "core/io/text/lines.h"
 
 namespace loom::picture {
@@ -21,19 +22,17 @@ struct ChartLevel {
     Ink ink = Ink::failed;
 };
 
-// The first goal of the scenario's plan that limits a percentile, as in "p99 < 1 s". Its value is infinite if there is none.
+// The first goal of a plan that limits a percentile, as in "p99 < 1 s". Its value is infinite if there is none.
 ChartLevel levelOfLatencyGoal(const ScenarioFile& file) {
-    const auto goals = file.plan.find("goals");
-    const std::string text = goals != file.plan.end() ? plainTyped(goals->second) : "";
     std::vector<std::string_view> all;
-    splitFields(text, ';', all);
-    for (const std::string_view goal : all) {
-        const std::size_t sign = goal.find('<');
-        const std::string metric = lowerCase(goal.substr(0, sign));
+    if (const auto goals = file.plan.find("goals"); goals != file.plan.end()) splitFields(goals->second, ';', all);
+    for (const std::string_view text : all) {
+        const std::optional<GoalParts> goal = splitGoal(text);
+        if (!goal || goal->relation > GoalRelation::atMost) continue;
+        const Result<double> limit = parseQuantity(goal->limit, Dimension::time);
         for (const char* percentile : {"p50", "p95", "p99"})
-            if (sign != std::string_view::npos && metric.contains(percentile))
-                if (const Result<double> limit = parseQuantity(goal.substr(goal.find_last_of("<=") + 1), Dimension::time))
-                    return {*limit, Message("goal for %1: %2", {percentile, roundedSeconds(*limit)}), Ink::text};
+            if (limit && lowerCase(goal->metric).contains(percentile))
+                return {*limit, Message("goal for %1: %2", {percentile, roundedSeconds(*limit)}), Ink::text};
     }
     return {};
 }
@@ -51,6 +50,7 @@ public:
     }
 
     void fold(const Record& record) { history_.fold(record); }
+    void takeGoalsOf(const ScenarioFile& file) { goal_ = levelOfLatencyGoal(file); }
 
     // The longest latency in s, and the highest rate.
     [[nodiscard]] PictureScale scale(Time now) const {

@@ -11,6 +11,7 @@
 #include "core/base/nearest.h"
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
+#include "core/base/shuffle.h"
 #include "core/base/statistics.h"
 #include "core/base/units.h"
 #include "core/features/services/workload/request_rows.h"
@@ -65,9 +66,13 @@ Status settleTiers(ServiceJob& job) {
 // seed.
 void settleWorkAlone(ServiceJob& job) {
     constexpr std::size_t kSample = 8192;
-    std::uint64_t swaps = 0;  // draws of a RandomStream would make a plan take fixed times for random ones
+    // Draws of a RandomStream would make a plan take fixed times for random ones.
+    struct FixedOrder {
+        std::uint64_t swaps = 0;
+        std::uint64_t below(std::uint64_t bound) { return mix64(++swaps) % bound; }
+    } order;
     const auto shuffled = [&](std::vector<double> times) {
-        for (std::size_t i = 1; i < times.size(); ++i) std::swap(times[i], times[mix64(++swaps) % (i + 1)]);
+        randomShuffle(times, order);
         return times;
     };
     // The calls of one request are independent, unless they all take the times of its row.

@@ -5,7 +5,7 @@
 
 #include "core/base/join.h"
 #include "sim/extension/sim_feature.h"
-#include "sim/features/planning/question/money_amount.h"
+#include "core/scenario/operations/money_amount.h"
 
 namespace loom {
 

@@ -6,7 +6,7 @@
 #include "core/base/ranges.h"
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
-#include "sim/features/planning/question/money_amount.h"
+#include "core/scenario/operations/money_amount.h"
 
 namespace loom {
 namespace {

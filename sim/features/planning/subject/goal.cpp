@@ -24,24 +24,6 @@ namespace {
 
 constexpr Text kGoalExamples("write it as 'p95(wait) < 10 min', 'end before 06:00' or 'cost <= 50 EUR'");
 
-struct RelationWord {
-    std::string_view word;
-    GoalRelation relation;
-    bool ofClock = false;
-};
-// Of two that begin at the same place the longer comes first.
-constexpr RelationWord kRelationWords[]{{"<=", GoalRelation::atMost},         {"=<", GoalRelation::atMost},
-                                        {"≤", GoalRelation::atMost},          {">=", GoalRelation::atLeast},
-                                        {"≥", GoalRelation::atLeast},         {"<", GoalRelation::below},
-                                        {">", GoalRelation::above},           {"==", GoalRelation::equal},
-                                        {"=", GoalRelation::equal},           {" before ", GoalRelation::atMost, true},
-                                        {" by ", GoalRelation::atMost, true}, {" within ", GoalRelation::atMost},
-                                        {" at most ", GoalRelation::atMost},  {" no more than ", GoalRelation::atMost},
-                                        {" below ", GoalRelation::below},     {" under ", GoalRelation::below},
-                                        {" less than ", GoalRelation::below}, {" at least ", GoalRelation::atLeast},
-                                        {" above ", GoalRelation::above},     {" over ", GoalRelation::above},
-                                        {" more than ", GoalRelation::above}};
-
 bool isDigitOrPoint(char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0 || c == '.'; }
 
 // "100 core-hours", "3 node h": a time with the word `of` before its unit.
@@ -113,26 +95,6 @@ Result<double> parseMeasureLimit(std::string_view text, MeasureUnit unit) {
             if (unit == MeasureUnit::count && text.ends_with('%')) return failure("this metric is a count, not a share");
             return bare;
     }
-}
-
-Result<PlanGoal> goalOfParts(std::string_view left, const RelationWord& relation, std::string_view right,
-                             const PlanSubject& subject, std::optional<WallTime> begins, const std::string& currency) {
-    for (const std::string_view filler : {" must be", " is", " stays"})
-        if (left.ends_with(filler)) left.remove_suffix(filler.size());
-    if (left.empty() || right.empty()) return failure(kGoalExamples);
-    const Result<PlanMeasure> measure = planMeasureOf(left, subject);
-    if (!measure) return measure.error();
-    PlanGoal goal{*measure, relation.relation};
-    const bool namesEnd = (measure->isEnd() && !sameWord(left, kPlanEnd)) || left.ends_with(".end");
-    if (measure->isTime() && (relation.ofClock || (namesEnd && relation.word != " within "))) {
-        if (const Result<DueTime> due = parseDueTime(right)) return withDueTime(goal, *due, begins);
-        if (right.find(':') != std::string_view::npos) return failure("'%1' is not a time of day", {right});
-    }
-    const bool ofMoney = measure->isCost() || measure->unit == MeasureUnit::money;
-    const Result<double> limit = ofMoney ? parseCostLimit(right, currency) : parseMeasureLimit(right, measure->unit);
-    if (!limit) return limit.error();
-    goal.limit = *limit;
-    return goal;
 }
 
 // A system's metric may go without its prefix, and a latency as "p99" or "p99(latency)".
@@ -253,14 +215,23 @@ Result<PlanGoal> withDueTime(PlanGoal goal, const DueTime& due, std::optional<Wa
 
 Result<PlanGoal> parsePlanGoal(std::string_view typed, const PlanSubject& subject, std::optional<WallTime> begins,
                                const std::string& currency) {
-    const std::string text = plainTyped(withoutQuotes(typed)), small = lowerCase(text);
-    const std::size_t from = text.rfind(']') + 1;  // behind the group, if there is one
-    const RelationWord* first =
-        std::ranges::min_element(kRelationWords, {}, [&](const RelationWord& each) { return small.find(each.word, from); });
-    const std::size_t at = small.find(first->word, from);
-    if (at == std::string::npos) return failure("a goal compares a metric with a limit; %1", {kGoalExamples});
-    const std::string_view all = text;
-    return goalOfParts(trim(all.substr(0, at)), *first, trim(all.substr(at + first->word.size())), subject, begins, currency);
+    const std::optional<GoalParts> parts = splitGoal(typed);
+    if (!parts) return failure("a goal compares a metric with a limit; %1", {kGoalExamples});
+    const std::string_view left = parts->metric, right = parts->limit;
+    if (left.empty() || right.empty()) return failure(kGoalExamples);
+    const Result<PlanMeasure> measure = planMeasureOf(left, subject);
+    if (!measure) return measure.error();
+    PlanGoal goal{*measure, parts->relation};
+    const bool namesEnd = (measure->isEnd() && !sameWord(left, kPlanEnd)) || left.ends_with(".end");
+    if (measure->isTime() && (parts->isOfClock() || (namesEnd && parts->word != " within "))) {
+        if (const Result<DueTime> due = parseDueTime(right)) return withDueTime(goal, *due, begins);
+        if (right.find(':') != std::string_view::npos) return failure("'%1' is not a time of day", {right});
+    }
+    const bool ofMoney = measure->isCost() || measure->unit == MeasureUnit::money;
+    const Result<double> limit = ofMoney ? parseCostLimit(right, currency) : parseMeasureLimit(right, measure->unit);
+    if (!limit) return limit.error();
+    goal.limit = *limit;
+    return goal;
 }
 
 std::string clockFace(WallTime time) {

@@ -1,13 +1,13 @@
 // What a run must achieve, read from what people type.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "core/io/text/due_time.h"
-#include "sim/features/planning/question/money_amount.h"
+#include "core/io/text/goal_parts.h"
+#include "core/scenario/operations/money_amount.h"
 #include "sim/features/planning/subject/calibrate/model_error.h"
 #include "sim/features/planning/subject/subject.h"
 
@@ -26,8 +26,6 @@ struct PlanMeasure {
 };
 // Finds a metric by name, in any letter case; "end" is the makespan. The error names the nearest metric.
 Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subject);
-
-enum class GoalRelation : std::uint8_t { below, atMost, equal, atLeast, above };
 
 struct PlanGoal {
     PlanMeasure measure{};

@@ -34,13 +34,13 @@ Message remediesPhrase(const PlanLimit& limit) {
     return joinAsList(phrases);
 }
 
-// A system may give a metric without any waiting, as a formula whose name ends with "Alone". Empty unless that misses a goal.
+// Empty unless a metric of the system misses its goal even without any waiting.
 Message workAloneSentence(const PlanQuestion& question) {
     constexpr std::string_view kPrefix = "system.";
     const auto& system = question.subject->scenario->system;
     for (const PlanGoal& goal : question.goals) {
         if (system == nullptr || !goal.measure.name.starts_with(kPrefix) || !goal.wantsLess()) continue;
-        const std::optional<double> alone = system->expected(goal.measure.name.substr(kPrefix.size()) + "Alone");
+        const std::optional<double> alone = system->withoutWaiting(goal.measure.name.substr(kPrefix.size()));
         if (alone && !goal.isMetBy(*alone))
             return Message("More instances would not help: even without any waiting, the %1 is %2.",
                            {question.titleOf(goal.measure), planValueText(*alone, goal.measure, question)});

@@ -1,4 +1,4 @@
-#include "sim/features/planning/question/money_amount.h"
+#include "core/scenario/operations/money_amount.h"
 
 #include <utility>
 
