@@ -16,6 +16,7 @@ loom_embed(LOOM_CORE_SOURCES exerciseFiles ${LOOM_EXERCISE_FILES})
 file(GLOB LOOM_ASSIGNMENT_FILES CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/assignments/*.*)
 loom_embed(LOOM_CORE_SOURCES assignmentFiles ${LOOM_ASSIGNMENT_FILES})
 loom_embed(LOOM_CORE_SOURCES pythonHostFiles ${PROJECT_SOURCE_DIR}/resources/python/program_host.py
+           ${PROJECT_SOURCE_DIR}/resources/python/find_module.py
            ${PROJECT_SOURCE_DIR}/app/python/clusterloom/_program.py)
 if(NOT LOOM_HAS_OTF2)
   list(FILTER LOOM_CORE_SOURCES EXCLUDE REGEX "/otf2_[a-z]*\\.cpp$")

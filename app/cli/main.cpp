@@ -15,6 +15,7 @@
 #include "app/cli/common/watched.h"
 #include "app/common/version.h"
 #include "core/base/os/process.h"
+#include "core/schedule/python_files.h"
 
 namespace {
 
@@ -30,6 +31,7 @@ std::string manualIndex() {
 
 int parseAndRun(int argc, const char* const* argv) {
     typedWords().assign(argv + 1, argv + argc);
+    loom::allowTypedPythonFiles(typedWords());
     CLI::App app{"Clusterloom: one scenario, three answers (formula, simulation, real run)", "clusterloom"};
     app.require_subcommand(1);
     app.set_version_flag("--version", std::string("clusterloom ") + loom::programVersion() + loom::missingLibraryLines());

@@ -128,7 +128,7 @@ void addSurroundings(CLI::App& command, Overrides& overrides) {
 void addOverrides(CLI::App& command, Overrides& overrides) {
     addText(command, "--system", overrides.system, kSystemHelp);
     addText(command, "--scheduler", overrides.scheduler,
-            "e.g. heft[insertion=false], or a script: my.lua; for all workloads; see 'clusterloom schedulers'");
+            "e.g. heft[insertion=false], or a script: my.lua, mine.py; for all workloads; see 'clusterloom schedulers'");
     addSurroundings(command, overrides);
 }
 

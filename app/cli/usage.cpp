@@ -138,7 +138,7 @@ Error usageError(const CLI::App& program, const CLI::ParseError& problem) {
 std::string hintForNoFile(const std::string& word) {
     if (word.find("://") != std::string::npos) return "; this is an address: download the file first";
     if (word.find('*') != std::string::npos || word.find('?') != std::string::npos) return "; no file matches";
-    if (namesScript({word, {}}) && !isFile(word)) return {};  // it may be a protocol as well as a scheduler
+    if (namesLuaScript({word, {}}) && !isFile(word)) return {};  // it may be a protocol as well as a scheduler
     const Home home = homeOf(word);
     if (*home.noun == '\0') {
         std::vector<std::string> names;

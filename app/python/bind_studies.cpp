@@ -35,6 +35,8 @@ py::tuple compareScenarios(const py::list& scenarios, const py::dict& given, con
     const std::vector<Scenario> all = studiedScenarios(scenarios, schedulers, call);
     auto options = studyOptions<CompareOptions>(given, call);
     options.rankBy = textOfOption(given["rank_by"]);
+    options.labels = textsOfList(given["labels"]);
+    options.baseline = textOfOption(given["baseline"]);
     options.systems = textsOfList(given["systems"]);
     options.platforms = textsOfList(given["platforms"]);
     options.networks = textsOfList(given["networks"]);
@@ -51,6 +53,8 @@ py::tuple sweepScenario(const Scenario& scenario, const py::dict& given, const p
             {textOfOption(axis.attr("path")), textsOfList(axis.attr("values")), textOfOption(axis.attr("range"))});
     options.networks = textsOfList(given["networks"]);
     options.measures = textsOfList(given["measures"]);
+    options.rankBy = textOfOption(given["rank_by"]);
+    options.labels = textsOfList(given["labels"]);
     options.deadline = textOfOption(given["deadline"]);
     options.price = textOfOption(given["price"]);
     return partsOf(call.work([&] { return sweep(own, options); }));

@@ -1,13 +1,25 @@
 #include "app/python/call.h"
 
+#include <cmath>
+
 #include "app/python/python_program.h"
 #include "app/python/python_scheduler.h"
+#include "core/include/clusterloom/run.h"
 
 namespace clusterloom::python {
 
 Scenario Call::withSchedulers(Scenario scenario, const py::dict& schedulers) {
     for (const auto& [name, maker] : schedulers) {
         makers_.push_back(std::make_shared<py::object>(py::reinterpret_borrow<py::object>(maker)));
+        if (py::hasattr(maker, "metric")) {
+            scenario.addMetric(utf8Of(maker.attr("metric")), [this, kept = std::weak_ptr(makers_.back())](const Run& run) {
+                double value = NAN;
+                if (const std::shared_ptr<py::object> measure = kept.lock())
+                    decide([&] { value = (*measure)(run).cast<double>(); });
+                return value;
+            });
+            continue;
+        }
         if (py::hasattr(maker, "program")) {
             scenario.addProgram(utf8Of(py::str(name)), [this, kept = std::weak_ptr(makers_.back())] {
                 const std::shared_ptr<py::object> make = kept.lock();

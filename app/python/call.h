@@ -26,8 +26,8 @@ public:
     Call(const Call&) = delete;
     Call& operator=(const Call&) = delete;
 
-    // `schedulers` maps a name to what makes the Rules of one run (_scheduler.py), or to a ProcessMaker (_program.py).
-    // They can be used while the call lives.
+    // `schedulers` maps a name to what makes the Rules of one run (_scheduler.py), to a ProcessMaker (_program.py), or to a
+    // metric (_studies.py). They can be used while the call lives.
     [[nodiscard]] Scenario withSchedulers(Scenario scenario, const py::dict& schedulers);
     // Runs Python's signal handlers and `progress`, and stops the work once anything has raised. Needs no lock.
     [[nodiscard]] Watcher watcher();

@@ -29,6 +29,7 @@
 #include "app/window/picture.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/schedule/python_files.h"
 
 namespace loom {
 namespace {
@@ -229,6 +230,7 @@ int desktopMain(int argc, char** argv, const char* version) {
     // Read before the application object exists: it connects to a display, which a picture does not need.
     QStringList arguments;
     for (int i = 0; i < argc; ++i) arguments << QString::fromLocal8Bit(argv[i]);
+    allowTypedPythonFiles(std::vector<std::string>(argv + 1, argv + argc));
     QCommandLineParser parser;
     addOptions(parser);
     if (!parser.parse(arguments)) return fail(parser.errorText());

@@ -1,6 +1,7 @@
 // How the library reaches what its public types keep.
 #pragma once
 
+#include "core/features/python/packed_run.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/include/clusterloom/result.h"
 #include "core/include/clusterloom/run.h"
@@ -30,12 +31,7 @@ struct ScenarioAccess {
     static Result<loom::ScenarioPtr> resolved(const Scenario& scenario);
 };
 
-// Where a run comes from, as far as its scenario does not say.
-struct RunOrigin {
-    std::string file = {};       // path that the run or its scenario was read from; may be empty
-    std::string savedForm = {};  // of an unpacked run: the bytes of its .loom, which alone still hold its input files
-    std::string scheduler = {};  // of an unpacked run: its text before a script got its name among those files
-};
+using loom::RunOrigin;
 
 struct RunAccess {
     static Run made(loom::RunPtr run, RunOrigin origin = {});

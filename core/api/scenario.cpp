@@ -199,6 +199,21 @@ Scenario& Scenario::addScheduler(std::string_view name, SchedulerMaker make) {
     return *this;
 }
 
+Scenario& Scenario::addMetric(std::string_view name, std::function<double(const Run&)> measure) {
+    state_->isCurrent = false;
+    loom::OwnSchedulers own = state_->file.ownSchedulers ? *state_->file.ownSchedulers : loom::OwnSchedulers{};
+    own.metrics[std::string(loom::kOwnSchedulerPrefix).append(name)] =
+        [measure = std::move(measure)](const loom::Run& run) -> loom::Result<double> {
+        try {
+            return measure(RunAccess::made(std::make_shared<const loom::Run>(run)));
+        } catch (const std::exception& thrown) {
+            return loom::failure("the metric threw an exception: %1", {thrown.what()});
+        }
+    };
+    state_->file.ownSchedulers = std::make_shared<const loom::OwnSchedulers>(std::move(own));
+    return *this;
+}
+
 Scenario& Scenario::addProgram(std::string_view name, const ProgramMaker& make) {
     state_->isCurrent = false;
     for (loom::ProgramSpec& spec : state_->file.programs) {

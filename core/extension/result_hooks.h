@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/function.h"
+#include "core/base/result.h"
 #include "core/extension/rows.h"
 
 namespace loom {
@@ -17,6 +18,7 @@ struct Features;
 class LawTable;
 struct MeasureDef;
 enum class RecordDetail : std::uint8_t;
+struct Run;
 class RunMeasures;
 struct RunSection;
 struct Scenario;
@@ -33,6 +35,8 @@ struct ResultHooks {
     void (*addPartMetrics)(const RunMeasures&, const MetricVisitor&) = nullptr;
     // The metrics that a program, an alert or another part of that name may have. A * in a metric's name stands for any letters.
     std::optional<std::vector<MeasureDef>> (*metricsOfPart)(const Scenario&, const std::string& part) = nullptr;
+    // The value of a metric that is a function in the user's file, "FILE.py" or "FILE.py:NAME".
+    Result<double> (*readScriptedMetric)(const Run&, const std::string& name) = nullptr;
     // The least detail of records for the metric. An answer takes the place of MeasureDef::detail.
     std::optional<RecordDetail> (*detailToMeasure)(const Scenario&, std::string_view metric) = nullptr;
     // The scenario without the feature's constraints. It is simulated first, so that metrics can tell what they cost.

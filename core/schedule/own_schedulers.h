@@ -1,4 +1,4 @@
-// Schedulers supplied by a program that uses the library. Scenarios name them `own:NAME`.
+// Schedulers and metrics supplied by a program that uses the library. Scenarios name them `own:NAME`.
 #pragma once
 
 #include <map>
@@ -11,6 +11,8 @@
 
 namespace loom {
 
+struct Run;
+
 inline constexpr std::string_view kOwnSchedulerPrefix = "own:";
 
 inline bool namesOwnScheduler(const Spec& spec) { return spec.name.starts_with(kOwnSchedulerPrefix) && !namesScript(spec); }
@@ -21,6 +23,7 @@ struct OwnSchedulers {
     // Factories by name, including the prefix. Each is called once for every workload of a run, by any number of threads.
     std::map<std::string, Function<Result<std::unique_ptr<Scheduler>>(const Spec&)>> makers;
     bool isRepeatable = false;  // a further run has no side effects, and makes the same decisions
+    std::map<std::string, Function<Result<double>(const Run&)>> metrics = {};  // the program's own, named in the same way
 };
 
 // Fails if `own` is null or lacks the scheduler.

@@ -4,6 +4,7 @@
 #include <limits>
 
 #include "core/base/typed_text.h"
+#include "core/schedule/python_files.h"
 
 namespace loom {
 
@@ -29,6 +30,8 @@ Time plannedMakespan(std::span<const Placement> placements) {
     return makespan;
 }
 
-bool namesScript(const Spec& spec) { return lowerCase(spec.name).ends_with(".lua"); }
+bool namesScript(const Spec& spec) { return namesLuaScript(spec) || namesPython(spec.name); }
+
+bool namesLuaScript(const Spec& spec) { return lowerCase(spec.name).ends_with(".lua"); }
 
 }  // namespace loom

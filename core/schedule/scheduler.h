@@ -238,8 +238,9 @@ public:
 
 // The table behind `clusterloom schedulers`, the forms and the tests' sweep.
 const std::vector<RegistryEntry>& schedulerRegistry();
-// A script of the user's instead of a name of the registry: `my.lua`, `folder/my.lua`. Opened by sim/features/schedulers.
+// A script of the user's instead of a name of the registry: `my.lua`, `folder/my.lua`, `mine.py:NAME`. A feature opens it.
 bool namesScript(const Spec& spec);
+bool namesLuaScript(const Spec& spec);
 // The scheduler of the registry a text form names; errors name the nearest scheduler or parameter.
 Result<std::unique_ptr<Scheduler>> makeScheduler(const Spec& spec);
 

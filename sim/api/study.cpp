@@ -4,11 +4,13 @@
 #include <algorithm>
 
 #include "core/api/access.h"
+#include "core/io/report/write_data.h"
 #include "sim/api/json_table.h"
 #include "sim/api/study_tables.h"
 #include "sim/api/watched_threads.h"
 #include "sim/features/studies/farm/run_farm.h"
 #include "sim/features/studies/study/comparison_verdict.h"
+#include "sim/features/studies/study/metric_curves.h"
 #include "sim/features/studies/study/sweep_study.h"
 #include "sim/features/studies/study/system_comparison.h"
 #include "sim/features/studies/sweep/contest_report.h"
@@ -45,11 +47,20 @@ Table standingsOf(const loom::Contest& contest) {
     return tableOfRows(rows);
 }
 
-Result<Study> studyOfSchedulers(const loom::ComparisonRequest& request, unsigned jobs, const StudyCall& call,
+void addTests(Study& study, const loom::MetricCurves& curves) {
+    study.tests = loom::writeJson(loom::curvesSection(curves).data, false);
+    study.latex = loom::curvesLatex(curves);
+}
+
+Result<Study> studyOfSchedulers(const loom::ComparisonRequest& request, const CompareOptions& options, const StudyCall& call,
                                 WatchedWork& watched) {
     const loom::Result<loom::ComparisonPlan> plan = loom::planComparison(call.inputs(), request, call.caller());
     if (!plan) return call.refusal(plan.error());
-    const auto results = sweptResults(plan->sweeps, jobs, call, watched);
+    const loom::CurveRequest asked{options.labels, options.baseline};
+    const bool needsTests = !asked.labels.empty() || !asked.baseline.empty();
+    const loom::Status hasTests = loom::checkCurveRequest(plan->sweeps.front(), asked, call.caller());
+    if (needsTests && !hasTests) return errorOf(hasTests.error());
+    const auto results = sweptResults(plan->sweeps, options.jobs, call, watched);
     if (!results) return results.error();
     const std::vector<loom::ComparedRound> rounds = loom::roundsOf(*plan, *results);
     loom::warnOfUnequalWork(rounds, call.caller());
@@ -58,6 +69,12 @@ Result<Study> studyOfSchedulers(const loom::ComparisonRequest& request, unsigned
                                               loom::comparisonSection(rounds, false), loom::contestSection(contest)}),
                                 loom::sweptCases(rounds), call);
     study.tables["standings"] = standingsOf(contest);
+    constexpr std::size_t kMostTested = 16;  // the tests of all pairs take long for more
+    if (!hasTests || (!needsTests && contest.contestants().size() > kMostTested)) return study;
+    if (const loom::Result<loom::MetricCurves> curves = loom::comparedCurves(rounds, asked))
+        addTests(study, *curves);
+    else if (needsTests)
+        study.warnings.push_back(curves.error().text());
     return study;
 }
 
@@ -94,7 +111,7 @@ Result<Study> compare(const std::vector<Scenario>& scenarios, const CompareOptio
             {gridRequestOf(options), wordsOfOption(options.platforms), wordsOfOption(options.systems), options.rankBy},
             call.inputs(), call.caller());
         return loom::comparesSystems(call.inputs().front(), request) ? studyOfSystems(request, options.jobs, call, watched)
-                                                                     : studyOfSchedulers(request, options.jobs, call, watched);
+                                                                     : studyOfSchedulers(request, options, call, watched);
     });
 }
 
@@ -107,17 +124,29 @@ Result<Study> sweep(const Scenario& scenario, const SweepOptions& options) {
             axes.push_back(std::move(*axis));
         }
         const StudyCall call({&scenario, 1});
-        const loom::Result<loom::SweepPlan> plan =
+        loom::Result<loom::SweepPlan> plan =
             loom::planSweep(call.inputs().front(), gridRequestOf(options), std::move(axes), call.caller());
         if (!plan) return call.refusal(plan.error());
         const auto terms = loom::readDeadlineTerms(options.deadline, options.price, *plan->base, call.caller());
         if (!terms) return errorOf(terms.error());
+        const loom::CurveRequest asked{.labels = options.labels,
+                                       .deadline = *terms ? std::optional((*terms)->deadline) : std::nullopt};
+        const bool needsTests = !options.rankBy.empty() || !options.labels.empty();
+        loom::Status ready = needsTests ? loom::checkCurveRequest(*plan, asked, call.caller()) : loom::Done{};
+        if (ready && needsTests) ready = loom::chooseCurveMetric(*plan, options.rankBy, call.caller());
+        if (!ready) return errorOf(ready.error());
         const auto results = sweptResults({&*plan, 1}, options.jobs, call, watched);
         if (!results) return results.error();
         const loom::SweepResult& result = results->front();
         loom::warnOfNodesInSweep(*plan, result, call.caller());
         const loom::SweepTableOptions shown{.deadline = *terms};
-        return studyOfSweeps(loom::sweepSection(*plan, result, shown).data, {{{}, &*plan, &result}}, call, shown);
+        const loom::Result<loom::MetricCurves> curves = needsTests ? loom::metricCurves(*plan, result, asked) : loom::Error{};
+        if (needsTests && !curves) call.caller().warn(curves.error().message());
+        loom::ReportValue data = loom::sweepSection(*plan, result, shown).data;
+        if (curves) data.merge(loom::curvesSection(*curves).data);
+        Study study = studyOfSweeps(data, {{{}, &*plan, &result}}, call, shown);
+        if (curves) addTests(study, *curves);
+        return study;
     });
 }
 

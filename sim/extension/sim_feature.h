@@ -3,6 +3,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -32,8 +33,12 @@ struct RealObstacle {
 
 struct SimFeature : PlanHooks {
     std::vector<PartMaker> parts;
-    // Opens a scheduler for which namesScript() holds. Its path starts at `baseFolder`.
-    Result<std::unique_ptr<Scheduler>> (*openScript)(const Spec& scheduler, const std::string& baseFolder) = nullptr;
+    // Opens a scheduler for which namesScript() holds, if it is in the feature's language. Its path starts at `baseFolder`.
+    std::optional<Result<std::unique_ptr<Scheduler>>> (*openScript)(const Spec& scheduler,
+                                                                    const std::string& baseFolder) = nullptr;
+    // Has another process simulate the scenario, if its scheduler runs only there. The run has all records.
+    std::optional<Result<std::shared_ptr<const Run>>> (*simulateElsewhere)(const std::shared_ptr<const Scenario>&,
+                                                                           const Progress&) = nullptr;
     // Finds what keeps a run from beginning and what resolution cannot see.
     Status (*checkRun)(const Scenario&) = nullptr;
     // Whether the feature has nodes started, drained or released during the run.

@@ -8,7 +8,7 @@ namespace loom {
 Result<std::unique_ptr<Scheduler>> openScheduler(const Spec& spec, const std::string& baseFolder, const OwnSchedulers* own) {
     if (namesOwnScheduler(spec)) return makeOwnScheduler(spec, own);
     if (namesScript(spec))
-        if (const auto open = findHook(simFeatures(), &SimFeature::openScript)) return open(spec, baseFolder);
+        if (auto opened = firstAnswer(simFeatures(), &SimFeature::openScript, spec, baseFolder)) return std::move(*opened);
     return makeScheduler(spec);
 }
 

@@ -22,6 +22,7 @@
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/named_files.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/python_files.h"
 #include "core/systems/system.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/session/open_scheduler.h"
@@ -32,7 +33,7 @@ namespace {
 
 bool scriptExists(const std::filesystem::path& file) {
     std::error_code failed;
-    return std::filesystem::exists(file, failed);
+    return std::filesystem::exists(fileOfScript(file.string()), failed);
 }
 
 // Blames the option instead of the file for an error in a value that the option replaced.

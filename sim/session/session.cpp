@@ -7,6 +7,7 @@
 #include "core/extension/core_feature.h"
 #include "core/scenario/failures/failures_file.h"
 #include "core/scenario/failures/checkpoint_plan.h"
+#include "core/schedule/own_schedulers.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/loop/clocks.h"
 #include "sim/session/can_begin.h"
@@ -74,6 +75,11 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
     if (!graphs) return graphs.error();
     if (const Status possible = checkAutoscaler(*scenario, *graphs); !possible) return possible.error();
     if (const Status loads = checkEach(simFeatures(), &SimFeature::checkRun, *scenario); !loads) return loads.error();
+    if (own == nullptr && log == nullptr)
+        if (auto made = firstAnswer(simFeatures(), &SimFeature::simulateElsewhere, scenario, control.progress)) {
+            if (*made && started && (**made)->outcome != Outcome::cancelled) started(**made);
+            return std::move(*made);
+        }
     const DiskModel disks = disksOf(*scenario);
     const FailurePlan failures = settledFailures(*scenario);
     Result<NetworkModel> network = makeNetworkModel(file.network, platform, SimWorld::capacitiesBeyondLinks(platform, disks, failures),
@@ -109,7 +115,7 @@ Result<RunPtr> simulateWith(Scheduler* own, const ScenarioPtr& scenario, RunCont
 // The complete run of the scenario's baseline, or null. A scheduler of the calling program is not asked for a
 // second run, because it may learn from each.
 RunPtr simulateBaseline(const Scenario& scenario, RunControl& control, Baseline wanted) {
-    if (wanted == Baseline::skipped || scenario.file.ownSchedulers != nullptr) return nullptr;
+    if (wanted == Baseline::skipped || (scenario.file.ownSchedulers && !scenario.file.ownSchedulers->makers.empty())) return nullptr;
     std::optional<ScenarioFile> file = firstAnswer(coreFeatures(), &CoreFeature::baselineOf, scenario);
     if (!file || control.pending()) return nullptr;
     const Result<ScenarioPtr> free = resolveScenario(std::move(*file), scenario);
@@ -152,7 +158,7 @@ Result<MeasuredRun> simulateMeasured(const ScenarioPtr& scenario, RunControl& co
     const RunPtr baseline = simulateBaseline(*scenario, control, wanted);
     const Result<RunPtr> run = simulateWith(nullptr, scenario, control, {}, detail, nullptr, tally ? &*tally : nullptr, baseline.get());
     if (!run) return run.error();
-    return MeasuredRun{*run, RunMeasures(**run, tally ? tally->finish() : std::nullopt)};
+    return MeasuredRun{*run, RunMeasures(**run, tally && (*run)->detail == detail ? tally->finish() : std::nullopt)};
 }
 
 ScenarioPtr withoutAssumedDependencies(const Scenario& scenario) {
@@ -177,6 +183,10 @@ Result<Plan> planOnly(const Scenario& scenario, Progress* progress) {
     if (!graphs) return graphs.error();
     if (const Spec* online = graphs->online())
         return failure("scheduler '%1' decides while the run goes on and has no plan; use 'run'", {online->text()});
+    const Progress unwatched;
+    if (const auto made = firstAnswer(simFeatures(), &SimFeature::simulateElsewhere, std::make_shared<const Scenario>(scenario),
+                                      progress != nullptr ? *progress : unwatched))
+        return *made ? Result<Plan>(Plan{(**made)->plan, {}}) : made->error();
     return graphs->plan();
 }
 

@@ -71,7 +71,7 @@ const std::vector<IncludeRule>& includeRules() {
                        "core/features/studies/", "core/features/alerts/results/recorded_series", "core/features/jobs/schedule/batch_file",
                        "core/features/scaling/autoscaling_file", "core/features/streams/stream_fields",
                        "core/features/programs/protocols/script/script_fields", "core/features/lua/script_params",
-                       "core/features/schedulers/scheduler_declaration", "sim/api/", "tests/"}},
+                       "core/features/schedulers/scheduler_declaration", "core/features/python/packed_run", "sim/api/", "tests/"}},
         {"pugixml", {"core/features/readers/", "core/base/catalogue.cpp"}},
         {"lz4", {"core/import/"}},
         {"xxhash", {"core/import/"}},

@@ -19,6 +19,7 @@
 #include "core/base/wall_time.h"
 #include "core/base/os/kept_pipe.h"
 #include "core/scenario/setting_text.h"
+#include "core/schedule/python_files.h"
 
 namespace loom::cli {
 
@@ -118,6 +119,10 @@ void addSettings(CLI::App& command, Overrides& overrides) {
     addBegins(command, [&overrides](const std::string& word) { overrides.settings.push_back("begins=" + word); });
     command.add_flag_callback("--anonymise,--anonymize", [&overrides] { overrides.settings.emplace_back(kAnonymise); },
                               "call users user1, user2 ... in all that is printed or written");
+    // Every file of Python that the user has typed is allowed, so this option has nothing to store.
+    command.add_option("--allow", "let this file of Python run, if an input names it as a scheduler or metric; repeatable")
+        ->type_name("FILE")->take_all()->expected(1)->check(CLI::Validator(
+            [](const std::string& word) { return namesPython(word) ? "" : "expected a file of Python, NAME.py"; }, ""));
 }
 
 void addBegins(CLI::App& command, const Function<void(const std::string&)>& take) {

@@ -80,7 +80,7 @@ QString JobRows::describe(const TimeBar& bar) const {
 }
 
 std::int64_t JobRows::maxWaiting() const {
-    return std::max<std::int64_t>(index_->maxWaiting(), thin_ != nullptr ? thin_->maxWaiting() : 0);
+    return std::max<std::int64_t>({leastScale, index_->maxWaiting(), thin_ != nullptr ? thin_->maxWaiting() : 0});
 }
 
 void JobRows::queue(const TimeScale& range, std::span<GroupLoad> columns) const {

@@ -139,7 +139,7 @@ void TournamentForm::fillMenu(Part part, QMenu* menu) {
 
 void TournamentForm::askForFiles(Part part) {
     auto* dialog = new QFileDialog(this, tr("Add"), {},
-                                   part == schedulers  ? tr("Lua scripts (*.lua)")
+                                   part == schedulers  ? tr("Scripts (*.lua *.py)")
                                    : part == workflows ? openFilters()
                                                        : platformFilters());
     dialog->setAttribute(Qt::WA_DeleteOnClose);

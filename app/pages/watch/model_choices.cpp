@@ -96,7 +96,7 @@ void SchedulerCombo::takeText() {
 void SchedulerCombo::chooseScript() {
     showDocument();
     const QString folder = toQString(studio_->document().model().file->baseFolder);
-    const QString path = QFileDialog::getOpenFileName(this, tr("Open a scheduler script"), folder, tr("Lua scripts (*.lua)"));
+    const QString path = QFileDialog::getOpenFileName(this, tr("Open a scheduler script"), folder, tr("Scripts (*.lua *.py)"));
     if (QString error; !path.isEmpty() && !studio_->runScript(path, &error)) emit message(error);
 }
 

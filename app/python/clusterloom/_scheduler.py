@@ -12,6 +12,7 @@ import sys
 from dataclasses import dataclass
 from typing import Any, Callable, Mapping, NamedTuple, Optional, Protocol, SupportsIndex, TypeVar, Union, overload
 
+from ._files import named_file
 from ._native.view import View
 from ._program import ProcessMaker, declaration_of, is_program, joined_arguments, with_arguments
 
@@ -39,7 +40,7 @@ class Named:
 
 
 OwnScheduler = Union[Rule, Plans, Reacts, type[Plans], type[Reacts], Named]
-# A text names one that is built in, "heft[insertion=false]", or a script in Lua.
+# A text names one that is built in, "heft[insertion=false]", a script in Lua, or a file of Python.
 Scheduler = Union[str, "os.PathLike[str]", OwnScheduler]
 
 
@@ -174,7 +175,14 @@ class OwnSchedulers:
     def __init__(self, copies: bool) -> None:
         self.makers: dict[str, Callable[..., object]] = {}
         self._given: dict[str, object] = {}
+        self._loaded: dict[str, Named] = {}
         self._copies = copies
+
+    def loaded(self, text: str) -> Optional[Named]:
+        """What a text `FILE.py:NAME[key=value]` names; None for any other text. A file runs once for each call."""
+        if text not in self._loaded and (found := named_file(text)):
+            self._loaded[text] = Named(*found)
+        return self._loaded.get(text)
 
     def restored(self, value: Any) -> Any:
         """Parsed JSON with the schedulers in the place of their names."""
@@ -206,6 +214,8 @@ class OwnSchedulers:
         """How the engine calls a scheduler or program. A script is looked for in the current folder, then in the scenario's."""
         if isinstance(scheduler, (str, os.PathLike)):
             text = os.fspath(scheduler)
+            if self.loaded(text) is not None:
+                return self.text(self.loaded(text))
             path, extension, values = text.rpartition(".lua")
             is_here = extension and values[:1] in ("", "[") and os.path.exists(path + extension)
             return os.path.abspath(path + extension) + values if is_here else text

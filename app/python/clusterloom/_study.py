@@ -3,11 +3,14 @@ import functools
 import html
 import json
 import os
+import subprocess
+import tempfile
 from typing import TYPE_CHECKING, Any, Optional
 
 import numpy as np
 
-from ._errors import warn
+from . import _window
+from ._errors import Error, warn
 from ._native import studies
 from ._scenario import StrPath
 from ._table import Column, Columns, Table, _cell, printable
@@ -15,8 +18,8 @@ from ._table import Column, Columns, Table, _cell, printable
 if TYPE_CHECKING:
     import pandas
 
-# What the engine gives: the JSON, the warnings, and the tables by name.
-Parts = tuple[str, list[str], dict[str, Columns]]
+# What the engine gives: the JSON, the warnings, the tables by name, and the tests as JSON and as LaTeX.
+Parts = tuple[str, list[str], dict[str, Columns], str, str]
 
 _SHOWN_ROWS = 40
 _SHOWN_CHARACTERS = 60
@@ -30,7 +33,7 @@ class Study:
     """
 
     def __init__(self, parts: Parts) -> None:
-        self._json, self.warnings, tables = parts
+        self._json, self.warnings, tables, self._tests, self._latex = parts
         self.rows = Table(tables["rows"])
         self.runs = Table(tables["runs"])
         for text in self.warnings:
@@ -45,6 +48,33 @@ class Study:
     def makespans(self) -> Column:
         """The makespans of `runs` as a matrix: a line for each row, a column for each seed."""
         return self.runs["makespan"].reshape(len(self), -1)
+
+    @property
+    def tests(self) -> dict[str, Any]:
+        """The schedulers' means with their intervals, and Friedman's and Wilcoxon's tests of their differences."""
+        return dict(json.loads(self._tested(self._tests))["tests"])
+
+    @property
+    def latex(self) -> str:
+        """The same as tables for a paper, as --latex writes them."""
+        return self._tested(self._latex)
+
+    def save_figure(self, path: StrPath) -> None:
+        """Draws the same into an SVG file, as --figure does. This needs the program `clusterloom`."""
+        program = _window.program("clusterloom")
+        with tempfile.TemporaryDirectory(prefix="clusterloom-") as folder:
+            with open(os.path.join(folder, "study.json"), "w", encoding="utf-8") as file:
+                file.write(self._tested(self._tests))
+            done = subprocess.run([program, "figure", file.name, os.path.abspath(os.path.expanduser(path))],
+                                  stdin=subprocess.DEVNULL, capture_output=True)
+        if done.returncode != 0:
+            raise _window.failure(program, done.returncode, done.stderr, folder)
+
+    @staticmethod
+    def _tested(text: str) -> str:
+        if not text:
+            raise Error("", "", "tests need 2 to 16 schedulers and a value of every run, in compare() or in sweep() with rank_by")
+        return text
 
     def to_pandas(self) -> "pandas.DataFrame":
         """The rows as a data frame of its own, which may be changed."""

@@ -323,7 +323,7 @@ void Studio::followScript() {
     if (document_.empty() || script_.modified() || script_.mistake()) return;
     const ScenarioFile& file = *document_.model().file;
     const std::vector<Spec> schedulers = choicesInUse(file);
-    const auto script = ranges::find_if(schedulers, [](const Spec& each) { return namesScript(each); });
+    const auto script = ranges::find_if(schedulers, [](const Spec& each) { return namesLuaScript(each); });
     if (script == schedulers.end()) return;
     const QString path = QFileInfo(QDir(toQString(file.baseFolder)), toQString(script->name)).absoluteFilePath();
     QString error;

@@ -22,7 +22,9 @@ double weightOf(const TimeRow& row) { return 0.45 + 0.55 * std::max({1u, row.lan
 
 // A chart has its name above it, and only its scale beside it.
 QString gutterTextOf(const TimeRow& row) {
-    return row.isChart ? QString() : row.isNote || row.detail.isEmpty() ? row.name : row.name + u' ' + row.detail;
+    return row.isChart                                            ? QString()
+           : (row.isNote && !row.isCurve) || row.detail.isEmpty() ? row.name
+                                                                  : row.name + u' ' + row.detail;
 }
 QString gutterTextOf(const TimeGroup& group) { return group.name; }
 

@@ -170,7 +170,8 @@ void TimePainter::paintGutter() {
         const QString name = isDown ? colors_.down.glyph + QLatin1Char(' ') + row.name : row.name;
         const QColor& ink = isDown ? failureInk() : row.isNote || row.lanes == 0 ? colors_.mutedText : colors_.text;
         if (const double wide = QFontMetricsF(layout_.smallFont).horizontalAdvance(row.detail) + 6;
-            !row.isNote && !row.detail.isEmpty() && wide + QFontMetricsF(font).horizontalAdvance(name) <= box.width()) {
+            (!row.isNote || row.isCurve) && !row.detail.isEmpty() &&
+            wide + QFontMetricsF(font).horizontalAdvance(name) <= box.width()) {
             paintText(box, name, ink, font, Qt::AlignLeft);
             paintText(box, row.detail, colors_.mutedText, layout_.smallFont, Qt::AlignRight);
             continue;

@@ -27,6 +27,7 @@ public:
     virtual void bars(std::uint32_t row, std::vector<TimeBar>& out) const = 0;
     virtual void queue(const TimeScale& range, std::span<GroupLoad> columns) const = 0;
     [[nodiscard]] virtual QString queueScale() const = 0;
+    std::int64_t leastScale = 0;  // jobs; the strip reaches at least so high
     [[nodiscard]] virtual QString describeQueue(Time time) const = 0;
     // The reservation that holds the selected job at `now`, else the one that held it longest.
     [[nodiscard]] virtual std::optional<TimeClaim> claim(const TaskReasons& reasons, Time now,

@@ -100,6 +100,13 @@ void ScheduleCanvas::setCause(const GapCause& cause) {
     followRuns();
 }
 
+void ScheduleCanvas::shareQueueScale(std::span<ScheduleCanvas* const> canvases) {
+    std::int64_t longest = 0;
+    for (const ScheduleCanvas* each : canvases) longest = std::max(longest, each->schedule_->longestQueue());
+    for (ScheduleCanvas* each : canvases)
+        if (each->schedule_->widenQueueScale(longest)) each->refresh();
+}
+
 void ScheduleCanvas::showGraph() {
     schedule_->showGraph();
     followRuns();

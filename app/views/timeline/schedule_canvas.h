@@ -31,6 +31,8 @@ public:
     void setCause(const GapCause& cause);
     // See ScheduleSource::showGraph().
     void showGraph();
+    // Gives the strips of the queues one scale, so that their heights can be compared.
+    static void shareQueueScale(std::span<ScheduleCanvas* const> canvases);
     using TimeCanvas::position;
     // The node must have cores.
     [[nodiscard]] QPointF position(NodeId node, std::uint32_t lane, Time time) const;

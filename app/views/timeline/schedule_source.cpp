@@ -65,6 +65,12 @@ void ScheduleSource::bars(std::uint32_t row, const TimeScale& range, Time shorte
     troubles_->bars(row, range, out);
 }
 
+bool ScheduleSource::widenQueueScale(std::int64_t jobs) {
+    if (!jobs_ || std::exchange(jobs_->leastScale, jobs) == jobs) return false;
+    ranges::find(outline_.rows, true, &TimeRow::isCurve)->detail = jobs_->queueScale();
+    return true;
+}
+
 bool ScheduleSource::update(std::size_t records) {
     if (!runs_.main()) return false;
     const bool isBehind = runs_.update(records);

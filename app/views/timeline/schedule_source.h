@@ -30,6 +30,10 @@ public:
     // Shows the dependencies of the selected task, and makes all tasks but those of the critical path pale where they have the
     // colours of their nodes.
     void showGraph() { showsGraph_ = true; }
+    // The most jobs that have waited in what has been read; 0 without a strip of the queue.
+    [[nodiscard]] std::int64_t longestQueue() const { return jobs_ ? runs_.main()->maxWaiting() : 0; }
+    // Makes that strip reach at least so high, until the run changes. Returns whether this is news.
+    bool widenQueueScale(std::int64_t jobs);
     // Folds or unfolds the band of stages; false where there is nothing to fold.
     bool toggleStages();
     [[nodiscard]] const StageBand* stages() const { return stages_.get(); }  // null without a system

@@ -1,16 +1,12 @@
-#include <filesystem>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
-#include "core/features/lua/lua_sandbox.h"
 #include "core/features/schedulers/rented/deadline_report.h"
 #include "core/features/schedulers/rented/renting_schedulers.h"
 #include "core/features/schedulers/scheduler_rows.h"
 #include "core/features/schedulers/script_calls.h"
-#include "core/io/archive/input_file.h"
 #include "core/io/archive/run_schema.h"
-#include "core/io/text/plain_text.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/resolve/resolve_steps.h"
 #include "core/scenario/scheduler_choice.h"
@@ -28,19 +24,12 @@ void warnOfNothingToRent(Scenario& scenario) {
         if (rentsNodes(scheduler.name)) scenario.warnings.push_back(Message(kNothingToRent, {scheduler.name}));
 }
 
-// The run refuses a script that cannot be read.
 void warnOfScriptCalls(Scenario& scenario) {
     ranges::erase_if(scenario.warnings, [](const Message& warning) { return warning.is(kWarningOfScript); });
     if (scenario.system != nullptr) return;
-    for (const Spec& scheduler : schedulersInUse(scenario.file)) {
-        if (!namesScript(scheduler)) continue;
-        const std::filesystem::path path = std::filesystem::path(scenario.file.baseFolder) / scheduler.name;
-        Result<std::string> text = readInputFile(path.string(), LuaSandbox::kMostText);
-        if (text) text = plainText(std::move(*text));
-        if (!text) continue;
-        for (Message& warning : warningsOfScriptCalls(path.filename().string(), *text))
+    for (const Spec& scheduler : schedulersInUse(scenario.file))
+        for (Message& warning : warningsOfScheduler(scheduler, scenario.file.baseFolder))
             addOnce(scenario.warnings, std::move(warning));
-    }
 }
 
 }  // namespace

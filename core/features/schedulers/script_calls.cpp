@@ -1,12 +1,17 @@
 #include "core/features/schedulers/script_calls.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <vector>
 
 #include "core/base/ranges.h"
+#include "core/features/lua/lua_sandbox.h"
 #include "core/features/lua/lua_tokens.h"
+#include "core/io/archive/input_file.h"
 #include "core/io/text/lines.h"
+#include "core/io/text/plain_text.h"
+#include "core/schedule/scheduler.h"
 
 namespace loom {
 
@@ -133,6 +138,14 @@ Messages warningsOfScriptCalls(const std::string& name, std::string_view source)
         warnings.push_back(Message(kWarningOfScript, {name, ranges::count(before, '\n') + 1, fault}));
     }
     return warnings;
+}
+
+Messages warningsOfScheduler(const Spec& scheduler, const std::string& baseFolder) {
+    if (!namesLuaScript(scheduler)) return {};
+    const std::filesystem::path path = std::filesystem::path(baseFolder) / scheduler.name;
+    Result<std::string> text = readInputFile(path.string(), LuaSandbox::kMostText);
+    if (text) text = plainText(std::move(*text));
+    return text ? warningsOfScriptCalls(path.filename().string(), *text) : Messages();
 }
 
 }  // namespace loom

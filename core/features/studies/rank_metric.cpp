@@ -10,6 +10,7 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/results/measures/metric_title.h"
+#include "core/results/measures/own_metric.h"
 #include "core/scenario/operations/saved_questions.h"
 
 namespace loom {
@@ -33,10 +34,15 @@ RankMetric::RankMetric(const std::string& metric, const Scenario* scenario) : na
     unit = declared.unit;
     title = scenario != nullptr ? metricTitle(*scenario, name) : metricTitle(name);
     if (scenario != nullptr) currency = currencyOfMeasure(*scenario, name);
-    prefersMore = declared.better == Better::more || (declared.better == Better::unstated && soundsLikeGain(name));
+    prefersMore = declared.better == Better::more ||
+                  (declared.better == Better::unstated && soundsLikeGain(OwnMetric::named(name) ? title.english() : name));
     if (declared.better == Better::neither)
         assumption = Message("Neither more nor less of %1 is better; the least is ranked first.", {name});
-    if (declared.better == Better::unstated)
+    if (declared.better == Better::unstated && OwnMetric::named(name))
+        assumption =
+            Message("It is assumed that %select{less|more}2 of %1 is better; %1[better=%select{more|less}2] reverses that.",
+                    {name, prefersMore});
+    else if (declared.better == Better::unstated)
         assumption = Message(
             "It is assumed that %select{less|more}2 of %1 is better. A protocol states that with the key 'better' of its metric.",
             {name, prefersMore});
@@ -88,6 +94,16 @@ double CostScale::valueOf(double cost) const {
     return std::abs(value) < 1e-9 * shift_ ? 0 : value;  // the logarithm has rounded it
 }
 
+Message brokenConstraintsSentence(std::span<const RankedEntrant> entrants) {
+    Messages names;
+    for (const RankedEntrant& each : entrants)
+        if (each.met < 1)
+            names.push_back(each.met > 0 ? Message("%1 (in %2 % of its runs)", {each.name, formatNumber(100 - 100 * each.met, 3)})
+                                         : Message::verbatim(each.name));
+    return names.empty() ? Message()
+                         : Message("%1 %plural{misses|miss}2 the deadline or the budget.", {joinAsList(names), names.size()});
+}
+
 Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntrant> unfinished) {
     if (unfinished.empty() || metric.name == "missedDeadlines") return {};  // which counts them
     const auto [fewest, most] = std::ranges::minmax(unfinished, {}, &RankedEntrant::value);
@@ -116,6 +132,14 @@ Message comparisonVerdict(RankMetric metric, const RankedEntrant& better, const 
     metric.typical = better.value;
     const Message optimal = optimalityClause(metric, better.value, least);
     const std::string value = metric.text(better.value);
+    if (better.met == 0)
+        return Message("None keeps the deadline and the budget, so none is best. In %1, %2 has %3 and %4 has %5.",
+                       {metric.title, better.name, value, worse.name, metric.text(worse.value)});
+    if (better.met > worse.met && !metric.isBetter(better.value, worse.value))
+        return Message(
+            "%1 is best in %2 of those that keep the deadline and the budget%select{ most often|}6: %3. %4 has %5, but does not "
+            "count.",
+            {better.name, metric.title, value, worse.name, metric.text(worse.value), better.met == 1});
     if (better.value == worse.value)
         return Message("%1 and %2 are equal in %3: %4%5.", {better.name, worse.name, metric.title, value, optimal});
     if (!metric.isMakespan() && value == metric.text(worse.value))

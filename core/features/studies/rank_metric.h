@@ -58,7 +58,14 @@ private:
 struct RankedEntrant {
     std::string name;
     double value = 0;
+    double met = 1;  // the share of its runs that kept the deadline and the budget
 };
+// The order of all rankings: a result that keeps the deadline and the budget more often goes first, whatever its value.
+inline bool isAheadOf(const RankMetric& metric, const RankedEntrant& a, const RankedEntrant& b) {
+    return a.met != b.met ? a.met > b.met : metric.isBetter(a.value, b.value);
+}
+// Names those that break the deadline or the budget; empty if none does.
+Message brokenConstraintsSentence(std::span<const RankedEntrant> entrants);
 // The values are the numbers of tasks that did not run to their end. Empty if those do not distort the ranking.
 Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntrant> unfinished);
 inline constexpr const char* kErrorRateMetric = "system.errorRate";

@@ -72,6 +72,7 @@ struct TournamentResult {
     std::string fingerprint{};  // empty unless the run finished
     Message failure{};          // why it did not finish
     double value = 0;           // of the question's metric
+    bool isBroken = false;      // it missed the deadline or the budget
     [[nodiscard]] bool finished() const { return done && failure.empty(); }
 };
 

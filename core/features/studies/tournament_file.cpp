@@ -108,6 +108,7 @@ void describeTournamentResult(Fields& f, Tournament& tournament) {
     f.key("seed").required().whole(seed);
     FieldDef makespan = f.key("makespan"), fingerprint = f.key("fingerprint"), value = f.key("value");
     f.key("failure").text(failed);
+    f.key("breaksConstraints").boolean(result.isBroken);
     result.failure = Message::stored(failed);
     if (result.failure.empty()) {
         makespan.required().seconds(result.makespan, 0, Time::never().seconds());
@@ -173,7 +174,8 @@ std::string formatTournament(const Tournament& tournament, const std::string& fo
                                                             ", \"fingerprint\": " + jsonText(result.fingerprint)
                                                       : "\"failure\": " + jsonText(result.failure.english());
         results.push_back("{\"case\": " + std::to_string(cell.caseIndex) + ", \"scheduler\": " + std::to_string(cell.scheduler) +
-                          ", \"seed\": " + std::to_string(question.seed + cell.repetition) + ", " + outcome + "}");
+                          ", \"seed\": " + std::to_string(question.seed + cell.repetition) + ", " + outcome +
+                          (result.isBroken ? R"(, "breaksConstraints": true})" : "}"));
     }
     return "{\n  " + jsonText(kFormatKey) + ": " + std::to_string(kFormatVersion) + ",\n  \"name\": " + jsonText(question.name) +
            ",\n" + questionMembers(question, [&](std::string& path) { path = relativePath(path, folder); }) +
@@ -218,6 +220,7 @@ std::string tournamentDigest(const Tournament& tournament) {
     for (const TournamentResult& result : tournament.results) {
         hasher.add(result.finished() ? exactNumber(result.makespan) : result.done ? "failed" : "");
         hasher.add(result.fingerprint);
+        if (result.isBroken) hasher.add("breaksConstraints");
         if (tournament.question.rankBy != kMakespanMetric) hasher.add(exactNumber(result.value));
     }
     return hex64(hasher.value());

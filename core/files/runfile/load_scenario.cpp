@@ -134,12 +134,12 @@ Result<ScenarioFile> loadScenarioFile(const std::string& path, ImportCache* impo
     }
     const std::uint64_t size = fs::file_size(path, failed);
     if (!failed && size > kLargestScenario) return aroundWorkload(path, imports);
-    if (!namesScript({path, {}}) && !mayHoldJsonObject(path)) return aroundWorkload(path, imports);
+    if (!namesLuaScript({path, {}}) && !mayHoldJsonObject(path)) return aroundWorkload(path, imports);
     Result<std::string> text = readWholeFile(path, kLargestScenario);
     if (!text) return text.error();
     text = plainText(std::move(*text));
     if (!text) return text.error().in(path);
-    if (namesScript({path, {}}))
+    if (namesLuaScript({path, {}}))
         if (auto around = firstAnswer(coreFeatures(), &CoreFeature::scenarioOfScript, path, *text)) return std::move(*around);
     bool scenario = false, tournament = false, namesWorkloads = false;
     eachTopLevelKey(*text, [&](std::string_view key) {

@@ -20,6 +20,7 @@
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/python_files.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -188,7 +189,11 @@ Result<std::vector<KeptFile>> takeInputFiles(ScenarioFile& file, const Scenario&
         if (status) status = takeProfiles(path, inputs);
     }
     forEachScheduler(file, [&](Spec& scheduler, const SchedulerHost&, const std::string&) {
-        if (status && namesScript(scheduler)) status = collector.take(scheduler.name, kScheduler);
+        if (!status || !namesScript(scheduler)) return;
+        std::string path = fileOfScript(scheduler.name);
+        const std::string function = scheduler.name.substr(path.size());
+        status = collector.take(path, kScheduler);
+        scheduler.name = path + function;
     });
     visitSystemPath(file.system, [&](std::string& path) {
         if (status) status = collector.take(path, kSystemFiles);

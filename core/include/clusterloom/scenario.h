@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -16,6 +17,8 @@
 #include "scheduler.h"
 
 namespace clusterloom {
+
+class Run;
 
 // A task with checkpoints goes on from its last one after a failure.
 struct SavePoints {
@@ -150,6 +153,9 @@ public:
     // From now on `own:NAME` names your scheduler, wherever a scheduler is named: here, for one of several workloads, in a study.
     // NAME has no brackets, commas or equals signs. Files that are written hold the name alone.
     Scenario& addScheduler(std::string_view name, SchedulerMaker make);
+    // From now on `own:NAME` names your metric in a study; `own:NAME[better=more]` also says which way it ranks. `measure` is
+    // called for each finished run, on any thread.
+    Scenario& addMetric(std::string_view name, std::function<double(const Run&)> measure);
     // Gives the code to those of the scenario's "programs" that run `own:NAME`. Their "source" may hold a program{} declaration.
     Scenario& addProgram(std::string_view name, const ProgramMaker& make);
     // In place of a scheduler: `spark`, `crowd[answers=5]`. `clusterloom systems` lists them.

@@ -21,6 +21,9 @@ struct Study {
     std::string json = {};                     // what the command of the same name prints with --json
     std::vector<std::string> warnings = {};    // what was assumed, left out or has failed, a sentence each
     std::map<std::string, Table> tables = {};  // further ones, by name
+    // The tests of the schedulers' differences as JSON, which `clusterloom figure` draws, and as LaTeX tables. Both are empty
+    // unless there are 2 to 16 schedulers, all runs have the metric, and a sweep was given `rankBy`.
+    std::string tests = {}, latex = {};
 };
 
 // Options mean what those of the command mean. A text in a list may hold several, separated by commas. Schedulers are text forms,
@@ -37,6 +40,8 @@ struct CompareOptions {
     unsigned jobs = 0;                         // threads; 0: one a core
     Watcher watcher = {};                      // is called until the threads have ended
     std::string rankBy = {};                   // the metric of the standings; empty: one that suits the work
+    std::vector<std::string> labels = {};      // of the schedulers in the tests, in their order
+    std::string baseline = {};                 // the scheduler by whose results those of the tests are divided, or "none"
 };
 
 // A row for each scenario, platform, scheduler and network, with means over the seeds. One whose run failed says why under
@@ -61,6 +66,8 @@ struct SweepOptions {
     std::string price = {};     // of a node for an hour: adds "cost" to these
     unsigned jobs = 0;
     Watcher watcher = {};
+    std::string rankBy = {};               // the metric in which the schedulers are tested along the first axis
+    std::vector<std::string> labels = {};  // of the schedulers in those tests, in their order
 };
 
 // A row for each combination of values, scheduler and network, and the table "runs". Varied quantities are numbers in SI units.

@@ -9,6 +9,7 @@
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/results/bill/bill_text.h"
+#include "core/results/measures/own_metric.h"
 #include "core/results/measures/task_statistic.h"
 #include "core/results/trace/metrics/device_usage.h"
 #include "core/results/trace/metrics/workload_figures.h"
@@ -101,6 +102,10 @@ Result<MeasureValue> RunMeasures::value(std::string_view name) const {
         if (ofResponse && statistic->share == 0.99) return value("p99Response");
         return answer(statisticOf(jobs(), *statistic), declaredMetric(std::string(name), nullptr).unit,
                       Text("the records of a finished task"));
+    }
+    if (const std::optional<OwnMetric> own = OwnMetric::named(name)) {
+        const Result<double> found = own->valueOf(*run_);
+        return found ? Result<MeasureValue>(MeasureValue{*found, MeasureUnit::number}) : found.error();
     }
     std::optional<Result<MeasureValue>> ofPart;
     const MetricVisitor keep = [&](const std::string& part, const MeasureDef& metric, std::optional<double> found) {
@@ -209,6 +214,7 @@ bool recordsCriticalPath(const Run& run) {
 RecordDetail detailToMeasure(const Scenario& scenario, std::string_view name) {
     if (scenario.system != nullptr && (name.starts_with("system.") || name.starts_with("formula."))) return RecordDetail::none;
     if (const auto detail = firstAnswer(coreFeatures(), &CoreFeature::detailToMeasure, scenario, name)) return *detail;
+    if (OwnMetric::named(name)) return RecordDetail::full;
     const MeasureDef* measure = findMeasure(name);
     return measure != nullptr && measure->detail != nullptr ? measure->detail(scenario) : RecordDetail::tasks;
 }
@@ -232,6 +238,7 @@ MeasureDef declaredMetric(const std::string& name, const Scenario* scenario) {
     if (const MeasureDef* metric = findMeasure(name)) return unnamed(metric);
     if (const std::optional<TaskStatistic> statistic = parseTaskStatistic(name))
         return {"", {}, statistic->quantity <= TaskQuantity::response ? MeasureUnit::seconds : MeasureUnit::number, Better::less};
+    if (const std::optional<OwnMetric> own = OwnMetric::named(name)) return {"", {}, MeasureUnit::number, own->better()};
     const std::size_t dot = name.rfind('.');
     if (dot == std::string::npos) return {};
     const std::string part = name.substr(0, dot), key = name.substr(dot + 1);
@@ -259,6 +266,7 @@ std::vector<std::string> measureNames() {
 
 Status checkMeasureName(const Scenario& scenario, const std::string& name) {
     if (parseTaskStatistic(name)) return Done{};
+    if (const std::optional<OwnMetric> own = OwnMetric::named(name)) return own->check();
     std::vector<std::string> known = measureNames();
     if (const std::size_t dot = name.rfind('.'); dot != std::string::npos) {
         const auto metrics = firstAnswer(coreFeatures(), &CoreFeature::metricsOfPart, scenario, name.substr(0, dot));

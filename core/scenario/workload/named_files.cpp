@@ -17,6 +17,7 @@
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/measured_model.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/python_files.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -83,7 +84,7 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
         addProfiles(files.back().path, files);
     }
     forEachScheduler(file, [&](const Spec& scheduler, const SchedulerHost&, const std::string&) {
-        if (namesScript(scheduler)) add(FileRole::script, scheduler.name);
+        if (namesScript(scheduler)) add(FileRole::script, fileOfScript(scheduler.name));
     });
     for (const ProgramSpec& program : file.programs)
         if (namesProgramFile(program)) add(FileRole::script, program.run.name);
@@ -169,6 +170,6 @@ Status checkReplacesNone(const std::string& path, const std::vector<NamedFile>& 
         Message("is %1 and would be lost; write to another file", {kFileRoleTexts[static_cast<std::size_t>(replaced->role)]})};
 }
 
-bool namesProgramFile(const ProgramSpec& spec) { return spec.own == nullptr && spec.source.empty() && namesScript(spec.run); }
+bool namesProgramFile(const ProgramSpec& spec) { return spec.own == nullptr && spec.source.empty() && namesLuaScript(spec.run); }
 
 }  // namespace loom

@@ -6,6 +6,7 @@
 #include "core/base/ranges.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/own_schedulers.h"
+#include "core/schedule/python_files.h"
 #include "sim/session/logged_run.h"
 
 namespace loom {
@@ -56,6 +57,8 @@ Result<TaskReasons> explainTask(const Run& run, TaskId task, RunControl& control
     // A program's own scheduler cannot be asked again.
     const OwnSchedulers* own = run.scenario->file.ownSchedulers.get();
     if (ranges::any_of(schedulersInUse(run.scenario->file), namesOwnScheduler) && !(own != nullptr && own->isRepeatable))
+        return reasons;
+    if (ranges::any_of(schedulersInUse(run.scenario->file), [](const Spec& each) { return namesPython(each.name); }))
         return reasons;
     const auto known = ranges::count_if(
         reasons.steps, [](const TaskStep& step) { return step.event == TaskEvent::placed || step.event == TaskEvent::refused; });

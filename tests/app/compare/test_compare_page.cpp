@@ -4,6 +4,7 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QPainter>
+#include <QPushButton>
 
 #include "app/features/formats/export_items.h"
 #include "app/features/lessons/page/text_recorder.h"
@@ -243,6 +244,43 @@ private slots:
             std::make_shared<const ScenarioFile>(loadScenarioFile(folder_->filePath("moved.json").toStdString()).value()), {});
         window_->showView("compare");
         QTRY_VERIFY(rowsOf("compareRanking").contains("fifo, changed by hand, 11 s"));
+    }
+
+    void aFurtherMoveIsJudgedAgainstTheScheduleBeforeIt() {
+        comparison().moveTask(0, TaskId(0), NodeId(1), Time::fromSeconds(4));
+        QTRY_COMPARE(said().text, "Your move gains 2 s: 11 s, where fifo has 13 s.");
+        comparison().moveTask(comparison().manualPair().front(), TaskId(1), NodeId(0), Time::zero());
+        QTRY_COMPARE(said().text, "Your move costs 2 s: 13 s instead of 11 s, where fifo has 13 s.");
+    }
+
+    void aResultThatMissesTheBudgetIsNotTheBest() {
+        QVERIFY(compare("budget.json",
+                        R"({"clusterloom": 1, "scheduler": "heft", "workload": {"tasks": [{"id": "a", "work": 3600e9}]},
+            "platform": {"nodes": [{"id": "slow"}, {"id": "fast", "speed": 2e9}], "links": {"star": {"bandwidth": 1e9}}}, "plan": {"budget": "2 EUR"},
+            "prices": {"currency": "EUR", "rented": true, "nodes": [{"on": "slow", "perHour": 1}, {"on": "fast", "perHour": 10}]},
+            "comparison": {"schedulers": ["heft", "fifo"]}})"));
+        QVERIFY2(said().text.startsWith("fifo is best in makespan of those that keep the deadline and the budget"),
+                 qPrintable(said().text));
+        QVERIFY2(said().detail.contains("heft misses"), qPrintable(said().detail));
+        QVERIFY(rowsOf("compareRanking").contains("heft (late or too dear), 30 min"));
+    }
+
+    void aFileOfPythonRunsOnlyAfterItIsConfirmed() {
+        const QString mark = folder_->filePath("has-run");
+        write("first.py", "open(r'" + mark.toUtf8() + R"(', 'w').close()
+def first(view):
+    for task in reversed(view.ready):
+        if (node := view.nodes.first_fitting(task)) is not None:
+            view.place(task, node)
+)");
+        comparison().add({{folder_->filePath("first.py").toStdString(), {}}});
+        QTRY_VERIFY(window_->findChild<QPushButton*>("pythonRun") != nullptr);
+        QVERIFY(settle() && !QFile::exists(mark));
+        QTest::mouseClick(window_->findChild<QPushButton*>("pythonRun"), Qt::LeftButton);
+        const CompareSide& side = *comparison().sides().back();
+        QVERIFY(test::waitUntil([&] { return side.value || side.wrong.contains("needs the Python module"); }));
+        if (!side.value) QSKIP("the Python module is not built");
+        QVERIFY(QFile::exists(mark) && rowsOf("compareRanking").contains("first.py, 11 s"));
     }
 
     void theRankingIsRepeatedUnderOtherConditions() {

@@ -9,6 +9,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
 #include "app/features/studies/cli/commands.h"
+#include "app/features/studies/cli/curve_files.h"
 #include "app/features/studies/cli/study_options.h"
 #include "app/features/studies/cli/sweep_report.h"
 #include "core/base/ranges.h"
@@ -41,6 +42,7 @@ struct CompareOptions {
     std::vector<std::string> measures{};  // more columns
     std::string systems{};                // comma-separated text forms, or "all"
     std::string rankBy{};
+    CurveOptions curves{};
 };
 
 std::string formulaCell(const Scenario& scenario, double best) {
@@ -145,15 +147,23 @@ ReportSection comparedCasesHeading(const std::vector<ComparedRound>& rounds, con
     return heading;
 }
 
-Report comparisonReport(const std::vector<ComparedRound>& rounds, const Contest& contest, bool times) {
+// The tables of `curves`, which may be null, take the place of the contest's, whose means weigh the inputs differently.
+Report comparisonReport(const std::vector<ComparedRound>& rounds, const Contest& contest, const MetricCurves* curves, bool times) {
     const SweepPlan& first = rounds[0].plan;
-    const ReportSection rows = comparisonSection(rounds, times), measures = sweptMeasuresSection(sweptCases(rounds));
-    ReportSection repeated, models;
+    const ReportSection measures = sweptMeasuresSection(sweptCases(rounds));
+    ReportSection rows = comparisonSection(rounds, times), repeated, models;
+    ReportSection ranks = contestSection(contest);
+    if (curves != nullptr) {
+        const ReportSection tests = curvesSection(*curves);
+        ranks.blocks = tests.blocks;
+        ranks.data.merge(tests.data);
+    }
     repeated.line(repeatedCasesNote(contest, first.repeat));
-    if (rounds.size() > 1) return {comparedCasesHeading(rounds, contest), rows, repeated, contestSection(contest), measures};
+    if (rounds.size() > 1) return {comparedCasesHeading(rounds, contest), rows, repeated, ranks, measures};
     models.lines(modelsInUse(*first.base));
     const bool byTime = contest.metric().isMakespan();
-    return {sweepHeading(first), models, byTime ? rows : measures, byTime ? measures : rows, repeated, contestSection(contest)};
+    if (!byTime && first.base->work.isQueue()) rows.blocks.clear();  // its makespan is mostly the time of the last arrival
+    return {sweepHeading(first), models, byTime ? rows : measures, byTime ? measures : rows, repeated, ranks};
 }
 
 int compare(const CompareOptions& options) {
@@ -164,9 +174,13 @@ int compare(const CompareOptions& options) {
     const ComparisonRequest request = withSavedChoices({
         {options.overrides, wordsOfList(options.schedulers), wordsOfList(options.networks), options.repeat, options.measures},
         wordsOfList(options.platforms), wordsOfList(options.systems), options.rankBy}, inputs, kCommandLine);
+    if (comparesSystems(inputs.front(), request) && options.curves.any())
+        return reportError(failure("--figure, --latex, --labels and --baseline compare schedulers, not systems"));
     if (comparesSystems(inputs.front(), request)) return compareSystems(inputs, request, options);
     const Result<ComparisonPlan> plan = planComparison(inputs, request, kCommandLine);
     if (!plan) return reportError(plan.error());
+    if (options.curves.any())
+        if (const Status ready = prepareCurves(options.curves, plan->sweeps, plan->inputs, options.json); !ready) return reportError(ready.error());
     const Result<std::vector<SweepResult>> results = runSweeps(plan->sweeps, options.jobs);
     if (!results) return reportError(results.error());
     const std::vector<ComparedRound> rounds = roundsOf(*plan, *results);
@@ -174,9 +188,13 @@ int compare(const CompareOptions& options) {
     for (const ComparedRound& round : rounds) status = std::max(status, sweepStatus(round.result, round.input));
     warnOfUnequalWork(rounds, kCommandLine);
     const Contest contest = contestOf(rounds);
-    Report report = comparisonReport(rounds, contest, options.times);
+    const Result<MetricCurves> curves = options.curves.any() ? comparedCurves(rounds, options.curves.request()) : Error{};
+    Report report = comparisonReport(rounds, contest, curves ? &*curves : nullptr, options.times);
     if (!options.csv && !rounds.back().result.cancelled) report.insert(report.begin(), verdictSection(rounds, contest, Progress()));
     options.csv ? printCsv(dataOf(report)["rows"]) : printReport(report, options.json);
+    if (options.curves.any())
+        if (const Status written = curves ? writeCurveFiles(options.curves, *curves) : curves.error(); !written)
+            status = std::max(status, reportError(written.error(), kRunFailed));
     return std::max(status, measuresStatus(sweptCases(rounds)));
 }
 
@@ -192,6 +210,9 @@ CommandAction declareCompare(CLI::App& command) {
     addText(command, "--rank-by", options.rankBy, rankByHelp.c_str());
     addText(command, "--systems,--system", options.systems, "comma-separated systems, or 'all', on one job; see 'clusterloom systems'");
     addText(command, "--platforms,--platform", options.platforms, "comma-separated platforms; every input runs on each");
+    addCurveOptions(command, options.curves);
+    addText(command, "--baseline", options.curves.baseline,
+            "the scheduler by whose results those are divided, or 'none' (default: the first, if there are several inputs)");
     command.footer(std::string(kWhichStudy) +
                    "All schedulers of a case see the same random numbers. Several cases (inputs, platforms, networks, seeds) are\n"
                    "summarised by mean ranks with the Nemenyi test, ratios to the best and to the lower bound, wins, paired\n"

@@ -28,6 +28,8 @@ ReportSection answeredQuestionSection(const std::optional<ScenarioQuestion>& que
     return section;
 }
 
+bool asksForCurves(const SweepOptions& options) { return !options.rankBy.empty() || options.curves.any(); }
+
 int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     const Result<std::optional<DeadlineTerms>> terms = readDeadlineTerms(options.deadline, options.price, *plan.base, kCommandLine);
     if (!terms) return reportError(terms.error());
@@ -41,7 +43,9 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     farm.reportKept();
     const SweepResult* result = &results->front();
     ReportSection rows = sweepSection(plan, *result, {options.times, *terms});
-    const Result<MetricCurves> curves = asksForCurves(options) ? metricCurves(plan, *result) : Error{};
+    CurveRequest request = options.curves.request();
+    if (*terms) request.deadline = (*terms)->deadline;
+    const Result<MetricCurves> curves = asksForCurves(options) ? metricCurves(plan, *result, request) : Error{};
     const ReportSection tests = curves ? curvesSection(*curves) : ReportSection();
     rows.data.merge(tests.data);
     if (options.csv)
@@ -55,7 +59,7 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
                    answeredQuestionSection(options.vary.empty() ? plan.base->file.question : std::nullopt)});
     int status = std::max(sweepStatus(*result, options.input), measuresStatus({{"", &plan, &*result}}));
     if (asksForCurves(options))
-        if (const Status written = curves ? writeCurveFiles(options, *curves) : curves.error().in(options.input); !written)
+        if (const Status written = curves ? writeCurveFiles(options.curves, *curves) : curves.error().in(options.input); !written)
             status = std::max(status, reportError(written.error(), kRunFailed));
     warnOfNodesInSweep(plan, *result, kCommandLine);
     return status;
@@ -76,8 +80,13 @@ int sweep(const SweepOptions& options) {
             options.schedulers.empty() ? systemTakenFromLog(options.input, options.overrides, options.vary) : nullptr)
         request.overrides.system = system->entry.name;
     Result<SweepPlan> plan = planSweep(openInput(options.input), request, std::move(axes), kCommandLine);
-    if (plan && asksForCurves(options))
-        if (const Status ready = prepareCurves(options, *plan); !ready) return reportError(ready.error());
+    if (plan && asksForCurves(options)) {
+        Status ready = prepareCurves(options.curves, {&*plan, 1}, {&options.input, 1}, options.json);
+        if (ready && !options.curves.figure.empty() && plan->axes.empty())
+            ready = kCommandLine.blame("figure", Message("needs --vary for its axis; 'clusterloom compare' draws bars"));
+        if (ready) ready = chooseCurveMetric(*plan, options.rankBy, kCommandLine);
+        if (!ready) return reportError(ready.error());
+    }
     return plan ? runAndPrint(*plan, options) : reportError(plan.error());
 }
 
@@ -92,8 +101,7 @@ void addSweepOptions(CLI::App& command, SweepOptions& options) {
     command.add_option("--price", options.price, "hourly price of a node, to show what a run costs")->needs(deadline);
     addText(command, "--rank-by", options.rankBy,
             "compare the schedulers in this metric along the first --vary, with Friedman's and Wilcoxon's tests");
-    addText(command, "--figure", options.figure, "draw that comparison into this SVG file");
-    addText(command, "--latex", options.latex, "write that comparison into this file as LaTeX tables");
+    addCurveOptions(command, options.curves);
     addFarmOptions(command, options.farm);
 }
 

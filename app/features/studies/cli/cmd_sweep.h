@@ -6,6 +6,7 @@
 
 #include "app/cli/common/input.h"
 #include "app/features/studies/cli/command_farm.h"
+#include "app/features/studies/cli/curve_files.h"
 
 namespace loom::cli {
 
@@ -23,7 +24,8 @@ struct SweepOptions {
     bool times = false;                   // processor time in JSON and CSV
     std::vector<std::string> measures{};  // metrics to add as columns
     FarmOptions farm{};
-    std::string rankBy{}, figure{}, latex{};  // a metric and two files; may be empty
+    std::string rankBy{};  // may be empty
+    CurveOptions curves{};
 };
 
 void addSweepOptions(CLI::App& command, SweepOptions& options);

@@ -4,6 +4,6 @@
 
 namespace loom::cli {
 
-DeclareCommand declareCompare, declareSweep, declareMerge, declareTournament, declareTies, declareAdversary;
+DeclareCommand declareCompare, declareSweep, declareMerge, declareFigure, declareTournament, declareTies, declareAdversary;
 
 }  // namespace loom::cli

@@ -1,13 +1,14 @@
-// The curves of a sweep as a line chart for one column of a paper.
+// The figure of a sweep or a comparison, for one column of a paper.
 #pragma once
 
 #include <string>
+#include <string_view>
 
-#include "sim/features/studies/study/metric_curves.h"
+#include "core/base/result.h"
 
 namespace loom::cli {
 
-// The text of an SVG file. The curves have an axis.
-std::string curvesSvg(const MetricCurves& curves);
+// Writes it as SVG. `json` has the key "tests" of curvesSection(), so that a kept result can be drawn without its runs.
+Status writeCurveFigure(std::string_view json, const std::string& path);
 
 }  // namespace loom::cli

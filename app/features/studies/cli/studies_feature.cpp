@@ -34,6 +34,9 @@ constexpr CommandRow kStudyCommands[]{
      "clusterloom sweep scenario.json --vary cluster.nodes=2..16 --results nodes --shard 1/2\n"
      "clusterloom sweep scenario.json --vary cluster.nodes=2..16 --results nodes --shard 2/2\n"
      "clusterloom merge nodes --csv"},
+    {"figure", declareFigure, "Draw the figure of a comparison or a sweep again from its JSON",
+     "clusterloom compare montage cholesky --schedulers heft,cpop --baseline heft --json > result.json\n"
+     "clusterloom figure result.json bars.svg"},
     {"tournament", declareTournament, "Rank schedulers, in a file that can be resumed, verified and cited",
      "clusterloom tournament scenario.json montage --platforms 'own,star[nodes=16]' --schedulers heft,fifo --out t.json\n"
      "clusterloom tournament t.json --table ranks\n"

@@ -8,6 +8,7 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/watched.h"
 #include "core/base/ranges.h"
+#include "core/features/schedulers/rented/deadline_report.h"
 #include "core/features/studies/rank_metric.h"
 #include "core/io/report/write_data.h"
 #include "core/results/bill/bill_report.h"
@@ -59,9 +60,9 @@ std::vector<std::string> sweptColumns(const std::vector<SweptCase>& cases) {
     };
     if (anySweptRow(cases, changesSize)) add("meanNodes");
     for (const char* name :
-         {"missedDeadlines", "meanRequestTime", "energyPerRequest", "dataLoss", "lostBlocks", "successRate", "goodput", "amplification", "wrongResults"})
+         {kConstraintsMetric, "missedDeadlines", "meanRequestTime", "energyPerRequest", "dataLoss", "lostBlocks", "successRate", "goodput", "amplification", "wrongResults"})
         add(name);
-    for (const char* name : {"killedJobs", "preemptions", "spotReclaims"}) {
+    for (const char* name : {"killedJobs", "rejectedJobs", "preemptions", "spotReclaims"}) {
         const auto happens = [&](const SweepRow& row) {
             return sweptMeasure(row, name) != nullptr && sweptMeasure(row, name)->mean > 0;
         };

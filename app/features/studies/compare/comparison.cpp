@@ -108,6 +108,7 @@ void Comparison::followDocument() {
     const FilePtr before = std::exchange(file_, file);
     const ComparisonChoices earlier = std::exchange(choices_, file->of<ComparisonChoices>());
     const bool isOtherQuestion = isOtherWork || choices_.rankBy != earlier.rankBy;
+    if (isOtherQuestion || choices_.manual != earlier.manual) valueBeforeMove_.reset();
     if (isOtherQuestion) {
         const auto [name, second] = splitRankBy(choices_.rankBy);
         second_ = second.empty() ? std::nullopt : std::optional(RankMetric(second, scenario_.get()));
@@ -252,9 +253,11 @@ void Comparison::dropScheduler(const QString& name) {
 void Comparison::moveTask(std::size_t side, TaskId task, NodeId node, Time time) {
     const CompareSide& from = *sides_.at(side);
     if (from.seconds() <= 0) return;
+    const std::optional<double> before = from.isManual ? from.value : std::nullopt;
     ComparisonChoices choices = choices_;
     choices.manual = withMovedTask(*from.run, from.isManual ? choices_.manual : ManualSchedule{from.savedName(), {}}, task, node, time);
     choose(choices, tr("move %1 to %2").arg(shortName(scenario_->graph->name(task)), shortName(scenario_->platform->node(node).name)));
+    valueBeforeMove_ = before;
 }
 
 std::vector<std::size_t> Comparison::manualPair() const {
@@ -325,6 +328,7 @@ void Comparison::measure() {
                 sides_[side]->secondValue = second_ && second ? std::optional(second->value) : std::nullopt;
                 sides_[side]->unfinished = found.unfinished;
                 sides_[side]->isClairvoyant = found.isClairvoyant;
+                sides_[side]->isBroken = found.isBroken;
                 sides_[side]->percentiles = found.percentiles;
                 if (side == manual) sides_[side]->moves = moves;
             }
@@ -387,7 +391,7 @@ std::vector<std::size_t> Comparison::ranked() const {
     std::vector<std::size_t> places;
     for (std::size_t side = 0; side < sides_.size(); ++side)
         if (sides_[side]->value) places.push_back(side);
-    stableSort(places, [this](std::size_t a, std::size_t b) { return metric_.isBetter(*sides_[a]->value, *sides_[b]->value); });
+    stableSort(places, [this](std::size_t a, std::size_t b) { return isAheadOf(metric_, sides_[a]->ranked(), sides_[b]->ranked()); });
     return places;
 }
 

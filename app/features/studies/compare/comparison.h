@@ -42,10 +42,12 @@ struct CompareSide : CompareEntrant {
     std::optional<double> value, secondValue;  // of the metric, and of the second one
     std::size_t unfinished = 0;  // tasks that were dropped or killed
     bool isClairvoyant = false;
+    bool isBroken = false;  // it missed the deadline or the budget
     Message moves;  // what became of the moved tasks of a manual schedule
     std::vector<double> percentiles;  // 0 to 100, of Comparison::spreadMetric() over the jobs; empty unless the work is a queue
     ViewState view;                   // what its pane shows
 
+    [[nodiscard]] RankedEntrant ranked(std::string shownName = {}) const { return {std::move(shownName), value.value_or(0), isBroken ? 0.0 : 1.0}; }
     // How long the run takes; 0 unless it is there and has finished.
     [[nodiscard]] double seconds() const;
     // It is a system, and cannot run the document; `wrong` says why.
@@ -91,6 +93,9 @@ public:
     void moveTask(std::size_t side, TaskId task, NodeId node, Time time);
     // The places of that pane and of the scheduler whose schedule it changes; empty unless both have a value.
     [[nodiscard]] std::vector<std::size_t> manualPair() const;
+
+    // What the manual schedule gave before the move that the user has just made. Empty for its first move, and after other changes.
+    [[nodiscard]] std::optional<double> valueBeforeMove() const { return valueBeforeMove_; }
 
     [[nodiscard]] QString nameOf(const CompareEntrant& side) const;
     // Whether the editor of scripts says what is wrong with it.
@@ -143,6 +148,7 @@ private:
     RankMetric metric_, spread_;
     std::optional<RankMetric> second_;
     QString lack_;
+    std::optional<double> valueBeforeMove_;
     std::vector<std::unique_ptr<CompareSide>> sides_;
     std::vector<std::size_t> racing_;  // sides whose runs are made, in the order asked for
     quint64 raceRequest_ = 0;

@@ -52,9 +52,10 @@ std::vector<const ScenarioFile*> filesOfSides(const Comparison& comparison) {
 // What keeps the sides from being equal in all but their scheduler, or sets them beside reality.
 QString caveatsOf(const Comparison& comparison) {
     QStringList said, networks;
-    std::vector<RankedEntrant> unfinished;
+    std::vector<RankedEntrant> unfinished, ranked;
     for (const auto& side : comparison.sides()) {
         if (side->value) unfinished.push_back({comparison.nameOf(*side).toStdString(), static_cast<double>(side->unfinished)});
+        if (side->value) ranked.push_back(side->ranked(comparison.nameOf(*side).toStdString()));
         if (side->run && side->serial < 0) networks << toQString(side->run->scenario->file.network.text());
         if (const std::optional<RecordedWaits> recorded =
                 side->digest && side->digest->jobs ? side->digest->jobs->recorded : std::nullopt)
@@ -63,7 +64,7 @@ QString caveatsOf(const Comparison& comparison) {
     networks.removeDuplicates();
     if (networks.size() > 1)
         said << ComparisonPhrases::tr("Systems share the links, so the networks differ: %1.").arg(listed(networks));
-    said << messageText(unequalWorkSentence(comparison.metric(), unfinished))
+    said << messageText(brokenConstraintsSentence(ranked)) << messageText(unequalWorkSentence(comparison.metric(), unfinished))
          << messageText(omittedFaultsSentence(comparison.scenario()->file, filesOfSides(comparison)))
          << messageText(ownParametersSentence(comparison.scenario()->file));
     said << messageText(comparison.metric().assumption);
@@ -74,14 +75,17 @@ QString caveatsOf(const Comparison& comparison) {
 
 // What the user's moves gained or cost.
 Headline headlineOfMoves(const Comparison& comparison, const CompareSide& manual, const CompareSide& changed) {
-    const double own = manual.value.value_or(0), other = changed.value.value_or(0);
-    const QString form = comparison.metric().isBetter(own, other)
-                             ? ComparisonPhrases::tr("Your move gains %4: %1, where %2 has %3.")
-                             : ComparisonPhrases::tr("Your move costs %4: %1, where %2 has %3.");
-    const QString text = own == other ? ComparisonPhrases::tr("Your move gains nothing: %1, as under %2.")
-                                            .arg(comparison.valueText(own), comparison.nameOf(changed))
-                                      : form.arg(comparison.valueText(own), comparison.nameOf(changed),
-                                                 comparison.valueText(other), comparison.valueText(std::abs(own - other)));
+    const std::optional<double> before = comparison.valueBeforeMove();
+    const double own = manual.value.value_or(0), other = changed.value.value_or(0), from = before.value_or(other);
+    const int effect = own == from ? 0 : comparison.metric().isBetter(own, from) ? 1 : 2;
+    const bool isSeveral = !before && ranges::count(comparison.choices().manual.tasks, true, &ManualSchedule::Entry::isMoved) > 1;
+    const std::string amount = comparison.metric().text(std::abs(own - from));
+    const Message said = isSeveral ? Message("Your moves together %select{gain nothing|gain %2|cost %2}1", {effect, amount})
+                                   : Message("Your move %select{gains nothing|gains %2|costs %2}1", {effect, amount});
+    const QString text =
+        messageText(Message("%1: %2%select{| instead of %4}3, where %5 has %6.",
+                            {said, comparison.metric().text(own), before && effect != 0, comparison.metric().text(from),
+                             comparison.nameOf(changed).toStdString(), comparison.metric().text(other)}));
     return {text, joinedSentences({messageText(manual.moves),
                                    changed.run->plan.empty()
                                        ? ComparisonPhrases::tr("Your schedule is a fixed plan, and does not react as %1 does.")
@@ -121,7 +125,7 @@ Headline comparisonHeadline(const Comparison& comparison, int better, int worse)
         return headlineOfMoves(comparison, *sides[pair.front()], *sides[pair.back()]);
     const auto entrant = [&](int place) {
         const CompareSide& side = *sides[static_cast<std::size_t>(place)];
-        return RankedEntrant{comparison.nameOf(side).toStdString(), side.value.value_or(0)};
+        return side.ranked(comparison.nameOf(side).toStdString());
     };
     // A saved run may be of another cluster, and a system has other tasks.
     const CompareSide& best = *sides[static_cast<std::size_t>(better)];

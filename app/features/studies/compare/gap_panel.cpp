@@ -99,6 +99,8 @@ void GapPanel::choosePair() {
         combo->setCurrentIndex(combo->findData(static_cast<int>(chosen)));
     }
     emit reasonChanged();
+    if (comparison_->metric().isBetter(sides[pair[1]]->ranked().value, sides[pair[0]]->ranked().value))
+        return chart_->setRemark(tr("It loses because it misses the deadline or the budget."));
     job_.compute([this, best = sides[pair[0]]->run, other = sides[pair[1]]->run, metric = comparison_->metric().name](
                      RunControl&, const BackgroundJob::Post&) -> BackgroundJob::Action {
         return [this, gap = gapBetween(*other, *best, metric), cause = causeOfGap(*other, *best, metric)] {

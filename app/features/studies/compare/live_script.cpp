@@ -12,6 +12,7 @@
 #include "core/base/ranges.h"
 #include "core/features/schedulers/placing_round.h"
 #include "sim/features/schedulers/lua_scheduler.h"
+#include "sim/session/open_scheduler.h"
 #include "sim/session/session.h"
 
 namespace loom {
@@ -51,7 +52,7 @@ QStringList LiveScript::calls() {
 }
 
 std::vector<ParamDef> LiveScript::parametersOf(const std::string& path, const std::string& baseFolder) {
-    const auto opened = openLuaScheduler({path, {}}, baseFolder);
+    const auto opened = openScheduler({path, {}}, baseFolder);
     return opened ? static_cast<const UserScheduler&>(**opened).round().declared.entry.params : std::vector<ParamDef>();
 }
 

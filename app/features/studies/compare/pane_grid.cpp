@@ -31,6 +31,7 @@ PaneGrid::PaneGrid(Comparison* comparison)
     // A long run is read in slices, so what the legend has to explain becomes known late.
     legendDelay_.setSingleShot(true);
     connect(&legendDelay_, &QTimer::timeout, this, [this] {
+        shareQueueScale();
         if (gatherLegend()) placePanes();
     });
     for (std::size_t i = 0; i < panes_.size(); ++i) {
@@ -94,6 +95,7 @@ void PaneGrid::refresh() {
         pane.timeline->canvas()->setEmptyText(
             side.isRefused() ? side.wrong.section(QRegularExpression(QStringLiteral("^system\\W ?")), -1) : QString());
     }
+    shareQueueScale();
     gatherLegend();
     placePanes();
 }
@@ -130,6 +132,13 @@ std::vector<const TimeCanvas*> PaneGrid::canvases() const {
     return all;
 }
 
+void PaneGrid::shareQueueScale() {
+    std::vector<ScheduleCanvas*> all;
+    all.reserve(panes_.size());
+    for (const Pane& pane : panes_) all.push_back(pane.timeline->canvas());
+    ScheduleCanvas::shareQueueScale(all);
+}
+
 bool PaneGrid::gatherLegend() { return legend_->gather(canvases(), timeline(0)->size(), false); }
 
 void PaneGrid::placePanes() {
@@ -159,6 +168,7 @@ void PaneGrid::paintFigure(QPainter& painter, const QRect& target) {
         headHeight =
             std::max(headHeight, panes_[i].title->fontMetrics().boundingRect(room, kTitleFlags, titleOf(i)).height() + 8);
     for (const Pane& pane : panes_) pane.timeline->finishRendering();
+    shareQueueScale();
     PaneLegend legend;
     legend.gather(canvases(), arrange(target, headHeight).front().body.size(), true);
     legend.paintAtFoot(painter, target);

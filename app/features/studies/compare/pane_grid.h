@@ -51,6 +51,7 @@ private:
     std::vector<Cell> arrange(const QRect& area, int headHeight);
     // Returns whether the legend's texts have changed.
     bool gatherLegend();
+    void shareQueueScale();
     [[nodiscard]] std::vector<const TimeCanvas*> canvases() const;
     void placePanes();
 

@@ -20,6 +20,8 @@
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/schedulers/rented/deadline_report.h"
+#include "core/features/schedulers/rented/renting_schedulers.h"
 #include "core/features/studies/tournament.h"
 #include "sim/features/studies/study/rivals.h"
 
@@ -144,17 +146,22 @@ void RankingPanel::simulateMissing() {
             for (std::size_t place = 0; place < rivals.size() && !control.progress.cancelled(); ++place) {
                 const Row& row = rivals[place];
                 if (row.value || !row.failure.isEmpty() || searchesPlans(row.choice) != searches) continue;
-                post(
-                    [this, place, knows = isClairvoyant(*scenario, row.choice),
-                     found = simulatedValues(CompareEntrant{row.choice}.appliedTo(scenario->file), *scenario, metrics, control)] {
-                        if (found.front())
-                            rivals_[place].value = found.front()->value;
-                        else
-                            rivals_[place].failure = errorText(found.front().error());
-                        if (found.size() > 1 && found.back()) rivals_[place].secondValue = found.back()->value;
-                        rivals_[place].isClairvoyant = knows;
-                        showRows();
-                    });
+                std::vector<std::string> asked = metrics;
+                if (hasConstraints(*scenario) || rentsNodes(row.choice.name)) asked.emplace_back(kConstraintsMetric);
+                MetricValues found =
+                    simulatedValues(CompareEntrant{row.choice}.appliedTo(scenario->file), *scenario, asked, control);
+                const bool isBroken = asked.size() > metrics.size() && found.back() && found.back()->value == 0;
+                found.resize(metrics.size(), Error{});
+                post([this, place, knows = isClairvoyant(*scenario, row.choice), found, isBroken] {
+                    rivals_[place].isBroken = isBroken;
+                    if (found.front())
+                        rivals_[place].value = found.front()->value;
+                    else
+                        rivals_[place].failure = errorText(found.front().error());
+                    if (found.size() > 1 && found.back()) rivals_[place].secondValue = found.back()->value;
+                    rivals_[place].isClairvoyant = knows;
+                    showRows();
+                });
             }
             if (!searches) post([this] { suggestRival(); });
         }
@@ -167,7 +174,10 @@ const RankingPanel::Row* RankingPanel::bestHiddenRival() const {
     const auto first = ranges::find_if(shown_, [](const Row& row) { return row.pane >= 0; });
     if (first == shown_.end()) return nullptr;
     const std::optional<double> best = shown_.front().value, drawn = first->value;
-    return best && drawn && comparison_->valueText(*best) != comparison_->valueText(*drawn) ? &shown_.front() : nullptr;
+    return best && drawn && !shown_.front().isBroken &&
+                   (first->isBroken || comparison_->valueText(*best) != comparison_->valueText(*drawn))
+               ? &shown_.front()
+               : nullptr;
 }
 
 QString RankingPanel::betterRival() const {
@@ -188,8 +198,12 @@ std::vector<RankingPanel::Row> RankingPanel::rows() const {
         row.value = side->value;
         row.secondValue = side->secondValue;
         row.isClairvoyant = side->isClairvoyant;
+        row.isBroken = side->isBroken;
     }
-    stableSort(all, [&](const Row& a, const Row& b) { return a.value && (!b.value || metric.isBetter(*a.value, *b.value)); });
+    stableSort(all, [&](const Row& a, const Row& b) {
+        return a.value &&
+               (!b.value || isAheadOf(metric, {{}, *a.value, a.isBroken ? 0.0 : 1.0}, {{}, *b.value, b.isBroken ? 0.0 : 1.0}));
+    });
     return all;
 }
 
@@ -207,7 +221,7 @@ void RankingPanel::showRows() {
     QList<QList<TwinCell>> cells;
     for (const Row& row : all) {
         if (!showsAll_ && all.size() > 10 && row.pane < 0 && !row.isUsual && shown_.size() >= 3) continue;
-        const QString name = nameOf(row);
+        const QString name = row.isBroken ? tr("%1 (late or too dear)").arg(nameOf(row)) : nameOf(row);
         shown_.push_back(row);
         bars.push_back({name.toStdString(), row.value, row.failure.isEmpty() ? "…" : tr("no result").toStdString(), row.pane,
                         row.isClairvoyant});

@@ -26,6 +26,7 @@ public:
         QString failure{};
         int pane = -1;
         bool isClairvoyant = false;
+        bool isBroken = false;  // it missed the deadline or the budget
     };
 
     explicit RankingPanel(Studio* studio);

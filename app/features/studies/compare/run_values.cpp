@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/extension/core_feature.h"
+#include "core/features/schedulers/rented/deadline_report.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/results/bill/bill.h"
 #include "core/results/causes/task_schedule.h"
@@ -79,6 +80,7 @@ RunValues runValuesOf(const Run& run, const std::vector<std::string>& metrics) {
         found.unfinished = measures.metrics().tasks - measures.metrics().committed + measures.counts().killed;
     found.isClairvoyant = !run.scenario->system && run.scenario->graph->taskCount() > 0 &&
                           isClairvoyant(*run.scenario, run.scenario->file.scheduler);
+    found.isBroken = breaksConstraints(measures);
     if (run.detail == RecordDetail::none) return found;
     const std::vector<double> values = valuesOfJobs(run, metrics.front(), found.spread);
     for (std::size_t percent = 0; percent <= 100 && !values.empty(); ++percent)

@@ -20,6 +20,7 @@ struct RunValues {
     MetricValues values;
     std::size_t unfinished = 0;  // tasks that were dropped or killed
     bool isClairvoyant = false;
+    bool isBroken = false;              // it missed the deadline or the budget
     RankMetric spread{};                // the quantity of the first metric, which has the percentiles
     std::vector<double> percentiles{};  // 0 to 100, over the jobs or requests; empty for other work
 };

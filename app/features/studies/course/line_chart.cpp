@@ -24,7 +24,7 @@ struct ChartLevels {
         if (chart.typicalTime) unit = timeUnitFor(*chart.typicalTime > most / 100 ? *chart.typicalTime : most);
         least /= unit.seconds;
         most /= unit.seconds;
-        const bool isLogarithmic = least > 0 && most > 100 * least;
+        const bool isLogarithmic = !chart.hasBars && least > 0 && most > 100 * least;
         if (chart.showsZero && !isLogarithmic) least = std::min(least, 0.0);
         const double low = isLogarithmic ? std::log10(least) : least, high = isLogarithmic ? std::log10(most) : most;
         const double smallest = std::max({(high - low) / steps, std::abs(high) / 1000, high == low ? 0.1 : 0.0});
@@ -52,6 +52,17 @@ void drawCurveMarker(picture::Drawing& out, picture::Point at, std::size_t curve
                                           : picture::Path{{0, -4}, {4, 0}, {0, 4}, {-4, 0}, {0, -4}};
     for (picture::Point& point : path) point = point + at;
     out.line(path, stroke);
+}
+
+// In one line, or else in two, of which the second may be shortened.
+void drawNameOfGroup(picture::Drawing& out, picture::Rect room, const std::string& name) {
+    const picture::TextStyle style{picture::Ink::muted, 0.5};
+    const picture::Rect first = room.takeTop(out.lineHeight());
+    if (out.text(first, name, style)) return;
+    for (std::size_t cut = name.size(); cut > 0 && (cut = name.find_last_of(" -_[", cut - 1)) != std::string::npos && cut > 0;)
+        if (out.text(first, name.substr(0, cut), style))
+            return drawShortened(out, room.takeTop(out.lineHeight()), name.substr(name[cut] == ' ' ? cut + 1 : cut), style);
+    drawShortened(out, first, name, style);
 }
 
 }  // namespace
@@ -82,9 +93,12 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
     const auto levelText = [&](double level) { return chart.typicalTime ? levels.unit.text(level, 5) : valueText(level); };
     double gutter = 0;
     for (const double level : levels.values) gutter = std::max(gutter, out.widthOf(levelText(level)) + 1);
-    const picture::Rect foot = room.takeBottom(1.1 * line), labels = room.takeLeft(gutter + 0.3 * line);
+    const picture::Rect foot = room.takeBottom((chart.hasBars ? 2.1 : 1.1) * line), labels = room.takeLeft(gutter + 0.3 * line);
     const picture::Rect plot = room.inset(0.6 * line, 0.5 * line);
-    const ChartScale across{chart.ticks.front().first, chart.ticks.back().first};
+    const double margin = chart.hasBars ? 0.5 : 0;
+    const ChartScale across{chart.ticks.front().first - margin, chart.ticks.back().first + margin};
+    const double group = plot.w / static_cast<double>(chart.ticks.size()),
+                 bar = 0.8 * std::min(group, plot.w / 2) / static_cast<double>(chart.curves.size());
     const auto placeOf = [&](double x, double y) {
         return picture::Point{plot.x + plot.w * (chart.ticks.size() > 1 ? across.shareOf(x) : 0.5),
                               plot.bottom() - plot.h * levels.scale.shareOf(y)};
@@ -97,23 +111,35 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
     for (const auto& [x, text] : chart.ticks) {
         const picture::Point base = placeOf(x, levels.scale.least);
         out.line({base, {base.x, foot.y}}, {picture::Ink::border});
-        drawCentredBelow(out, foot, base.x, text);
+        chart.hasBars ? drawNameOfGroup(out, {base.x - group / 2, foot.y, group, foot.h}, text)
+                      : drawCentredBelow(out, foot, base.x, text);
     }
     if (chart.now)
         out.line({placeOf(*chart.now, levels.scale.least), placeOf(*chart.now, levels.scale.most)},
                  {picture::Ink::muted, 1, true});
-    for (const LineChart::Curve& curve : chart.curves) {
+    for (double shift = chart.hasBars ? bar * (1 - static_cast<double>(chart.curves.size())) / 2 : 0;
+         const LineChart::Curve& curve : chart.curves) {
         const picture::Ink ink = inkOfCurve(chart, curve);
+        const auto at = [&](double x, double y) { return placeOf(x, y) + picture::Point{shift, 0}; };
         picture::Path path;
-        for (std::size_t i = 0; const auto [x, y] : curve.points) {
-            path.push_back(placeOf(x, y));
-            if (chart.hasMarkers) drawCurveMarker(out, path.back(), curve.series, ink);
-            if (curve.errors.empty()) continue;
-            const picture::Point top = placeOf(x, y + curve.errors[i]), end = placeOf(x, y - curve.errors[i]), cap{2.5, 0};
-            out.line({top - cap, top + cap, top, end, end - cap, end + cap}, {ink, 0.7});
-            ++i;
+        for (std::size_t i = 0; i < curve.points.size(); ++i) {
+            const auto [x, y] = curve.points[i];
+            const picture::Point point = path.emplace_back(at(x, y)), zero = at(x, chart.hasBars ? 0 : y);
+            if (chart.hasBars)
+                out.box({point.x - bar / 2, std::min(point.y, zero.y), bar, std::abs(zero.y - point.y)}, {ink},
+                        {picture::Ink::text, 0.4});
+            else if (chart.hasMarkers)
+                drawCurveMarker(out, point, curve.series, ink);
+            const double error = curve.errors.empty() ? 0 : curve.errors[i];
+            const picture::Point top = at(x, y + error), end = at(x, y - error), cap{2.5, 0};
+            if (!curve.errors.empty() && (error > 0 || !chart.hasBars))
+                out.line({top - cap, top + cap, top, end, end - cap, end + cap}, {chart.hasBars ? picture::Ink::text : ink, 0.7});
+            if (!curve.isFlagged.empty() && curve.isFlagged[i])
+                out.text(picture::Rect::around(top - picture::Point{0, 0.6 * line}, line, line), std::string("!"),
+                         {picture::Ink::text, 0.5});
         }
-        if (path.size() > 1) out.line(path, {ink, 1.6});
+        if (path.size() > 1 && !chart.hasBars) out.line(path, {ink, 1.6});
+        shift += chart.hasBars ? bar : 0;
     }
 }
 
@@ -123,8 +149,8 @@ void drawLineLegend(picture::Drawing& out, picture::Rect& room, const LineChart&
     for (const LineChart::Curve& curve : chart.curves) {
         picture::Rect entry = takeLegendEntry(out, room, rest, out.widthOf(curve.name) + 2.5 * line);
         const picture::Point sample = entry.takeLeft(1.8 * line).centre(), half{0.7 * line, 0};
-        out.line({sample - half, sample + half}, {inkOfCurve(chart, curve), 1.6});
-        if (chart.hasMarkers) drawCurveMarker(out, sample, curve.series, inkOfCurve(chart, curve));
+        out.line({sample - half, sample + half}, {inkOfCurve(chart, curve), chart.hasBars ? 0.6 * line : 1.6});
+        if (chart.hasMarkers && !chart.hasBars) drawCurveMarker(out, sample, curve.series, inkOfCurve(chart, curve));
         drawShortened(out, entry, curve.name);
     }
 }

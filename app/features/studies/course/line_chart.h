@@ -32,14 +32,16 @@ picture::Rect takeLegendEntry(const picture::Drawing& out, picture::Rect& room, 
 struct LineChart {
     struct Curve {
         std::string name;
-        std::size_t series = 0;        // which gives it its colour and marker
-        picture::Path points{};        // by ascending x
-        std::vector<double> errors{};  // by point, half the height of its error bar; may be empty
+        std::size_t series = 0;         // which gives it its colour and marker
+        picture::Path points{};         // by ascending x
+        std::vector<double> errors{};   // by point, half the height of its error bar; may be empty
+        std::vector<bool> isFlagged{};  // by point, whether it gets an exclamation mark; may be empty
     };
     std::vector<Curve> curves{};
     std::vector<std::pair<double, std::string>> ticks{};  // ascending; at least one
     std::optional<double> now{};                          // an x that gets a dashed line
     bool showsZero = true, hasMarkers = true, isGrey = false;
+    bool hasBars = false;                 // each tick has a group of bars, and the x of the ticks are 0, 1, 2 and so on
     std::optional<double> typicalTime{};  // if the values are durations: one whose unit the axis takes, or 0 for the longest
 };
 // The values are on a logarithmic scale where they span more than a factor of 100.

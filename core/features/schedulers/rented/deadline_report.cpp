@@ -5,6 +5,9 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/schedulers/rented/renting_schedulers.h"
+#include "core/io/text/due_time.h"
+#include "core/results/bill/bill.h"
+#include "core/scenario/operations/money_amount.h"
 
 namespace loom {
 
@@ -13,6 +16,29 @@ namespace {
 std::optional<double> readDeadlineSuccess(const RunMeasures& of) {
     const std::optional<double> due = schedulerDeadline(*of.run().scenario, of.run().scenario->file.scheduler);
     return due ? std::optional(of.run().complete() && of.metrics().makespan <= *due ? 1.0 : 0.0) : std::nullopt;
+}
+
+// In s.
+std::optional<double> deadlineOfQuestion(const ScenarioFile& file) {
+    const Result<DueTime> due = parseDeadline(file.plan.contains("deadline") ? file.plan.at("deadline") : "");
+    if (!due || (!file.begins && due->from != DueTime::From::beginning)) return std::nullopt;
+    const Result<double> seconds = due->after(file.begins.value_or(WallTime{}));
+    return seconds ? std::optional(*seconds) : std::nullopt;
+}
+
+std::optional<double> budgetOfQuestion(const Scenario& scenario) {
+    const Result<MoneyAmount> money = parseMoneySum(scenario.file.plan.contains("budget") ? scenario.file.plan.at("budget") : "");
+    return money && !currencyOf(scenario).empty() ? std::optional(money->amount) : std::nullopt;
+}
+
+bool plansForDeadline(const Spec& scheduler) {
+    const auto entry = ranges::find(schedulerRegistry(), scheduler.name, &RegistryEntry::name);
+    return entry != schedulerRegistry().end() && ranges::count(entry->params, "deadline-factor", &ParamDef::name) > 0;
+}
+
+std::optional<double> readConstraintsMet(const RunMeasures& of) {
+    if (!hasConstraints(*of.run().scenario)) return std::nullopt;
+    return breaksConstraints(of) ? 0 : 1;
 }
 
 ReportSection plannedDeadlineSection(const RunSectionInput& in) {
@@ -30,16 +56,42 @@ ReportSection plannedDeadlineSection(const RunSectionInput& in) {
 
 std::optional<double> schedulerDeadline(const Scenario& scenario, const Spec& scheduler) {
     if (scenario.system != nullptr || !scenario.members.empty() || !scenario.graph->additions().empty()) return std::nullopt;
+    if (!plansForDeadline(scheduler)) return std::nullopt;
     const auto entry = ranges::find(schedulerRegistry(), scheduler.name, &RegistryEntry::name);
-    if (entry == schedulerRegistry().end() || ranges::count(entry->params, "deadline-factor", &ParamDef::name) == 0)
-        return std::nullopt;
     const Result<Params> params = checkParams(scheduler, *entry);
     if (!params || scenario.graph->taskCount() == 0) return std::nullopt;
     const Estimator estimate = scenario.estimator();
     return std::ranges::max(PlanDeadline::of(*params).dueTimes({estimate, Time::zero(), {}, {}})).seconds();
 }
 
+bool hasConstraints(const Scenario& scenario) {
+    if (scenario.system != nullptr || scenario.work.isQueue() || scenario.graph->taskCount() == 0) return false;
+    return plansForDeadline(scenario.file.scheduler) || scenario.graph->hasDeadlines() || deadlineOfQuestion(scenario.file) ||
+           budgetOfQuestion(scenario);
+}
+
+bool breaksConstraints(const RunMeasures& measures) {
+    const Scenario& scenario = *measures.run().scenario;
+    if (!hasConstraints(scenario)) return false;
+    const auto exceeds = [&](const char* metric, std::optional<double> limit) {
+        const Result<MeasureValue> found = limit ? measures.value(metric) : Error{};
+        return found && found->value > *limit;
+    };
+    return !measures.run().complete() || exceeds("makespan", schedulerDeadline(scenario, scenario.file.scheduler)) ||
+           exceeds("makespan", deadlineOfQuestion(scenario.file)) || exceeds("cost", budgetOfQuestion(scenario)) ||
+           (scenario.graph->hasDeadlines() && exceeds("missedDeadlines", 0));
+}
+
 void addDeadlineMetric(Listing<MeasureDef>& metrics) {
+    const auto detail = [](const Scenario& scenario) {
+        return std::min(scenario.graph->hasDeadlines() ? RecordDetail::tasks : RecordDetail::none,
+                        budgetOfQuestion(scenario) ? detailToMeasure(scenario, "cost") : RecordDetail::none);
+    };
+    metrics.add("missedDeadlines",
+                {{kConstraintsMetric, Text("deadline and budget met"), MeasureUnit::share, Better::more,
+                  "of the runs, those that keep the deadlines of the workflow and of its scheduler, and the budget",
+                  readConstraintsMet, MeasureListing::onRequest,
+                  Text("a deadline of a workflow, of its scheduler or of the key 'plan', or a budget"), detail}});
     metrics.add("missedDeadlines", {{"deadlineSuccessRate", Text(), MeasureUnit::share, Better::more,
                                      "of the runs, those that end by the deadline of their scheduler", readDeadlineSuccess,
                                      MeasureListing::onRequest, Text("a scheduler with a deadline, such as ic-pcp")}});

@@ -1,4 +1,4 @@
-// Whether a run meets the deadline for which its scheduler has planned.
+// Whether a run meets the deadline for which its scheduler has planned, and the other constraints of its work.
 #pragma once
 
 #include <optional>
@@ -10,6 +10,12 @@ namespace loom {
 
 // In s. Nothing unless that scheduler plans the scenario's whole graph for a deadline.
 std::optional<double> schedulerDeadline(const Scenario& scenario, const Spec& scheduler);
+
+inline constexpr const char* kConstraintsMetric = "constraintsMet";
+// The constraints are the scheduler's deadline, the deadlines of a workflow's tasks, and the deadline and the budget of the key
+// "plan". A queue of jobs has none, as its metric is how many of them are late.
+bool hasConstraints(const Scenario& scenario);
+bool breaksConstraints(const RunMeasures& measures);
 
 void addDeadlineMetric(Listing<MeasureDef>& metrics);
 void addDeadlineSection(Listing<RunSection>& sections);

@@ -7,7 +7,7 @@
 
 #include "core/base/ranges.h"
 #include "core/features/programs/protocols/script/lua_invariants.h"
-#include "sim/features/programs/external/line_process.h"
+#include "sim/features/programs/external/timed_process.h"
 #include "sim/features/programs/grading/solution.h"
 #include "sim/features/programs/search/bug_search_report.h"
 #include "sim/loop/clocks.h"

@@ -9,8 +9,8 @@
 #include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/features/programs/scenario/search_settings.h"
 #include "sim/features/programs/external/external_run.h"
-#include "sim/features/programs/external/line_process.h"
 #include "sim/features/programs/external/python_class.h"
+#include "sim/features/programs/external/timed_process.h"
 
 namespace loom {
 
@@ -131,7 +131,7 @@ Status SubmittedProgram::open(const Submission& submission, const Scenario& assi
         probe.insert(probe.end(), {"python3", "-c", "import sys; open(sys.argv[1]); print()", path_});
     else
         probe.insert(probe.end(), {"ls", path_});
-    if (const Result<std::string> line = LineProcess(probe).readLine(); !line)
+    if (const Result<std::string> line = TimedProcess(probe).readLineInTime(); !line)
         return failure("'%1' cannot run solutions here: %2", {probe.front(), line.error().cause});
     // A carriage return would become part of the interpreter's name.
     if (kind_ == Kind::external && isPython &&

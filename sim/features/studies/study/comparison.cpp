@@ -38,6 +38,7 @@ Result<SweepPlan> planRound(const ScenarioInput& input, const GridRequest& reque
     if (!networks) return networks.error();
     SweepPlan plan{*scenario, {}, std::move(*schedulers), std::move(*networks), request.repeat, request.measures};
     warnOfSettingsUnusedThroughout(std::move(unused), plan, caller);
+    warnOfListedScripts(plan, caller);
     return plan;
 }
 
@@ -50,9 +51,11 @@ void addCases(const ComparedRound& round, const std::string& name, std::vector<C
     std::vector<bool> mayDraw;
     mayDraw.reserve(round.plan.schedulers.size());
     for (const Spec& scheduler : round.plan.schedulers) mayDraw.push_back(mayDrawNumbers(scheduler));
-    std::vector<std::vector<double>> values;
-    values.reserve(round.result.rows.size());
-    for (const SweepRow& row : round.result.rows) values.push_back(rankedValues(round.plan, row));
+    std::vector<std::vector<double>> values, met;
+    for (const SweepRow& row : round.result.rows) {
+        values.push_back(rankedValues(round.plan, row));
+        met.push_back(constraintsMetBySeed(row));
+    }
     for (std::size_t n = 0; n < networks; ++n) {
         std::vector<ContestCase> bySeed;
         for (std::uint32_t seed = 0; seed < round.plan.repeat; ++seed) {
@@ -66,6 +69,9 @@ void addCases(const ComparedRound& round, const std::string& name, std::vector<C
                 one.makespans.push_back(row.makespans[seed]);
                 if (round.plan.rankBy != kMakespanMetric) one.values.push_back(values[s * networks + n][seed]);
                 one.lowerBound = row.lowerBounds[seed];
+                if (met[s * networks + n].empty()) continue;
+                one.isBroken.resize(schedulers);
+                one.isBroken[s] = met[s * networks + n][seed] == 0;
             }
             if (one.makespans.size() == schedulers) bySeed.push_back(std::move(one));
         }

@@ -26,6 +26,11 @@ struct ComparedEntrant {
     std::string name;
     const SweepPlan* plan;
     const SweepRow* row;
+
+    [[nodiscard]] RankedEntrant ranked() const {
+        const std::vector<double> met = constraintsMetBySeed(*row);
+        return {name, mean(rankedValues(*plan, *row)), met.empty() ? 1 : mean(met)};
+    }
 };
 
 RunPtr firstRunOf(const ComparedEntrant& entrant, const Progress& progress) {
@@ -38,11 +43,12 @@ RunPtr firstRunOf(const ComparedEntrant& entrant, const Progress& progress) {
     control.progress.isPartOf(progress);
     const Result<RunPtr> run =
         scenario ? simulate(*scenario, control, {}, RecordDetail::full, Baseline::skipped) : scenario.error();
-    return run && (*run)->complete() ? *run : nullptr;
+    // A user's scheduler may decide otherwise the second time.
+    return run && (*run)->complete() && fingerprint(*(*run)->trace) == entrant.row->fingerprint ? *run : nullptr;
 }
 
 void addGapOf(const ComparedEntrant& worst, const ComparedEntrant& best, const Progress& progress, ReportSection& section) {
-    if (!mayHaveParts(*best.plan->base, best.plan->rankBy) || best.plan->base->file.ownSchedulers) return;
+    if (!mayHaveParts(*best.plan->base, best.plan->rankBy)) return;
     const RunPtr worse = firstRunOf(worst, progress), better = worse ? firstRunOf(best, progress) : nullptr;
     if (!better) return;
     const RunGap gap = gapBetween(*worse, *better, best.plan->rankBy);
@@ -81,7 +87,7 @@ void addParetoFront(const std::vector<ComparedEntrant>& entrants, const std::str
     for (const ComparedEntrant& each : entrants) {
         const std::vector<double> values = rankedValues(*each.plan, *each.row);
         const SweptMeasure* other = sweptMeasure(*each.row, each.plan->paretoWith);
-        if (other == nullptr || std::isnan(other->mean) || values.size() < each.plan->repeat) continue;
+        if (other == nullptr || std::isnan(other->mean) || values.size() < each.plan->repeat || each.ranked().met == 0) continue;
         measured.push_back(&each);
         points.emplace_back(mean(values), other->mean);
     }
@@ -100,13 +106,20 @@ void addParetoFront(const std::vector<ComparedEntrant>& entrants, const std::str
     section.table(std::move(table));
 }
 
-// Of the first seed, as another one may draw other work.
-void addMissedDeadlines(const std::vector<ComparedEntrant>& entrants, ReportSection& section) {
-    for (const ComparedEntrant& each : entrants)
-        if (const std::optional<double> due = schedulerDeadline(*each.plan->base, each.row->scheduler);
-            due && !each.row->makespans.empty() && each.row->makespans.front() > *due)
+// A single run of a scheduler with a deadline says by how much it is late.
+void addBrokenConstraints(const std::vector<ComparedEntrant>& entrants, ReportSection& section) {
+    std::vector<RankedEntrant> others;
+    for (const ComparedEntrant& each : entrants) {
+        if (each.row->makespans.size() < each.plan->repeat) continue;
+        const std::optional<double> due =
+            each.plan->repeat > 1 ? std::nullopt : schedulerDeadline(*each.plan->base, each.row->scheduler);
+        if (due && each.row->makespans.front() > *due)
             section.line(
                 Message("%1 misses its deadline by %2.", {each.name, roughDuration(each.row->makespans.front() - *due)}));
+        else
+            others.push_back(each.ranked());
+    }
+    section.line(brokenConstraintsSentence(others));
 }
 
 void addClairvoyance(const std::vector<ComparedRound>& rounds, ReportSection& section) {
@@ -125,6 +138,10 @@ ReportSection verdictOnRanks(const Contest& contest) {
     ReportSection section;
     if (contest.cases().empty() || contest.contestants().size() < 2) return section;
     const std::vector<Standing> standings = contest.standings();
+    if (ranges::all_of(standings, [](const Standing& each) { return each.met == 0; })) {
+        section.line(Text("None keeps the deadline and the budget in any case, so none is best."));
+        return section;
+    }
     const double least = std::ranges::min(standings, {}, &Standing::meanRank).meanRank;
     Messages leaders;
     for (std::size_t each = 0; each < standings.size(); ++each)
@@ -156,16 +173,17 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::strin
     if (ranked.size() < 2) return section;
     const RankMetric metric = metricOfRow(ranked.front(), ranked.front().plan->rankBy);
     stableSort(ranked,
-               [&](const ComparedEntrant& a, const ComparedEntrant& b) { return metric.isBetter(valueOf(a), valueOf(b)); });
+               [&](const ComparedEntrant& a, const ComparedEntrant& b) { return isAheadOf(metric, a.ranked(), b.ranked()); });
     const ComparedEntrant& best = ranked.front();
     const auto mine = ranges::find(ranked, own, &ComparedEntrant::name);
     const ComparedEntrant& worst = mine != ranked.end() && valueOf(*mine) != valueOf(best) ? *mine : ranked.back();
-    const bool allTie = valueOf(best) == valueOf(worst);
+    const bool allTie = valueOf(best) == valueOf(worst) && best.ranked().met == worst.ranked().met;
     const LeastMakespan least = leastMakespanAmong(ranked);
     Message verdict = allTie ? Message("All %1 are equal in %2: %3%4.", {ranked.size(), metric.title, metric.text(valueOf(best)),
                                                                          optimalityClause(metric, valueOf(best), least)})
-                             : comparisonVerdict(metric, {best.name, valueOf(best)}, {worst.name, valueOf(worst)}, least);
-    if (const auto ties = ranges::count(ranked, valueOf(best), valueOf) - 1; ties > 0 && !allTie)
+                             : comparisonVerdict(metric, best.ranked(), worst.ranked(), least);
+    const auto isTied = [&](const ComparedEntrant& each) { return !isAheadOf(metric, best.ranked(), each.ranked()); };
+    if (const auto ties = ranges::count_if(ranked, isTied) - 1; ties > 0 && !allTie && best.ranked().met > 0)
         verdict =
             joinSentences({verdict, Message("%select{%2 ties|%3 others tie}1 for first.", {ties > 1, ranked[1].name, ties})});
     std::vector<RankedEntrant> errors;
@@ -177,7 +195,7 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::strin
     if (const SweptMeasure* wait = sweptMeasure(*best.row, "mean(wait)"); allTie && wait != nullptr && wait->mean == 0)
         section.line(
             Message("No job waits on this cluster%hint{; fewer --nodes or --assume demand=2 give the schedulers a queue}."));
-    if (!allTie) addGapOf(worst, best, progress, section);
+    if (metric.isBetter(valueOf(best), valueOf(worst))) addGapOf(worst, best, progress, section);
     return section;
 }
 
@@ -219,7 +237,7 @@ ReportSection verdictSection(const std::vector<ComparedRound>& rounds, const Con
     }
     ReportSection section =
         cases.size() == 1 ? verdictAmong(cases.front(), rounds.front().own, progress) : verdictOnRanks(contest);
-    if (cases.size() == 1) addMissedDeadlines(cases.front(), section);
+    if (cases.size() == 1) addBrokenConstraints(cases.front(), section);
     addClairvoyance(rounds, section);
     for (std::size_t each = 0; each < cases.size(); ++each)
         addParetoFront(cases[each], cases.size() > 1 ? names[each] : "", section);

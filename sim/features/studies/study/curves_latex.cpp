@@ -1,4 +1,4 @@
-// The curves of a sweep as LaTeX tables.
+// The curves of a sweep or a comparison as LaTeX tables.
 #include "core/io/text/text_escape.h"
 #include "sim/features/studies/study/metric_curves.h"
 
@@ -34,13 +34,13 @@ std::string latexTable(const Message& caption, std::size_t numbers, const std::s
 
 std::string latexMeans(const MetricCurves& curves) {
     std::string heading = latexText(curves.axis), rows;
-    for (const std::string& name : curves.schedulers) heading += " & " + latexText(name);
+    for (const std::string& name : curves.labels) heading += " & " + latexText(name);
     for (const CurvePoint& point : curves.points) {
         if (&point == &curves.points.back() && !rows.empty()) rows += "\\hline\n";
         rows += latexText(point.label);
         for (std::size_t s = 0; s < curves.schedulers.size(); ++s) {
             const std::string cell = point.cellText(s, "\\,$\\pm$\\,");
-            rows += " & " + (point.means[s] == point.means[point.best] ? "\\textbf{" + cell + "}" : cell);
+            rows += " & " + (point.isBest(s) ? "\\textbf{" + cell + "}" : cell);
             if (point.differsFromBest(s)) rows += "\\rlap{$^*$}";
         }
         rows += " & " + latexText(point.friedman ? pValueText(point.friedman->p) : kNoFigure) + " \\\\\n";
@@ -53,7 +53,7 @@ std::string latexPairs(const MetricCurves& curves) {
     for (const CurvePoint& point : curves.points) heading += " & " + latexText(point.label);
     for (std::size_t i = 0; i < curves.points.back().pairs.size(); ++i) {
         const SchedulerPair& pair = curves.points.back().pairs[i];
-        rows += latexText(curves.schedulers[pair.first] + " vs " + curves.schedulers[pair.second]);
+        rows += latexText(curves.labels[pair.first] + " vs " + curves.labels[pair.second]);
         for (const CurvePoint& point : curves.points)
             rows += " & " + latexText(point.friedman ? pValueText(point.pairs[i].holmP) : kNoFigure);
         rows += " \\\\\n";

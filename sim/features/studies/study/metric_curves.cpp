@@ -7,7 +7,9 @@
 #include "core/base/join.h"
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
+#include "core/base/typed_text.h"
 #include "core/io/fields/number_walk.h"
+#include "core/schedule/own_schedulers.h"
 #include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/study/sweep_rows.h"
 #include "sim/features/studies/study/sweep_table.h"
@@ -36,8 +38,38 @@ void testDifferences(CurvePoint& point, const RankMetric& metric) {
     for (std::size_t i = 0; i < pValues.size(); ++i) point.pairs[i].holmP = pValues[i];
 }
 
-// `rows` are whole runs of the schedulers and networks, of which the network changes faster.
-CurvePoint curvePoint(CurvePoint point, const SweepPlan& plan, std::span<const SweepRow> rows, const RankMetric& metric) {
+// Gives the point its means and its best scheduler. Ratios have geometric means.
+void summarisePoint(CurvePoint& point, const RankMetric& metric, bool hasRatios) {
+    const auto entrant = [&](std::size_t s) {
+        return RankedEntrant{{}, point.means[s], point.met.empty() ? 1 : static_cast<double>(point.met[s])};
+    };
+    for (std::size_t s = 0; s < point.bySeed.size(); ++s) {
+        std::vector<double> values = point.bySeed[s];
+        for (double& value : values) value = hasRatios ? std::log(value) : value;
+        point.means.push_back(hasRatios ? std::exp(mean(values)) : mean(values));
+        point.half95.push_back(halfWidth95(values) * (hasRatios ? point.means.back() : 1));  // the delta method
+        if (isAheadOf(metric, entrant(s), entrant(point.best))) point.best = s;
+    }
+}
+
+// Adds to the point how often each scheduler has kept the constraints. `rows` are as below.
+void countMetConstraints(CurvePoint& point, const SweepPlan& plan, std::span<const SweepRow> rows, const CurveRequest& request) {
+    const std::size_t schedulers = plan.schedulers.size(), networks = std::max<std::size_t>(plan.networks.size(), 1);
+    if (point.met.empty() &&
+        (request.deadline || ranges::any_of(rows, [](const SweepRow& row) { return !constraintsMetBySeed(row).empty(); })))
+        point.met.assign(schedulers, point.runs);
+    point.runs += rows.size() / schedulers * plan.repeat;
+    for (std::size_t r = 0; r < rows.size() && !point.met.empty(); ++r) {
+        const std::vector<double> met = constraintsMetBySeed(rows[r]);
+        for (std::size_t seed = 0; seed < plan.repeat; ++seed)
+            if ((met.empty() || met[seed] == 1) && rows[r].makespans[seed] <= request.deadline.value_or(HUGE_VAL))
+                ++point.met[r / networks % schedulers];
+    }
+}
+
+// Fills CurvePoint::bySeed, and returns whether the seeds are a sample. `rows` are whole runs of the schedulers and networks, of
+// which the network changes faster.
+bool poolSeeds(CurvePoint& point, const SweepPlan& plan, std::span<const SweepRow> rows) {
     const std::size_t schedulers = plan.schedulers.size(), networks = std::max<std::size_t>(plan.networks.size(), 1);
     const std::size_t pooled = rows.size() / schedulers;
     point.bySeed.assign(schedulers, std::vector<double>(plan.repeat));
@@ -51,14 +83,84 @@ CurvePoint curvePoint(CurvePoint point, const SweepPlan& plan, std::span<const S
     }
     std::vector<bool> mayDraw;
     for (std::size_t s = 0; s < schedulers; ++s) {
-        point.means.push_back(mean(point.bySeed[s]));
-        point.half95.push_back(halfWidth95(point.bySeed[s]));
-        if (metric.isBetter(point.means[s], point.means[point.best])) point.best = s;
         for (std::size_t seed = 0; seed < plan.repeat; ++seed) cases[seed].values.push_back(point.bySeed[s][seed]);
         mayDraw.push_back(mayDrawNumbers(plan.schedulers[s]));
     }
-    if (independentCases(std::move(cases), mayDraw).size() > 1) testDifferences(point, metric);
+    return independentCases(std::move(cases), mayDraw).size() > 1;
+}
+
+CurvePoint curvePoint(CurvePoint point, const SweepPlan& plan, std::span<const SweepRow> rows, const RankMetric& metric,
+                      const CurveRequest& request) {
+    const bool isSample = poolSeeds(point, plan, rows);
+    countMetConstraints(point, plan, rows, request);
+    summarisePoint(point, metric, false);
+    if (isSample) testDifferences(point, metric);
     return point;
+}
+
+// Leaving out the runs that failed would favour the schedulers that fail.
+Status checkAllRunsCount(const SweepPlan& plan, const SweepResult& result) {
+    if (result.cancelled) return failure("tests, figure and table need all runs");
+    for (const SweepRow& row : result.rows)
+        if (rankedValues(plan, row).size() < plan.repeat)
+            return failureAt(pointText(row), "tests, figure and table need '%1' of every run", {plan.rankBy});
+    return Done{};
+}
+
+MetricCurves curvesWithoutPoints(const SweepPlan& plan, const SweepResult& result, const CurveRequest& request) {
+    MetricCurves curves{RankMetric(plan.rankBy, plan.base.get())};
+    const SweptMeasure* measure = sweptMeasure(result.rows.front(), plan.rankBy);
+    const std::string unit = unitSymbol(measure != nullptr ? measure->unit : curves.metric.unit, *plan.base, plan.rankBy);
+    if (plan.rankBy == "slr") curves.metric.title = Text("SLR");
+    curves.title = curves.metric.title.english() + (unit.empty() ? "" : " (" + unit + ")");
+    curves.schedulers = plan.schedulers;
+    curves.labels = request.labels;
+    for (std::size_t s = curves.labels.size(); s < plan.schedulers.size(); ++s)
+        curves.labels.push_back(plan.schedulers[s].text());
+    return curves;
+}
+
+// The number of schedulers if the request names none of them.
+std::size_t placeOfBaseline(const SweepPlan& plan, const CurveRequest& request) {
+    for (std::size_t s = 0; s < plan.schedulers.size(); ++s)
+        if (sameWord(plan.schedulers[s].text(), request.baseline) ||
+            (s < request.labels.size() && request.labels[s] == request.baseline))
+            return s;
+    return plan.schedulers.size();
+}
+
+// The colour and the marker of each scheduler, as a number below 8 while there are no more schedulers. The user's own come first,
+// and the usual rivals have fixed ones, so that they look the same in all figures of a paper.
+std::vector<std::size_t> seriesOfSchedulers(const std::vector<Spec>& schedulers) {
+    constexpr std::pair<std::string_view, std::size_t> kUsual[]{{"heft", 1},
+                                                                {"cpop", 2},
+                                                                {"peft", 3},
+                                                                {"min-min", 4},
+                                                                {"fifo", 5},
+                                                                {"round-robin", 6},
+                                                                {"easy-machines", 4},
+                                                                {"easy-count", 1},
+                                                                {"conservative-machines", 6},
+                                                                {"conservative-count", 2},
+                                                                {"fcfs", 3}};
+    constexpr std::size_t kColours = 8;
+    const auto wishOf = [&](const Spec& scheduler) {
+        if (!namesBuiltInScheduler(scheduler)) return std::pair(scheduler.arguments.empty() ? 0 : 2, std::size_t{0});
+        const auto* usual = ranges::find(kUsual, scheduler.name, &std::pair<std::string_view, std::size_t>::first);
+        if (usual != std::end(kUsual)) return std::pair(scheduler.arguments.empty() ? 1 : 2, usual->second);
+        const auto place = ranges::find(schedulerRegistry(), scheduler.name, &RegistryEntry::name) - schedulerRegistry().begin();
+        return std::pair(2, 1 + static_cast<std::size_t>(place) % (kColours - 1));
+    };
+    std::vector<std::size_t> series(schedulers.size(), SIZE_MAX);
+    // First each gets its wish if that is free, and then the others take what is left, from the last colour down.
+    for (const int turn : {0, 1, 2, 3})
+        for (std::size_t s = 0; s < schedulers.size(); ++s) {
+            auto [own, wish] = wishOf(schedulers[s]);
+            if (series[s] != SIZE_MAX || (turn != own && turn < 3)) continue;
+            for (std::size_t i = 0; turn == 3 && ranges::count(series, wish) > 0; ++i) wish = i < kColours ? kColours - 1 - i : i;
+            if (ranges::count(series, wish) == 0) series[s] = wish;
+        }
+    return series;
 }
 
 // "CCR" for workload.ccr. The path stays where another axis ends in the same word.
@@ -67,14 +169,12 @@ std::string titleOfAxis(const SweepPlan& plan, const Axis& axis) {
     return ranges::count(plan.axes, wordOfAxis(axis), wordOfAxis) > 1 ? axis.path : parameterTitle(wordOfAxis(axis)).english();
 }
 
-Message methodOfCurves(const SweepPlan& plan, const MetricCurves& curves) {
-    std::vector<std::string> pooled;
-    for (std::size_t a = 1; a < plan.axes.size(); ++a) pooled.push_back(titleOfAxis(plan, plan.axes[a]));
-    if (plan.networks.size() > 1) pooled.emplace_back("network");
-    Message method(
-        "Mean %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is better.%select{| The value "
-        "of a seed is its mean over %4.}5",
-        {curves.title, plan.repeat, curves.metric.prefersMore, joinTexts(pooled, ", "), !pooled.empty()});
+Message methodOfTests(const MetricCurves& curves) {
+    Message method;
+    if (ranges::any_of(curves.points, [](const CurvePoint& point) { return !point.met.empty(); }))
+        method += Message(
+            " In brackets are the runs that met the deadline and the budget; only a scheduler that met them most often can be "
+            "best.");
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return point.friedman.has_value(); }))
         method +=
             Message(" A star marks a difference from the best of the row (Wilcoxon signed-rank test, Holm's correction, 5 %).");
@@ -83,54 +183,142 @@ Message methodOfCurves(const SweepPlan& plan, const MetricCurves& curves) {
     return method;
 }
 
+Message methodOfMeans(const SweepPlan& plan, const MetricCurves& curves) {
+    std::vector<std::string> pooled;
+    for (std::size_t a = 1; a < plan.axes.size(); ++a) pooled.push_back(titleOfAxis(plan, plan.axes[a]));
+    if (plan.networks.size() > 1) pooled.emplace_back("network");
+    return Message(
+        "Mean %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is better.%select{| The value "
+        "of a seed is its mean over %4.}5",
+        {curves.title, plan.repeat, curves.metric.prefersMore, joinTexts(pooled, ", "), !pooled.empty()});
+}
+
 ReportValue curvePointData(const MetricCurves& curves, const CurvePoint& point) {
     ReportValue schedulers = ReportValue::list(), pairs = ReportValue::list(), friedman;
-    for (std::size_t s = 0; s < curves.schedulers.size(); ++s)
-        schedulers.add(ReportValue::object({{"scheduler", curves.schedulers[s]},
-                                            {"mean", point.means[s]},
-                                            {"ci95", point.half95[s]},
-                                            {"meanRank", point.friedman ? point.friedman->meanRanks[s] : SweepRow::kNone},
-                                            {"bySeed", point.bySeed[s]}}));
+    for (std::size_t s = 0; s < curves.schedulers.size(); ++s) {
+        ReportValue own = ReportValue::object({{"scheduler", curves.schedulers[s].text()},
+                                               {"mean", point.means[s]},
+                                               {"ci95", point.half95[s]},
+                                               {"meanRank", point.friedman ? point.friedman->meanRanks[s] : SweepRow::kNone},
+                                               {"bySeed", point.bySeed[s]}});
+        if (!point.met.empty()) own["constraintsMet"] = static_cast<double>(point.met[s]) / static_cast<double>(point.runs);
+        schedulers.add(std::move(own));
+    }
     for (const SchedulerPair& pair : point.pairs)
-        pairs.add(ReportValue::object({{"first", curves.schedulers[pair.first]},
-                                       {"second", curves.schedulers[pair.second]},
+        pairs.add(ReportValue::object({{"first", curves.schedulers[pair.first].text()},
+                                       {"second", curves.schedulers[pair.second].text()},
                                        {"statistic", pair.test.statistic},
                                        {"method", pair.test.isExact ? "exact" : "approx"},
                                        {"p", pair.test.p},
                                        {"holmP", pair.holmP}}));
     if (point.friedman) friedman = ReportValue::object({{"statistic", point.friedman->statistic}, {"p", point.friedman->p}});
-    return ReportValue::object({{"value", point.value}, {"schedulers", schedulers}, {"friedman", friedman}, {"wilcoxon", pairs}});
+    return ReportValue::object({{"value", point.value},
+                                {"label", point.label},
+                                {"schedulers", schedulers},
+                                {"friedman", friedman},
+                                {"wilcoxon", pairs}});
 }
 
 }  // namespace
 
+bool CurvePoint::isBest(std::size_t scheduler) const {
+    return means[scheduler] == means[best] && (met.empty() || (met[scheduler] == met[best] && met[best] > 0));
+}
+
 bool CurvePoint::differsFromBest(std::size_t scheduler) const {
-    return ranges::any_of(pairs, [&](const SchedulerPair& pair) {
-        return pair.first == std::min(scheduler, best) && pair.second == std::max(scheduler, best) && pair.holmP <= 0.05;
-    });
+    return isBest(best) && ranges::any_of(pairs, [&](const SchedulerPair& pair) {
+               return pair.first == std::min(scheduler, best) && pair.second == std::max(scheduler, best) && pair.holmP <= 0.05;
+           });
 }
 
 std::string CurvePoint::cellText(std::size_t scheduler, const char* plusMinus) const {
     const double largest = std::ranges::max(means);
     const int decimals = largest > 0 ? std::clamp(3 - static_cast<int>(std::floor(std::log10(largest))), 0, 15) : 0;
-    const std::string text = withDecimals(means[scheduler], decimals);
-    return bySeed[scheduler].size() > 1 ? text + plusMinus + withDecimals(half95[scheduler], decimals) : text;
+    std::string text = withDecimals(means[scheduler], decimals);
+    if (bySeed[scheduler].size() > 1) text += plusMinus + withDecimals(half95[scheduler], decimals);
+    return met.empty() ? text : text + " (" + std::to_string(met[scheduler]) + "/" + std::to_string(runs) + ")";
 }
 
 std::string pValueText(double p) { return p < 0.001 ? "<0.001" : withDecimals(p, 3); }
 
-Result<MetricCurves> metricCurves(const SweepPlan& plan, const SweepResult& result) {
-    // Leaving out the runs that failed would favour the schedulers that fail.
-    if (result.cancelled) return failure("tests, figure and table need all runs");
-    for (const SweepRow& row : result.rows)
-        if (rankedValues(plan, row).size() < plan.repeat)
-            return failureAt(pointText(row), "tests, figure and table need '%1' of every run", {plan.rankBy});
-    MetricCurves curves{RankMetric(plan.rankBy, plan.base.get())};
-    const SweptMeasure* measure = sweptMeasure(result.rows.front(), plan.rankBy);
-    const std::string unit = unitSymbol(measure != nullptr ? measure->unit : curves.metric.unit, *plan.base, plan.rankBy);
-    if (plan.rankBy == "slr") curves.metric.title = Text("SLR");
-    curves.title = curves.metric.title.english() + (unit.empty() ? "" : " (" + unit + ")");
-    for (const Spec& scheduler : plan.schedulers) curves.schedulers.push_back(scheduler.text());
+Status chooseCurveMetric(SweepPlan& plan, const std::string& name, const Caller& caller) {
+    const std::string chosen = !name.empty()            ? name
+                               : !plan.measures.empty() ? plan.measures.front()
+                                                        : defaultRankMetric(*plan.base);
+    if (const Status known = checkMeasureName(*plan.base, chosen); !known)
+        return caller.blame(name.empty() ? "metric" : "rank-by", known.error().cause);
+    const RankMetric metric(chosen, plan.base.get());
+    if (!metric.assumption.empty()) caller.warn(metric.assumption);
+    plan.rankBy = metric.name;
+    // Kept results are told apart by their measures.
+    if (plan.rankBy != kMakespanMetric && ranges::count(plan.measures, plan.rankBy) == 0) plan.measures.push_back(plan.rankBy);
+    return Done{};
+}
+
+Status checkCurveRequest(const SweepPlan& plan, const CurveRequest& request, const Caller& caller) {
+    if (plan.schedulers.size() < 2)
+        return failure("%1, %2 and %3 need two or more %4",
+                       {caller.option("rank-by"), caller.option("figure"), caller.option("latex"), caller.option("schedulers")});
+    if (!request.labels.empty() && request.labels.size() != plan.schedulers.size())
+        return caller.blame("labels", Message("expected one for each of the %1 schedulers, found %2",
+                                              {plan.schedulers.size(), request.labels.size()}));
+    if (!request.baseline.empty() && request.baseline != "none" && placeOfBaseline(plan, request) == plan.schedulers.size())
+        return caller.blame("baseline", Message("'%1' is none of the schedulers", {request.baseline}));
+    return Done{};
+}
+
+Result<MetricCurves> comparedCurves(const std::vector<ComparedRound>& rounds, const CurveRequest& request) {
+    for (const ComparedRound& round : rounds)
+        if (const Status whole = checkAllRunsCount(round.plan, round.result); !whole) return whole.error().in(round.input);
+    const SweepPlan& first = rounds.front().plan;
+    const std::size_t baseline = request.baseline.empty() && rounds.size() > 1 ? 0 : placeOfBaseline(first, request);
+    const bool hasRatios = baseline < first.schedulers.size();
+    MetricCurves curves = curvesWithoutPoints(first, rounds.front().result, request);
+    curves.isOfInputs = true;
+    // Each input counts once in the last point, as in Demsar's tests over several data sets.
+    CurvePoint all{hasRatios ? "geometric mean" : "mean", {}, std::vector<std::vector<double>>(first.schedulers.size())};
+    for (const ComparedRound& round : rounds) {
+        const auto isSameInput = [&](const ComparedRound& other) { return other.input == round.input; };
+        const std::string name = round.plan.base->file.name.empty() ? round.input : round.plan.base->file.name;
+        const std::string label =
+            ranges::count_if(rounds, isSameInput) > 1 ? name + " on " + round.plan.base->platform->description() : name;
+        CurvePoint& point = curves.points.emplace_back(CurvePoint{label, round.input});
+        const bool isSample = poolSeeds(point, round.plan, round.result.rows);
+        const std::vector<double> divisors = hasRatios ? point.bySeed[baseline] : std::vector<double>();
+        for (std::vector<double>& values : point.bySeed)
+            for (std::size_t seed = 0; seed < divisors.size(); ++seed) {
+                if (!(values[seed] > 0 && divisors[seed] > 0))
+                    return failure("ratios need values of '%1' above 0; the baseline 'none' gives the values themselves",
+                                   {first.rankBy})
+                        .in(round.input);
+                values[seed] /= divisors[seed];
+            }
+        for (CurvePoint* each : {&point, &all}) countMetConstraints(*each, round.plan, round.result.rows, request);
+        summarisePoint(point, curves.metric, hasRatios);
+        if (isSample) testDifferences(point, curves.metric);
+        for (std::size_t s = 0; s < point.means.size(); ++s) all.bySeed[s].push_back(point.means[s]);
+    }
+    curves.method = methodOfMeans(first, curves);
+    if (hasRatios) {
+        curves.title = curves.metric.title.english() + " relative to " + curves.labels[baseline];
+        curves.method = Message(
+            "Ratios of %1 to %2, as geometric means over %3 %plural{seed|seeds, with 95 % confidence intervals}3; "
+            "%select{less|more}4 is better.",
+            {curves.metric.title, curves.labels[baseline], first.repeat, curves.metric.prefersMore});
+    }
+    if (rounds.size() > 1) {
+        summarisePoint(all, curves.metric, hasRatios);
+        testDifferences(all, curves.metric);
+        curves.points.push_back(std::move(all));
+        curves.method += Message(" The last row takes the %1 inputs as its sample.", {rounds.size()});
+    }
+    curves.method += methodOfTests(curves);
+    return curves;
+}
+
+Result<MetricCurves> metricCurves(const SweepPlan& plan, const SweepResult& result, const CurveRequest& request) {
+    if (const Status whole = checkAllRunsCount(plan, result); !whole) return whole.error();
+    MetricCurves curves = curvesWithoutPoints(plan, result, request);
     if (!plan.axes.empty()) {
         curves.path = plan.axes.front().path;
         curves.axis = titleOfAxis(plan, plan.axes.front());
@@ -138,17 +326,18 @@ Result<MetricCurves> metricCurves(const SweepPlan& plan, const SweepResult& resu
         for (std::size_t first = 0; first < result.rows.size(); first += size) {
             const SweepRow& row = result.rows[first];
             curves.points.push_back(curvePoint({row.settings.front().value, sweptPointCells(row).front().value()}, plan,
-                                               {&row, size}, curves.metric));
+                                               {&row, size}, curves.metric, request));
         }
     }
-    curves.points.push_back(curvePoint({"all"}, plan, result.rows, curves.metric));
-    curves.method = methodOfCurves(plan, curves);
+    curves.points.push_back(curvePoint({"all"}, plan, result.rows, curves.metric, request));
+    curves.method = methodOfMeans(plan, curves);
+    curves.method += methodOfTests(curves);
     return curves;
 }
 
 ReportSection curvesSection(const MetricCurves& curves) {
     ReportTable means({{"", Message::verbatim(curves.axis)}}), pairs({{"", Text("Wilcoxon, Holm's p")}});
-    for (const std::string& name : curves.schedulers) means.columns.push_back({"", Message::verbatim(name)});
+    for (const std::string& name : curves.labels) means.columns.push_back({"", Message::verbatim(name)});
     means.columns.push_back({"", Text("Friedman p")});
     ReportValue points = ReportValue::list();
     for (const CurvePoint& point : curves.points) {
@@ -158,11 +347,12 @@ ReportSection curvesSection(const MetricCurves& curves) {
         row.emplace_back(point.friedman ? pValueText(point.friedman->p) : kNoFigure);
         means.add(std::move(row));
         pairs.columns.push_back({"", Message::verbatim(point.label)});
-        if (&point != &curves.points.back()) points.add(curvePointData(curves, point));
+        if (&point != &curves.points.back() || (curves.isOfInputs && curves.points.size() == 1))
+            points.add(curvePointData(curves, point));
     }
     for (std::size_t i = 0; i < curves.points.back().pairs.size(); ++i) {
         const SchedulerPair& pair = curves.points.back().pairs[i];
-        ReportRow row{curves.schedulers[pair.first] + " vs " + curves.schedulers[pair.second]};
+        ReportRow row{curves.labels[pair.first] + " vs " + curves.labels[pair.second]};
         for (const CurvePoint& point : curves.points)
             row.emplace_back(point.friedman ? pValueText(point.pairs[i].holmP) : kNoFigure);
         pairs.add(std::move(row));
@@ -171,10 +361,16 @@ ReportSection curvesSection(const MetricCurves& curves) {
     section.paragraph(curves.method);
     section.table(std::move(means));
     section.table(std::move(pairs));
-    section.data["tests"] = ReportValue::object({{"metric", curves.metric.name},
-                                                 {"axis", curves.path},
-                                                 {"points", points},
-                                                 {"all", curvePointData(curves, curves.points.back())}});
+    section.data["tests"] =
+        ReportValue::object({{"metric", curves.metric.name},
+                             {"axis", curves.path},
+                             {"points", points},
+                             {"all", curvePointData(curves, curves.points.back())},
+                             {"figure", ReportValue::object({{"kind", curves.isOfInputs ? "bars" : "lines"},
+                                                             {"title", curves.title},
+                                                             {"axis", curves.axis},
+                                                             {"labels", curves.labels},
+                                                             {"series", seriesOfSchedulers(curves.schedulers)}})}});
     return section;
 }
 

@@ -1,4 +1,5 @@
-// The metric SweepPlan::rankBy against the first axis of a sweep, for each scheduler, with tests of the differences.
+// The metric SweepPlan::rankBy against the first axis of a sweep or the inputs of a comparison, for each
+// scheduler, with tests of the differences.
 #pragma once
 
 #include <optional>
@@ -7,6 +8,7 @@
 
 #include "core/features/studies/rank_metric.h"
 #include "core/io/report/report.h"
+#include "sim/features/studies/study/comparison.h"
 #include "sim/features/studies/sweep/rank_tests.h"
 #include "sim/features/studies/sweep/sweep.h"
 
@@ -28,9 +30,13 @@ struct CurvePoint {
     std::size_t best = 0;
     std::optional<FriedmanTest> friedman = {};  // none where the seeds are no sample; the best has the least rank
     std::vector<SchedulerPair> pairs = {};
+    std::size_t runs = 0;               // of each scheduler
+    std::vector<std::size_t> met = {};  // by scheduler, those that kept the deadline and the budget; empty if there is neither
 
+    [[nodiscard]] bool isBest(std::size_t scheduler) const;
     [[nodiscard]] bool differsFromBest(std::size_t scheduler) const;  // at 5 %
-    // The mean and the half width of its interval, with the same decimals throughout the point.
+    // The mean and the half width of its interval, with the same decimals throughout the point, and how often the
+    // constraints were met.
     [[nodiscard]] std::string cellText(std::size_t scheduler, const char* plusMinus) const;
 };
 
@@ -38,14 +44,29 @@ struct MetricCurves {
     RankMetric metric;
     std::string title = {};  // the metric with its unit
     std::string axis = {};   // in words; empty if nothing is varied
-    std::vector<std::string> schedulers = {};
-    std::vector<CurvePoint> points = {};  // one for each value of the axis, and a last one over all values
-    std::string path = {};                // of the axis
-    Message method = {};                  // what the numbers are, for a caption
+    std::vector<Spec> schedulers = {};
+    std::vector<std::string> labels = {};  // by scheduler
+    std::vector<CurvePoint> points = {};   // one for each value of the axis, and a last one over all values
+    std::string path = {};                 // of the axis
+    Message method = {};                   // what the numbers are, for a caption
+    bool isOfInputs = false;               // the points are inputs, which are drawn as bars
 };
 
-// The plan lists two schedulers or more. It is an error if a run is missing or lacks the metric.
-Result<MetricCurves> metricCurves(const SweepPlan& plan, const SweepResult& result);
+struct CurveRequest {
+    std::vector<std::string> labels = {};  // of the schedulers, in their order; empty: their texts
+    // The text or label of the scheduler by whose values those of a comparison are divided, or "none". Empty: the first, if there
+    // are several inputs or platforms.
+    std::string baseline = {};
+    std::optional<double> deadline = {};  // s; a further constraint
+};
+
+// Gives a sweep its metric. If `name` is empty, that is the first of its measures, or else the one that suits the work.
+Status chooseCurveMetric(SweepPlan& plan, const std::string& name, const Caller& caller);
+// Refuses what would make the two functions below fail after the runs, which may take long.
+Status checkCurveRequest(const SweepPlan& plan, const CurveRequest& request, const Caller& caller);
+// It is an error if a run is missing or lacks the metric.
+Result<MetricCurves> metricCurves(const SweepPlan& plan, const SweepResult& result, const CurveRequest& request = {});
+Result<MetricCurves> comparedCurves(const std::vector<ComparedRound>& rounds, const CurveRequest& request);
 
 // Programs get the key "tests".
 ReportSection curvesSection(const MetricCurves& curves);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/schedulers/script_calls.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/shell_text.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -90,6 +91,7 @@ Result<SweepPlan> planSweep(ScenarioInput input, GridRequest request, std::vecto
         ranges::none_of(plan.axes, [](const Axis& axis) { return axis.path.starts_with("network"); }))
         plan.networks = {plan.base->file.network};
     warnOfSettingsUnusedThroughout(std::move(unused), plan, caller);
+    warnOfListedScripts(plan, caller);
     warnOfSavedQuestion(plan, !given.scheduler.empty(), caller);
     return plan;
 }
@@ -129,6 +131,12 @@ void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis, const Caller&
         for (const Message& warning : (*scenario)->warnings)
             if (isCoresAxis(axis) ? tellsOfNarrowNodes(warning) : tellsOfMissingCores(warning) && !tellsOfNarrowNodes(warning))
                 caller.warn(Message("%1: %2", {settingsText({&fewest, 1}), warning}));
+}
+
+void warnOfListedScripts(const SweepPlan& plan, const Caller& caller) {
+    for (const Spec& scheduler : plan.schedulers)
+        if (scheduler.name != plan.base->file.scheduler.name)
+            for (const Message& warning : warningsOfScheduler(scheduler, plan.base->file.baseFolder)) caller.warn(warning);
 }
 
 void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Caller& caller) {

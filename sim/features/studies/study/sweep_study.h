@@ -36,6 +36,8 @@ DeadlineFigures deadlineFiguresOf(const SweepRow& row, const DeadlineTerms& term
 bool isCoresAxis(const Axis& axis);
 // Warns of tasks that are wider than the fewest cores or nodes on the axis. Invalid values are left to the sweep.
 void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis, const Caller& caller);
+// Warns of wrong calls in the listed scripts; those of the scenario's own are among its warnings.
+void warnOfListedScripts(const SweepPlan& plan, const Caller& caller);
 // Names the options that the scenario's key "plan" amounts to, but for those that are given.
 void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Caller& caller);
 // Warns where the default cluster has followed the workload, and where random failures without repair were asked for by

@@ -50,6 +50,8 @@ std::vector<ContestCase> independentCases(std::vector<ContestCase> bySeed, const
             varies[c] = true;
             (one.*column)[c] = mean(values);
         }
+    for (const ContestCase& seed : bySeed)
+        for (std::size_t c = 0; c < one.isBroken.size(); ++c) one.isBroken[c] = one.isBroken[c] || seed.isBroken[c];
     const bool isDrawn = ranges::any_of(bySeed, [&](const ContestCase& seed) { return seed.lowerBound != one.lowerBound; });
     return isDrawn || std::count(varies.begin(), varies.end(), false) == 0 ? bySeed : std::vector{std::move(one)};
 }
@@ -63,6 +65,24 @@ Contest::Contest(std::vector<std::string> contestants, std::vector<ContestCase> 
         for (double& value : costs_.emplace_back(metric_.isMakespan() ? one.makespans : one.values)) value = scale.costOf(value);
 }
 
+bool Contest::hasConstraints() const {
+    return ranges::any_of(cases_, [](const ContestCase& one) { return !one.isBroken.empty(); });
+}
+
+bool Contest::isBroken(std::size_t caseIndex, std::size_t contestant) const {
+    return !cases_[caseIndex].isBroken.empty() && cases_[caseIndex].isBroken[contestant];
+}
+
+std::pair<bool, double> Contest::keyOf(std::size_t caseIndex, std::size_t contestant) const {
+    return {isBroken(caseIndex, contestant), costs_[caseIndex][contestant]};
+}
+
+double Contest::bestCost(std::size_t caseIndex) const {
+    std::pair<bool, double> best = keyOf(caseIndex, 0);
+    for (std::size_t c = 1; c < contestants_.size(); ++c) best = std::min(best, keyOf(caseIndex, c));
+    return best.second;
+}
+
 std::vector<Standing> Contest::standings() const {
     std::vector<Standing> standings(contestants_.size());
     if (cases_.empty()) return standings;
@@ -73,12 +93,15 @@ std::vector<Standing> Contest::standings() const {
         standing.meanRank = standing.boundRatio = 0;
         for (std::size_t i = 0; i < cases_.size(); ++i) {
             const ContestCase& one = cases_[i];
-            const double own = costs_[i][c], best = std::ranges::min(costs_[i]);
-            ratios[i] = own / best;
+            ratios[i] = costs_[i][c] / bestCost(i);
             standing.boundRatio += (one.lowerBound > 0 ? one.makespans[c] / one.lowerBound : 1) / count;
-            if (own == best) ++standing.best;
-            const auto better = ranges::count_if(costs_[i], [&](double other) { return other < own; });
-            const auto equal = ranges::count(costs_[i], own);
+            std::size_t better = 0, equal = 0;
+            for (std::size_t other = 0; other < contestants_.size(); ++other) {
+                better += keyOf(i, other) < keyOf(i, c) ? 1 : 0;
+                equal += keyOf(i, other) == keyOf(i, c) ? 1 : 0;
+            }
+            standing.met += isBroken(i, c) ? 0 : 1;
+            standing.best += better == 0 && !isBroken(i, c) ? 1 : 0;
             standing.meanRank += (static_cast<double>(better) + (static_cast<double>(equal) + 1) / 2) / count;
         }
         standing.meanRatio = mean(ratios);
@@ -95,15 +118,16 @@ PairedDifference Contest::difference(std::size_t a, std::size_t b) const {
 }
 
 std::size_t Contest::wins(std::size_t a, std::size_t b) const {
-    return static_cast<std::size_t>(
-        ranges::count_if(costs_, [&](const std::vector<double>& costs) { return costs[a] < costs[b]; }));
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < cases_.size(); ++i) count += keyOf(i, a) < keyOf(i, b) ? 1 : 0;
+    return count;
 }
 
 double Contest::profile(std::size_t contestant, double factor) const {
     if (cases_.empty()) return 0;
-    const auto within = ranges::count_if(costs_, [&](const std::vector<double>& costs) {
-        return costs[contestant] <= factor * std::ranges::min(costs);
-    });
+    std::size_t within = 0;
+    for (std::size_t i = 0; i < cases_.size(); ++i)
+        within += !isBroken(i, contestant) && costs_[i][contestant] <= factor * bestCost(i) ? 1 : 0;
     return static_cast<double>(within) / static_cast<double>(cases_.size());
 }
 

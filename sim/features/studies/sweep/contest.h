@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/features/studies/rank_metric.h"
@@ -16,6 +17,7 @@ struct ContestCase {
     std::vector<double> makespans;  // s, positive, by contestant
     std::size_t seeds = 1;          // it stands for so many; makespans are their means
     std::vector<double> values{};   // of the contest's metric, by contestant; empty where that is the makespan
+    std::vector<bool> isBroken{};   // by contestant, whether it missed the deadline or the budget; empty if there is neither
 };
 
 // The cases that count of one scenario under several seeds. Where only contestants that `mayDraw` random numbers differ between
@@ -30,7 +32,8 @@ struct Standing {
     double worstRatio = 1;
     double boundRatio = 1;  // mean of makespan / lower bound
     double meanRank = 1;
-    std::size_t best = 0;   // cases in which nobody was better
+    std::size_t best = 0;   // cases in which nobody was better, and it kept the deadline and the budget
+    std::size_t met = 0;    // cases in which it kept those
 };
 
 // Of contestants a and b: the geometric mean of a / b over the cases minus 1, and half the width of its 95 % interval. Paired, so that
@@ -59,7 +62,14 @@ public:
     // after Friedman's (Demsar, JMLR 7, 2006, section 3.2.2). Infinite for fewer than two cases.
     [[nodiscard]] double criticalDifference() const;
 
+    [[nodiscard]] bool hasConstraints() const;
+
 private:
+    [[nodiscard]] bool isBroken(std::size_t caseIndex, std::size_t contestant) const;
+    // Less is better, and any result that keeps the constraints is better than one that does not.
+    [[nodiscard]] std::pair<bool, double> keyOf(std::size_t caseIndex, std::size_t contestant) const;
+    [[nodiscard]] double bestCost(std::size_t caseIndex) const;
+
     std::vector<std::string> contestants_;
     std::vector<ContestCase> cases_;
     RankMetric metric_;

@@ -55,12 +55,15 @@ ReportTable standingsInOrder(const Contest& contest, const ContestOrder& order) 
                        {"worstRatio", Text("worst"), excess},
                        {"ratioToBound", titleIf(contest.metric().isMakespan(), Text("vs bound")), multiple},
                        {"", Text("vs first ± 95 %")}});
+    if (contest.hasConstraints()) table.columns.push_back({"constraintsMet", Text("deadline and budget met")});
     const std::vector<Standing> standings = contest.standings();
     for (const std::size_t c : order) {
         const Standing& own = standings[c];
-        table.add({contest.contestants()[c], own.meanRank,
-                   ReportCell(own.best, Message("%1 of %2", {own.best, contest.cases().size()})), own.meanRatio, own.ratio95,
-                   own.worstRatio, own.boundRatio, contestDifferenceCell(contest, c, order.front())});
+        ReportRow row({contest.contestants()[c], own.meanRank,
+                       ReportCell(own.best, Message("%1 of %2", {own.best, contest.cases().size()})), own.meanRatio, own.ratio95,
+                       own.worstRatio, own.boundRatio, contestDifferenceCell(contest, c, order.front())});
+        if (contest.hasConstraints()) row.emplace_back(own.met, Message("%1 of %2", {own.met, contest.cases().size()}));
+        table.add(std::move(row));
     }
     return table;
 }
@@ -135,6 +138,8 @@ ReportSection contestSection(const Contest& contest) {
                 "multiple of its lower bound;}2",
                 {contest.metric().title, contest.metric().isMakespan()}));
     section.line(Text("vs first: the difference to the first row, as a geometric mean over the cases"));
+    if (contest.hasConstraints())
+        section.line(Text("a result that misses the deadline or the budget ranks behind all that keep them"));
     if (ranges::any_of(contest.cases(), [](const ContestCase& one) { return ranges::count(one.values, 0.0) > 0; }))
         section.line(Text("a result is 0, so the percentages are of results that are raised by a hundredth of their range"));
     if (const double apart = contest.criticalDifference(); std::isfinite(apart))

@@ -33,7 +33,10 @@ std::vector<std::vector<TrialResults>> countedTrials(const Tournament& tournamen
         for (std::size_t c = 0; c < cases; ++c) {
             const TrialResults trial = all.subspan(c * schedulers, schedulers);
             if (ranges::none_of(trial, &TournamentResult::finished)) continue;
-            for (std::size_t s = 0; s < schedulers; ++s) ranking.ranks[s].failures += trial[s].finished() ? 0 : 1;
+            for (std::size_t s = 0; s < schedulers; ++s) {
+                ranking.ranks[s].failures += trial[s].finished() ? 0 : 1;
+                ranking.ranks[s].broken += trial[s].isBroken ? 1 : 0;
+            }
             trials.push_back(trial);
         }
         ranking.trials += trials.size();
@@ -74,11 +77,27 @@ std::vector<SeedScores> scoreField(const std::vector<std::vector<TrialResults>>&
                                    .worstRank = field.size(),
                                    .makespan = std::exp(mean(lengths[field[i]])),
                                    .fastest = standings[i].best,
-                                   .value = scale.valueOf(std::exp(mean(own)))};
+                                   .value = scale.valueOf(std::exp(mean(own))),
+                                   .broken = ranking.ranks[field[i]].broken};
         ranking.ranks[field[i]].steady = own.size() > 1 && std::ranges::min(own) == std::ranges::max(own);
         ranking.seedsMatter |= std::ranges::min(own) != std::ranges::max(own);
     }
     return scores;
+}
+
+// Takes the rank from those that would lead only by missing the deadline or the budget more often. Returns whether there are any.
+bool dropBrokenLeaders(std::vector<std::size_t>& field, const RankMetric& metric, Ranking& ranking) {
+    if (field.empty()) return false;
+    const auto entrant = [&](std::size_t s) {
+        return RankedEntrant{{}, ranking.ranks[s].value, -static_cast<double>(ranking.ranks[s].broken)};
+    };
+    const RankedEntrant best =
+        entrant(std::ranges::min(field, [&](std::size_t a, std::size_t b) { return isAheadOf(metric, entrant(a), entrant(b)); }));
+    return std::erase_if(field, [&](std::size_t s) {
+               const bool leads = entrant(s).met < best.met && !metric.isBetter(best.value, entrant(s).value);
+               if (leads) ranking.ranks[s] = {.broken = ranking.ranks[s].broken};
+               return leads;
+           }) > 0;
 }
 
 SeedScores pairedDifferences(const SeedScores& a, const SeedScores& b) {
@@ -117,9 +136,11 @@ Ranking rankCases(const Tournament& tournament, std::size_t firstCase, std::size
     std::vector<std::size_t> field = ranking.order;
     ranges::erase_if(field, [&](std::size_t s) { return ranking.ranks[s].failures > 0; });
     const RankMetric metric = tournament.question.metric();
-    const std::vector<SeedScores> scores = scoreField(bySeed, field, metric, ranking);
+    std::vector<SeedScores> scores = scoreField(bySeed, field, metric, ranking);
+    if (dropBrokenLeaders(field, metric, ranking)) scores = scoreField(bySeed, field, metric, ranking);
     std::ranges::sort(ranking.order, {}, [&](std::size_t s) {
-        return std::tuple(ranking.ranks[s].failures, (metric.prefersMore ? -1 : 1) * ranking.ranks[s].value, s);
+        return std::tuple(ranking.ranks[s].failures, !ranking.ranks[s].ranked(),
+                          (metric.prefersMore ? -1 : 1) * ranking.ranks[s].value, s);
     });
     for (const std::size_t s : field) {
         const SeedScores behind = pairedDifferences(scores[s], scores[ranking.order.front()]);
@@ -148,7 +169,8 @@ std::vector<std::size_t> Ranking::contenders() const {
 }
 
 std::optional<std::size_t> Ranking::winner() const {
-    return ranks[order.front()].worstRank == 1 ? std::optional(order.front()) : std::nullopt;
+    return ranks[order.front()].worstRank == 1 && ranks[order.front()].broken < trials ? std::optional(order.front())
+                                                                                       : std::nullopt;
 }
 
 TournamentRanking rankTournament(const Tournament& tournament) {

@@ -21,6 +21,7 @@ struct SchedulerRank {
     std::size_t failures = 0;                 // trials that it did not finish and another did
     bool steady = false;                      // its score is the same under each of several seeds
     double value = 0;                         // of the tournament's metric, geometric mean
+    std::size_t broken = 0;                   // trials in which it missed the deadline or the budget
     [[nodiscard]] bool ranked() const { return bestRank > 0; }
 };
 

@@ -12,10 +12,12 @@
 #include "core/base/hash.h"
 #include "core/base/ranges.h"
 #include "core/base/statistics.h"
+#include "core/features/schedulers/rented/deadline_report.h"
 #include "core/scenario/failures/attempts_file.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/shapes_in_use.h"
+#include "core/schedule/own_schedulers.h"
 #include "core/systems/system.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/studies/farm/run_farm.h"
@@ -47,6 +49,7 @@ std::vector<std::string> measuresToSweep(const SweepPlan& plan, const Scenario& 
     callEach(simFeatures(), &SimFeature::addSweptMetrics, scenario, groups);
     for (const SweptMetrics& group : groups.ordered([](const SweptMetrics& each) { return each.names.back(); }))
         if (group.matter) std::ranges::for_each(group.names, add);
+    if (!ranges::all_of(plan.schedulers, namesBuiltInScheduler) && scenario.work.isQueue()) add("rejectedJobs");
     for (const std::string& name : keyMeasures(scenario)) add(name);
     if (isBilled(scenario)) {
         const RecordDetail least = detailForBill(scenario);
@@ -304,6 +307,11 @@ std::vector<double> rankedValues(const SweepPlan& plan, const SweepRow& row) {
     const auto found = ranges::find(row.measures, plan.rankBy, &SweptMeasure::name);
     if (found == row.measures.end()) return row.makespans;
     return {found->values.begin(), ranges::find_if(found->values, [](double value) { return !std::isfinite(value); })};
+}
+
+std::vector<double> constraintsMetBySeed(const SweepRow& row) {
+    const auto found = ranges::find(row.measures, kConstraintsMetric, &SweptMeasure::name);
+    return found == row.measures.end() ? std::vector<double>() : found->values;
 }
 
 Result<SweepResult> sweep(const SweepPlan& plan, unsigned threads, Progress& progress) {

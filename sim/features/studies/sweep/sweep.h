@@ -89,6 +89,9 @@ struct SweepResult {
 // The values of SweepPlan::rankBy by seed, up to the first run that failed or has none.
 std::vector<double> rankedValues(const SweepPlan& plan, const SweepRow& row);
 
+// By seed, as SweepRow::makespans: 1 if the run kept the deadline and the budget, else 0. Empty if the work has neither.
+std::vector<double> constraintsMetBySeed(const SweepRow& row);
+
 inline constexpr std::size_t kMostSweepRuns = 1'000'000;
 
 // Blocks until all is done or `progress` is cancelled, then within milliseconds. `progress` counts runs. `threads` = 0:

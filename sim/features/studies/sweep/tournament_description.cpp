@@ -36,6 +36,9 @@ Message TournamentDescription::verdict(const Ranking& of) const {
     if (contenders.empty()) return Text("No winner: every scheduler failed in some run.");
     const std::string first = schedulerName(of.order[0]);
     const SchedulerRank& second = of.ranks[of.order[1]];
+    if (of.ranks[of.order[0]].broken == of.trials) return Text("No winner: none keeps the deadline and the budget in any run.");
+    if (!second.ranked() && second.failures == 0)
+        return Message("%1 wins, because the others miss the deadline or the budget more often.", {first});
     if (!second.ranked()) return Message("Only %1 finished every run that counts.", {first});
     const RankMetric& metric = ranking_->metric;
     if (of.winner() && !metric.isMakespan() && (of.trials > of.seeds || of.seedsMatter))
@@ -111,13 +114,24 @@ ReportTable TournamentDescription::rankTable(const Ranking& of) const {
                        {"", Text("significantly ahead of")},
                        {"failure"}});
     if (!metric.isMakespan()) table.columns.push_back({"value", Message("%1, geometric mean", {metric.title})});
+    const bool hasBroken = ranges::any_of(ranking_->overall.ranks, [](const SchedulerRank& each) { return each.broken > 0; });
+    if (hasBroken) table.columns.push_back({"constraintsMet", Text("deadline and budget met")});
+    const auto add = [&](ReportRow row, const SchedulerRank& rank) {
+        const std::size_t met = of.trials - rank.failures - rank.broken;
+        if (hasBroken) {
+            row.resize(table.columns.size() - 1, ReportCell::absent());
+            row.emplace_back(met, Message("%1 of %2", {met, of.trials}));
+        }
+        table.add(std::move(row));
+    };
     const ReportCell none;
     for (const std::size_t s : of.order) {
         const SchedulerRank& rank = of.ranks[s];
         const ReportCell name(tournament_->question.schedulerName(s), schedulerName(s));
         if (!rank.ranked()) {
-            table.add({none, name, none, none, none, none, none, none, none, none, rank.failures, ReportCell::absent(),
-                       "did not finish every run"});
+            add({none, name, none, none, none, none, none, none, none, none, rank.failures, ReportCell::absent(),
+                 rank.failures > 0 ? "did not finish every run" : "misses the deadline or the budget more often than the first"},
+                rank);
             continue;
         }
         const std::string worst = rank.bestRank == rank.worstRank ? "" : "-" + std::to_string(rank.worstRank);
@@ -129,7 +143,7 @@ ReportTable TournamentDescription::rankTable(const Ranking& of) const {
              rank.ratioLow == rank.ratioHigh ? none : interval,
              ReportCell(rank.fastest, Message("%1 of %2", {rank.fastest, of.trials})), rank.failures, aheadOf(of, s)});
         if (!metric.isMakespan()) row.insert(row.end(), {ReportCell::absent(), ReportCell(rank.value, metric.text(rank.value))});
-        table.add(std::move(row));
+        add(std::move(row), rank);
     }
     return table;
 }

@@ -9,6 +9,8 @@
 
 #include "core/base/function.h"
 #include "core/base/ranges.h"
+#include "core/features/schedulers/rented/deadline_report.h"
+#include "core/features/schedulers/script_calls.h"
 #include "core/features/studies/rank_metric.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/cluster/kept_nodes.h"
@@ -49,10 +51,11 @@ TournamentResult simulateTournamentRun(const Tournament& tournament, std::size_t
     if (!run.complete())
         return failedTournamentRun(run.failure.empty() ? Message("the run did not finish") : run.failure, tournament);
     const double makespan = run.totals.lastCommit.seconds();
-    const Result<MeasureValue> value = metric == kMakespanMetric ? MeasureValue{makespan} : RunMeasures(run).value(metric);
+    const RunMeasures measures(run);
+    const Result<MeasureValue> value = metric == kMakespanMetric ? MeasureValue{makespan} : measures.value(metric);
     if (!value) return failedTournamentRun(value.error().cause, tournament);
     if (!std::isfinite(value->value)) return failedTournamentRun(Message("%1 is not finite", {metric}), tournament);
-    return {true, makespan, fingerprint(*run.trace), {}, value->value};
+    return {true, makespan, fingerprint(*run.trace), {}, value->value, breaksConstraints(measures)};
 }
 
 // Computes the runs whose `done` is as given. One thread at a time calls `take`, in any order.
@@ -123,6 +126,8 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
     for (const Spec& scheduler : question.schedulers)
         if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
             return opened.error();
+    for (const Spec& scheduler : std::span(question.schedulers).subspan(1))  // the first is that of the scenarios below
+        if (warn) std::ranges::for_each(warningsOfScheduler(scheduler, {}), warn);
     bool isMixed = false;
     const bool choosesMetric = question.rankBy.empty();
     for (std::size_t c = 0; c < question.cases() && !progress.cancelled(); ++c) {

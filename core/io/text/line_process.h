@@ -3,29 +3,28 @@
 
 #include <memory>
 
+#include "core/base/function.h"
 #include "core/base/os/child_process.h"
 #include "core/base/os/fresh_folder.h"
 
 namespace loom {
-
-inline constexpr Text kProcessHangs("the program did not return within %1 s");
 
 class LineProcess {
 public:
     explicit LineProcess(const std::vector<std::string>& command);
 
     void writeLine(const std::string& line);
-    // Gives the process ten seconds from now for the lines that follow.
-    void renewDeadline();
-    // Without its newline. After an error, every call gives that error.
-    Result<std::string> readLine();
+    // Without its newline. It waits until `mayWait`, which is asked ten times a second, gives an error. After an error, every
+    // call gives that error.
+    Result<std::string> readLine(const Function<Status()>& mayWait);
+
+    bool showsErrors = false;  // the child's standard error is passed on to ours
 
 private:
     FreshFolder folder_;
     Status state_;
     std::unique_ptr<ChildProcess> child_;  // null without a folder
     std::string output_, errors_;
-    double deadline_ = 0;  // s on the steady clock
 };
 
 }  // namespace loom
