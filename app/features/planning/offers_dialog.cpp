@@ -158,6 +158,8 @@ void OffersDialog::accept() {
         return showMistake(line > 1 ? tr("Row %1: %2").arg(line - 1).arg(messageText(typed.error().cause))
                                     : messageText(typed.error().cause));
     }
+    for (const Message& warning : warnings)  // the row would vanish from the table
+        if (warning.is(kOfferWithOpenPrice)) return showMistake(messageText(warning));
     ScenarioFile checked;
     checked.billing.prices.json = withEditedOffers(prices_.json, *typed);
     if (const Result<LoadedPrices> read = loadPrices(checked); !read) return showMistake(messageText(read.error().message()));

@@ -23,6 +23,7 @@ struct BillItem {
     double cost = 0;
     std::uint32_t nodes = 0;  // number of nodes under that price row
     PriceTerms terms = PriceTerms::onDemand;
+    bool isBought = false;
 };
 
 // A user or a queue. Shares add up to 1, so idle nodes are paid by all who used the cluster.

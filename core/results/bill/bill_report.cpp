@@ -95,7 +95,8 @@ ReportTable billPayerTable(const Bill& bill, const std::vector<Payer>& payers, T
 Message billItemTitle(const BillItem& item) {
     const Message title =
         item.part == BillPart::nodes
-            ? Message("%1 %plural{node|nodes}1, %select{on-demand|spot|reserved}2", {item.nodes, static_cast<int>(item.terms)})
+            ? Message("%1 %plural{node|nodes}1, %select{on-demand|spot|reserved|purchased}2",
+                      {item.nodes, item.isBought ? 3 : static_cast<int>(item.terms)})
             : Message("%select{|starts|traffic|storage|requests|electricity|paid by the system}1", {static_cast<int>(item.part)});
     return item.name.empty() ? title : Message("%1: %2", {title, item.name});
 }

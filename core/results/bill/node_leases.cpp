@@ -121,7 +121,8 @@ void NodeLeases::finish(Time end, Bill& bill) {
             const auto starts = static_cast<double>(sum.starts);
             if (sum.nodes == 0) continue;
             if (part == BillPart::nodes)
-                bill.items.push_back({part, price.kind.name, sum.seconds, sum.cost, sum.nodes, price.terms});
+                bill.items.push_back({part, price.kind.name, sum.seconds, sum.cost, sum.nodes, price.terms,
+                                      price.purchase > 0 && price.lifetime < kLongestLifetime});
             else if (price.perStart > 0)
                 bill.items.push_back({part, price.kind.name, starts, starts * price.perStart, sum.nodes, price.terms});
         }

@@ -116,6 +116,10 @@ public:
         while (rows_.next()) {
             const std::string line = "line " + std::to_string(rows_.line());
             if (rows_.cells().size() > titles_.size()) return failureAt(line, "the row has more cells than the heading");
+            if (const std::size_t column = columnOfOpenPrice(); column < keys_.size()) {
+                warnings.push_back(Message(kOfferWithOpenPrice, {nameOfRow(), rows_.cell(column)}));
+                continue;
+            }
             nlohmann::ordered_json& row = list_["nodes"].emplace_back(nlohmann::ordered_json::object());
             for (std::size_t i = 0; i < keys_.size(); ++i)
                 if (const Status read = statesNothing(rows_.cell(i)) ? Done{} : readCell(i, row); !read)
@@ -148,6 +152,21 @@ public:
     }
 
 private:
+    [[nodiscard]] std::string_view nameOfRow() const {
+        return rows_.cell(static_cast<std::size_t>(ranges::find(keys_, "name") - keys_.begin()));
+    }
+
+    // Of the first price that the vendor has yet to name; else the number of columns.
+    [[nodiscard]] std::size_t columnOfOpenPrice() const {
+        for (std::size_t i = 0; i < keys_.size(); ++i)
+            if (const std::string cell = lowerCase(rows_.cell(i));
+                keys_[i] == "money" && cell.find_first_of("0123456789") == std::string::npos &&
+                hasAny(cell, {"request", "quot", "contact", "call", "ask", "pending", "tbd", "tbc", "tba", "poa", "anfrage", "?",
+                              "询价", "面议", "待定"}))
+                return i;
+        return keys_.size();
+    }
+
     // The separator settles the decimal mark where no cell shows it.
     [[nodiscard]] Result<double> number(std::string_view cell, const std::string& unit = {},
                                         Dimension dimension = Dimension::number) const {

@@ -9,6 +9,8 @@
 
 namespace loom {
 
+inline constexpr Text kOfferWithOpenPrice("the offer '%1' cannot be compared, because its price is '%2'");
+
 // The price list that the sheet stands for, as JSON. The place of an error is a line.
 Result<std::string> pricesOfOfferSheet(std::string_view content, Messages& warnings);
 
