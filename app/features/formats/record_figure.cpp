@@ -90,6 +90,7 @@ Result<FigurePage> recordFigure(Page& page, const FigureOrder& order) {
     const Theme::ForFigure theme(style.dark);
     const ThemeColors& colors = Theme::instance().colors();
     const Recording drawing = recordPainting(*size, [&](QPainter& painter) { figure->paintVector(painter, QRect({}, *size)); });
+    if (const Headline why = page.sentence(); drawing.size() < 2 && pages > 0) return failureOf(why.text + u' ' + why.detail);
     if (drawing.size() < 2) return nothing;  // the figure painted only its background
 
     const QString caption = style.caption.value_or(page.sentence().text);

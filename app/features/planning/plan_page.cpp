@@ -238,10 +238,11 @@ QString PlanPage::keptAnswer() const {
     // The kept sentence may be in another language. The present one is shown in its place if both have the same result and the
     // same seeds; other seeds give another interval.
     const bool isSame = column && !planner_->keptOtherSeeds() && resultToKeep(*answer, *column) == result;
-    return (isJudged && !column ? tr("⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)")
-                                : tr("Kept in the scenario: %1 (seeds %2, Clusterloom %3)"))
-        .arg(isSame ? sentenceToKeep(*answer, *column) : sentence, planner_->stored("seeds").left(50),
-             planner_->stored("version").left(50));
+    const QString program = "Clusterloom " + planner_->stored("version").left(50);
+    return (isJudged && !column ? tr("⚠ The kept answer differs from the present one: %1 (%2)")
+                                : tr("Kept in the scenario: %1 (%2)"))
+        .arg(isSame ? sentenceToKeep(*answer, *column) : sentence,
+             answer->answer().fixed ? program : tr("seeds %1, %2").arg(planner_->stored("seeds").left(50), program));
 }
 
 Headline PlanPage::obstacle() const {

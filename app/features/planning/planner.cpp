@@ -26,6 +26,18 @@
 
 namespace loom {
 
+namespace {
+
+// See kVersionOfReport.
+Status checkAnswerOfReport(const PlanAnswer& answer) {
+    PlanKeys plan = answer.basis->file->plan;
+    if (plan["version"] != kVersionOfReport) return Done{};
+    const Message own = answer.purchase ? sentenceOfPurchase(*answer.purchase) : planSentence(answer);
+    return own.english() == plan["answer"] ? Status(Done{}) : failure("the saved scenario gives another answer: %1", {own});
+}
+
+}  // namespace
+
 Planner::Planner(Studio* studio) : BackgroundStudy(studio) {
     connect(&fitting_, &BackgroundJob::busyChanged, this, &Planner::changed);
     connect(studio, &Studio::opened, this, [this] {
@@ -223,13 +235,17 @@ BackgroundStudy::Work Planner::work() {
     if (!basis_) return findBasis();
     return [this, basis = basis_, inputs = inputs_, extras = extras_, cache = cache_](Progress& progress,
                                                                                       const BackgroundJob::Post& post) {
-        return answerPlan(basis, inputs, extras, *cache, progress, [&](PlanAnswerPtr answer) {
+        Status same = Done{};
+        const Status status = answerPlan(basis, inputs, extras, *cache, progress, [&](PlanAnswerPtr answer) {
+            same = checkAnswerOfReport(*answer);
+            if (!same) return;
             post([this, answer = std::move(answer)] {
                 answer_ = answer;
                 preliminary_ = {};
                 answered();
             });
         });
+        return status ? same : status;
     };
 }
 

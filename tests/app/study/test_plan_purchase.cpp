@@ -2,11 +2,13 @@
 #include <QAction>
 #include <QApplication>
 #include <QClipboard>
+#include <QDialog>
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QTableWidget>
 #include <QtTest>
 
+#include "app/features/planning/page/plan_picture.h"
 #include "app/features/planning/planner.h"
 #include "app/features/studies/compare/drawn_chart.h"
 #include "tests/app/support/plan_page_fixture.h"
@@ -69,12 +71,42 @@ private slots:
         QCOMPARE(canvas("plan-report")->pageCount(), 2);
     }
 
+    void noCurveCrossesAName() {
+        open(fullCluster());
+        type("planGrowth", "20%");
+        typeOffers("small\t1\t\t\t4000\t3\t\t50\nlarge\t2\t\t\t6000\t3\t\t80\n");
+        said();
+        picture::Drawing chart({0, 0, 744, 400},
+                               {16, [](const std::string& text, bool) { return 7.0 * static_cast<double>(text.size()); }});
+        drawPlanChart(chart, *studio_->part<Planner>().answer()->purchase);
+        int names = 0;
+        for (const picture::Shape& name : chart.shapes()) {
+            if (name.text != "Do nothing" && !name.text.ends_with("small") && !name.text.ends_with("large")) continue;
+            ++names;
+            const picture::Rect& room = name.rect;
+            for (const picture::Shape& curve : chart.shapes())
+                QVERIFY2(curve.stroke.width < 1.5 || crossingOf(curve.path, {room.x, room.y}, {room.right(), room.bottom()}) > 1,
+                         name.text.c_str());
+        }
+        QVERIFY(names >= 3);
+    }
+
+    void aKeptAnswerWithoutChanceNamesNoSeeds() {
+        open(fullCluster());
+        type("planGrowth", "20%");
+        said();
+        page_->findChild<QAction*>("keepPlan")->trigger();
+        said();
+        QVERIFY2(page_->notice().startsWith("Kept in") && !page_->notice().contains("seeds"), qPrintable(page_->notice()));
+    }
+
     void aWrongCellKeepsTheDialogOpen() {
         open(fullCluster());
         const QDialog* dialog = typeOffers("small\t1\t\t\t4000\nlarge\ttwo\t\t\t6000\n");
         QVERIFY(dialog->isVisible());
         QCOMPARE(dialog->findChild<QLabel*>("offersMistake")->text(), "Row 2: 'Cores': 'two' is not a whole number");
         QVERIFY(studio_->original()->billing.prices.empty());
+        QVERIFY(typeOffers("small\t1\t\t\t4000\nlarge\t2\t\t\ton request\n")->isVisible());
     }
 };
 

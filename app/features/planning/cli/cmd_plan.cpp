@@ -20,6 +20,7 @@
 #include "core/files/runfile/load_scenario.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "sim/features/planning/packing/pod_study.h"
+#include "sim/features/planning/search/purchase_question.h"
 #include "sim/features/planning/verdict/kept_answer.h"
 #include "sim/features/planning/words/cluster_report.h"
 #include "sim/features/planning/words/plan_data.h"
@@ -36,10 +37,13 @@ Status keepClusterPlan(const PlanCommandOptions& options, const ClusterStudy& st
     ScenarioFile file = *result.question.subject->file;
     file.plan = study.keys;
     if (!result.isCutShort && !study.purchase) file.plan["nights"] = std::to_string(result.question.maxRuns);
+    if (const PlanSubject& subject = *result.question.subject;
+        study.purchase && study.purchase->terms.today > 0 && (!hasClusterToday(subject) || subject.file->plan.contains("today")))
+        file.plan["today"] = study.purchase->terms.keepsToday ? "keep" : "replace";
     file.plan["answer"] = sentenceOf(study).english();
     file.plan["result"] = resultToKeep(result, result.chosen);
     file.plan["seeds"] = seedsOfAnswer(result);
-    return keepPlan(options, std::move(file));
+    return keepPlan(options, std::move(file), "plan-report", study.purchase.has_value());
 }
 
 // `input` has what is assumed of a log.

@@ -76,10 +76,12 @@ Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file)
 namespace {
 
 // The command line has no Qt, so the window's program draws the report, from a scenario that asks the same question.
-Status writeReport(const PlanCommandOptions& options, ScenarioFile file, const char* figure) {
+Status writeReport(const PlanCommandOptions& options, ScenarioFile file, const char* figure, bool isPurchase) {
     FreshFolder folder;
     if (Status made = folder.create(); !made) return made;
+    const std::string answer = file.plan["answer"];
     for (const char* key : kKeptAnswerKeys) file.plan.erase(key);
+    if (isPurchase) file.plan.insert({{"answer", answer}, {"version", kVersionOfReport}});
     const std::string scenario = folder.path() + "/plan.json", drawn = folder.path() + "/report.pdf";
     if (Status saved = saveScenarioFile(withRelativePaths(std::move(file)), scenario); !saved) return saved;
     const std::string program = (std::filesystem::path(runningProgramPath()).parent_path() / "clusterloom-gui").string();
@@ -103,8 +105,9 @@ Status writeReport(const PlanCommandOptions& options, ScenarioFile file, const c
 
 }  // namespace
 
-Status keepPlan(const PlanCommandOptions& options, ScenarioFile file, const char* report) {
-    if (Status written = options.report.empty() || !isFirstRank() ? Done{} : writeReport(options, file, report); !written)
+Status keepPlan(const PlanCommandOptions& options, ScenarioFile file, const char* report, bool isPurchase) {
+    if (Status written = options.report.empty() || !isFirstRank() ? Done{} : writeReport(options, file, report, isPurchase);
+        !written)
         return written;
     if ((!options.keep && options.keepAs.empty()) || !isFirstRank()) return Done{};
     file.plan["version"] = programVersion();

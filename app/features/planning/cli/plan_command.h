@@ -78,7 +78,8 @@ Status checkPlanOutput(const std::string& path, const PlanCommandOptions& option
 Status checkKeeping(const PlanCommandOptions& options, const ScenarioFile& file);
 // Saves the scenario for --keep or --keep-as, and writes the figure `report` of the window for --report. `file.plan` holds
 // question and answer.
-Status keepPlan(const PlanCommandOptions& options, ScenarioFile file, const char* report = "plan-report");
+Status keepPlan(const PlanCommandOptions& options, ScenarioFile file, const char* report = "plan-report",
+                bool isPurchase = false);
 // Unlike loadScenario() it does not resolve the file, whose cluster may be too small.
 Result<ScenarioFile> withOverrides(const ScenarioFile& given, const Overrides& overrides);
 

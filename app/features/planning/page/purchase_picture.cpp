@@ -93,7 +93,10 @@ private:
                                  ? Message("the horizon: %1", {datePhrase(purchase_.terms, purchase_.terms.horizon)})
                                  : Message("the horizon: %1", {monthsPhrase(purchase_.terms.horizon)});
         const double width = out_.widthOf(withCapital(text), true) + 1;
-        out_.text({x - width - 0.3 * line_, plot_.area.y + 0.1 * line_, width, line_}, withCapital(text), {Ink::text, 1, true});
+        // Above the plot no curve crosses it.
+        const double above = plot_.area.y - 1.2 * line_;
+        for (const Point corner : {Point{x - width / 2, above}, {x - width, above}, {x - width - 0.3 * line_, plot_.area.y}})
+            if (out_.text({corner.x, corner.y, width, line_}, withCapital(text), {Ink::text, 1, true})) return;
     }
 
     void drawCurve(std::size_t option) {
@@ -102,6 +105,36 @@ private:
         if (!path.empty() && purchase_.options[option].isToday())
             out_.line({path.front() - Point{0.2 * line_, 0.2 * line_}, path.front() + Point{0.2 * line_, 0.2 * line_}},
                       {Ink::text, 0.57 * line_});
+    }
+
+    [[nodiscard]] bool isCrossed(const Rect& room) const {
+        const double horizon = xOf(purchase_.terms.horizon);
+        return (room.x < horizon && horizon < room.right()) || ranges::any_of(shownOptions(purchase_), [&](std::size_t option) {
+                   const picture::Path path = pathOf(option);
+                   return picture::crossingOf(path, {room.x, room.y}, {room.right(), room.bottom()}) <= 1 ||
+                          picture::crossingOf(path, {room.x, room.bottom()}, {room.right(), room.y}) <= 1;
+               });
+    }
+
+    // In the highest free row, right of all curves that would cross it. A dashed line then leads from its own curve.
+    bool drawNameBeside(const picture::Path& path, const std::string& name, const picture::TextStyle& style) {
+        const double width = out_.widthOf(name, true) + 1, gap = 0.3 * line_;
+        for (int row = 0; row < static_cast<int>(kMaxDatedOptions); ++row) {
+            const double y = plot_.area.y + (0.6 + 1.05 * row) * line_;
+            const double share = picture::crossingOf(path, {plot_.area.x - 1, y}, {plot_.area.right() + 1, y});
+            if (share > 1 || y + line_ > plot_.area.bottom()) continue;
+            const Point own = picture::pathUntil(path, share).back();
+            Rect room{own.x + 2 * gap, y - line_ / 2, width, line_};
+            while (isCrossed(room.inset(-gap, 0))) room.x += gap;
+            const Rect strip{own.x, room.y, room.right() - own.x, line_};
+            if (!out_.isFree(strip)) continue;
+            if (room.x > own.x + line_) out_.line({own, {room.x - gap, y}}, {style.ink, 0.8, true});
+            out_.box(room, {Ink::panel});  // covers the grid
+            out_.text(room, name, style);
+            out_.occupy(strip);
+            return true;
+        }
+        return false;
     }
 
     // Beside the end of its curve: in the margin, or below the place where it leaves the plot.
@@ -114,13 +147,15 @@ private:
                 ? Message("%1: %2 today", {summary_.purchase->names[option], summary_.valueText(purchase_.now->value)})
                 : summary_.purchase->names[option]);
         const double width = out_.widthOf(name, true) + 1;
+        const picture::TextStyle style{inkOf(option), 0, option == 0};
         const bool isInMargin = path.back().x > plot_.area.right() - 1 && !isAtStart;
+        if (!isInMargin && drawNameBeside(path, name, style)) return;
         const Point end = isAtStart ? path.front() : path.back();
         for (const double shift : {0.0, -1.0, 1.0, -2.0, 2.0}) {
             const Rect room{isInMargin ? names.x + 0.2 * line_ : std::min(end.x + 0.6 * line_, names.right() - width),
                             end.y + (shift - (isInMargin ? 0.5 : 0)) * line_, width, line_};
             if (room.y >= plot_.area.y - 0.6 * line_ && room.bottom() <= plot_.area.bottom() + 0.6 * line_ && out_.isFree(room) &&
-                out_.text(room, name, {inkOf(option), 0, option == 0}))
+                out_.text(room, name, style))
                 return;
         }
     }

@@ -222,12 +222,18 @@ public:
 
     [[nodiscard]] const PodPacking& best() const { return best_; }
 
-    // Where the number of nodes is limited, other orders may find a place for the last pods.
+    // Where the number of nodes is limited, other orders may find a place for the last pods. If none does, the fewest are
+    // usually left over when the small ones come first.
     void placeAll(const Progress& progress) {
-        if (problem_.mostAdded.empty() || exceedsRoom()) return;
-        for (std::size_t shuffle = 0; shuffle <= shuffles() / 4 && unplaced() > 0 && !progress.cancelled(); ++shuffle)
+        if (problem_.mostAdded.empty()) return;
+        const std::size_t orders = exceedsRoom() ? 0 : 1 + shuffles() / 4;
+        for (std::size_t shuffle = 0; shuffle < orders && unplaced() > 0 && !progress.cancelled(); ++shuffle)
             for (const bool spreads : {true, false})
                 attempt(PackingOrder(problem_, shuffle), spreads ? std::optional(workers()) : std::nullopt);
+        if (unplaced() == 0) return;
+        PackingOrder rising = plain_;
+        stableSort(rising.pods, {}, [&](std::uint32_t pod) { return rising.sizes[pod]; });
+        attempt(rising, std::nullopt);
     }
 
     // Bisects the number of nodes over which the pods are spread, to one percent, and then shuffles. It ends early with

@@ -28,4 +28,9 @@ struct PodAnswer {
 };
 PodAnswer podAnswerOf(PodSnapshot snapshot, PodPacking packing, const Progress& progress);
 
+inline constexpr std::size_t kPodsOfAllPackings = 300'000;  // that one answer may place
+// The pods without a place after the worst loss of one node, or after the question's losses. The problem must limit the nodes.
+std::size_t leftAfterLoss(const PackingProblem& problem, const Progress& progress);
+std::size_t podsLeftOver(const PackingProblem& problem, const PodQuestion& question, const Progress& progress);
+
 }  // namespace loom

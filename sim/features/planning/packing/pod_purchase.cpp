@@ -2,71 +2,15 @@
 
 #include <cmath>
 #include <numeric>
-#include <set>
 
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/features/jobs/packing/changed_packing.h"
+#include "sim/features/planning/words/purchase_dates.h"
 #include "sim/features/planning/words/purchase_summary.h"
 
 namespace loom {
 namespace {
-
-constexpr std::size_t kPodsOfAllPackings = 300'000;
-
-// Takes away so many workers of a type, the added ones first.
-PackingProblem withoutNodes(PackingProblem problem, std::uint32_t type, std::uint32_t count) {
-    const std::uint32_t added = std::min(count, problem.mostAdded[type]);
-    problem.mostAdded[type] -= added;
-    for (std::size_t node = problem.nodes.size(), left = count - added; node-- > 0 && left > 0;) {
-        if (const PodNodeKind& kind = problem.kinds[problem.nodes[node]]; kind.type != type || kind.isControlPlane) continue;
-        --problem.listed[problem.nodes[node]];
-        problem.nodes.erase(problem.nodes.begin() + static_cast<std::ptrdiff_t>(node));
-        for (PackingProblem::Pod& pod : problem.pods) pod.home = kNoPlace;
-        --left;
-    }
-    return problem;
-}
-
-std::vector<std::uint32_t> typesOfWorkers(const PackingProblem& problem) {
-    std::set<std::uint32_t> types;
-    for (std::size_t k = 0; k < problem.kinds.size(); ++k)
-        if (!problem.kinds[k].isControlPlane && (problem.listed[k] > 0 || problem.isAddable[k]))
-            types.insert(problem.kinds[k].type);
-    return {types.begin(), types.end()};
-}
-
-std::size_t unplacedIn(const PodPacking& packing) { return static_cast<std::size_t>(ranges::count(packing.nodeOfPod, kNoPlace)); }
-
-// The pods without a place after the worst loss of one node. A packing may have used the node that should be spare, so those
-// that leave out one node of a type, or of every type, are tried too.
-std::size_t leftAfterLoss(const PackingProblem& problem, const Progress& progress) {
-    std::vector<PackingProblem> tighter{problem};
-    PackingProblem tightest = problem;
-    for (const std::uint32_t type : typesOfWorkers(problem)) {
-        tighter.push_back(withoutNodes(problem, type, 1));
-        tightest = withoutNodes(std::move(tightest), type, 1);
-    }
-    if (tighter.size() > 2) tighter.push_back(std::move(tightest));
-    std::size_t least = SIZE_MAX;
-    for (std::size_t i = 0; i < tighter.size() && least > 0; ++i) {
-        const PodPacking packing = placePods(tighter[i], progress);
-        if (i == 0 && unplacedIn(packing) > 0) return unplacedIn(packing) + reserveForNodeLoss(problem, packing).stranded.size();
-        if (unplacedIn(packing) == 0) least = std::min(least, reserveForNodeLoss(problem, packing).stranded.size());
-    }
-    return least;
-}
-
-// Of several lost nodes, all but the last are of one type.
-std::size_t podsLeftOver(const PackingProblem& problem, const PodQuestion& question, const Progress& progress) {
-    const std::uint32_t lostNodes = question.lostNodes;
-    std::size_t most = lostNodes == 0 ? unplacedIn(placePods(problem, progress)) : leftAfterLoss(problem, progress);
-    for (std::uint32_t zone = 0; question.losesZone && zone < problem.zones; ++zone)
-        most = std::max(most, unplacedIn(placePods(withoutZone(problem, zone), progress)));
-    for (const std::uint32_t type : lostNodes > 1 ? typesOfWorkers(problem) : std::vector<std::uint32_t>())
-        most = std::max(most, leftAfterLoss(withoutNodes(problem, type, lostNodes - 1), progress));
-    return most;
-}
 
 class PodPurchase {
 public:
@@ -78,8 +22,9 @@ public:
         const double cores = snapshot_.requested[kPodCpu] / 1000 + snapshot_.requested[kPodMemory] / kBytesOfGib +
                              0.1 * static_cast<double>(snapshot_.podNames.size());
         const Purchase purchase =
-            choosePurchase(terms_, {[&](const Mix& mix, double demand) { return outcomeOf(mix, demand); },
-                                    cores * question_.demand.total(), kPodsOfAllPackings / (1 + snapshot_.podNames.size())});
+            choosePurchase(terms_, {[&](const Mix& mix, double demand) { return outcomeOf(mix, demand, true); },
+                                    cores * question_.demand.total(), kPodsOfAllPackings / (1 + snapshot_.podNames.size()), true,
+                                    [&](const Mix& mix, double demand) { return outcomeOf(mix, demand, false); }});
         const Mix& mix = purchase.answer().mix;
         PodSnapshot chosen = snapshotAt(mix, terms_.growth.factorAfter(terms_.horizon));
         const PodPacking packing = packPods(chosen.problem, progress_);
@@ -100,6 +45,10 @@ public:
             .goals = {Message("holds all pods%select{| after the loss of %2}1", {question_.hasLoss(), lost})}};
         if (purchase.meetsGoals())
             wording.clause = Message("; that %select{does not bear|bears}1 the loss of %2", {stranded == 0, lost});
+        // The loss is judged at the horizon, which need not be the date that the first line has named.
+        if (purchase.meetsGoals() && terms_.growth.share > 0 && !question_.hasLoss())
+            wording.clause = Message("; that %select{does not bear|bears}1 the loss of %2 %select{in|until at least}1 %3",
+                                     {stranded == 0, lost, datePhrase(terms_, terms_.horizon)});
         if (question_.losesZone && !purchase.answer().isToday())
             wording.gravest.push_back(Message("The new nodes of each type must be spread evenly over the zones."));
         wording.frame = {.metricTitle = Text("number of pods left over"),
@@ -143,7 +92,7 @@ private:
     }
 
     // The pods need a place while reclaimed nodes are away: three times as many as on average, and at least one.
-    [[nodiscard]] MixOutcome outcomeOf(const Mix& mix, double demand) const {
+    [[nodiscard]] MixOutcome outcomeOf(const Mix& mix, double demand, bool reclaims) const {
         if (progress_.cancelled()) return {true, true, true};
         if (demand * question_.demand.total() * static_cast<double>(snapshot_.podNames.size()) > kMaxPackedPods)
             return {.value = {HUGE_VAL, HUGE_VAL, HUGE_VAL},
@@ -151,7 +100,7 @@ private:
                     .cause = Message("more than %1 pods", {kMaxPackedPods})};
         PodSnapshot grown = snapshotAt(mix, demand);
         for (std::size_t i = 0; i < mix.size(); ++i)
-            if (const Offer& offer = terms_.offers[i]; offer.isSpot) {
+            if (const Offer& offer = terms_.offers[i]; offer.isSpot && reclaims) {
                 const double away =
                     SpotReclaims().back.seconds() / (offer.reclaimEvery > 0 ? offer.reclaimEvery : kAssumedReclaimTime);
                 grown.problem.mostAdded[types_[i]] -= static_cast<std::uint32_t>(std::ceil(std::min(1.0, 3 * away) * mix[i]));

@@ -1,11 +1,11 @@
 #include "sim/features/planning/packing/pod_report.h"
 
 #include <algorithm>
-#include <numeric>
 #include <set>
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/jobs/packing/changed_packing.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "sim/features/planning/packing/pod_data.h"
 #include "sim/features/planning/words/plan_data.h"
@@ -149,13 +149,41 @@ private:
         return std::min({needed_ / 2, today_ > 0 ? today_ : needed_, question_.sizes.empty() ? needed_ : question_.sizes.back()});
     }
 
-    // On fewer nodes than are needed, the pods of the emptiest ones count as left over.
-    [[nodiscard]] SummaryPoint pointOf(std::uint32_t nodes, const std::vector<std::size_t>& podsOfWorkers) const {
-        const auto lost = static_cast<std::ptrdiff_t>(needed_ - std::min(needed_, nodes - std::min(nodes, question_.lostNodes)));
-        const auto pods = isEnough(nodes)
-                              ? 0
-                              : static_cast<double>(std::accumulate(podsOfWorkers.begin(), podsOfWorkers.begin() + lost,
-                                                                    unplaced_ + snapshot_.unfit));
+    // By the number of nodes, up to those that are required. The pods are packed anew on the fullest nodes, as for a purchase.
+    // Where that would take too long, the pods of the emptiest nodes count as left over.
+    [[nodiscard]] std::vector<std::size_t> leftOverBySize() const {
+        constexpr std::size_t kPodsOfAllSizes = 10'000;
+        const PodPacking& packing = answer_.packing;
+        std::vector<std::pair<std::size_t, std::uint32_t>> workers(packing.kindOfNode.size());  // the pods and the kind of each
+        for (std::size_t node = 0; node < workers.size(); ++node) workers[node].second = packing.kindOfNode[node];
+        for (const std::uint32_t node : packing.nodeOfPod)
+            if (node != kNoPlace) ++workers[node].first;
+        for (std::uint32_t k = 0; k < counts_.size(); ++k)
+            workers.resize(workers.size() + counts_[k] - packing.counts[k], {0, k});
+        ranges::erase_if(workers, [&](const auto& each) { return problem_.kinds[each.second].isControlPlane; });
+        std::ranges::sort(workers, std::greater());
+        const std::size_t pods = problem_.pods.size();
+        const auto isPacked = [&](std::uint32_t nodes) {
+            const bool isAsked =
+                question_.sizes.size() * pods <= kPodsOfAllPackings && std::ranges::binary_search(question_.sizes, nodes);
+            return question_.axes.empty() && !question_.losesZone && nodes >= std::max(1U, fewestShown()) && nodes < required_ &&
+                   (isAsked || nodes == today_ || pods * required_ <= kPodsOfAllSizes);
+        };
+        std::size_t rest = unplaced_;
+        for (const auto& worker : workers) rest += worker.first;
+        std::vector<std::size_t> left;
+        PackingProblem fewer = withAddedTypes(problem_, {}, {}, false);
+        for (std::uint32_t nodes = 0; nodes <= required_; ++nodes) {
+            if (nodes > 0) ++fewer.listed[fewer.nodes.emplace_back(workers[nodes - 1].second)];
+            if (nodes > question_.lostNodes) rest -= workers[nodes - question_.lostNodes - 1].first;
+            const std::size_t own = isPacked(nodes) ? podsLeftOver(fewer, question_, Progress()) : rest;
+            left.push_back(std::min(own + snapshot_.unfit, nodes > 0 ? left.back() : SIZE_MAX));
+        }
+        return left;
+    }
+
+    [[nodiscard]] SummaryPoint pointOf(std::uint32_t nodes, const std::vector<std::size_t>& leftOver) const {
+        const auto pods = isEnough(nodes) ? 0 : static_cast<double>(leftOver[std::min(nodes, required_)]);
         const std::optional<MoneyAmount>& price = question_.price;
         return {static_cast<double>(nodes),
                 Message::verbatim(std::to_string(nodes)),
@@ -169,16 +197,7 @@ private:
     }
 
     [[nodiscard]] PlanSummary summary(std::uint32_t chosen) const {
-        const PodPacking& packing = answer_.packing;
-        std::vector<std::size_t> pods(packing.kindOfNode.size()), ofWorkers;
-        for (const std::uint32_t node : packing.nodeOfPod)
-            if (node != kNoPlace) ++pods[node];
-        for (std::size_t node = 0; node < pods.size(); ++node)
-            if (!problem_.kinds[packing.kindOfNode[node]].isControlPlane) ofWorkers.push_back(pods[node]);
-        std::ranges::sort(ofWorkers, std::greater());
-        ofWorkers.resize(needed_);
-        std::ranges::reverse(ofWorkers);
-
+        const std::vector<std::size_t> leftOver = leftOverBySize();
         // That no packing is better needs no saying where the loss of a node is the risk.
         Messages risks = doubts();
         const Message ofLoss =
@@ -197,11 +216,11 @@ private:
         const std::uint32_t ofNodeLoss = problem_.workers(answer_.nodeLoss.counts),
                             ofZoneLoss = problem_.workers(answer_.zoneLoss.value_or(answer_.nodeLoss).counts);
         for (std::uint32_t nodes = fewestShown(); nodes <= std::max({today_, ofNodeLoss, ofZoneLoss, chosen}); ++nodes)
-            summary.points.push_back(pointOf(nodes, ofWorkers));
+            summary.points.push_back(pointOf(nodes, leftOver));
         // Today's nodes may be as many as are needed, and of the wrong types.
         const auto offer = [&](std::uint32_t nodes, bool isToday, const Message& remark) {
             summary.offer({Message(isToday ? Text("Keep today's %1") : Text("Use %1"), {nodesPhrase(nodes)}),
-                           pointOf(nodes, ofWorkers), remark});
+                           pointOf(nodes, leftOver), remark});
         };
         const auto offerCounts = [&](const KindCounts& counts, const Message& remark) {
             const std::uint32_t nodes = problem_.workers(counts);
@@ -209,7 +228,7 @@ private:
             if (!remark.empty() && ranges::count(risks, remark) == 0) summary.warnings.insert(summary.warnings.begin(), remark);
         };
         if (chosen != needed_) offer(chosen, chosen == today_ && answer_.addedNodes(question_) == 0, {});
-        if (!question_.hasLoss() || chosen == needed_) offerCounts(packing.counts, {});
+        if (!question_.hasLoss() || chosen == needed_) offerCounts(answer_.packing.counts, {});
         if (!question_.hasLoss() && !ofLoss.empty()) offerCounts(answer_.nodeLoss.counts, ofLoss);
         if (answer_.zoneLoss && !ofLoss.empty() && !question_.losesZone)
             offerCounts(answer_.zoneLoss->counts, lossSentence(*answer_.zoneLoss, true));

@@ -25,6 +25,9 @@ inline constexpr const char* kPlanScheduler = "scheduler";
 inline constexpr const char* kDefaultObjective = "default cost";
 // The members of the key "plan" that hold an answer.
 inline constexpr const char* kKeptAnswerKeys[]{"answer", "result", "seeds", "version"};
+// Stands under "version" in the scenario from which the window draws the command line's report. The window then gives the
+// purchase that is under "answer", or fails.
+inline constexpr const char* kVersionOfReport = "report";
 
 using PlanPoint = std::vector<Setting>;
 using PlanKeys = std::map<std::string, std::string>;

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "core/base/join.h"
-#include "sim/extension/sim_feature.h"
 #include "core/scenario/operations/money_amount.h"
+#include "sim/extension/sim_feature.h"
 
 namespace loom {
 
@@ -30,6 +30,7 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
             for (const char* key : {"goals", "deadline", "budget", "gpus"}) keys.erase(key);
         if ((keys.empty() || keptDefaultAsCost(file.plan)) && !countsGpus) keys["minimise"] = kDefaultObjective;
     }
+    if (!request.vary.empty() || !request.deadline.empty()) keys.erase("today");  // these ask for no purchase
     for (const PlanKeys* given : {&request.training, &request.purchase})
         for (const auto& [key, value] : *given) keys[key] = value;
     for (const auto& [key, value] : {std::pair("goals", joinTexts(request.goals, "; ")),

@@ -62,6 +62,7 @@ Result<Growth> parseGrowth(std::string_view typed) {
     std::ranges::replace(text, ',', '.');
     Result<double> share = parseQuantity(text, Dimension::number);
     if (share && *share >= 1 && !text.ends_with('%')) *share /= 100;
+    if (text.starts_with('-')) return failure("a shrinking load needs the most nodes today, so plan without a growth");
     if (!share || *share < 0 || *share > kMaxShare)
         return failure("'%1' is not a growth from 0 to 400 %, such as '10 % a year' or '2 % a month'", {typed.substr(0, 60)});
     return Growth{*share, months > 0 ? months : kMonthsInYear};

@@ -60,6 +60,7 @@ struct PurchaseTerms {
     std::uint32_t today = 0;         // nodes; 0 if there is no cluster yet
     bool keepsToday = true;
     std::optional<WallTime> recordEnd{};  // month 0
+    bool statesBegin = false;             // that date follows from the scenario's "begins", and not from a record
 
     [[nodiscard]] double paidMonths() const { return std::max(1, horizon); }
     [[nodiscard]] bool isPriced() const;

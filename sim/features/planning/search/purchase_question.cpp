@@ -83,14 +83,13 @@ Status readPurchase(const PlanKeys& keys, PlanQuestion& question) {
         const char* key = keyOfPurchase(keys, ScenarioFile());
         return key != nullptr ? Status(failureAt(key, obstacle)) : Done{};
     }
-    const Scenario& scenario = *subject.scenario;
-    const bool hasToday = subject.statesCluster || !subject.assumesCluster || scenario.recorded != nullptr ||
-                          std::holds_alternative<FileReference>(subject.file->workload);
+    const bool hasToday = subject.statesCluster || statesKey(keys, "today") || hasClusterToday(subject);
     PurchaseTerms given{.offers = offersFor(question),
                         .currency = question.currency,
                         .today = hasToday ? subject.cluster.nodes : 0,
                         .keepsToday = hasToday,
-                        .recordEnd = recordEndOf(subject)};
+                        .recordEnd = recordEndOf(subject),
+                        .statesBegin = subject.file->begins.has_value()};
     Result<PurchaseTerms> terms = readPurchaseTerms(std::move(given), keys, *subject.file);
     if (!terms) return terms.error();
     if (terms->keepsToday) terms->today = subject.cluster.nodes;
@@ -124,6 +123,11 @@ Status addBudgetAsGoal(const std::string& text, PlanQuestion& question) {
 }
 
 }  // namespace
+
+bool hasClusterToday(const PlanSubject& subject) {
+    return !subject.assumesCluster || statesKey(subject.file->plan, "today") || subject.scenario->recorded != nullptr ||
+           std::holds_alternative<FileReference>(subject.file->workload);
+}
 
 bool mayAskPurchase(const PlanKeys& keys, const PlanSubject& subject) {
     return !subject.ofPeople && (keyOfPurchase(keys, *subject.file) != nullptr || statesKey(keys, "budget") ||

@@ -8,6 +8,8 @@
 
 namespace loom {
 
+// Whether the scenario shows that its cluster exists. A platform that equals the default does so only beside the key "today".
+bool hasClusterToday(const PlanSubject& subject);
 // Whether there are offers, or the keys state a budget or other terms of a purchase.
 bool mayAskPurchase(const PlanKeys& keys, const PlanSubject& subject);
 // Sets the question's purchase if the keys ask for one. Its goals on the cost then become the budget. Otherwise a budget

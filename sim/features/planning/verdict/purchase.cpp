@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kTrialsOfStep = 25, kMaxStepsOfCurve = 12;  // a curve gets a step for so many affordable trials
 constexpr std::size_t kRunsOfWalkedMonth = 6;                     // a date is sought in one step for so many affordable runs
-constexpr int kStepsOfHeadroom = 20;
+constexpr int kStepsOfHeadroom = 100;                             // up to twice the load
 constexpr std::size_t kRunsToRaisePrices = 100;
 constexpr double kCoresOfGpu = 16;  // nodes without a price are compared by their cores
 
@@ -27,6 +27,7 @@ public:
         if (terms_.isPriced() && terms_.offers.size() > 1 && !terms_.seeksBest && made_.meetsGoals() &&
             judge_.affordableRuns >= kRunsToRaisePrices)
             raisePrices();
+        if (terms_.isPriced() && !terms_.seeksBest && made_.meetsGoals() && judge_.withoutReclaims) weighReclaims();
         if (terms_.growth.share > 0) {
             dateOptions();
         } else if (answer.outcome.enough && judge_.canGrow && !terms_.seeksBest) {
@@ -74,8 +75,10 @@ private:
         const double budget = terms_.budget.value_or(HUGE_VAL);
         if (terms_.seeksBest || (terms_.budget && (!cheapest || search.costOf(*cheapest) > budget * (1 + 1e-9)))) {
             chosen = search.bestWithin(budget);
-            const MixOutcome* kept = mayKeep ? &outcomeOf(nothing, demand_) : nullptr;
-            if (chosen && kept != nullptr && kept->cause.empty() && kept->strain <= outcomeOf(*chosen, demand_).strain)
+            // A cluster that is to be replaced competes only where it misses the goal too, since its own bill is not known.
+            const MixOutcome* kept = terms_.today > 0 ? &outcomeOf(nothing, demand_) : nullptr;
+            if (chosen && kept != nullptr && (mayKeep || (!kept->enough && !terms_.seeksBest)) && kept->cause.empty() &&
+                kept->strain <= outcomeOf(*chosen, demand_).strain)
                 chosen = nothing;
         }
         addOption(chosen ? *chosen : terms_.today > 0 ? nothing : cheapest ? *cheapest : search.alone(0));
@@ -108,6 +111,22 @@ private:
                 made_.priceRise = {offer, share, cheapest};
                 return;
             }
+    }
+
+    // Only a rate that is assumed is in doubt, and one of the answer's own nodes always matters.
+    void weighReclaims() {
+        const auto hasSpot = [&](const Mix& mix) { return made_.hasSpot({mix}); };
+        if (hasSpot(made_.answer().mix) ||
+            ranges::none_of(terms_.offers, [](const Offer& offer) { return offer.isSpot && offer.reclaimEvery == 0; }))
+            return;
+        made_.reclaimsMatter = false;
+        if (made_.answer().isToday()) return;
+        MixSearch search(
+            mixOffers(),
+            [&](const Mix& mix) { return hasSpot(mix) ? judge_.withoutReclaims(mix, demand_) : outcomeOf(mix, demand_); },
+            judge_.affordableRuns);
+        const std::optional<Mix> cheapest = search.cheapest();
+        made_.reclaimsMatter = cheapest && hasSpot(*cheapest) && search.costOf(*cheapest) < search.costOf(made_.answer().mix);
     }
 
     // Zero for the offers that a search has left out.
@@ -216,11 +235,15 @@ bool Purchase::buys(const PurchaseOption& option) const {
     return false;
 }
 
+bool Purchase::hasSpot(const PurchaseOption& option) const {
+    for (std::size_t i = 0; i < option.mix.size(); ++i)
+        if (option.mix[i] > 0 && terms.offers[i].isSpot) return true;
+    return false;
+}
+
 const PurchaseOption* Purchase::rental() const {
     const auto rankOf = [&](const PurchaseOption& option) {
-        bool hasSpot = false;
-        for (std::size_t i = 0; i < option.mix.size(); ++i) hasSpot = hasSpot || (option.mix[i] > 0 && terms.offers[i].isSpot);
-        return std::tuple(!option.outcome.enough || buys(option) || option.monthly == 0, hasSpot, option.total);
+        return std::tuple(!option.outcome.enough || buys(option) || option.monthly == 0, hasSpot(option), option.total);
     };
     const PurchaseOption& best = *std::ranges::min_element(options, {}, rankOf);
     return std::get<0>(rankOf(best)) ? nullptr : &best;

@@ -40,7 +40,8 @@ struct Purchase {
         Mix cheaper{};
     };
     std::optional<PriceRise> priceRise{};
-    bool isExhaustive = true;  // see MixSearch
+    bool isExhaustive = true;    // see MixSearch
+    bool reclaimsMatter = true;  // false if no cheaper mix was found without them
 
     [[nodiscard]] const PurchaseOption& answer() const { return options.front(); }
     [[nodiscard]] const PurchaseOption* today() const;
@@ -51,6 +52,7 @@ struct Purchase {
     }
     [[nodiscard]] bool meetsGoals() const { return answer().outcome.enough && isWithinBudget(answer()); }
     [[nodiscard]] bool buys(const PurchaseOption& option) const;
+    [[nodiscard]] bool hasSpot(const PurchaseOption& option) const;
     // The cheapest option that only rents and meets the goals, if possible without spot nodes; may be null.
     [[nodiscard]] const PurchaseOption* rental() const;
     // The months from which on the option has cost less than that rental, also if it is bought again before the horizon.
@@ -67,6 +69,7 @@ struct PurchaseJudge {
     double cores = 1;                                         // that today's load needs, roughly
     std::size_t affordableRuns = SIZE_MAX;
     bool canGrow = true;
+    Function<MixOutcome(const Mix&, double demand)> withoutReclaims{};  // if no spot node were ever reclaimed; may be null
 };
 // Blocks. To be cancelled, the judge answers at once that every mix is enough.
 Purchase choosePurchase(const PurchaseTerms& terms, const PurchaseJudge& judge);

@@ -86,13 +86,18 @@ Result<Purchase> simulatePurchase(const PlanQuestion& asked, RunCache& cache, Pr
         const std::optional<PlanOutcome> cell = runner.outcomeUnlessShort(point, runs);
         return cell && cell->enough && demand == atHorizon ? runner.outcomeUnlessShort(point, confirming) : cell;
     };
-    const auto outcomeOf = [&](const Mix& mix, double demand) {
-        const std::optional<PlanOutcome> cell = cellOf(mix, demand);
+    const auto counted = [&](const std::optional<PlanOutcome>& cell) {
         result.runs += cell ? cell->runs : 0;
         return cell ? mixOutcomeOf(question, *cell) : MixOutcome{true, true, true};
     };
-    const Purchase purchase =
-        choosePurchase(*question.purchase, {outcomeOf, 1.0 * subject.cores, affordable, !settingsOfDemand(subject, 2).empty()});
+    const auto outcomeOf = [&](const Mix& mix, double demand) { return counted(cellOf(mix, demand)); };
+    const auto withoutReclaims = [&](const Mix& mix, double demand) {
+        PlanQuestion steady = question;
+        for (Offer& offer : steady.purchase->offers) offer.isSpot = false;
+        return counted(runner.outcomeUnlessShort(pointOfMix(steady, mix, demand), runs));
+    };
+    const Purchase purchase = choosePurchase(
+        *question.purchase, {outcomeOf, 1.0 * subject.cores, affordable, !settingsOfDemand(subject, 2).empty(), withoutReclaims});
     result.question.axes = {{kClusterNodes, {}}};
     result.question.fillsSizes = result.question.growsSizes = false;
     for (const PurchaseOption& option : purchase.options) {

@@ -21,6 +21,7 @@
 #include "sim/features/planning/words/past_report.h"
 #include "sim/features/planning/words/plan_evidence.h"
 #include "sim/features/planning/words/plan_tables.h"
+#include "sim/features/planning/words/purchase_summary.h"
 #include "sim/features/planning/words/remarks.h"
 #include "sim/features/planning/words/sentence.h"
 #include "sim/features/planning/words/simulated_purchase_summary.h"
@@ -230,9 +231,7 @@ bool meetsGoals(const ClusterStudy& study) {
 
 Message sentenceOf(const ClusterStudy& study) {
     assert(study.result);
-    if (!study.purchase) return planSentence(*study.result);
-    const PlanSummary summary = summaryOf(*study.purchase, *study.result);
-    return joinSentences({Message::verbatim(capitalised(summary.answer)), summary.trust});
+    return study.purchase ? sentenceOfPurchase(summaryOf(*study.purchase, *study.result)) : planSentence(*study.result);
 }
 
 PlanSummary summaryOf(const ClusterStudy& study) {

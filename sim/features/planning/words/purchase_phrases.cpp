@@ -25,6 +25,14 @@ std::vector<std::size_t> offersOf(const PurchaseOption& option) {
     return used;
 }
 
+Message reclaimSentence(const Offer& offer) {
+    return Message(
+        "Each spot node of '%1' is %select{|assumed to be }3reclaimed once in %2 on average%select{|%hint{; the "
+        "offer's 'reclaimEvery' sets that}}3.",
+        {offer.size.name, formatStatedDuration(offer.reclaimEvery > 0 ? offer.reclaimEvery : kAssumedReclaimTime),
+         offer.reclaimEvery == 0});
+}
+
 }  // namespace
 
 Message PurchasePhrases::money(double amount) const { return Message::verbatim(groupedMoney(amount) + " " + terms_.currency); }
@@ -79,14 +87,10 @@ double PurchasePhrases::cores(const PurchaseOption& option) const {
 Message PurchasePhrases::size(const PurchaseOption& option) const {
     if (option.isToday()) return nodesPhrase(terms_.today);
     std::uint64_t gpus = 0;
-    bool hasSpot = false;
-    for (const std::size_t i : offersOf(option)) {
-        gpus += std::uint64_t{option.mix[i]} * terms_.offers[i].size.gpus;
-        hasSpot = hasSpot || terms_.offers[i].isSpot;
-    }
+    for (const std::size_t i : offersOf(option)) gpus += std::uint64_t{option.mix[i]} * terms_.offers[i].size.gpus;
     return joinMessages({Message(Text("%1 %plural{core|cores}1", "plan"), {std::llround(cores(option))}),
                          gpus > 0 ? Message("%1 %plural{GPU|GPUs}1", {gpus}) : Message(),
-                         hasSpot ? Message(Text("spot", "terms of an offer")) : Message()},
+                         purchase_.hasSpot(option) ? Message(Text("spot", "terms of an offer")) : Message()},
                         Text("%1, %2", "list"));
 }
 
@@ -111,12 +115,7 @@ Messages PurchasePhrases::assumptions() const {
     for (std::size_t i = 0; i < terms_.offers.size(); ++i) {
         const Offer& offer = terms_.offers[i];
         const bool isChosen = purchase_.answer().mix[i] > 0;
-        if (offer.isSpot && (isChosen || offer.reclaimEvery == 0))
-            add(
-                Message("Each spot node of '%1' is %select{|assumed to be }3reclaimed once in %2 on average%select{|%hint{; the "
-                        "offer's 'reclaimEvery' sets that}}3.",
-                        {offer.size.name, formatStatedDuration(offer.reclaimEvery > 0 ? offer.reclaimEvery : kAssumedReclaimTime),
-                         offer.reclaimEvery == 0}));
+        if (offer.isSpot && (isChosen || (offer.reclaimEvery == 0 && purchase_.reclaimsMatter))) add(reclaimSentence(offer));
         if (isChosen && !offer.isCopy && !offer.partition.empty())
             add(Message("'%1' joins the partition '%2'.", {offer.name, offer.partition}));
         if (isChosen && !offer.assumedGpuType.empty())
@@ -166,9 +165,16 @@ Messages PurchasePhrases::method() const {
     if (terms_.growth.share > 0)
         all.push_back(
             Message("The load grows %1, to %2 times today's after %3. %select{Months count from now|Dates count from the end of "
-                    "the record, in %5}4.",
+                    "the record, in %5|Dates count from %5}4.",
                     {growthPhrase(terms_.growth), formatNumber(terms_.growth.factorAfter(terms_.horizon), 3),
-                     monthsPhrase(terms_.horizon), terms_.recordEnd.has_value(), datePhrase(terms_, 0)}));
+                     monthsPhrase(terms_.horizon),
+                     !terms_.recordEnd    ? 0
+                     : terms_.statesBegin ? 2
+                                          : 1,
+                     datePhrase(terms_, 0)}));
+    for (const Offer& offer : terms_.offers)
+        if (offer.isSpot && offer.reclaimEvery == 0 && !purchase_.reclaimsMatter)
+            all.push_back(joinSentences({reclaimSentence(offer), Message("No cheaper mix was found without reclaims either.")}));
     if (terms_.budget) all.push_back(Message("The budget is %1.", {total(*terms_.budget)}));
     if (!terms_.isPriced()) return all;
     all.push_back(Message(

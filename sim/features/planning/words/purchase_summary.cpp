@@ -140,11 +140,12 @@ private:
         Messages lines;
         if (const Message range = made_.rangeText(answer_.outcome.value);
             made_.unit != MeasureUnit::count && answer_.outcome.cause.empty() && (!grows() || terms_.seeksBest))
-            lines.push_back(Message("Expect a %1 of %2%3%4.", {made_.metricTitle, value(answer_.outcome),
-                                                               range.empty() ? range : Message(Text(" (%1)", "plan"), {range}),
-                                                               purchase_.now && purchase_.now->cause.empty() && !answer_.isToday()
-                                                                   ? Message(", against %1 today", {value(*purchase_.now)})
-                                                                   : Message()}));
+            lines.push_back(Message(
+                "Expect the %1 to be %2%3%4.",
+                {made_.metricTitle, value(answer_.outcome), range.empty() ? range : Message(Text(" (%1)", "plan"), {range}),
+                 purchase_.now && purchase_.now->cause.empty() && !answer_.isToday()
+                     ? Message(", against %1 today", {value(*purchase_.now)})
+                     : Message()}));
         if (terms_.seeksBest && !answer_.outcome.enough)
             lines.push_back(Message("The goal is missed: %1.", {missClause(answer_)}));
         if (terms_.seeksBest) return lines;
@@ -203,12 +204,14 @@ private:
             return Message("%select{meets the goal|the cheapest that meets the goal}1", {terms_.isPriced() && !option.isToday()});
         if (option.isToday()) return Message("meets the goal, and is replaced");
         if (!terms_.isPriced()) return Message("meets the goal too");
-        const bool isDated =
-            option.missedFrom && answer_.missedFrom && std::max(*option.missedFrom, *answer_.missedFrom) <= purchase_.lastMonth;
-        const int longer = isDated ? *option.missedFrom - *answer_.missedFrom : 0;
+        const int longer = option.missedFrom && answer_.missedFrom ? *option.missedFrom - *answer_.missedFrom : 0;
         if (option.total - answer_.total < 0.005) return Message("costs the same");
-        return Message("costs %1 more%select{|, and lasts %3 longer}2",
-                       {say_.difference(option.total, answer_.total), longer > 0, monthsPhrase(std::max(1, longer))});
+        return Message("costs %1 more%select{|, and lasts %3 longer|, and lasts at least %3 longer}2",
+                       {say_.difference(option.total, answer_.total),
+                        longer <= 0                               ? 0
+                        : option.missedFrom > purchase_.lastMonth ? 2
+                                                                  : 1,
+                        monthsPhrase(std::max(1, longer))});
     }
 
     // By their weight: the load, what is assumed in place of a fact, the range, the load's own, and the prices.
@@ -221,12 +224,15 @@ private:
         risks.push_back(ofGrowth);
         if (purchase_.headroom)
             risks.push_back(
-                Message("The load is taken to stay as it is. %select{A rise of 5 % would miss the goal|It may rise by about %2 "
+                Message("The load is taken to stay as it is. %select{A rise of 1 % would miss the goal|It may rise by about %2 "
                         "%|It may double}1.",
                         {*purchase_.headroom == 1  ? 0
                          : *purchase_.headroom < 2 ? 1
                                                    : 2,
                          std::lround(100 * *purchase_.headroom) - 100}));
+        if (terms_.budget && terms_.today > 0 && terms_.keepsToday)
+            risks.push_back(
+                Message("The added nodes may cost %1; today's do not count towards that.", {say_.total(*terms_.budget)}));
         const Messages assumed = say_.assumptions();
         risks.insert(risks.end(), assumed.begin(), assumed.end());
         if (wording_.assumesGoal && !terms_.seeksBest) risks.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
@@ -327,6 +333,10 @@ ReportValue optionData(const PurchaseSummary& shown, std::size_t index) {
 
 PlanSummary summaryOf(const Purchase& purchase, const PurchaseWording& wording) {
     return PurchaseSummarizer(purchase, wording).summary();
+}
+
+Message sentenceOfPurchase(const PlanSummary& summary) {
+    return joinSentences({Message::verbatim(capitalised(summary.answer)), summary.trust});
 }
 
 ReportSection purchaseSection(const PlanSummary& summary) {

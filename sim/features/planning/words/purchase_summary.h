@@ -27,6 +27,8 @@ struct PurchaseWording {
 };
 
 PlanSummary summaryOf(const Purchase& purchase, const PurchaseWording& wording);
+// Both lines of the answer, as a scenario keeps them.
+Message sentenceOfPurchase(const PlanSummary& summary);
 // The assumptions, the costs by year, and for programs the key "purchase". The summary must have a purchase.
 ReportSection purchaseSection(const PlanSummary& summary);
 // "Prices: quotes.csv, dated 2026-03."

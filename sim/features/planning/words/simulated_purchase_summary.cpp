@@ -62,6 +62,19 @@ Message largestNodeSentence(const Purchase& purchase, const PlanSubject& subject
                    {largest->name, largest->size.cores});
 }
 
+// Empty unless a stated beginning has moved a record to another month.
+Message movedRecordSentence(const PlanSubject& subject) {
+    const std::optional<WallTime>& begin = subject.scenario->recordedBegin;
+    if (!begin || !begin->dated) return {};
+    const PurchaseTerms own{.recordEnd = begin->plus(subject.scenario->recordedMakespan.value_or(0))},
+        stated{.recordEnd = recordEndOf(subject)};
+    if (!stated.recordEnd || calendarMonthOf(own, 0) == calendarMonthOf(stated, 0)) return {};
+    return Message(
+        "The record ends in %1, but the stated beginning moves that to %2. Dates and growth count from there%hint{; leave out "
+        "--begins to count from the record}.",
+        {datePhrase(own, 0), datePhrase(stated, 0)});
+}
+
 }  // namespace
 
 PlanSummary summaryOf(const Purchase& purchase, const PlanResult& result) {
@@ -92,6 +105,7 @@ PlanSummary summaryOf(const Purchase& purchase, const PlanResult& result) {
     if (!question.enlarged.empty())
         wording.clause = Message("; it also takes %1, whose cost is not included", {joinAsList(enlargedPhrases(question))});
     frame.risks.push_back(systemSentences(question));
+    if (purchase.terms.growth.share > 0) wording.gravest.push_back(movedRecordSentence(subject));
     wording.gravest.push_back(largestNodeSentence(purchase, subject));
     const bool hasOffers = !purchase.terms.offers.front().isCopy;
     if (hasOffers && countsInstances(subject))
@@ -123,9 +137,11 @@ Message lastMonthSentence(const PlanResult& result) {
     if (!question.variesOnlyDemand() || !question.axes[0].path.ends_with("months") || !result.answer().enough) return {};
     const PurchaseTerms terms{.recordEnd = recordEndOf(*question.subject)};
     const auto month = static_cast<int>(settingNumber(question.axes[0].values[result.chosen]));
-    return Message("%1 %2 for %select{|at least }3%4%select{|, until %6}5.",
-                   {nodesPhrase(result.answer().nodes), goalsPhrase(question), result.chosen + 1 == result.outcomes.size(),
-                    Message("%1 %plural{month|months}1", {month}), terms.recordEnd.has_value(), datePhrase(terms, month)});
+    const Message lasting =
+        Message("%1 %2 for %select{|at least }3%4%select{|, until %6}5.",
+                {nodesPhrase(result.answer().nodes), goalsPhrase(question), result.chosen + 1 == result.outcomes.size(),
+                 Message("%1 %plural{month|months}1", {month}), terms.recordEnd.has_value(), datePhrase(terms, month)});
+    return joinSentences({lasting, movedRecordSentence(*question.subject)});
 }
 
 Message sourceOfLoad(const PlanSubject& subject) {
