@@ -1,5 +1,6 @@
 -- Nodes send each other messages at random. If one event happened before another, it must have the
--- smaller timestamp: that is the clock condition. The inputs "event", and "send" with a "name" and "to", direct a node.
+-- smaller timestamp: that is the clock condition. The inputs "event", and "send" with a "name" and "to", direct a node,
+-- and "assume" sets its "clock".
 --
 -- bug=no-merge    A node counts its own events and ignores the timestamps that it receives.
 -- bug=wall-clock  Timestamps are milliseconds on physical clocks, which differ by up to `skew`.
@@ -51,6 +52,11 @@ function start()
       send(peers[math.random(#peers)], {type = "note", clock = tick(0)})
     end)
   end
+end
+
+function on.assume(msg)
+  disk.write("clock", msg.clock)
+  show("clock", msg.clock)
 end
 
 function on.event() tick(0) end

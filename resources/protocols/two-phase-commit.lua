@@ -30,17 +30,18 @@ program {
 -- The participant
 
 local outcomes, in_doubt -- by transaction
+local undecided = {}     -- the transactions for whose votes this node waits as their coordinator
 
 local function save()
   disk.write("log", {outcomes = outcomes, in_doubt = in_doubt})
   show("in_doubt", in_doubt)
-  role(next(in_doubt) and "in doubt" or "idle")
+  role(next(in_doubt) and "in doubt" or next(undecided) and "waiting" or "idle")
 end
 
 local function finish(txn, outcome)
   if outcomes[txn] then return end
   if in_doubt[txn] then measure("longest_time_in_doubt", now() - in_doubt[txn].since) end
-  outcomes[txn], in_doubt[txn] = outcome, nil
+  outcomes[txn], in_doubt[txn], undecided[txn] = outcome, nil, nil
   show("last", outcome .. " " .. txn)
   draw("transactions", outcome, txn)
   save()
@@ -131,6 +132,10 @@ function on.transact(msg)
     draw("yes votes", yes)
     missing = missing - 1
     if missing == 0 then decide(msg, #yes == #nodes and "commit" or "abort") end
+  end
+  if disk.read("expects") and not outcomes[msg.txn] then -- only in a directed run, so that others keep their fingerprints
+    undecided[msg.txn] = true
+    save()
   end
   if params.coordinator == "decides" then count(me, can_commit(msg)) end
   for _, node in ipairs(participants) do

@@ -1,6 +1,6 @@
 -- Nodes send each other messages at random. Entry i of a vector clock counts the events of node i that
 -- happened before. Two events are concurrent if neither's vector is at most the other's in every entry.
--- The inputs "event", and "send" with a "name" and "to", direct a node by hand.
+-- The inputs "event", and "send" with a "name" and "to", direct a node by hand, and "assume" sets its "clock".
 --
 -- bug=sender-only  A node merges only the sender's entry, and misses what the sender had heard from others.
 
@@ -56,6 +56,12 @@ function start()
       send(peers[math.random(#peers)], {type = "note", clock = clock})
     end)
   end
+end
+
+function on.assume(msg)
+  clock = msg.clock
+  disk.write("clock", clock)
+  show("clock", clock)
 end
 
 on.event = tick

@@ -145,6 +145,26 @@ void addBrokenRule(ExerciseSolution& made) {
     made.conclusion.detail = joinSentences({broken, made.conclusion.detail});
 }
 
+// Says where the partitions act otherwise than a reader may expect.
+void addPartitionNotes(ExerciseSolution& made) {
+    Messages notes{made.conclusion.detail};
+    Time healed;
+    for (const Partition& partition : made.exercise.file.failures.partitions) {
+        const int line = ranges::find(made.exercise.steps, partition.at, &ExerciseStep::at)->line;
+        if (partition.at < healed)
+            notes.push_back(Message("The partition in line %1 adds to the earlier one, which has not healed.", {line}));
+        healed = partition.at + partition.duration;
+        std::vector<std::string> outside = made.exercise.processes;
+        for (const std::vector<std::string>& side : partition.groups)
+            for (const std::string& name : side)
+                ranges::erase_if(outside, [&](const std::string& each) { return name == "*" || name == each; });
+        if (!outside.empty())
+            notes.push_back(Message("The partition in line %1 does not name %2, which can therefore reach every side.",
+                                    {line, joinAsList(verbatim(outside))}));
+    }
+    made.conclusion.detail = joinSentences(notes);
+}
+
 // A script states the receivers of its own messages and of proposals. Any other message is part of the solution.
 void markWhatIsGiven(const Exercise& exercise, OrderedRun& ordered) {
     using Kind = OrderedEvent::Kind;
@@ -208,6 +228,7 @@ ExerciseSolution solveExercise(std::string_view text, const std::string& folder,
     if (const std::string* bug = made.exercise.file.programs.front().run.find("bug"); bug != nullptr && *bug != "none")
         made.conclusion.detail = Message("The program has the bug '%1', so the right algorithm may give other results.", {*bug});
     addBrokenRule(made);
+    addPartitionNotes(made);
     return made;
 }
 

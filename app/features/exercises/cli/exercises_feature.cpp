@@ -69,6 +69,8 @@ int runExercise(const ExerciseOptions& options) {
     const Language language = options.language == "en" ? Language::english : Language::chinese;
     const picture::ExerciseFigure figure(solution, options.question, language);
     if (figure.empty()) return reportError(failure("the exercise is empty").in(options.input));
+    if (options.out.empty() && language != Language::english)
+        reportWarning(Message("--lang applies only to the file of --out; the command line is in English"));
     if (options.out.empty()) printReport(reportOnExercise(solution, options.question), options.json);
     if (options.out.empty()) return kDone;
     const Status written = writeFileAtomically(

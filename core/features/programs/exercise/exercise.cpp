@@ -117,9 +117,13 @@ Exercise readExercise(std::string_view text, const std::string& folder) {
     std::optional<TypedHistory> history;
     const auto read = [&](const std::string& line, int number) -> Status {
         if (line.size() > kMaxLineBytes) return failure("the line is too long");
-        if (script) return script->read(line, number);
         if (history) return history->read(line);
-        if (const LineWords words = wordsOfLine(line); words.size() == 1 && sameWord(words.front(), "history")) {
+        const LineWords words = wordsOfLine(line);
+        if (words.size() > 1 &&
+            std::any_of(words.begin(), words.end() - 1, [](const std::string& word) { return word.ends_with('.'); }))
+            return failure("write each sentence on a line of its own");
+        if (script) return script->read(line, number);
+        if (words.size() == 1 && sameWord(words.front(), "history")) {
             history.emplace();
             return Done{};
         }

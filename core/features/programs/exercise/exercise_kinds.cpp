@@ -5,6 +5,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/features/programs/exercise/paxos_exercise.h"
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/lines.h"
 
@@ -14,14 +15,6 @@ namespace {
 using Does = ExerciseSentence::Does;
 using EventKind = OrderedEvent::Kind;
 
-// The first line has the empty name if it is a role or the only one. Empty if there is no such line.
-std::string valueIn(const std::vector<StateLine>& state, std::string_view name = {}) {
-    const auto found = ranges::find(state, name, &StateLine::name);
-    return found == state.end() ? std::string() : found->value;
-}
-
-const std::string& processNameIn(const Exercise& exercise, ProcessId process) { return exercise.processes[process.index()]; }
-
 // The processes by a text that is made of their last event.
 std::map<std::string, Messages> groupsBy(const Exercise& exercise, const OrderedRun& run,
                                          const Function<std::string(const OrderedEvent&)>& textOf) {
@@ -29,87 +22,6 @@ std::map<std::string, Messages> groupsBy(const Exercise& exercise, const Ordered
     for (std::size_t i = 0; i < exercise.processes.size(); ++i)
         groups[textOf(*run.lastOf(ProcessId(i)))].push_back(Message::verbatim(exercise.processes[i]));
     return groups;
-}
-
-// --- Paxos ---
-
-// The last of the proposals with a majority whose value its proposer did not want.
-void explainAdoption(const Exercise& exercise, const OrderedRun& run, const std::string& chosen,
-                     const std::set<std::string>& winners, ExerciseConclusion& made) {
-    for (std::size_t i = 0; i < run.messages.size(); ++i) {
-        const OrderedMessage& accept = run.messages[i];
-        const OrderedEvent& proposal = run.events[run.events[accept.sent].cause];
-        if (accept.content.type != "accept" ||
-            !winners.contains(accept.content.values.front() + ": " + accept.content.values.back()) ||
-            proposal.input.values.back() == chosen)
-            continue;
-        made.answer = Message("%1 is chosen, although %2 wanted %3.",
-                              {chosen, processNameIn(exercise, proposal.process), proposal.input.values.back()});
-        made.detail = Message("A proposer must take over the accepted value with the highest ballot that it hears of.");
-        for (std::size_t k = 0; k < i; ++k)
-            if (const OrderedMessage& promise = run.messages[k];
-                promise.content.fits("promise(" + accept.content.values.front() + ')') &&
-                promise.content.values.back().ends_with(": " + chosen) && promise.reached && promise.reached <= accept.sent &&
-                !promise.isLost) {
-                made.keyMessage = k;
-                made.answer = Message("%1 is chosen, although %2 wanted %3: the promise of %4 tells %2 about %1.",
-                                      {chosen, processNameIn(exercise, proposal.process), proposal.input.values.back(),
-                                       processNameIn(exercise, run.senderOf(promise))});
-            }
-    }
-}
-
-ExerciseConclusion concludePaxos(const Exercise& exercise, const OrderedRun& run) {
-    std::map<std::string, std::set<ProcessId>> acceptors;  // by "ballot: value"
-    std::set<std::string> winners;
-    std::vector<std::string> chosen;
-    Message first;
-    for (const OrderedEvent& event : run.events) {
-        const std::string proposal = valueIn(event.state, "accepted");
-        const std::size_t colon = proposal.find(": ");
-        if (colon == std::string::npos) continue;
-        acceptors[proposal].insert(event.process);
-        if (2 * acceptors[proposal].size() <= exercise.listed) continue;
-        winners.insert(proposal);
-        if (ranges::count(chosen, proposal.substr(colon + 2)) > 0) continue;
-        chosen.push_back(proposal.substr(colon + 2));
-        Messages majority;
-        for (const ProcessId each : acceptors[proposal]) majority.push_back(Message::verbatim(processNameIn(exercise, each)));
-        first = Message("The first majority for it is %1, with ballot %2.", {joinAsList(majority), proposal.substr(0, colon)});
-    }
-    if (chosen.empty()) return {Message("No value is chosen."), Message("No majority has accepted the same ballot.")};
-    if (chosen.size() > 1)
-        return {Message("Both %1 and %2 are chosen, which correct Paxos never allows.", {chosen[0], chosen[1]})};
-    ExerciseConclusion made{Message("%1 is chosen.", {chosen.front()})};
-    explainAdoption(exercise, run, chosen.front(), winners, made);
-    made.detail = joinSentences({first, made.detail});
-    return made;
-}
-
-// Whether an acceptor starts otherwise than a line says, or with another value than an earlier one has under the same ballot.
-bool contradictsStart(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& start) {
-    const std::string accepted = valueIn(start.state, "accepted");
-    for (const ProgramInput& input : exercise.file.programs.front().inputs) {
-        if (input.at > Time::zero() || !input.to.ends_with('.' + processNameIn(exercise, start.process))) continue;
-        const std::string ballot(jsonMember(input.word, "ballot")), value(jsonUnquoted(jsonMember(input.word, "value")));
-        if (value.empty() ? finiteNumber(ballot) != finiteNumber(valueIn(start.state, "promised"))
-                          : !accepted.ends_with(": " + value))
-            return true;
-    }
-    return accepted.find(':') != std::string::npos && std::any_of(run.events.data(), &start, [&](const OrderedEvent& other) {
-               const std::string theirs = valueIn(other.state, "accepted");
-               return theirs != accepted && theirs.starts_with(accepted.substr(0, accepted.find(':') + 1));
-           });
-}
-
-Message objectToPaxos(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& event) {
-    if (event.kind == EventKind::start && contradictsStart(exercise, run, event))
-        return Message("this contradicts another line: a promise is at least the accepted ballot, and a ballot has one value");
-    const bool isAsked = event.message && run.messages[*event.message].content.type == "prepare";
-    const bool hasState = event.kind == EventKind::start && !event.state.empty();
-    return (isAsked || hasState) && event.process.index() >= exercise.listed
-               ? Message("%1 is no acceptor", {processNameIn(exercise, event.process)})
-               : Message();
 }
 
 // --- clocks ---
@@ -153,6 +65,26 @@ ExerciseConclusion concludeClocks(const Exercise& exercise, const OrderedRun& ru
     return made;
 }
 
+Message objectToVectors(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& event) {
+    if (event.kind != EventKind::start) return {};
+    for (const OrderedEvent& other : run.events) {
+        const auto entryIn = [&](const OrderedEvent& start) {
+            return wholeNumber(jsonElements(valueIn(start.state))[other.process.index()]);
+        };
+        if (other.kind == EventKind::start && entryIn(event) > entryIn(other))
+            return Message("%1 counts more events of %2 than %2 itself does",
+                           {processNameIn(exercise, event.process), processNameIn(exercise, other.process)});
+    }
+    return {};
+}
+
+std::vector<ExerciseSentence> sentencesOfClocks(const ExerciseSentence& start) {
+    return {{"{at} has [local|internal] event [{event}]", Does::input, "event", "P has event a"},
+            {"{at} sends {name} to {to} [as|at {event}]", Does::input, "send", "P sends m1 to Q as b"},
+            {"{at} receives|gets {message} [from {from}] [as|at {event}]", Does::arrival, "", "Q receives m1 as c"},
+            start};
+}
+
 // --- snapshots ---
 
 ExerciseConclusion concludeSnapshot(const Exercise& exercise, const OrderedRun& run) {
@@ -179,9 +111,10 @@ ExerciseConclusion concludeSnapshot(const Exercise& exercise, const OrderedRun& 
                         message.content.values.front()});
     }
     const auto text = [](double amount) { return formatNumber(amount, 12); };
-    if (recorders > 0) made.table.add({Message(Text("in all", "cost")), text(recorded + inTransit)});
+    const bool isFinished = recorders == exercise.processes.size() && !awaitsMarker;
+    if (isFinished) made.table.add({Message(Text("in all", "cost")), text(recorded + inTransit)});
     made.answer = recorders == 0 ? Message("Nobody has started a snapshot.")
-                  : recorders < exercise.processes.size() || awaitsMarker
+                  : !isFinished
                       ? Message("The snapshot is not finished: not every process has had all its markers.")
                       : Message("The snapshot finds %select{%1 instead of %2|all %2}4, of which %3 %select{is|are}5 in transit.",
                                 {text(recorded + inTransit), text(money), text(inTransit),
@@ -219,14 +152,15 @@ ExerciseConclusion concludeCommit(const Exercise& exercise, const OrderedRun& ru
         for (const OrderedMessage& message : run.messages)  // a coordinator without a record presumes an abort
             if (outcome.empty() && message.content.type == "decision" && run.senderOf(message) == last.process)
                 outcome = message.content.values.front();
-        return !outcome.empty() ? outcome.substr(0, outcome.find(' ')) : last.isDown() ? "down" : valueIn(last.state);
+        if (!outcome.empty()) return outcome.substr(0, outcome.find(' '));
+        return std::string(last.isDown() ? "down" : valueIn(last.state) == "in doubt" ? "in doubt" : "undecided");
     });
     Messages sentences;
     if (groups.contains("commit") && groups.contains("abort")) sentences.push_back(Message("The transaction is not atomic."));
     for (const auto& [key, text] : {std::pair("commit", Text("%1 %plural{commits|commit}2.")),
                                     {"abort", Text("%1 %plural{aborts|abort}2.")},
                                     {"in doubt", Text("%1 %plural{is|are}2 in doubt, and must wait for the coordinator.")},
-                                    {"idle", Text("%1 %plural{has|have}2 not decided.")},
+                                    {"undecided", Text("%1 %plural{has|have}2 not decided.")},
                                     {"down", Text("%1 %plural{is|are}2 down, without a decision.")}})
         if (groups.contains(key)) sentences.push_back(Message(text, {joinAsList(groups[key]), groups[key].size()}));
     return {joinSentences(sentences), Message("A participant in doubt asks only the coordinator, and only when it times out. A "
@@ -323,11 +257,14 @@ ExerciseConclusion concludeAny(const Exercise&, const OrderedRun& run) {
 
 }  // namespace
 
+std::string valueIn(const std::vector<StateLine>& state, std::string_view name) {
+    const auto found = ranges::find(state, name, &StateLine::name);
+    return found == state.end() ? std::string() : found->value;
+}
+
+const std::string& processNameIn(const Exercise& exercise, ProcessId process) { return exercise.processes[process.index()]; }
+
 std::span<const ExerciseKind> exerciseKinds() {
-    static const std::vector<ExerciseSentence> ofClocks{
-        {"{at} has [local|internal] event [{event}]", Does::input, "event", "P has event a"},
-        {"{at} sends {name} to {to} [as|at {event}]", Does::input, "send", "P sends m1 to Q as b"},
-        {"{at} receives|gets {message} [from {from}] [as|at {event}]", Does::arrival, "", "Q receives m1 as c"}};
     static const std::vector<ExerciseKind> kinds{
         {.names = "paxos",
          .program = "paxos[backoff=0s]",
@@ -355,13 +292,14 @@ std::span<const ExerciseKind> exerciseKinds() {
          .hasTimeouts = true},
         {.names = "lamport clocks|logical clocks",
          .program = "lamport-clocks",
-         .sentences = ofClocks,
+         .sentences = sentencesOfClocks({"{at} has [clock] {clock}", Does::start, "assume", "P has clock 5"}),
          .conclude = concludeClocks,
          .plainType = "note"},
         {.names = "vector clocks",
          .program = "vector-clocks",
-         .sentences = ofClocks,
+         .sentences = sentencesOfClocks({"{at} has [clock] {vector}", Does::start, "assume", "P has clock [2,0,0]"}),
          .conclude = concludeClocks,
+         .objection = objectToVectors,
          .plainType = "note"},
         {.names = "chandy-lamport|snapshot",
          .program = "snapshot",

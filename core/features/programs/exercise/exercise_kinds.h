@@ -46,4 +46,8 @@ struct ExerciseKind {
 
 std::span<const ExerciseKind> exerciseKinds();
 
+// The first line has the empty name if it is a role or the only one. Empty if there is no such line.
+std::string valueIn(const std::vector<StateLine>& state, std::string_view name = {});
+const std::string& processNameIn(const Exercise& exercise, ProcessId process);
+
 }  // namespace loom

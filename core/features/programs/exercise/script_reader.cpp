@@ -38,6 +38,22 @@ std::optional<std::string> narrowerOf(const std::string& first, const std::strin
     return std::nullopt;
 }
 
+// The JSON of a clock with so many entries; one entry is a plain number.
+Result<std::string> clockOf(const std::string& written, std::size_t entries) {
+    constexpr std::uint64_t kMaxClock = 1'000'000'000;
+    const bool hasBrackets =
+        written.size() > 2 && std::string_view("[(").contains(written.front()) && std::string_view("])").contains(written.back());
+    std::vector<std::string> numbers;
+    for (const std::string& word : wordsOfLine(hasBrackets ? written.substr(1, written.size() - 2) : written)) {
+        const std::optional<std::uint64_t> number = wholeNumber(word);
+        numbers.push_back(number && *number <= kMaxClock ? std::to_string(*number) : "");
+    }
+    if (numbers.size() != entries || ranges::count(numbers, "") > 0)
+        return failure("'%1' is no clock; write %select{a whole number|%3 whole numbers in brackets}2 from 0 to %4",
+                       {written, entries > 1, entries, kMaxClock});
+    return entries > 1 ? '[' + joinTexts(numbers, ",") + ']' : numbers.front();
+}
+
 }  // namespace
 
 std::vector<ScriptReader::Said> ScriptReader::sentencesOf(LineWords words) const {
@@ -141,6 +157,12 @@ Result<std::string> ScriptReader::bodyOf(const Said& said) {
     std::string body = R"({"type":)" + jsonText(type) + (said.sentence->does == SentenceDoes::once ? R"(,"txn":1)" : "");
     for (const auto& [slot, words] : said.slots) {
         if (slot == "at" || slot == "event") continue;
+        if (slot == "clock" || slot == "vector") {
+            Result<std::string> clock = clockOf(words.front(), slot == "vector" ? made_.listed : 1);
+            if (!clock) return clock;
+            body += R"(,"clock":)" + *clock;
+            continue;
+        }
         const std::optional<double> number = finiteNumber(words.front());
         const bool isNumber = slot == "ballot" || slot == "amount" || slot == "key";
         if (isNumber && (!number || *number < 0 || *number > 1e12 || (slot == "ballot" && *number == 0)))
@@ -163,18 +185,34 @@ Result<std::string> ScriptReader::bodyOf(const Said& said) {
     return body + '}';
 }
 
+// Raft takes a server's log and its term in one input, so the later of two such lines takes over the earlier one's input.
+Result<std::string> ScriptReader::startingStateOf(const Said& said) {
+    if (now_ > Time::zero()) return failure("the starting state must stand before the first step");
+    const std::string own = slotText(said.slots, "at");
+    const Error repeated = failure("an earlier line already gives %1 this part of its starting state", {own});
+    if (!useOnce(said.sentence->pattern, own)) return repeated;
+    Result<std::string> word = bodyOf(said);
+    const auto earlier = ranges::find(program().inputs, processIn(said.slots, "at"), &ProgramInput::to);
+    if (!word || !said.slots.contains("rest") || earlier == program().inputs.end()) return word;
+    const auto [log, term] = word->starts_with("log term ") ? std::pair(earlier->word, *word) : std::pair(*word, earlier->word);
+    if (saysPhrase(log, "term")) return repeated;
+    program().inputs.erase(earlier);
+    return log + term.substr(term.find(' '));
+}
+
 Status ScriptReader::addInput(const Said& said) {
     const SentenceDoes does = said.sentence->does;
     const bool isTimeout = does == SentenceDoes::timeout;
     const std::string own = slotText(said.slots, "at");
-    if (does == SentenceDoes::start && now_ > Time::zero()) return failure("the starting state must stand before the first step");
     if (isTimeout && !made_.kind->hasTimeouts) return failure("this algorithm has no timeouts here");
     if (does == SentenceDoes::once && !useOnce("once", said.sentence->type)) return failure("an exercise has one transaction");
+    const Result<std::string> word = isTimeout                     ? std::string(kTimeoutInput)
+                                     : does == SentenceDoes::start ? startingStateOf(said)
+                                                                   : bodyOf(said);
+    if (!word) return word.error();
     if (ranges::any_of(made_.file.failures.crashes,
                        [&](const NodeCrash& each) { return each.node == own && each.repair.isNever(); }))
         return failure("%1 is down", {own});
-    const Result<std::string> word = isTimeout ? std::string(kTimeoutInput) : bodyOf(said);
-    if (!word) return word.error();
     const Program& code = *names_->population->programs.front().program;
     if (!isTimeout && code.ask != nullptr)
         if (const auto known = code.ask(*word); !known) return failure(known.error().cause);

@@ -34,6 +34,7 @@ private:
     Status apply(const Said& said);
     Status addInput(const Said& said);
     Result<std::string> bodyOf(const Said& said);
+    Result<std::string> startingStateOf(const Said& said);
     Status setParameter(const Said& said);
     Status addArrival(const PatternSlots& slots);
     Status changeLife(const std::string& node, bool comesUp);

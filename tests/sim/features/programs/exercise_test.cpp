@@ -58,6 +58,46 @@ TEST(Exercise, AProposerTakesOverWhatItHearsOf) {
                 HasSubstr("z is chosen"));
 }
 
+TEST(Exercise, ThePromiseWithTheHighestBallotDecides) {
+    const ExerciseSolution solution = solved(
+        "Paxos with A, B, C\nA has accepted x with ballot 10\nB has accepted x with ballot 2\nP proposes z with ballot 11 to A, "
+        "B");
+    EXPECT_THAT(solution.conclusion.answer.english(), HasSubstr("the promise of A tells"));
+    EXPECT_EQ(solution.diagram().messages.at(solution.conclusion.keyMessage.value_or(0)).content.text(), "promise(11, 10: x)");
+}
+
+TEST(Exercise, ClocksStartAsStated) {
+    EXPECT_EQ(answerOf("Lamport clocks with P, Q\nP has 5\nP sends m to Q"), "The clocks end as 6 at P and 7 at Q.");
+    EXPECT_EQ(answerOf("Vector clocks with P, Q\nP has clock [2, 1]\nQ has clock (0,3)\nP sends m to Q"),
+              "The clocks end as [3,1] at P and [3,4] at Q.");
+}
+
+TEST(Exercise, ALogAndATermMayStandInTwoLines) {
+    for (const std::string lines : {"A has log 1 1\nA is in term 4", "A is in term 4\nA has log 1 1"}) {
+        const ExerciseSolution solution = solved("Raft with A, B\n" + lines + "\nA times out");
+        EXPECT_EQ(lastState(solution, 1, "log"), "1 1 5") << lines;
+        std::string sent;
+        for (const OrderedMessage& message : solution.diagram().messages) sent += message.content.text();
+        EXPECT_THAT(sent, HasSubstr("term-1 entry, term-1 entry, no-op"));
+    }
+}
+
+TEST(Exercise, ASolutionSaysWhatAPartitionLeavesOutOrAddsTo) {
+    const auto detailOf = [](const std::string& lines) {
+        return solved("Paxos with A, B, C\n" + lines).conclusion.detail.english();
+    };
+    EXPECT_THAT(detailOf("A, B | C\nP proposes x with ballot 1"), HasSubstr("line 2 does not name P,"));
+    EXPECT_THAT(detailOf("A | B, C\nA, B | C"), HasSubstr("line 3 adds to the earlier one"));
+    EXPECT_THAT(detailOf("A | B, C\nThe network heals\nC is cut off"), testing::Not(HasSubstr("partition")));
+}
+
+TEST(Exercise, WhatIsUnfinishedIsShownSo) {
+    EXPECT_THAT(columnOf(solved("Snapshot with A, B\nA sends 10 to B\n10 is late\nB starts the snapshot"), 0),
+                ElementsAre("B", "A"));
+    EXPECT_EQ(lastState(solved("2PC with C, A\nC starts the transaction\nprepare is lost"), 0, ""), "waiting");
+    EXPECT_EQ(lastState(solved("2PC with C, A\nC starts the transaction"), 0, ""), "idle");
+}
+
 TEST(Exercise, AnAcceptorWithoutADiskLetsTwoValuesBeChosen) {
     const std::string steps =
         " with A, B, C\nP proposes x with ballot 1 to A, B\nB crashes, then restarts\nQ proposes y with ballot 2 to B, C";
@@ -135,6 +175,14 @@ TEST(Exercise, AnImpossibleStepGetsItsLineAndReason) {
              {paxos + "A has promised 3", "3: the starting state must stand before"},
              {paxos + "prepare is late\nprepare arrives\nprepare arrives", "5: that message has arrived already"},
              {paxos + "50 % of prepare messages are lost", "3: an exercise has no times and no chances"},
+             {paxos + "Q proposes y with ballot 3. prepare is lost.", "3: write each sentence on a line"},
+             {bank + "A has 100\nA has 30", "3: an earlier line already gives A"},
+             {"Paxos with A, B\nA has promised 1\nA has promised 3", "3: an earlier line already gives A"},
+             {"Raft with A, B\nA has log 1 2\nA has log 1", "3: an earlier line already gives A"},
+             {"Raft with A, B\nA has log 1 in term 2\nA is in term 3", "3: an earlier line already gives A"},
+             {"Raft with A, B\nA is in term 1\nA has log 2", "3: the terms of a log never fall"},
+             {"Vector clocks with P, Q\nP has clock [1,0,0]", "2: '[1,0,0]' is no clock"},
+             {"Vector clocks with P, Q\nP has clock [1,2]\nQ has clock [0,1]", "2: P counts more events of Q"},
              {bank + "A sends 101 to B", "2: A does not have that much"},
              {bank + "The channels are A->B\nB sends 1 to A", "3: there is no channel from B to A"},
              {bank + "A sends 1 to B\nA sends 2 to B\nB receives 2\nB receives 1", "4: that message cannot overtake"},

@@ -93,7 +93,7 @@ void Server::takeGivenLog(Words words) {
     becomeFollower(static_cast<std::uint32_t>(words[0]), 0);
     for (const std::uint64_t word : words.subspan(1)) {
         const auto term = static_cast<std::uint32_t>(word);
-        replica_.append({term, writeCommand(kPlainRegister, term), 0, 0});
+        replica_.append({term, givenCommand(term), 0, 0});
     }
     settle();
 }

@@ -115,7 +115,7 @@ std::string answerText(Words words) {
 std::string commandText(std::uint32_t command) {
     switch (kindOf(command)) {
         case CommandKind::noOp:
-            return "no-op";
+            return valueOf(command) == 0 ? "no-op" : "term-" + std::to_string(valueOf(command)) + " entry";
         case CommandKind::write:
             return letterOf(command) + "=" + number(valueOf(command));
         case CommandKind::read:

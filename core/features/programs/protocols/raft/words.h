@@ -76,7 +76,7 @@ enum class Transition : std::uint32_t { automatic = 0, implicit = 1, manual = 2 
 inline constexpr std::uint32_t kMaxMemberChanges = 3;
 
 // An input that begins with kGivenLog | term gives a server that term, and an entry for each term that follows. Such an entry
-// writes its term to x, so that equal entries of two servers have the same command.
+// is a no-op whose value is its term, so that it differs from a new leader's no-op and from every command of a client.
 inline constexpr std::uint64_t kGivenLog = std::uint64_t{1} << 32;
 inline constexpr std::uint32_t kPlainRegister = 23;  // the register x
 
@@ -87,6 +87,7 @@ constexpr CommandKind kindOf(std::uint32_t command) { return static_cast<Command
 constexpr std::uint32_t registerOf(std::uint32_t command) { return command >> 24 & 31; }
 constexpr std::uint32_t valueOf(std::uint32_t command) { return command & kMaxValue; }
 constexpr std::uint32_t writeCommand(std::uint32_t which, std::uint32_t value) { return 1U << 29 | which << 24 | value; }
+constexpr std::uint32_t givenCommand(std::uint32_t term) { return term & kMaxValue; }
 constexpr std::uint32_t readCommand(std::uint32_t which) { return 2U << 29 | which << 24; }
 constexpr Transition transitionOf(std::uint32_t command) { return static_cast<Transition>(command >> 27 & 3); }
 constexpr Change changeOf(std::uint32_t command, std::uint32_t i) { return static_cast<Change>(command >> (8 * i + 6) & 3); }
