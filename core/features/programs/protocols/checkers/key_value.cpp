@@ -38,11 +38,21 @@ public:
         if (hasAppends_) return;
         std::map<std::uint64_t, std::uint64_t> lastEnd{{initial_, 0}};  // by value
         std::map<std::uint64_t, std::uint64_t> lastCall{{0, 0}};        // of the updates that had ended, by position
+        std::map<std::uint64_t, std::size_t> sources{{initial_, 1}};    // by value: how many can have written it
         for (const Operation& each : operations_) {
             if (each.kind != Kind::write && each.kind != Kind::swap) continue;
             lastEnd[each.value] = std::max(lastEnd[each.value], each.end);
             lastCall[each.end] = each.call + 1;
+            ++sources[each.value];
         }
+        // An unanswered update that alone offers its value has happened when the first read of that value ends.
+        std::map<std::uint64_t, std::uint64_t> firstSeen;
+        for (const Operation& each : operations_)
+            if (each.kind == Kind::read && sources[each.value] == 1 && lastEnd[each.value] == Operation::kNever) {
+                std::uint64_t& seen = firstSeen.try_emplace(each.value, each.end).first->second;
+                seen = std::min(seen, each.end);
+            }
+        for (const auto& [value, end] : firstSeen) lastEnd[value] = end;
         std::uint64_t latest = 0;
         for (auto& [end, call] : lastCall) call = latest = std::max(latest, call);
         for (std::size_t i = 0; i < operations_.size(); ++i) {
