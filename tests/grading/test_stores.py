@@ -4,6 +4,7 @@ LOOM_LABS_IN_FULL=1 gives them as many trials as students get, and LOOM_LABS_SEE
 """
 import json
 import os
+import re
 import sys
 import unittest
 
@@ -41,6 +42,7 @@ function on.submit(msg)
   end
   continue()
 end"""
+ANY_ACKNOWLEDGEMENT = "for old, each in pairs(leaving) do if each.number == move.number then leaving[old] = nil end end"
 READS_AT_ONCE = """if #command.steps == 1 and command.steps[1][1] == "r" and not command.client:find("shard") then
   return reply(msg, {txn = {execute(shard, command.steps[1])}})
 end"""
@@ -103,6 +105,13 @@ class PrimaryBackup(Lab, Course):
             "never_acknowledges": (self.bug("acknowledged, isBusy = view.number, false", "isBusy = false"), "failover", "rule"),
             **{server: (self.skeleton + UNREPLICATED % (server, server), "failover", "rule") for server in ("s1", "s2", "s3")}})
 
+    def test_a_report_follows_a_doubled_element_and_keeps_short_members(self):
+        self.write("", {"wrong.lua": self.bug("store, hasStore = msg.store", "store.lists, hasStore = msg.store.lists")})
+        report = self.call("grade primary-backup.json wrong.lua --test duplicates --seed 1").stdout
+        doubled = re.search(r"but (\d+) was appended only once", report)[1]
+        self.assertRegex(report, rf'"type":"txn","txn":\[\["append",\d+,{doubled}\]')
+        self.assertRegex(report, r'"store":.*\.\.\.,"view":\d+}')
+
     def test_bugs(self):
         forward = "  isBusy, sequence = true"
         reads = 'if msg.command.steps[1][1] == "r" then return answer(msg) end'
@@ -139,6 +148,21 @@ class ShardedStore(Lab, Course):
         first_crash = report.index(" crash ")
         self.assertRegex(report[first_crash:report.index('"append",3,114', first_crash)], r'"client":"shard \d","number":1,')
 
+    def test_a_report_has_the_late_acknowledgement_that_ended_a_retry(self):
+        self.write("", {"wrong.lua": self.bug("leaving[id] = nil", ANY_ACKNOWLEDGEMENT)})
+        report = self.call("grade sharded-store.json wrong.lua --test late-messages --seed 1").stdout
+        self.assertIn("from server to server.g1,", report)
+        self.assertRegex(report, r'received +g1 +g2 +{"type":"install_ok"')
+        self.assertIn("passes 0 of 1 test, which gives no points", report)
+
+    def test_a_late_transfer_fails_under_every_seed(self):
+        installed = "msg.config == config.number and not shards[msg.number]"
+        self.write("class", {"old.lua": self.bug(installed, "config.owners[msg.number] == me and not shards[msg.number]"),
+                             "twice.lua": self.bug(installed, "msg.config == config.number")})
+        for seed in range(1, 9):
+            rows = self.grade(f"sharded-store.json class --test late-messages --seed {seed}")
+            self.assertEqual([row["late-messages"] for row in rows.values()], ["fail", "fail"], seed)
+
     def test_bugs(self):
         def serves(shard):
             lookup = "  local shard = shards[number]\n"
@@ -152,9 +176,7 @@ class ShardedStore(Lab, Course):
             "replies_stay_behind": (self.bug("] = msg.shard", "], msg.shard.last = msg.shard, {}"), "duplicates", "once"),
             "installs_twice": (self.bug(installed, "msg.config == config.number"), "unreliable", "serializ"),
             "installs_old_shards": (self.bug(installed, "not shards[msg.number]"), "unreliable", "serializ"),
-            "any_acknowledgement": (self.bug("leaving[id] = nil", "for old, each in pairs(leaving) do "
-                                             "if each.number == move.number then leaving[old] = nil end end"),
-                                    "late-messages", "progress"),
+            "any_acknowledgement": (self.bug("leaving[id] = nil", ANY_ACKNOWLEDGEMENT), "late-messages", "progress"),
             "any_transfer": (self.bug(installed, "config.owners[msg.number] == me and not shards[msg.number]"),
                              "late-messages", "serializ"),
             "pushes_once": (self.bug("    push()\n    for", "    for"), "unreliable", "progress"),

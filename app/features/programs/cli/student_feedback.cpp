@@ -5,6 +5,7 @@
 #include "app/cli/common/output.h"
 #include "app/common/version.h"
 #include "core/base/file.h"
+#include "core/base/ranges.h"
 #include "core/features/programs/protocols/maelstrom/external_program.h"
 #include "core/features/programs/scenario/protocol_scenario.h"
 #include "core/files/runfile/run_file.h"
@@ -57,8 +58,12 @@ Report StudentFeedback::report() const {
             report.back().blocks.insert(report.back().blocks.end(), part.blocks.begin(), part.blocks.end());
     }
     report.emplace_back().table(std::move(table));
-    report.back().paragraph(Message("The solution has %1 of %2 points.",
-                                    {formatNumber(grade.points.value_or(0), 12), formatNumber(assignment.points, 12)}));
+    const auto passes = ranges::count_if(grade.tests, [](const TestResult& each) { return each.problem.empty(); });
+    report.back().paragraph(assignment.points > 0
+                                ? Message("The solution has %1 of %2 points.",
+                                          {formatNumber(grade.points.value_or(0), 12), formatNumber(assignment.points, 12)})
+                                : Message("The solution passes %1 of %2 %plural{test, which gives|tests, which give}2 no points.",
+                                          {passes, grade.tests.size()}));
     return report;
 }
 

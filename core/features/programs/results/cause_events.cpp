@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <ranges>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -45,6 +46,21 @@ bool carriesValue(std::string_view body, std::string_view value) {
     return false;
 }
 
+// The values that a transaction writes or, of each read, the one that was written last and those that occur twice.
+std::set<std::string> valuesOfTransaction(const ClientOperation& operation, bool withReads) {
+    std::set<std::string> values;
+    for (const std::string_view text : jsonElements(withReads && operation.ok() ? operation.result : operation.argument)) {
+        const std::vector<std::string_view> step = jsonElements(text);
+        if (step.size() != 3 || step[2] == "null" || step[2] == "[]") continue;
+        const std::vector<std::string_view> list = jsonElements(step[2]);
+        values.emplace(list.empty() ? step[2] : list.back());
+        std::set<std::string_view> seen;
+        for (const std::string_view element : list)
+            if (!seen.insert(element).second) values.emplace(element);
+    }
+    return values;
+}
+
 class CauseFinder {
 public:
     CauseFinder(const Run& run, std::size_t last)
@@ -57,6 +73,7 @@ public:
         }
         isObserved_ = isObserver(processOfRecord((*run.trace)[last]));
         for (std::size_t i = 0; i <= last; ++i) read(i, (*run.trace)[i]);
+        if (isStalled_) promoteMistakenAnswers(last);
         if (isStalled_) ranks_[conflictCause].push_back({last, Text("sent")});
         if ((*run.trace)[last].kind == RecordKind::valueSet) ranks_[conflictCause].push_back({last, Text("shown", "event")});
     }
@@ -80,6 +97,22 @@ public:
     }
 
 private:
+    // All the messages with one sender, receiver and content. Positions are those of records.
+    struct Request {
+        Time firstSent = {};
+        std::size_t lastSent = 0, lastEnd = 0;  // the latter is an arrival or a loss, or 0
+        bool isAnswered = false;
+    };
+    struct LateAnswer {
+        std::size_t arrival = 0;
+        Time asked = {};  // when its request was first sent
+    };
+    using Route = std::array<std::uint32_t, 3>;  // the sender, receiver and kind of a request
+    struct Exchanges {
+        std::map<std::pair<Route, std::string>, Request> requests;
+        std::map<Route, std::vector<LateAnswer>> lateAnswers;  // they or their requests were late; in the order of their arrival
+    };
+
     [[nodiscard]] bool isObserver(ProcessId process) const {
         return process.valid() && population_.programOf(process).name == "observer";
     }
@@ -107,12 +140,67 @@ private:
         ranks_[rank].push_back(event);
     }
 
+    // An answer is what a process sends back at the moment when a message arrives.
+    [[nodiscard]] Exchanges exchangesUntil(std::size_t last) const {
+        Exchanges made;
+        std::map<std::uint32_t, decltype(made.requests)::iterator> sent;  // by the number of a message
+        std::map<std::uint32_t, std::uint32_t> answered;                  // the number of the request, by that of its answer
+        std::optional<Record> arrival;
+        for (std::size_t i = 0; i <= last; ++i) {
+            const Record record = (*run_.trace)[i];
+            if (record.kind == RecordKind::messageSent && record.a != Record::kNone) {
+                const Route route{record.a, record.b, record.extra};
+                sent[record.subject] = made.requests.try_emplace({route, contentOf(record)}, Request{record.time}).first;
+                sent[record.subject]->second.lastSent = i;
+                if (!arrival || arrival->time != record.time || arrival->a != record.b || arrival->b != record.a) continue;
+                answered[record.subject] = arrival->subject;
+                sent[arrival->subject]->second.isAnswered = true;
+            }
+            const bool arrives = record.kind == RecordKind::messageArrived;
+            if ((!arrives && record.kind != RecordKind::messageLost) || !sent.contains(record.subject)) continue;
+            sent[record.subject]->second.lastEnd = i;
+            if (arrives) arrival = record;
+            const auto request = answered.find(record.subject);
+            if (arrives && request != answered.end() && (messages_[record.subject].isLate || messages_[request->second].isLate)) {
+                const auto& [key, asked] = *sent[request->second];
+                made.lateAnswers[key.first].push_back({i, asked.firstSent});
+            }
+        }
+        return made;
+    }
+
+    // A process that stops repeating an unanswered request may have taken the late answer to an older one for it.
+    void promoteMistakenAnswers(std::size_t last) {
+        constexpr std::size_t kRequests = 3, kAnswersOfRequest = 3;
+        Exchanges exchanges = exchangesUntil(last);
+        std::map<std::size_t, std::vector<std::size_t>, std::greater<>> suspects;  // records, by the request's last sending
+        for (const auto& [key, request] : exchanges.requests) {
+            if (request.isAnswered) continue;
+            const std::vector<LateAnswer>& answers = exchanges.lateAnswers[key.first];
+            const auto next = ranges::lower_bound(answers, request.lastSent, {}, &LateAnswer::arrival);
+            for (const LateAnswer& answer : std::span(next, answers.end()) | std::views::take(kAnswersOfRequest))
+                if (answer.asked < request.firstSent) suspects[request.lastSent].push_back(answer.arrival);
+            if (suspects.contains(request.lastSent) && request.lastEnd > 0) suspects[request.lastSent].push_back(request.lastEnd);
+        }
+        // The rows of a rank are taken from its end, so the earliest answer to the latest request is added last.
+        std::vector<std::size_t> records;
+        for (const auto& [sent, each] : suspects | std::views::take(kRequests))
+            records.insert(records.end(), each.begin(), each.end());
+        for (const std::size_t index : records | std::views::reverse) {
+            const Record record = (*run_.trace)[index];
+            promote({index, record.kind == RecordKind::messageLost ? Text("lost", "event")
+                            : messages_[record.subject].isLate     ? Text("late", "event")
+                                                                   : Text("received", "event")},
+                    conflictCause);
+        }
+    }
+
     // A process may have forgotten its last news and what it has last told others. What it then hears again is news once more.
     void readCrash(NodeId node, Time time) {
         lastCrash_[node] = time;
         if (const auto said = lastSaid_.extract(node)) promote(said.mapped(), lastWordCause);
         for (auto& [key, channel] : channels_)
-            if (population_.processes[key[1]].node == node) channel.contents.clear();
+            if (population_.processes[key[1]].node == node) channel = {.lastRepeat = channel.lastRepeat};
         for (const CauseEvent& event : std::exchange(lastNews_[node], {})) promote(event, forgottenCause);
     }
 
@@ -128,12 +216,17 @@ private:
         const ClientWorkload& workload = ClientPlan(population_, clients).workload;
         const std::optional<std::size_t> rival = checkHistory(workload, history).rival;
         for (auto each = history.operations.rbegin(); each != history.operations.rend(); ++each) {
-            const std::string value(valueOfOperation(*each));
-            const bool isSource = workload.hasKeys && each->function != "read" && values_.contains(value);
-            if (each->call != position && each->end != position && each->call != rival && !isSource) continue;
+            const bool isInConflict = each->call == position || each->end == position || each->call == rival;
+            const bool isTransaction = each->function == "txn";
+            std::set<std::string> values =
+                isTransaction ? valuesOfTransaction(*each, isInConflict) : std::set{std::string(valueOfOperation(*each))};
+            if (!isInConflict) std::erase_if(values, [&](const std::string& value) { return !values_.contains(value); });
+            const bool isSource = (isTransaction || (workload.hasKeys && each->function != "read")) && !values.empty();
+            if (!isInConflict && !isSource) continue;
             conflict_.insert((*run_.trace)[each->call].subject);
             if (each->end > 0) conflict_.insert((*run_.trace)[each->end].subject);
-            if (value != "null") values_[value] = each->call;
+            for (const std::string& value : values)
+                if (value != "null") values_[value] = each->call;
         }
     }
 
@@ -153,7 +246,7 @@ private:
         if (record.kind == RecordKind::messageArrived || record.kind == RecordKind::messageLost) readMessage(index, record);
         if (record.kind != RecordKind::messageSent) return;
         messages_.resize(std::max<std::size_t>(messages_.size(), record.subject + 1));
-        messages_[record.subject] = {record.extra, false, record.time};
+        messages_[record.subject] = {.kind = record.extra, .sent = record.time};
     }
 
     // Whether a fault that ends has held the message back. A lasting delay is the network's usual latency. Jitter holds every
@@ -216,6 +309,7 @@ private:
         Time& newest = newestSent_[{from, to}];
         if (!isLost) newest = std::max(newest, message.sent);
         const bool isHeld = !isLost && isLate(message.sent, record.time, message.sent < newest);
+        message.isLate = message.isLate || isHeld;
         Channel& channel = channels_[{record.a, record.b, message.kind, isLost ? 1U : isHeld ? 3U : isCopy ? 2U : 0U}];
         const std::string content = contentOf(record);
         const bool repeats = !channel.contents.insert(content + requestOf(record, content)).second;
@@ -252,13 +346,13 @@ private:
 
     struct SentMessage {
         std::uint16_t kind = 0;
-        bool hasArrived = false;
+        bool hasArrived = false, isLate = false;
         Time sent = {};
     };
     struct Channel {
-        std::size_t lastRepeat = SIZE_MAX;                   // a record; only where the messages are late
-        std::set<std::string> contents;                      // since the receiver last crashed
-        std::set<std::pair<std::string_view, bool>> values;  // those that it has carried, and whether in a retry
+        std::size_t lastRepeat = SIZE_MAX;                     // a record; only where the messages are late
+        std::set<std::string> contents{};                      // since the receiver last crashed
+        std::set<std::pair<std::string_view, bool>> values{};  // those that it has carried since then, and whether in a retry
     };
 
     const Run& run_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/join.h"
+#include "core/features/programs/protocols/canonical_json.h"
 #include "core/model/process/json_body.h"
 #include "core/model/process/message_paths.h"
 
@@ -10,12 +11,26 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMaxCauseBytes = 100;  // of a message that people read
+constexpr std::size_t kMaxCauseBytes = 130;  // of a message that people read
+constexpr std::size_t kMinMemberBytes = 16;  // that remain of a shortened member
 
+std::string cutAfterBytes(std::string_view text, std::size_t most) {
+    if (text.size() <= most + 3) return std::string(text);
+    while (most > 0 && (text[most] & 0xC0) == 0x80) --most;  // not within a character
+    return std::string(text.substr(0, most)) + "...";
+}
+
+// An object loses the ends of its longest members, because a short one such as a view's number often decides.
 ReportCell abridgedCause(const std::string& text) {
-    std::size_t cut = std::min(text.size(), kMaxCauseBytes);
-    while (cut > 0 && (text[cut] & 0xC0) == 0x80) --cut;  // not within a character
-    return ReportCell(text, text.substr(0, cut) + (cut < text.size() ? "..." : ""));
+    const auto members = jsonMembers(text);
+    std::string shown = text;
+    for (std::size_t most = kMaxCauseBytes; !members.empty() && shown.size() > kMaxCauseBytes && most >= kMinMemberBytes; --most)
+        shown =
+            '{' +
+            joinTexts(members, ",",
+                      [&](const auto& member) { return std::string(member.first) + ':' + cutAfterBytes(member.second, most); }) +
+            '}';
+    return ReportCell(text, cutAfterBytes(shown, kMaxCauseBytes));
 }
 
 // The new role, or the variable with its value.
@@ -79,7 +94,10 @@ void addCauses(const Run& run, std::size_t record, ReportSection& section) {
     ReportTable table = causeTable(run, events);
     section.data["causes"] = table.data();
     section.table(std::move(table));
-    if (events.repeats > 0) section.line(Message("Repeated messages, such as heartbeats, are left out: %1.", {events.repeats}));
+    if (events.repeats > 0)
+        section.line(Message(
+            "Not counted are the messages that cannot have led there, and %1 %plural{repeat|repeats}1 such as heartbeats.",
+            {events.repeats}));
 }
 
 }  // namespace loom
