@@ -17,7 +17,7 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kNightsOfFigure = 100;  // seeds for each band, heat map cell or table row
+constexpr std::size_t kNightsOfFigure = 100;  // seeds for each figure that is no part of the search
 
 // Each step returns false when the work was cancelled or has failed.
 class PlanSolver {
@@ -87,7 +87,7 @@ private:
         if (question->purchase) return choosePurchase(*question);
         question->fillsSizes = inputs.axis.path == kClusterNodes && inputs.axis.listed.empty();
         question->growsSizes = question->fillsSizes && inputs.axis == answer_.basis->defaults.axis;
-        question->leastRuns = kNightsOfFigure;
+        question->leastRuns = question->runsOfRow();
         status_ = searchPlan(*question, *cache_, *progress_, [this](const PlanResult& result) {
             if (ranges::count(result.outcomes, std::size_t{0}, &PlanOutcome::runs) > 0) return;
             static_cast<PlanResult&>(answer_) = result;

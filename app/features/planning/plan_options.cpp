@@ -137,7 +137,7 @@ Result<PlanQuestion> questionOfInputs(const PlanInputs& inputs, const PlanBasisP
     if (mayBuy && question && !question->purchase) question = planQuestionOf(keys, basis);
     if (!question) return question;
     question->spellsOutMetrics = true;
-    if (inputs.maxNights == basis->defaults.maxNights) question->affordableRuns = basis->affordableRuns;
+    if (inputs.maxNights == basis->defaults.maxNights) question->affordableRuns = question->usualBudget;
     return question;
 }
 

@@ -60,6 +60,14 @@ public:
         return more_;
     }
 
+    // Where nothing is enough, a smaller size may come as near as the nearest that was tried.
+    std::set<double> belowNearest(std::size_t nearest) {
+        const PlanOutcome& cell = cells_[nearest];
+        if (cell.unfinished < cell.runs && !cell.isOverloaded && !subject_.isCostly() && !subject_.isLongLog())
+            bisectBelow(nearest);
+        return more_;
+    }
+
     std::set<double> around(std::size_t leader) {
         const std::optional<PlanMeasure>& objective = question_.objective;
         const bool ofCost = objective && objective->isCost();
@@ -189,10 +197,11 @@ double shortfallOf(const PlanQuestion& question, const PlanOutcome& cell) {
     return sum;
 }
 
-std::set<double> furtherSizes(const PlanQuestion& question, std::span<const PlanOutcome> cells,
-                              std::optional<std::size_t> leader) {
+std::set<double> furtherSizes(const PlanQuestion& question, std::span<const PlanOutcome> cells, std::size_t best, bool isEnough) {
     SizeChooser chooser(question, cells);
-    return leader ? chooser.around(*leader) : chooser.withoutLeader();
+    if (isEnough) return chooser.around(best);
+    const std::set<double> more = chooser.withoutLeader();
+    return more.empty() ? chooser.belowNearest(best) : more;
 }
 
 }  // namespace loom

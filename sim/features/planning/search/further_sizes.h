@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <optional>
 #include <set>
 #include <span>
 
@@ -13,9 +12,8 @@ namespace loom {
 // How far the usual run is from the goals, in shares of their limits. An overload counts instead, by its load.
 double shortfallOf(const PlanQuestion& question, const PlanOutcome& cell);
 
-// `cells` are the outcomes of the question's one ascending axis, and `leader` is the best that is enough. Empty once the answer
-// is among them.
-std::set<double> furtherSizes(const PlanQuestion& question, std::span<const PlanOutcome> cells,
-                              std::optional<std::size_t> leader);
+// `cells` are the outcomes of the question's one ascending axis, and `best` is the leader if one `isEnough`, or else the nearest
+// to the goals. Empty once the answer is among them.
+std::set<double> furtherSizes(const PlanQuestion& question, std::span<const PlanOutcome> cells, std::size_t best, bool isEnough);
 
 }  // namespace loom

@@ -96,6 +96,10 @@ Status findPolicyChanges(PlanResult& result, RunCache& cache, Progress& progress
         changes.push_back(std::move(change));
         return true;
     };
+    // A usable share may also stand for fragmentation, which nobody can lift. So the log must show nodes that stood idle.
+    if (const GroupWaits& waits = waitsOfGoal(result.question, goalToAdviseOn(result.question, *today));
+        subject.file->batch.usable < 1 && waits.besideIdleNodes > kLeastShareOfRemedy * waits.total())
+        suffices({PolicyChange::Kind::idleNodesUsed}, {{"usable", "1"}});
     const std::vector<JobLimit> limits = limitsToRaise(result.question, *today);
     for (const std::uint64_t factor : {2, 8}) {
         PlanPoint raised;

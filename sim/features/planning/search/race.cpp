@@ -244,7 +244,7 @@ private:
             return false;
         }
         std::vector<std::string>& sizes = result_.question.axes.front().values;
-        const std::set<double> more = furtherSizes(question(), cells_, leader_);
+        const std::set<double> more = furtherSizes(question(), cells_, result_.chosen, leader_.has_value());
         for (const double size : more) sizes.insert(ranges::lower_bound(sizes, size, {}, settingNumber), settingText(size));
         return !more.empty();
     }
@@ -274,7 +274,7 @@ private:
             if (value >= axes[axis].values.size()) continue;
             const std::size_t other = result_.along(cell, axis, value);
             const bool smaller = question().sizeAxis() == nullptr || cells_[other].nodes < cells_[cell].nodes;
-            if (smaller && (!cells_[other].enough || rejected(other))) return other;
+            if (smaller && (!cells_[other].enough || !reported(other).enough)) return other;
         }
         return std::nullopt;
     }
@@ -289,18 +289,29 @@ private:
         return fresh.has_value();
     }
 
-    // The configurations that may beat an answer which was not chosen by its cost, the cheapest first. Runs are spent only on
-    // sizes.
+    [[nodiscard]] bool minimisesCost() const { return question().objective && question().objective->isCost(); }
+
+    // By over 1 %; but of the cheapest, fewer nodes win unless they cost 1 % more.
+    [[nodiscard]] bool seemsCheaper(const PlanOutcome& cell, const PlanOutcome& other) const {
+        const double margin = minimisesCost() && cell.nodes < other.nodes ? kIndifference : -kIndifference;
+        return cell.comparedCost < (1 + margin) * other.comparedCost;
+    }
+
+    // The configurations that may beat the answer, the cheapest first. Runs are spent only on sizes. An answer that was chosen by
+    // its cost has contenders only because its fresh seeds give another cost than the search's.
     [[nodiscard]] std::vector<std::size_t> contendersOf(std::size_t answer) const {
         const PlanOutcome& own = reported(answer);
         const std::optional<PlanMeasure>& objective = question().objective;
         std::vector<std::size_t> all;
-        for (std::size_t cell = 0; cell < cells_.size() && !(objective && objective->isCost()); ++cell) {
+        if (minimisesCost() && (!confirmed_.contains(keyOf(answer)) || objective->name != question().costMeasure().name))
+            return all;
+        for (std::size_t cell = 0; cell < cells_.size(); ++cell) {
             const PlanOutcome& other = cells_[cell];
             const bool isNoWorse =
-                other.median() <= own.median() && (!objective || objective->name == "nodes" || other.objective <= own.objective);
-            if (other.enough && (other.fixed || question().sizeAxis() != nullptr) && !rejected(cell) && isNoWorse &&
-                other.comparedCost < (1 - kIndifference) * own.comparedCost)
+                minimisesCost() || (other.median() <= own.median() &&
+                                    (!objective || objective->name == "nodes" || other.objective <= own.objective));
+            if (cell != answer && other.enough && (other.fixed || question().sizeAxis() != nullptr) && !rejected(cell) &&
+                isNoWorse && seemsCheaper(other, own))
                 all.push_back(cell);
         }
         stableSort(all, {}, [&](std::size_t cell) { return static_cast<float>(cells_[cell].comparedCost); });
@@ -308,19 +319,20 @@ private:
         return all;
     }
 
-    // The contenders get the answer's fresh seeds, and the cheapest that they bear out is named.
+    // The contenders get the answer's fresh seeds, and the cheapest that they bear out is named or chosen.
     bool settleContenders(std::size_t answer) {
         for (const std::size_t cell : contendersOf(answer)) {
             const std::size_t runs = reported(answer).runs;
             if (!cells_[cell].fixed && (!confirmed_.contains(keyOf(answer)) || spentRuns() + runs > question().affordableRuns))
                 continue;
             if (!runFresh(cell, runs)) return false;
-            const PlanOutcome &own = reported(answer), &best = reported(result_.cheaper.value_or(answer)),
+            const PlanOutcome &own = reported(answer), &best = reported(result_.cheaper.value_or(*leader_)),
                               &other = reported(cell);
-            if (other.enough && other.interval.low >= std::min(question().share, own.interval.low) &&
-                other.median() <= own.median() &&
-                gapOf(question().costMeasure(), other, best).isBelow(-kIndifference * best.comparedCost))
-                result_.cheaper = cell;
+            if (!other.enough || other.interval.low < std::min(question().share, own.interval.low)) continue;
+            const bool saves = gapOf(question().costMeasure(), other, best).isBelow(-kIndifference * best.comparedCost);
+            if (minimisesCost() && (saves || (other.nodes < best.nodes && seemsCheaper(other, best))))
+                leader_ = result_.chosen = cell;
+            if (!minimisesCost() && saves && other.median() <= own.median()) result_.cheaper = cell;
         }
         return true;
     }
@@ -356,7 +368,7 @@ private:
             result_.usualRun = runner_.examine(reported(result_.chosen));
             if (runner_.stopped()) return false;
         }
-        result_.rival = rival;
+        result_.rival = leader_ ? rivalOf(*leader_) : std::nullopt;
         result_.settled = news_ = true;
         return true;
     }

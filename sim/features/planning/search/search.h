@@ -19,7 +19,7 @@ struct GroupWaits;
 inline constexpr std::size_t kFirstConfirmingRun = 100'000, kFirstCheckingRun = 200'000;
 
 struct PolicyChange {
-    enum class Kind : std::uint8_t { raisedLimits, backfilling, shortJobsFirst };
+    enum class Kind : std::uint8_t { raisedLimits, backfilling, shortJobsFirst, idleNodesUsed };
     Kind kind{};
     Message limit{};  // JobLimit::text of the gravest of the raised limits
     std::uint64_t raisedTo = 0;

@@ -83,7 +83,7 @@ private:
         if (!runs) return runs.error();
         question_.maxRuns = static_cast<std::size_t>(std::clamp(*runs, 1.0, static_cast<double>(kMaxRunsOfCell)));
         question_.statesRuns = !text("nights").empty();
-        if (text("nights").empty()) question_.affordableRuns = subject_.affordableRuns;
+        question_.usualBudget = subject_.affordableRuns;
         question_.begins = subject_.scenario->begins();
         if (!question_.begins && subject_.ofPeople) question_.begins = WallTime{};  // the default start of the workers' shifts
         if (text("starts").empty()) return Done{};
@@ -238,6 +238,7 @@ private:
         }
         if (!text("scheduler").empty()) question_.settings.push_back({kPlanScheduler, text("scheduler")});
         limitFailingRuns(lengthenSample());
+        if (!question_.statesRuns) question_.affordableRuns = question_.usualBudget;
         return Done{};
     }
 
@@ -252,8 +253,8 @@ private:
         const LongerSample sample = longerSampleOf(subject_, question_.goals);
         if (sample.settings.empty()) return 0;
         question_.settings = changedPoint(question_.settings, sample.settings);
-        if (question_.affordableRuns != SIZE_MAX)
-            question_.affordableRuns = question_.affordableRuns * subject_.tasks / static_cast<std::size_t>(sample.jobs);
+        if (question_.usualBudget != SIZE_MAX)
+            question_.usualBudget = question_.usualBudget * subject_.tasks / static_cast<std::size_t>(sample.jobs);
         return sample.span;
     }
 
@@ -312,6 +313,13 @@ std::size_t PlanQuestion::cellCount() const {
     std::size_t count = 1;
     for (const Axis& axis : axes) count *= axis.values.size();
     return count;
+}
+
+std::size_t PlanQuestion::runsOfRow() const {
+    constexpr std::size_t kCellsOfSmallGrid = 40, kFewestRuns = 16, kMostRuns = 100;
+    constexpr std::size_t kRowsOfBudget = 128;  // so that the usual 16 rows take an eighth of it
+    if (cellCount() > kCellsOfSmallGrid) return 1;
+    return usualBudget == SIZE_MAX ? kFewestRuns : std::clamp(usualBudget / kRowsOfBudget, kFewestRuns, kMostRuns);
 }
 
 PlanPoint PlanQuestion::varied(std::size_t cell) const {

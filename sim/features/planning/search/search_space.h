@@ -37,6 +37,7 @@ struct PlanQuestion {
     std::size_t leastRuns = 1;  // runs before a configuration may be dropped
     std::size_t maxRuns = 1000;
     std::size_t affordableRuns = SIZE_MAX;  // of the search; see PlanSubject::affordableRuns. Stating the runs lifts it.
+    std::size_t usualBudget = SIZE_MAX;     // the same if the runs were not stated
     std::vector<PlanPoint> listed{};        // the configurations, in the place of a grid; they need an objective
     std::vector<PlanMeasure> observed{};    // metrics that outcomes report besides those of the goals
     bool assumesGoals = false;              // neither the user nor the scenario has stated them
@@ -56,6 +57,8 @@ struct PlanQuestion {
     [[nodiscard]] bool countsMonths() const { return subject->isSteadyLoad && !limitsEnd(); }
     [[nodiscard]] PlanMeasure costMeasure() const { return {countsMonths() ? kPlanMonthlyCost : kPlanCost, MeasureUnit::number}; }
     [[nodiscard]] std::size_t cellCount() const;
+    // The `leastRuns` of a plan that shows a row for each configuration, on the command line and in the window.
+    [[nodiscard]] std::size_t runsOfRow() const;
     // The varied values of a configuration; in a grid, one per axis.
     [[nodiscard]] PlanPoint varied(std::size_t cell) const;
     // Of a grid: how many configurations lie between two neighbours on an axis, and the place of a configuration's value on it.

@@ -63,7 +63,8 @@ Result<RunPtr> replayOfSubject(const PlanSubject& plain, Progress& progress) {
 void correctByRecord(PlanSubject& subject, const Run& replay, bool fits, const WaitSplit* causes) {
     LogRecord record = recordOfReplay(replay, causes != nullptr ? &causes->lasting : nullptr);
     const double demand = std::get<FileReference>(subject.file->workload).assume.demand.total();
-    if (!subject.learnt.empty()) record.misfit = std::max(record.misfit, kLeastMisfitOfModel);
+    // A usable share is an approximation, also where a kept scenario states the one that was learnt.
+    if (!subject.learnt.empty() || subject.file->batch.usable < 1) record.misfit = std::max(record.misfit, kLeastMisfitOfModel);
     // The run times of jobs that never started are assumed.
     record.misfit = std::max(record.misfit,
                              1 - static_cast<double>(replay.scenario->graph->taskCount()) / static_cast<double>(subject.tasks));
@@ -114,7 +115,8 @@ double equivalentNodes(const PlanSubject& subject, const PlanPoint& point, doubl
                                      at("workload.assume.months", stated.months)};
     const double cores = at(kClusterCores, at("platform.cores", subject.cluster.cores)) / subject.cluster.cores;
     const double speed = quantityAt(point, kClusterSpeed, Dimension::speed, subject.cluster.speed) / kSpeedOfLogs;
-    return nodes * cores * subject.record->speedup * (std::abs(speed - 1) > kMaxDifferenceOfCluster ? speed : 1) /
+    const double usable = at("usable", subject.file->batch.usable) / subject.file->batch.usable;
+    return nodes * usable * cores * subject.record->speedup * (std::abs(speed - 1) > kMaxDifferenceOfCluster ? speed : 1) /
            demand.total() / at(kPlanArrivals, 1);
 }
 

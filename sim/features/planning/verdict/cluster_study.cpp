@@ -99,8 +99,6 @@ Result<ScenarioPtr> withFurtherRuns(const ScenarioPtr& given, std::span<const st
     return resolveInput(std::move(joined->input), isAlone ? input.overrides : added, none, {true, [](const Message&) {}});
 }
 
-constexpr std::size_t kCellsOfSmallGrid = 40, kRunsOfRow = 16;  // so that a row of the table rests on more than one run
-
 Status checkSuitsCluster(const PlanRequest& request, const Scenario& scenario) {
     if (!request.accuracy.empty())
         return Error{"--accuracy", {}, Message("is for items that people label, such as 'digits[items=1000]'")};
@@ -240,7 +238,7 @@ private:
         // A kept question names its objective, so that it is asked again in the same way.
         if (const auto word = study_.keys.find("minimise"); word != study_.keys.end() && word->second == kDefaultObjective)
             word->second = question->objective ? question->objective->name : kPlanCost;
-        question->leastRuns = question->cellCount() <= kCellsOfSmallGrid ? kRunsOfRow : 1;
+        question->leastRuns = question->runsOfRow();
         return question;
     }
 

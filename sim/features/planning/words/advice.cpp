@@ -166,6 +166,7 @@ Message vainPolicySentence(const PlanResult& result) {
 
 Message policyPhrase(const PolicyChange& change) {
     if (change.kind == PolicyChange::Kind::backfilling) return Text("turn on backfilling");
+    if (change.kind == PolicyChange::Kind::idleNodesUsed) return Text("return the idle nodes to service");
     if (change.kind == PolicyChange::Kind::shortJobsFirst) return Text("start short jobs first");
     return Message("raise the limit of %1 to %2%select{| (and %4 other %plural{limit|limits}4 in proportion)}3",
                    {change.limit, change.raisedTo, change.otherLimits > 0, change.otherLimits});

@@ -97,7 +97,8 @@ private:
                          : PlanVerdict::likely,
             source,
             remarkOnVerdict(result_, cell, goal().isMetBy(value) && std::isfinite(value)),
-            cell.isOverloaded ? HUGE_VAL : cell.objective};
+            cell.isOverloaded ? HUGE_VAL : cell.objective,
+            source == result_.chosen || !std::isfinite(value) ? Message() : fewRunsPhrase(question_, cell, goal_)};
     }
 
     void chart(const PlanOutcome* tried) {
@@ -310,9 +311,8 @@ private:
         const PlanOutcome& best = result_.answer();
         const SummaryPoint& point = *pointAt(result_.chosen);
         const Message range = subject_.record != nullptr && !best.isOverloaded ? summary_.rangeText(point.value) : Message();
-        const Message atBest =
-            range.empty() ? Message("At best, %1 %2.", {point.name, shortOfGoalsPhrase(question_, best, best.nodes == 1)})
-                          : Message("At best, %1 give %2.", {point.name, range});
+        const Message atBest = range.empty() ? Message("At best, %1 %2.", {point.name, nearMissPhrase(question_, best)})
+                                             : Message("At best, %1 give %2.", {point.name, range});
         const Message cause = limit ? limitSentence(result_, *limit) : Message();
         return joinSentences(
             {atBest, cause.empty() && subject_.waits ? Message("%1.", {waitVerdict(subject_.waits->all)}) : cause});

@@ -6,6 +6,7 @@
 #include "core/base/units.h"
 #include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/plan_summary.h"
+#include "sim/features/planning/words/sentence.h"
 #include "sim/session/recorded_runs.h"
 
 namespace loom {
@@ -22,7 +23,11 @@ Message titleOfGoal(const PlanQuestion& question, const PlanMeasure& measure) {
 std::size_t chartedGoal(const PlanResult& result) {
     const PlanQuestion& question = result.question;
     if (const PlanOutcome* today = todayIn(result)) return goalToAdviseOn(question, *today);
-    if (const PlanOutcome& answer = result.answer(); !answer.enough && !answer.goals.empty()) return answer.weakestGoal();
+    // Tables have a column for the cost in any case.
+    if (const PlanOutcome& answer = result.answer();
+        !answer.enough && !answer.goals.empty() &&
+        (question.timeGoal() == nullptr || !question.goals[answer.weakestGoal()].measure.isCost()))
+        return answer.weakestGoal();
     return question.timeGoal() != nullptr ? static_cast<std::size_t>(question.timeGoal() - question.goals.data()) : 0;
 }
 
@@ -31,6 +36,25 @@ Message judgedTitle(const PlanResult& result, std::size_t goal) {
     Message title = titleOfGoal(question, question.goals[goal].measure);
     if (result.steady()) return title;
     return {Text("%1 in %2 % of %3", "judged"), {title, formatNumber(100 * question.share), runNoun(question, true)}};
+}
+
+// Runs are too few while even the worst of them lies below the quantile with a probability above 5 %: fewer than 59 for 95 %.
+Message fewRunsPhrase(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal) {
+    constexpr std::size_t kManyRuns = 100;
+    const GoalOutcome& figures = cell.goals[goal];
+    const bool isExact = cell.fixed || (figures.isByFormula && figures.quantiles.front() == figures.quantiles.back());
+    if (isExact || cell.runs >= kManyRuns || std::pow(question.share, cell.runs) <= 0.05) return {};
+    return {Text("only %1 %2", "few runs"), {cell.runs, runNoun(question, cell.runs > 1)}};
+}
+
+Message nearMissPhrase(const PlanQuestion& question, const PlanOutcome& cell) {
+    Message miss = shortOfGoalsPhrase(question, cell, cell.nodes == 1);
+    if (cell.goals.empty() || cell.isOverloaded || !question.goals[cell.weakestGoal()].measure.isCost()) return miss;
+    Messages met;
+    for (std::size_t i = 0; i < question.statedGoals().size(); ++i)
+        if (i != cell.weakestGoal() && reachesShare(cell.goals[i].met, cell.runs, question.share))
+            met.push_back(goalPhrase(question.goals[i], question, cell.nodes == 1));
+    return met.empty() ? miss : Message(Text("%1, but %2", "goals"), {joinAsList(met), miss});
 }
 
 bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {

@@ -11,6 +11,10 @@ namespace loom {
 std::size_t chartedGoal(const PlanResult& result);
 // "makespan", or "finish time in 95 % of nights".
 Message judgedTitle(const PlanResult& result, std::size_t goal);
+// "only 16 nights", if those are too few for the judged quantile; else empty.
+Message fewRunsPhrase(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal);
+// "finish within 3 h, but give cost 21 EUR": what follows the name of the configuration that comes closest to the goals.
+Message nearMissPhrase(const PlanQuestion& question, const PlanOutcome& cell);
 
 // Two sentences: both figures, and why they differ. None if the usual or the worst run shows the judged figure.
 Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::size_t goal, bool isWorst);

@@ -52,7 +52,8 @@ ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, cons
         return low == high ? Message() : Message("%1 to %2", {low, high});
     };
     const bool hasRange = ranges::any_of(rows, [&](const SummaryOption& row) { return !rangeOf(row.point.value).empty(); });
-    const bool hasCost = ranges::any_of(rows, [](const SummaryOption& row) { return !row.point.cost.empty(); });
+    const bool hasCost = summary.unit != MeasureUnit::money &&
+                         ranges::any_of(rows, [](const SummaryOption& row) { return !row.point.cost.empty(); });
     const bool hasVerdict =
         ranges::any_of(rows, [&](const SummaryOption& row) { return !summary.verdictText(row.point).empty(); });
     const bool hasObjective = !summary.objectiveTitle.empty();
@@ -165,9 +166,12 @@ Message PlanSummary::rangeText(const Prediction& value) const {
 }
 
 Message PlanSummary::verdictText(const SummaryPoint& point) const {
-    if (!point.reason.empty()) return point.reason;
-    if (!goal && point.verdict == PlanVerdict::sure) return {};
-    return Message("%select{meets the goal|should meet the goal|misses the goal}1", {static_cast<int>(point.verdict)});
+    if (point.reason.empty() && !goal && point.verdict == PlanVerdict::sure) return {};
+    Message text = point.reason;
+    if (text.empty())
+        text = Message("%select{meets the goal|should meet the goal|misses the goal}1", {static_cast<int>(point.verdict)});
+    if (!point.caveat.empty()) text += Message(Text(" (%1)", "plan"), {point.caveat});
+    return text;
 }
 
 std::string columnText(const PlanSummary& summary, double value) {

@@ -27,6 +27,7 @@ struct SummaryPoint {
     std::size_t source = 0;  // by which the planner finds the configuration again
     Message reason{};        // why it misses, if its value does not show that
     double objective = 0;    // s; see PlanSummary::objectiveTitle
+    Message caveat{};        // on its value; it is shown with the verdict
 };
 
 struct SummaryOption {

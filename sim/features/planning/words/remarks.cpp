@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/kept_nodes.h"
@@ -62,11 +63,15 @@ Message todayAndMoreSentence(const PlanResult& result) {
 // A size that costs less than the answer's, or else the one from which more nodes hardly help.
 Message otherSizeSentence(const PlanResult& result) {
     const PlanQuestion& question = result.question;
+    const auto timeOf = [&](const PlanOutcome& cell) {
+        const PlanGoal* goal = question.timeGoal();
+        return goal != nullptr ? cell.goals[static_cast<std::size_t>(goal - question.goals.data())].judged : cell.median();
+    };
     const PlanOutcome *cheapest = &result.answer(), *fastest = cheapest, *largest = cheapest;
     for (const PlanOutcome& cell : result.outcomes) {
         if (!hasUsualRun(cell)) continue;
         if (cell.enough && cell.comparedCost < cheapest->comparedCost) cheapest = &cell;
-        if (cell.median() < fastest->median()) fastest = &cell;
+        if (timeOf(cell) < timeOf(*fastest)) fastest = &cell;
         if (cell.nodes > largest->nodes) largest = &cell;
     }
     const bool isCheapest = question.objective && question.objective->isCost();
@@ -76,7 +81,7 @@ Message otherSizeSentence(const PlanResult& result) {
             {nodesPhrase(cheapest->nodes), costWithPeriod(question, *cheapest), cheapest->interval.low >= question.share});
     std::uint32_t knee = fastest->nodes;
     for (const PlanOutcome& cell : result.outcomes)
-        if (hasUsualRun(cell) && cell.median() <= fastest->median() * kNoticeableFactor) knee = std::min(knee, cell.nodes);
+        if (hasUsualRun(cell) && timeOf(cell) <= timeOf(*fastest) * kNoticeableFactor) knee = std::min(knee, cell.nodes);
     if (knee == largest->nodes || question.subject->isJobQueue) return {};
     if (question.countsMonths() && question.timeMeasure().isEnd()) return {};  // a steady load ends when its input does
     return Message("Beyond %1, no size tried gains over 5 %.", {nodesPhrase(knee)});
@@ -117,6 +122,20 @@ Message changedFailuresSentence(const PlanSubject& subject, const PlanOutcome& c
                      : Message(kLostFailures, {lost, count(stated)});
 }
 
+// The longest chain rules out the deadline, but is no bound on all runs, because its tasks are drawn at random.
+bool isChainOfOneSeed(const PlanResult& result) {
+    const PlanQuestion& question = result.question;
+    const double chain = question.subject->longestChain;
+    if (question.axes.size() != 1 || question.sizeAxis() == nullptr || result.answer().met > 0) return false;
+    for (std::size_t i = 0; i < question.goals.size(); ++i)
+        for (const PlanOutcome& cell : result.outcomes)
+            if (const PlanGoal& goal = question.goals[i]; cell.runs > 1 && !goal.measure.error.isKnown() &&
+                                                          goal.endsBefore(chain) &&
+                                                          cell.goals[i].quantiles.front() < 0.999 * chain)
+                return true;
+    return false;
+}
+
 // A configuration that empties the batteries early would look fast and cheap.
 bool mayOverlookDroppedTasks(const PlanQuestion& question) {
     const Scenario& scenario = *question.subject->scenario;
@@ -136,6 +155,16 @@ Messages notesOnAnswer(const PlanResult& result) {
     const PlanOutcome& answer = result.answer();
     Messages notes;
     if (question.assumesGoals) notes.push_back(assumedGoalSentence(subject));
+    if (const double usable = subject.file->batch.usable; todayIn(result) != nullptr && (1 - usable) * subject.cluster.nodes >= 1)
+        notes.push_back(Message("Only %1 of today's nodes, and of any that are added, are taken to be usable.",
+                                {Message(kInPercent, {formatNumber(100 * usable, 3)})}));
+    if (isChainOfOneSeed(result))
+        notes.push_back(
+            Message("The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.",
+                    {formatDuration(subject.longestChain)}));
+    if (question.variesOnlyNodes() &&
+        ranges::any_of(question.goals, [](const PlanGoal& goal) { return goal.measure.isMonthlyCost(); }))
+        notes.push_back(Message("The limit on the monthly cost is for all nodes, including today's."));
     if (const SystemPlan* system = subject.scenario->system.get();
         system != nullptr && !system->stays.empty() && keepsRecordedStays(*subject.file) && question.sizeAxis() != nullptr)
         notes.push_back(

@@ -120,7 +120,7 @@ Message enoughSentence(const PlanResult& result, const SettingNames& names) {
 Message nothingEnoughSentence(const PlanResult& result, const SettingNames& names) {
     const PlanOutcome& cell = result.answer();
     const PlanQuestion& question = result.question;
-    const Message best = shortOfGoalsPhrase(question, cell, cell.nodes == 1);
+    const Message best = nearMissPhrase(question, cell);
     if (result.settled && question.subject->waits && result.openGoal())
         return Message("At best, %1 %2.", {cellPhrase(result, result.chosen, names), best});
     const bool onlySize = question.axes.size() == 1 && question.sizeAxis() != nullptr && cell.nodes > 0;

@@ -36,6 +36,8 @@ Message wholePercent(double share) { return {kInPercent, {std::lround(100 * shar
 
 double meanWaitOf(const GroupWaits& waits) { return waits.total() / static_cast<double>(waits.jobs); }
 
+double shareBesideIdleNodes(const GroupWaits& waits) { return waits.total() > 0 ? waits.besideIdleNodes / waits.total() : 0; }
+
 std::string barOfCauses(const GroupWaits& waits, double longestMean) {
     constexpr double kLongestBar = 24;
     std::string bar;
@@ -68,7 +70,7 @@ Message waitVerdict(const GroupWaits& waits) {
     for (const CauseWords& words : causes)
         if (waits.share(words.cause) >= kLeastNamedShare && clauses.size() < kMaxNamedCauses)
             clauses.push_back({words.clause, {wholePercent(waits.share(words.cause))}});
-    const double ofSize = waits.share(WaitCause::full) + waits.share(WaitCause::wideJob);
+    const double ofSize = waits.share(WaitCause::full) + waits.share(WaitCause::wideJob) + shareBesideIdleNodes(waits);
     const int thirds = std::min(2, static_cast<int>(3 * ofSize));
     const bool isOpen =
         thirds == 0 && waits.share(WaitCause::unexplained) > waits.share(WaitCause::limit) + waits.share(WaitCause::down);
@@ -83,6 +85,9 @@ Messages waitSentences(const WaitSplit& split) {
     Messages all{Message("%1.", {waitVerdict(split.all)})};
     if (split.all.share(WaitCause::limit) >= kLeastNamedShare)
         all.push_back(Message("The limit that held jobs longest is %1.", {split.limits.front()}));
+    if (const double share = shareBesideIdleNodes(split.all); share >= kLeastNamedShare)
+        all.push_back(Message("For %1 of the waiting, the jobs would have fitted on nodes that ran nothing for a day or more.",
+                              {wholePercent(share)}));
     if (!split.exceededLimit.empty()) all.push_back(exceededLimitSentence(split.exceededLimit));
     if (split.cancelledJobs > 0)
         all.push_back(Message("The split leaves out %1 %plural{job that was|jobs that were}1 cancelled in the queue.",

@@ -22,11 +22,12 @@ constexpr double kLeastShareThatMatters = 0.05, kClearlyLonger = 1.5, kShortestW
 struct WaitTally {
     std::vector<double> waits;
     SecondsByCause seconds{};
-    double coreSeconds = 0, gpuSeconds = 0;
+    double coreSeconds = 0, gpuSeconds = 0, besideIdleNodes = 0;
 
-    void add(const PastJob& job, const SecondsByCause& causes, const TaskGraph& graph) {
+    void add(const PastJob& job, const SweptWaits& swept, std::size_t place, const TaskGraph& graph) {
         waits.push_back(job.recorded.wait());
-        std::ranges::transform(seconds, causes, seconds.begin(), std::plus());
+        std::ranges::transform(seconds, swept.ofJob[place], seconds.begin(), std::plus());
+        besideIdleNodes += swept.besideIdleNodes[place];
         coreSeconds += static_cast<double>(job.cores) * job.recorded.run();
         gpuSeconds += exactJobGpus(graph, job.task) * job.recorded.run();
     }
@@ -34,8 +35,12 @@ struct WaitTally {
     [[nodiscard]] GroupWaits summary(JobGroup group, const WaitTally& all) const {
         const double share = std::max({static_cast<double>(waits.size()) / static_cast<double>(all.waits.size()),
                                        coreSeconds / std::max(1.0, all.coreSeconds), gpuSeconds / std::max(1.0, all.gpuSeconds)});
-        return {std::move(group), waits.size(), nthSmallest(waits, nearestRankIndex(waits.size(), 0.95)), seconds,
-                waits.size() >= kLeastJobsThatMatter && share >= kLeastShareThatMatters};
+        return {std::move(group),
+                waits.size(),
+                nthSmallest(waits, nearestRankIndex(waits.size(), 0.95)),
+                seconds,
+                waits.size() >= kLeastJobsThatMatter && share >= kLeastShareThatMatters,
+                besideIdleNodes};
     }
 };
 
@@ -90,25 +95,25 @@ WaitSplitPtr waitSplitOf(const ScenarioPtr& given, ImportCache& imports) {
     const TaskGraph& graph = *scenario.graph;
     const std::vector<PastJob> jobs = recordedJobs(scenario);
     if (ranges::none_of(jobs, [](const PastJob& job) { return job.recorded.wait() > 0; })) return nullptr;
-    const auto [causes, limits, outages] = causesOfWaits(scenario, jobs);
+    const SweptWaits swept = causesOfWaits(scenario, jobs);
     WaitTally all;
-    for (std::size_t i = 0; i < jobs.size(); ++i) all.add(jobs[i], causes[i], graph);
+    for (std::size_t i = 0; i < jobs.size(); ++i) all.add(jobs[i], swept, i, graph);
     const std::size_t pending = pendingJobsOf(scenario, imports);
     WaitSplit split{all.summary({}, all),
                     {},
-                    limits,
+                    swept.limits,
                     scenario.recorded->cancelledJobs - pending,
                     exceeded,
                     pending,
-                    {outages, std::vector<double>(graph.taskCount())}};
+                    {swept.outages, std::vector<double>(graph.taskCount())}};
     for (std::size_t i = 0; i < jobs.size(); ++i)
-        split.lasting.unexplainedOfTask[jobs[i].task.index()] = causes[i][static_cast<std::size_t>(WaitCause::unexplained)];
+        split.lasting.unexplainedOfTask[jobs[i].task.index()] = swept.ofJob[i][static_cast<std::size_t>(WaitCause::unexplained)];
     for (const JobAspect aspect : kJobAspects) {
         const JobDivision division(graph, aspect);
         std::vector<WaitTally> tallies(division.names.size());
         for (std::size_t i = 0; i < jobs.size(); ++i)
             if (const std::uint32_t group = division.ofTask[jobs[i].task.index()]; group > 0)
-                tallies[group].add(jobs[i], causes[i], graph);
+                tallies[group].add(jobs[i], swept, i, graph);
         for (std::size_t group = 1; group < tallies.size(); ++group)
             if (const WaitTally& tally = tallies[group]; !tally.waits.empty() && tally.waits.size() < jobs.size())
                 split.groups.push_back(tally.summary({aspect, division.names[group]}, all));

@@ -26,6 +26,8 @@ struct GroupWaits {
     SecondsByCause seconds{};
     // It has enough jobs for a percentile, and a noticeable part of the jobs, of the cores' time or of the GPUs' time.
     bool matters = false;
+    // The s of WaitCause::down in which jobs fitted only on nodes that ran nothing for a day. Other nodes would have served too.
+    double besideIdleNodes = 0;
 
     [[nodiscard]] double total() const;
     [[nodiscard]] double share(WaitCause cause) const;
@@ -59,6 +61,7 @@ struct SweptWaits {
     std::vector<SecondsByCause> ofJob;  // they add up to its wait
     Messages limits;                    // as in WaitSplit
     std::vector<PastStretch> outages;
+    std::vector<double> besideIdleNodes;  // by job; see GroupWaits
 };
 // The jobs are in the order in which they became ready.
 SweptWaits causesOfWaits(const Scenario& scenario, std::span<const PastJob> jobs);

@@ -62,7 +62,8 @@ public:
           room_(scenario, jobs, limits_.rules().usable),
           firstBlocked_(room_.poolCount(), kNoMoment),
           seconds_(jobs.size()),
-          unseen_(jobs.size()) {}
+          unseen_(jobs.size()),
+          besideIdleNodes_(jobs.size()) {}
 
     SweptWaits run() {
         double tick = 0;
@@ -78,7 +79,7 @@ public:
         for (Waiting& each : queue_) count(each);
         explainBeginning();
         outages_.pop_back();
-        return {std::move(seconds_), bindingLimits(), std::move(outages_)};
+        return {std::move(seconds_), bindingLimits(), std::move(outages_), std::move(besideIdleNodes_)};
     }
 
 private:
@@ -87,6 +88,7 @@ private:
         double since;  // its wait is counted until then
         WaitCause cause = WaitCause::unexplained;
         const JobLimit* limit = nullptr;
+        bool fitsOnIdleNodes = false;
     };
 
     [[nodiscard]] double nextMoment() const {
@@ -114,6 +116,7 @@ private:
         seconds_[waiting.job][static_cast<std::size_t>(waiting.cause)] += seconds;
         if (waiting.cause == WaitCause::unexplained)
             unseen_[waiting.job] += std::clamp(ends_.front().first - (until - seconds), 0.0, seconds);
+        if (waiting.cause == WaitCause::down && waiting.fitsOnIdleNodes) besideIdleNodes_[waiting.job] += seconds;
         if (waiting.cause == WaitCause::limit) secondsAtLimit_[waiting.limit] += seconds;
     }
 
@@ -145,7 +148,7 @@ private:
         const std::span<Waiting> judged = std::span(queue_).subspan(first);
         for (Waiting& each : judged) {
             each.limit = limits_.reachedBy(jobs_[each.job].task, jobs_[each.job].cores);
-            each.cause = each.limit != nullptr ? WaitCause::limit : causeOnNodes(each.job);
+            each.cause = each.limit != nullptr ? WaitCause::limit : causeOnNodes(each);
             if (each.cause != WaitCause::full) continue;
             for (const std::uint32_t pool : room_.rivalsOf(room_.poolOf(each.job)))
                 firstBlocked_[pool] = std::min(firstBlocked_[pool], jobs_[each.job].recorded.start);
@@ -158,13 +161,16 @@ private:
         return now_ + std::max(graph_.estimate(job.task), job.recorded.run());
     }
 
-    [[nodiscard]] WaitCause causeOnNodes(std::size_t job) const {
+    [[nodiscard]] WaitCause causeOnNodes(Waiting& waiting) const {
+        const std::size_t job = waiting.job;
+        waiting.fitsOnIdleNodes = false;
         const PastStretch& outage = outages_[outage_];
         if (outage.from <= now_) return WaitCause::down;
         const RecordedRoom::Fit fit = room_.fitOf(job, now_);
         if (fit == RecordedRoom::Fit::none) return WaitCause::full;
         const bool drains = expectedEnd(jobs_[job]) > outage.from && jobs_[job].recorded.start >= outage.to;
-        return drains || fit == RecordedRoom::Fit::onDeadNodes ? WaitCause::down : WaitCause::unexplained;
+        waiting.fitsOnIdleNodes = !drains && fit == RecordedRoom::Fit::onDeadNodes;
+        return drains || waiting.fitsOnIdleNodes ? WaitCause::down : WaitCause::unexplained;
     }
 
     // A job that does not fit started before this one did, or before this one would have ended.
@@ -195,6 +201,7 @@ private:
     std::vector<double> firstBlocked_;  // by pool: the first start among the waiting jobs that do not fit
     std::vector<SecondsByCause> seconds_;
     std::vector<double> unseen_;  // by job: the unexplained s before the first end
+    std::vector<double> besideIdleNodes_;
     std::map<const JobLimit*, double> secondsAtLimit_;
 };
 
