@@ -111,7 +111,8 @@ private:
         const double horizon = xOf(purchase_.terms.horizon);
         return (room.x < horizon && horizon < room.right()) || ranges::any_of(shownOptions(purchase_), [&](std::size_t option) {
                    const picture::Path path = pathOf(option);
-                   return picture::crossingOf(path, {room.x, room.y}, {room.right(), room.bottom()}) <= 1 ||
+                   return (!path.empty() && room.contains(path.back())) ||
+                          picture::crossingOf(path, {room.x, room.y}, {room.right(), room.bottom()}) <= 1 ||
                           picture::crossingOf(path, {room.x, room.bottom()}, {room.right(), room.y}) <= 1;
                });
     }
@@ -149,7 +150,7 @@ private:
         const double width = out_.widthOf(name, true) + 1;
         const picture::TextStyle style{inkOf(option), 0, option == 0};
         const bool isInMargin = path.back().x > plot_.area.right() - 1 && !isAtStart;
-        if (!isInMargin && drawNameBeside(path, name, style)) return;
+        if (!isInMargin && !isAtStart && drawNameBeside(path, name, style)) return;
         const Point end = isAtStart ? path.front() : path.back();
         for (const double shift : {0.0, -1.0, 1.0, -2.0, 2.0}) {
             const Rect room{isInMargin ? names.x + 0.2 * line_ : std::min(end.x + 0.6 * line_, names.right() - width),
