@@ -29,8 +29,9 @@ ViewState::~ViewState() = default;
 
 void ViewState::setRun(RunPtr run) {
     // The tasks of a service are its replicas, and its requests stay when their number changes.
-    const bool sameGraph = run_ && run && (run_->scenario->graph->taskCount() == run->scenario->graph->taskCount() ||
-                                           (!replicasOf(*run_->scenario).empty() && !replicasOf(*run->scenario).empty()));
+    const bool sameGraph = run_ && run &&
+                           (run_->scenario->graph->taskCount() == run->scenario->graph->taskCount() ||
+                            (!replicasOf(*run_->scenario).empty() && !replicasOf(*run->scenario).empty()));
     selection_ = run_ && run ? counterpartOf(selection_, *run_->scenario, *run->scenario) : Selection();
     hovered_ = {};
     const Time journeyEnd = cursorTravels() && !wantedRecord_ ? wantedTime_ : Time::zero();
@@ -42,7 +43,7 @@ void ViewState::setRun(RunPtr run) {
     path_.reset();
     hasEnded_ = run_ && hasLastRecord(*run_->trace);
     if (run_ == next_) replay_ = std::move(nextReplay_);
-    if (run_ && !replay_) replay_ = std::make_unique<Replay>(*run_->scenario->graph, *run_->scenario->platform, *run_->trace);
+    if (run_ && !replay_) replay_ = std::make_unique<Replay>(*run_);
     wantedTime_ = sameGraph ? std::min(std::max(cursor_, journeyEnd), end()) : Time::zero();
     wantedRecord_.reset();
     visited_ = 0;
@@ -60,8 +61,7 @@ void ViewState::setRun(RunPtr run) {
 }
 
 void ViewState::readAhead(const RunPtr& next) {
-    if (next != next_)
-        nextReplay_ = next ? std::make_unique<Replay>(*next->scenario->graph, *next->scenario->platform, *next->trace) : nullptr;
+    if (next != next_) nextReplay_ = next ? std::make_unique<Replay>(*next) : nullptr;
     next_ = next;
     if (nextReplay_) nextReplay_->seekRecord(std::min(next->trace->upperBound(cursor_), nextReplay_->position() + kSlice / 8));
     emit nextRunGrew(next);
@@ -80,7 +80,8 @@ const PlaybackPace& ViewState::pace() const {
 
 std::shared_ptr<const LimitingPath> ViewState::path() const {
     constexpr std::size_t kMostRecords = std::size_t{1} << 21;  // more would stall the window noticeably
-    if (!showsPath_ || !hasEnded_ || run_->scenario->graph->edgeCount() == 0 || run_->trace->size() > kMostRecords) return nullptr;
+    if (!showsPath_ || !hasEnded_ || run_->scenario->graph->edgeCount() == 0 || run_->trace->size() > kMostRecords)
+        return nullptr;
     if (!path_) {
         LimitingPath found = limitingPathOf(*run_);
         // The path of a stream of requests is only that of the last one.

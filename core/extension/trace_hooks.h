@@ -16,6 +16,7 @@ class DataCharges;
 class Message;
 class RecordSink;
 class SystemPlan;
+class ComputingCores;
 class SystemUsage;
 struct AddedRules;
 struct ChainStep;
@@ -42,6 +43,8 @@ struct TraceHooks {
     std::optional<std::vector<ChainStep>> (*criticalChain)(const Run& run) = nullptr;
     // Corrects the core time and the bytes that were counted from attempts and transfers. The makespan is known.
     void (*correctWork)(const Run& run, Metrics& metrics) = nullptr;
+    // Null where the attempts and their phases tell which cores compute. The plan must outlive it.
+    std::unique_ptr<ComputingCores> (*computingCores)(const SystemPlan& plan) = nullptr;
     std::unique_ptr<SystemUsage> (*systemUsage)(const SystemPlan& plan, const UsageMeters& meters) = nullptr;
 
     // Set for every scenario with a store, also where that has no blocks.

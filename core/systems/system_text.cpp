@@ -128,6 +128,7 @@ ReportColumn choiceColumn(const TitledKey& words, Messages choices) {
 void showSystemTable(ReportSection& section, const ReportTable& all, std::size_t maxRows, bool isReal) {
     ReportTable shown(all.columns);
     shown.title = all.title;
+    shown.caption = all.caption;
     shown.isFolded = all.isFolded;
     for (ReportColumn& column : shown.columns)
         if (isReal && column.key == "simulated") column.title = Text("measured");

@@ -16,7 +16,7 @@ Fill shadeOf(const ClusterFrame& frame, NodeId node) {
     if (status.speedFactor < 1 || frame.failures.at(Trouble::cutOff, node.value, frame.now()) != nullptr) return {Ink::warning};
     if (status.busyCores > 0)
         return {Ink::running, 0.35 + 0.65 * std::min(1.0, status.busyCores / std::max<double>(1, frame.platform().lanes(node)))};
-    if (status.heldCores > 0) return {Ink::transfer};
+    if (status.heldCores > 0 && !frame.replay.hasCoresOfSystem()) return {Ink::transfer};
     const ProcessLayer* processes = frame.history.processes();
     const Fill role = processes == nullptr ? Fill{Ink::panel} : processes->fillOf(frame, node);
     return role.ink == Ink::panel ? Fill{Ink::border, 0.8} : role;

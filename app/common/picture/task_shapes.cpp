@@ -133,7 +133,8 @@ void drawCores(const ClusterFrame& frame, NodeId node, Rect room) {
     if (lanes == 1 && frame.replay.nodes()[node.index()].heldCores == 0 && uses.empty())
         frame.out.text({room.x, room.y, w, h}, Text("idle", "core"), {Ink::muted, 0.5});
     // Processes and abandoned attempts keep cores busy without a task. They are drawn on the first free ones.
-    std::uint32_t others = frame.replay.nodes()[node.index()].busyCores, next = 0;
+    const std::uint32_t busy = frame.replay.nodes()[node.index()].busyCores;
+    std::uint32_t others = busy, next = 0;
     for (const CoreUse& use : uses) others -= use.computes ? std::min(others, use.lanes) : 0;
     const bool hasProcesses = frame.run.scenario->population != nullptr;
     const auto drawOthersUntil = [&](std::uint32_t end) {
@@ -146,7 +147,11 @@ void drawCores(const ClusterFrame& frame, NodeId node, Rect room) {
     };
     for (const CoreUse& use : uses) {
         drawOthersUntil(use.lane);
-        forBars(use.lane, use.lanes, [&](const Rect& bar) { drawAttempt(frame, use, bar); });
+        if (frame.replay.hasCoresOfSystem() && frame.history.phaseOf(use) != AttemptPhase::loading)
+            forBars(use.lane, busy,
+                    [&](const Rect& bar) { frame.out.box(bar, {Ink::running}, {}, 0, {.thing = use.task, .node = node}); });
+        else
+            forBars(use.lane, use.lanes, [&](const Rect& bar) { drawAttempt(frame, use, bar); });
         next = use.lane + use.lanes;
     }
     drawOthersUntil(lanes);

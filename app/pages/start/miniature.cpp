@@ -17,7 +17,7 @@ Miniature::Miniature(RunPtr run, Kind kind)
     : run_(std::move(run)),
       kind_(kind),
       end_(run_->trace->end()),
-      replay_(*run_->scenario->graph, *run_->scenario->platform, *run_->trace),
+      replay_(*run_),
       drawing_(askFeatures(&Feature::makeMiniature, *run_)) {
     if (drawing_) return;
     const Scenario& scenario = *run_->scenario;

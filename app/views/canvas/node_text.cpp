@@ -23,6 +23,8 @@ QString NodeText::describe(const ViewState& state, NodeId node) {
                      .arg(quantityText(info.speed * now.speedFactor, Dimension::speed));
     if (!now.up)
         lines << RecordText::down(now.down);
+    else if (info.cores > 0 && state.replay()->hasCoresOfSystem())
+        lines << tr("%L1 of them busy").arg(now.busyCores);
     else if (info.cores > 0 && info.slotsPerCore > 1)
         lines << tr("%1 cores busy, %L2 waiting, %L3 done")
                      .arg(slotsAsUnits(now.busyCores, info.slotsPerCore))
@@ -47,6 +49,7 @@ QString NodeText::status(const ViewState& state, NodeId node) {
     if (now.cordoned) return tr("takes no new work");
     if (!state.run()->scenario->platform->computes(node)) return tr("takes no tasks");
     if (now.busyCores > 0) return tr("busy");
+    if (state.replay()->hasCoresOfSystem()) return tr("no core busy");
     return now.heldCores > 0 ? tr("waiting for data") : tr("free");
 }
 

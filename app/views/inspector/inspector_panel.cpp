@@ -311,8 +311,10 @@ void InspectorPanel::showNode() {
         if (host == node) facts.add(tr("Scheduler"), RecordText::scheduler(workload, *view.run()->scenario));
     if (const QString blocks = TroubleText::blocksOn(view, node); !blocks.isEmpty()) facts.add(tr("Stores"), blocks);
     if (status.crashes > 0) facts.add(tr("Crashes"), countText(status.crashes));
-    facts.add(tr("Waiting here"), countText(status.queued));
-    facts.add(tr("Done here"), countText(status.done));
+    if (!view.replay()->hasCoresOfSystem()) {
+        facts.add(tr("Waiting here"), countText(status.queued));
+        facts.add(tr("Done here"), countText(status.done));
+    }
     if (info.memory > 0) facts.add(tr("Memory"), quantityText(info.memory, Dimension::bytes));
     QStringList labels;
     for (const std::string& label : info.labels) labels << toQString(label);

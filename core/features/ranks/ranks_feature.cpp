@@ -8,6 +8,7 @@
 #include "core/features/ranks/results/report_ranks.h"
 #include "core/features/ranks/workload/rank_fields.h"
 #include "core/io/archive/run_schema.h"
+#include "core/results/trace/computing_cores.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -20,7 +21,8 @@ std::optional<std::vector<ChainStep>> criticalChainOfRanks(const Run& run) {
 }
 
 void correctWorkOfRanks(const Run& run, Metrics& metrics) {
-    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores) countWorkOfRanks(run, metrics);
+    if (run.scenario->system != nullptr && run.scenario->system->holdsIdleCores && !computingCoresOf(*run.scenario))
+        countWorkOfRanks(run, metrics);
 }
 
 }  // namespace

@@ -40,8 +40,8 @@ bool hasParallelCalls(const ServiceJob& job) {
     });
 }
 
-// The busiest part of a log exceeds the mean rate even if its requests arrive steadily at random.
-bool hasPeak(const ServiceJob& job) { return job.peakRate > (job.changes.empty() ? 1.5 : 1) * job.meanRate; }
+// The busiest part of a short log may exceed the mean rate even if its requests arrive steadily at random.
+bool hasPeak(const ServiceJob& job) { return job.peakRate > (job.changes.empty() ? 1.2 : 1) * job.meanRate; }
 
 // Slow instances, retries and the waits for later tiers lower the limit of the formula. A queue that only fluctuates is short
 // beside the run. Empty unless requests pile up under a steady load.
@@ -53,8 +53,8 @@ Message pileUpClause(const ServiceJob& job, std::span<const Figure> all) {
                    {formatNumber(job.meanRate, 3), formatNumber(figureValue(all, "throughput").value_or(0), 3)});
 }
 
-// The assumption that matters most among those which the service breaks; may be empty.
-Message erlangNote(const ServicePlan& plan) {
+// The assumption on arrivals and queues that matters most among those which the service breaks; may be empty.
+Message queueingNote(const ServicePlan& plan) {
     const ServiceJob& job = *plan.job;
     if (hasPeak(job)) return Text("The formula assumes a constant rate.");
     if (hasParallelCalls(job)) return Text("The formula only estimates the time of the slowest of parallel calls.");
@@ -63,10 +63,16 @@ Message erlangNote(const ServicePlan& plan) {
             return Text("Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.");
         if (plan.policyOf(t).timeout > 0 || job.tiers[t].queue)
             return Text("The formula ignores timeouts, retries and full queues.");
-        if (ranges::any_of(job.tiers[t].steps, [](const ServiceStep& step) { return step.computes; }))
-            return Text("The formula ignores waiting for cores.");
     }
     return {};
+}
+
+Message erlangNote(const ServicePlan& plan) {
+    const bool sharesCores = ranges::any_of(plan.instances, [&](const ServicePlan::Instance& each) {
+        const ServiceTier& tier = plan.job->tiers[each.tier];
+        return each.cores < tier.workers && ranges::any_of(tier.steps, [](const ServiceStep& step) { return step.computes; });
+    });
+    return joinSentences({sharesCores ? Message("The formula ignores waiting for cores.") : Message(), queueingNote(plan)});
 }
 
 // The tiers that cannot pass the rate, from the lowest limit up. Of equal ones the later comes first, as it holds the others.

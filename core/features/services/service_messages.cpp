@@ -57,6 +57,7 @@ constexpr MeasureDef kServiceFigureTexts[] = {
     {"spikeP99Latency", Text("p99 latency in the spike"), MeasureUnit::seconds, Better::less},
     {"maxLatency", Text("longest latency"), MeasureUnit::seconds, Better::less},
     {"meanQueueTime", Text("mean queue time"), MeasureUnit::seconds, Better::less},
+    {"busySeconds", Text("core time of the first tier"), MeasureUnit::coreSeconds, Better::neither},
 };
 
 }  // namespace

@@ -135,6 +135,11 @@ Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
     if (first.instances.value_or(plan->instancesOf(0)) != plan->instancesOf(0))
         plan->warnings.push_back(Message("service: the platform decides the number of instances, which is %1 and not %2",
                                          {plan->instancesOf(0), first.instances.value_or(0)}));
+    if (const TierLimit limit = limitsOfTiers(*plan).front();
+        !first.instances && limit.isOfCores && limit.rate < (*job)->peakRate && plan->instancesOf(0) == usualInstancesOf(**job))
+        plan->warnings.push_back(
+            Message("assumed: %1 %plural{instance|instances}1, as if each worker had a core; 'instances' changes that",
+                    {plan->instancesOf(0)}));
     if (!params.isGiven("balancer") && plan->script.empty() && plan->instancesOf(0) > 1)
         plan->warnings.push_back(Message("assumed: the balancer is round robin; the system's parameter 'balancer' changes that"));
     if (!(*job)->statesWorkers)
@@ -165,6 +170,10 @@ Status checkServiceRun(Scenario& scenario) {
                          {scenario.file.system->name, Text("a crash of a node makes the requests of its instance fail")});
     if (breaksNetwork(failures))
         scenario.warnings.emplace_back(Text("cuts and partitions have no effect, because a service has no network"));
+    if (const ServicePlan& plan = *servicePlanIn(scenario); plan.ignoresSpeed && scenario.file.billing != Billing())
+        scenario.warnings.push_back(
+            Message("assumed: the steps of '%1' only wait, so the bill counts all cores as idle; 'computes' changes that",
+                    {plan.job->tiers.front().name}));
     return Done{};
 }
 
@@ -182,7 +191,8 @@ std::optional<double> ServicePlan::withoutWaiting(std::string_view metric) const
 std::unique_ptr<RuleFold> ServicePlan::rules() const { return serviceRules(*this); }
 std::shared_ptr<RecordSink> ServicePlan::tally() const { return serviceTally(*this); }
 bool ServicePlan::isInTable(const Figure& figure, std::span<const Figure> all) const {
-    return SystemPlan::isInTable(figure, all) && (figure.name != "meanInstances" || figure.value < instancesOf(0));
+    return SystemPlan::isInTable(figure, all) && figure.name != "busySeconds" &&
+           (figure.name != "meanInstances" || figure.value < instancesOf(0));
 }
 Message ServicePlan::summary(std::span<const Figure> all, double /*makespan*/) const {
     return joinSentences(serviceSummary(*this, all));

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <deque>
 
+#include "core/features/services/service_cores.h"
 #include "core/features/services/service_laws.h"
 #include "core/features/services/service_messages.h"
 #include "core/io/report/report.h"
@@ -40,13 +41,15 @@ public:
         double arrived = 0, answered = 0, failed = 0, slowest = 0;
     };
 
-    explicit ServiceTally(const ServicePlan& plan) : tiers(plan.job->tiers.size()), plan_(plan) {}
+    explicit ServiceTally(const ServicePlan& plan)
+        : tiers(plan.job->tiers.size()), cores(plan.platform->nodeCount()), plan_(plan), computing_(serviceCores(plan)) {}
 
     void read(std::size_t /*index*/, const Record& record) override {
         using enum ServiceRule;
         const auto rule = static_cast<ServiceRule>(record.extra);
         if (record.kind != RecordKind::ruleApplied || rule < arrived) return;
         end = record.time.seconds();
+        for (const auto& [node, by] : computing_->fold(record)) cores[node.index()].change(static_cast<double>(by), end);
         if (rule <= failed) return readRequest(rule, record.b);
         const std::uint32_t number = plan_.instances[record.b % plan_.instanceCount()].tier;
         Tier& tier = tiers[number];
@@ -65,6 +68,7 @@ public:
     [[nodiscard]] double arrivals() const { return static_cast<double>(oldest_ + open_.size()); }
 
     std::vector<Tier> tiers;
+    std::vector<Occupancy> cores;  // that compute, by node
     std::vector<Interval> intervals;
     // Of the answered requests. `queued` weights each by its wait for a worker, and `ofSpike` has those sent at the highest rate.
     LatencyHistogram latencies, queued, ofSpike;
@@ -102,6 +106,7 @@ private:
     }
 
     const ServicePlan& plan_;
+    std::unique_ptr<ComputingCores> computing_;
     std::deque<OpenRequest> open_;  // from the request `oldest_` on
     std::uint64_t oldest_ = 0;
 };
@@ -109,6 +114,12 @@ private:
 const ServiceTally& tallyIn(const SystemTotals& totals) { return static_cast<const ServiceTally&>(*totals.own); }
 double ratioOf(double part, double whole) { return whole > 0 ? part / whole : 0; }
 double latencyAt(const LatencyHistogram& all, double share) { return share < 1 ? all.quantile(share) : all.longest(); }
+
+double busySecondsOf(const ServiceTally& own) {
+    double seconds = 0;
+    for (const Occupancy& cores : own.cores) seconds += cores.until(own.end);
+    return seconds;
+}
 
 // The instances of the first tier that were up, on average until the last request.
 double meanInstancesOf(const ServicePlan& plan, const SystemTotals& totals) {
@@ -140,6 +151,7 @@ std::vector<Figure> serviceFigures(const ServicePlan& plan, const SystemTotals& 
     for (const auto& [name, share] : kPercentiles) all.push_back({name, latencyAt(own.latencies, share)});
     if (plan.job->hasSpike()) all.push_back({"spikeP99Latency", own.ofSpike.quantile(0.99)});
     all.push_back({"meanQueueTime", ratioOf(own.queued.total().weight, answered)});
+    all.push_back({"busySeconds", busySecondsOf(own)});
     return all;
 }
 
@@ -158,6 +170,10 @@ std::vector<ReportTable> serviceTables(const ServicePlan& plan, const SystemTota
             {limit.instances, workers, limit.rate, std::min(1.0, ratioOf(working, limit.instances * workers * own.end)),
              ratioOf(tier.waiting.until(own.end), tier.calls + tier.waiting.count), ratioOf(working, tier.calls)});
     }
+    if (const double up = meanInstancesOf(plan, totals); up < plan.instancesOf(0))
+        ofTiers.caption =
+            Message("The formulas assume that all %1 instances are up. This table has the %2 that were up on average.",
+                    {plan.instancesOf(0), formatNumber(up, 4)});
     ReportTable overTime = namedTable({"intervals", Text("Requests a second")}, {"from", Text("from")});
     overTime.addColumns({quantityColumn({"arrivals", Text("arrive")}), quantityColumn({"goodput", Text("goodput")}),
                          quantityColumn({"failures", Text("fail")}),
@@ -185,6 +201,23 @@ RequestLatencies serviceLatencies(const SystemTotals& totals, std::string_view m
     RequestLatencies found{Text("latency"), {}, {{Text("queue time"), queued}, {Text("time with a worker"), value - queued}}};
     for (int i = 1; i <= kQuantiles; ++i) found.values.push_back(latencyAt(all, 1.0 * i / kQuantiles));
     return found;
+}
+
+void countWorkOfService(const Run& run, Metrics& metrics) {
+    const ServicePlan* plan = servicePlanIn(*run.scenario);
+    if (plan == nullptr) return;
+    metrics.wastedSeconds = metrics.stoppedSeconds = 0;
+    if (run.detail == RecordDetail::none) {
+        metrics.busySeconds = figureValue(run.systemFigures, "busySeconds").value_or(0);
+        return;
+    }
+    const SystemTotals totals = systemTotals(*plan, *run.trace);
+    const ServiceTally& own = tallyIn(totals);
+    metrics.utilisationOfUp *= ratioOf(busySecondsOf(own), metrics.busySeconds);
+    metrics.busySeconds = busySecondsOf(own);
+    for (std::size_t n = 0; n < own.cores.size(); ++n)
+        metrics.nodeUtilisation[n] =
+            ratioOf(own.cores[n].until(own.end), plan->platform->node(NodeId(n)).cores * metrics.makespan);
 }
 
 }  // namespace loom

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/features/services/service_plan.h"
+#include "core/results/trace/metrics/metrics.h"
 
 namespace loom {
 
@@ -10,5 +11,8 @@ std::shared_ptr<RecordSink> serviceTally(const ServicePlan& plan);
 std::vector<Figure> serviceFigures(const ServicePlan& plan, const SystemTotals& totals);
 std::vector<ReportTable> serviceTables(const ServicePlan& plan, const SystemTotals& totals);
 RequestLatencies serviceLatencies(const SystemTotals& totals, std::string_view metric);
+
+// Counts as busy only the cores that compute, and not all that the instances hold. Leaves other runs as they are.
+void countWorkOfService(const Run& run, Metrics& metrics);
 
 }  // namespace loom

@@ -1,5 +1,7 @@
 #include "core/extension/core_feature.h"
+#include "core/features/services/service_cores.h"
 #include "core/features/services/service_plan.h"
+#include "core/features/services/service_tally.h"
 #include "core/features/services/workload/service_fields.h"
 #include "core/io/archive/run_schema.h"
 
@@ -12,6 +14,8 @@ CoreFeature servicesCoreFeature() {
     feature.addJobKinds = [](Listing<JobKind>& list) {
         list.add(kAtEnd, {{"tiers", "serviceJob", describeServiceJob, "requests", true}});
     };
+    feature.correctWork = countWorkOfService;
+    feature.computingCores = serviceCores;
     return feature;
 }
 

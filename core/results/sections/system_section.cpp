@@ -15,6 +15,7 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kMaxSystemRowsOnTerminal = 16, kMaxSystemRowsOnPage = 60, kMaxSystemRowsInJson = 100'000;
+constexpr std::size_t kMaxListedRequestEvents = 200;
 
 ReportValue systemLawsData(const SystemPlan& plan) {
     ReportValue all = ReportValue::object();
@@ -89,8 +90,19 @@ ReportSection systemSection(const RunSectionInput& input) {
     }
     if (!onRequest.empty()) section.paragraph(Message("more as CSV, with 'run --table NAME': %1", {joinTexts(onRequest, ", ")}));
     Messages decisions;
-    for (std::size_t i = 0; input.listsAll && i < run.trace->size(); ++i)
+    // Replicas without phases show their work by following each request, in records that name neither a task nor a node.
+    const bool followsRequests = !plan.replicas.empty() && !plan.system->hasPhases;
+    std::size_t requestEvents = 0;
+    for (std::size_t i = 0; input.listsAll && i < run.trace->size(); ++i) {
+        const Record& record = (*run.trace)[i];
+        const bool isOfRequest =
+            followsRequests && record.kind == RecordKind::ruleApplied && !record.task().valid() && !record.node().valid();
+        if (isOfRequest && ++requestEvents > kMaxListedRequestEvents) continue;
         if (Message line = systemDecisionLine(run, i); !line.empty()) decisions.push_back(std::move(line));
+    }
+    if (requestEvents > kMaxListedRequestEvents)
+        decisions.push_back(Message("(of the %1 events of single requests, only the first %2 are listed)",
+                                    {requestEvents, kMaxListedRequestEvents}));
     section.paragraphOfLines(decisions);
     return section;
 }

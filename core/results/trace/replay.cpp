@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "core/base/ranges.h"
 #include "core/results/trace/checkpoints.h"
+#include "core/results/trace/computing_cores.h"
+#include "core/results/trace/run.h"
 
 namespace loom {
 
@@ -27,11 +30,29 @@ Replay::Replay(const TaskGraph& graph, const Platform& platform, const Trace& tr
     state_.nodes.resize(platform.nodeCount());
     state_.counts[static_cast<std::size_t>(TaskState::waiting)] = graph.taskCount();
     for (const Addition& piece : graph.additions()) {
-        for (TaskStatus& task : std::span(state_.tasks).subspan(piece.firstTask.index(), piece.tasks)) task.state = TaskState::notAdded;
+        for (TaskStatus& task : std::span(state_.tasks).subspan(piece.firstTask.index(), piece.tasks))
+            task.state = TaskState::notAdded;
         state_.counts[static_cast<std::size_t>(TaskState::waiting)] -= piece.tasks;
         state_.counts[static_cast<std::size_t>(TaskState::notAdded)] += piece.tasks;
     }
     checkpoints_ = std::make_unique<CheckpointStore>(state_);
+}
+
+// The fold cannot go back, so its changes are kept.
+struct Replay::CoresOfSystem {
+    struct Step {
+        std::size_t position = 0;  // from which it holds
+        std::int64_t cores = 0;
+    };
+    std::unique_ptr<ComputingCores> fold;
+    std::vector<std::vector<Step>> steps;  // by node; each begins at position 0
+    std::size_t read = 0;                  // records
+};
+
+Replay::Replay(const Run& run) : Replay(*run.scenario->graph, *run.scenario->platform, *run.trace) {
+    if (std::unique_ptr<ComputingCores> fold = computingCoresOf(*run.scenario))
+        ofSystem_ = std::make_unique<CoresOfSystem>(std::move(fold),
+                                                    std::vector(state_.nodes.size(), std::vector<CoresOfSystem::Step>(1)));
 }
 
 Replay::~Replay() = default;
@@ -65,6 +86,18 @@ void Replay::seekRecord(std::size_t count) {
         if (position_ == stop) checkpoints_->reached(state_);
     }
     time_ = position_ == 0 ? Time::zero() : (*trace_)[position_ - 1].time;
+    if (ofSystem_) takeCoresOfSystem();
+}
+
+void Replay::takeCoresOfSystem() {
+    auto& [fold, steps, read] = *ofSystem_;
+    for (; read < position_; ++read)
+        for (const auto& [node, by] : fold->fold((*trace_)[read]))
+            steps[node.index()].push_back({read + 1, steps[node.index()].back().cores + by});
+    for (std::size_t n = 0; n < steps.size(); ++n) {
+        const std::int64_t cores = (ranges::upper_bound(steps[n], position_, {}, &CoresOfSystem::Step::position) - 1)->cores;
+        state_.nodes[n].busyCores = std::min(state_.nodes[n].heldCores, static_cast<std::uint32_t>(cores));
+    }
 }
 
 void Replay::restoreBefore(std::size_t count) {
@@ -93,7 +126,8 @@ void Replay::fold(const Record& record) {
             task.node = NodeId::none();
             task.lane = Record::kNone;
             if (record.kind == RecordKind::taskRetry) return moveTask(task, TaskState::retry, record.time);
-            return moveTask(task, record.a == static_cast<std::uint32_t>(Reason::notNeeded) ? TaskState::done : TaskState::failed, record.time);
+            return moveTask(task, record.a == static_cast<std::uint32_t>(Reason::notNeeded) ? TaskState::done : TaskState::failed,
+                            record.time);
         }
         case RecordKind::taskPlaced:
             return place(record);
@@ -274,7 +308,8 @@ void Replay::foldNode(const Record& record) {
     if (node.up == up) return;
     node.up = up;
     if (up) return;
-    state_.held.nodeDown(NodeId(record.subject), record.time, [this](TaskId, std::span<const HeldLanes> lanes) { use(lanes, false); });
+    state_.held.nodeDown(NodeId(record.subject), record.time,
+                         [this](TaskId, std::span<const HeldLanes> lanes) { use(lanes, false); });
     state_.work.nodeDown(NodeId(record.subject));
     // Slots of the old life are free at once, whether the attempts' ends are recorded before or after this.
     ++node.life;

@@ -10,12 +10,12 @@
 
 #include "core/model/graph/task_graph.h"
 #include "core/model/platform/platform.h"
+#include "core/model/record/trace.h"
 #include "core/results/trace/active_transfers.h"
 #include "core/results/trace/down_cause.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/link_status.h"
 #include "core/results/trace/record_fits.h"
-#include "core/model/record/trace.h"
 #include "core/results/trace/transfer_table.h"
 
 namespace loom {
@@ -29,7 +29,8 @@ namespace loom {
 //   done      computeEnd; a done task whose outputs are lost and needed goes to `retry`
 //   failed    computeFailed, and usually a taskRetry follows at the same instant; or taskDropped
 //   retry     taskRetry: it must run (again); becomes ready with its next taskReady
-// Where several attempts of a task run at once, it runs until the last of them is over or one commits; `node` is then the winner's.
+// Where several attempts of a task run at once, it runs until the last of them is over or one commits; `node` is then the
+// winner's.
 enum class TaskState : std::uint8_t { waiting, ready, transfer, running, done, failed, retry, notAdded };
 inline constexpr std::size_t kTaskStates = 8;
 
@@ -47,11 +48,11 @@ struct NodeStatus {
     bool cordoned = false;               // up, but takes no new work
     DownCause down = DownCause::failed;  // while it is not up
     std::uint8_t life = 0;               // times it went down for any reason, low byte
-    std::uint32_t busyCores = 0;  // running, of all parts here; processes that compute, too
-    std::uint32_t heldCores = 0;  // busy or held by a placed task
-    std::uint32_t queued = 0;     // placed here, not yet running
-    std::uint32_t done = 0;       // committed here, ever: a lost output does not count back
-    std::uint32_t crashes = 0;    // times it went down, but for its autoscaler
+    std::uint32_t busyCores = 0;         // running, of all parts here; processes that compute, too
+    std::uint32_t heldCores = 0;         // busy or held by a placed task
+    std::uint32_t queued = 0;            // placed here, not yet running
+    std::uint32_t done = 0;              // committed here, ever: a lost output does not count back
+    std::uint32_t crashes = 0;           // times it went down, but for its autoscaler
     double speedFactor = 1;
     double bytesIn = 0, bytesOut = 0;  // B received / sent so far
 
@@ -71,6 +72,7 @@ struct ReplayState {
 };
 
 class CheckpointStore;
+struct Run;
 
 // One cursor over one trace; not thread-safe itself (each view thread owns its own), the trace may still grow.
 // Keeps checkpoints (at most about 64 MB), so that seeking folds a bounded number of records. Going forward costs the
@@ -78,6 +80,8 @@ class CheckpointStore;
 class Replay {
 public:
     Replay(const TaskGraph& graph, const Platform& platform, const Trace& trace);
+    // This one also follows the ComputingCores of a system. The run must outlive it.
+    explicit Replay(const Run& run);
     ~Replay();
     Replay(Replay&&) noexcept;
     Replay& operator=(Replay&&) noexcept;
@@ -91,6 +95,8 @@ public:
     // of the last one.
     void seekRecord(std::size_t count);
 
+    // Whether the attempts only hold their cores, and a system says how many of these are busy.
+    [[nodiscard]] bool hasCoresOfSystem() const { return ofSystem_ != nullptr; }
     [[nodiscard]] std::size_t position() const { return position_; }  // records folded
     [[nodiscard]] Time time() const { return time_; }                 // of the cursor
     [[nodiscard]] const std::vector<TaskStatus>& tasks() const { return state_.tasks; }
@@ -104,7 +110,10 @@ public:
     [[nodiscard]] std::size_t countOf(TaskState state) const { return state_.counts[static_cast<std::size_t>(state)]; }
 
 private:
+    struct CoresOfSystem;
+
     void restoreBefore(std::size_t count);
+    void takeCoresOfSystem();
     void fold(const Record& record);
     void foldNode(const Record& record);
     void moveBytes();
@@ -124,6 +133,7 @@ private:
     ReplayState state_;
     TransferTable open_;  // index into state_.transfers
     std::unique_ptr<CheckpointStore> checkpoints_;
+    std::unique_ptr<CoresOfSystem> ofSystem_;
     std::size_t position_ = 0;
     Time time_;
 };

@@ -7,21 +7,22 @@
 #include "app/cli/common/output.h"
 #include "app/cli/common/run_report.h"
 #include "app/cli/scenario_options.h"
-#include "core/files/runfile/run_file.h"
 #include "core/features/checker/checker.h"
+#include "core/files/runfile/run_file.h"
 #include "core/results/trace/replay.h"
 #include "core/results/trace/words.h"
+#include "core/scenario/managed_nodes.h"
 
 namespace loom::cli {
 
 namespace {
 
 struct ReplayOptions {
-    std::string input;       // saved run
-    std::string at;          // a time with or without unit; empty = only the whole run
-    bool check = false;      // judge the records
+    std::string input;   // saved run
+    std::string at;      // a time with or without unit; empty = only the whole run
+    bool check = false;  // judge the records
     bool json = false;
-    bool steps = false;      // list every step of the autoscaler
+    bool steps = false;  // list every step of the autoscaler
 };
 
 // The last state, not added yet, is listed only for graphs that grow.
@@ -35,13 +36,17 @@ ReportSection savedRunSection(const Run& run) {
         section.data["savedBy"] = run.savedBy;
         section.line(Message("saved by clusterloom %1", {run.savedBy}));
     }
-    if (!run.complete()) section.line(joinMessages({Message("the run %1", {outcomeWord(run.outcome)}), run.failure}, Text("%1: %2")));
+    if (!run.complete())
+        section.line(joinMessages({Message("the run %1", {outcomeWord(run.outcome)}), run.failure}, Text("%1: %2")));
     return section;
 }
 
 ReportSection replayedStateSection(const Run& run, Time at) {
     const Platform& platform = *run.scenario->platform;
-    Replay cursor(*run.scenario->graph, platform, *run.trace);
+    Replay cursor(run);
+    // The tasks of a service are its instances, whose counts would be taken for those of requests.
+    const bool showsTasks = replicasOf(*run.scenario).empty();
+    const auto ofTasks = [&](const Message& title) { return showsTasks ? std::optional(title) : std::nullopt; };
     cursor.seekTime(at);
     ReportTable states = ReportTable::ofFacts(Text("tasks"), Text("number"));
     ReportValue counts;
@@ -54,8 +59,8 @@ ReportSection replayedStateSection(const Run& run, Time at) {
                        {"up", Text("state")},
                        {"busy", platform.sharesCores() || platform.slotsPerCore() > 1 ? Text("busy lanes") : Text("busy cores")},
                        {"held", Text("held")},
-                       {"queued", Text("queued")},
-                       {"done", Text("done")}});
+                       {"queued", ofTasks(Text("queued"))},
+                       {"done", ofTasks(Text("done"))}});
     for (std::size_t n = 0; n < cursor.nodes().size(); ++n) {
         const NodeStatus& node = cursor.nodes()[n];
         const std::string state = !node.up ? downWord(node.down) : node.cordoned ? "cordoned" : "up";
@@ -66,7 +71,7 @@ ReportSection replayedStateSection(const Run& run, Time at) {
     ReportSection section;
     section.line(
         Message("at %1, after %2 of %3 records:", {seconds(cursor.time().seconds()), cursor.position(), run.trace->size()}));
-    section.table(std::move(states));
+    if (showsTasks) section.table(std::move(states));
     section.paragraph(Message("%1 transfers under way", {cursor.transfers().size()}));
     section.table(nodes);
     section.data["at"] = ReportValue::object({{"time", cursor.time().seconds()},

@@ -33,8 +33,7 @@ Drawing clusterStill(const RunPtr& run, Time at, const Typeface& typeface, bool 
     return cluster.picture().draw(cluster.seek(at), {.area = kStillArea, .showsWiring = showsWiring, .isFigure = true}, typeface);
 }
 
-ReplayedCluster::ReplayedCluster(const RunPtr& run)
-    : picture_(run), replay_(*run->scenario->graph, *run->scenario->platform, *run->trace), failures_(run), pace_(*run->trace) {
+ReplayedCluster::ReplayedCluster(const RunPtr& run) : picture_(run), replay_(*run), failures_(run), pace_(*run->trace) {
     if (picture_.wiring().sites) sites_.emplace(*run);
 }
 

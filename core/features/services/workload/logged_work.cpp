@@ -15,24 +15,63 @@ namespace loom {
 
 namespace {
 
-// An instance serves in the order of arrival, so a request starts when it has arrived and a worker is free. Empty if the log
-// refutes so few workers: over 2 % of its requests would then end before they start.
-std::vector<double> workBehindQueues(const RequestLog& log, std::size_t workers) {
+struct RecoveredWork {
+    std::vector<double> seconds;  // by request
+    std::size_t refuted = 0;      // requests that would end before they start
+};
+
+// A queue is served in the order of arrival, so a request starts when it has arrived and one of the queue's `workers` is free.
+// Requests go to the `queues` in turn, unless the log names their instances.
+RecoveredWork workBehindQueues(const RequestLog& log, std::size_t queues, std::size_t workers) {
     constexpr double kClockError = 0.002;  // s; logs have milliseconds
-    std::vector<std::priority_queue<double, std::vector<double>, std::greater<>>> ends(std::max(1U, log.instances));
-    std::vector<double> work;
-    std::size_t refuted = 0;
-    for (const auto& [arrival, seconds, instance, hasFailed] : log.requests) {
-        double start = arrival;
-        if (ends[instance].size() == workers) {
-            start = std::max(start, ends[instance].top());
-            ends[instance].pop();
-        }
-        ends[instance].push(arrival + seconds);
-        refuted += arrival + seconds + kClockError < start ? 1 : 0;
-        work.push_back(std::max(0.0, arrival + seconds - start));
+    std::vector<std::priority_queue<double, std::vector<double>, std::greater<>>> endsByQueue(queues);
+    const auto startAt = [&](std::size_t queue, double arrival) {
+        return endsByQueue[queue].size() == workers ? std::max(arrival, endsByQueue[queue].top()) : arrival;
+    };
+    std::vector<LoggedRequest> all = log.requests;
+    RecoveredWork work;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const std::size_t queue = log.instances > 0 ? all[i].instance : i % queues;
+        const double arrival = all[i].arrival, start = startAt(queue, arrival);
+        // The log does not order two requests of one millisecond. The slower one is given the turn with the longer wait.
+        if (log.instances == 0 && i + 1 < all.size() && all[i + 1].arrival == arrival && all[i].seconds < all[i + 1].seconds &&
+            start > startAt((i + 1) % queues, arrival))
+            std::swap(all[i], all[i + 1]);
+        const double seconds = all[i].seconds;
+        auto& ends = endsByQueue[queue];
+        if (ends.size() == workers) ends.pop();
+        ends.push(arrival + seconds);
+        work.refuted += arrival + seconds + kClockError < start ? 1 : 0;
+        work.seconds.push_back(std::max(0.0, arrival + seconds - start));
     }
-    return 50 * refuted > work.size() ? std::vector<double>() : work;
+    return work;
+}
+
+// Empty if the log refutes the workers: over 2 % of its requests would then end before they start. `unnamed` is the number of
+// instances that the log does not tell apart. They had one queue or took turns, whichever the log refutes less.
+std::vector<double> workWithoutWaits(const RequestLog& log, std::size_t unnamed, std::size_t workers, Messages& warnings) {
+    RecoveredWork work = workBehindQueues(log, std::max(1U, log.instances), unnamed * workers);
+    bool takesTurns = false;
+    if (unnamed > 1) {
+        RecoveredWork inTurn = workBehindQueues(log, unnamed, workers);
+        takesTurns = inTurn.refuted < work.refuted;
+        if (takesTurns) work = std::move(inTurn);
+    }
+    if (50 * work.refuted > work.seconds.size()) {
+        warnings.push_back(unnamed > 1
+                               ? Message("the file names no instances, and its times fit neither one queue nor round robin for "
+                                         "%1 instances of %2 workers; there were more of them, or the balancer was another",
+                                         {unnamed, workers})
+                               : Message("more requests ran at once than %1 workers allow", {workers}));
+        return {};
+    }
+    if (unnamed > 1)
+        warnings.push_back(
+            takesTurns
+                ? Message(
+                      "the file names no instances; its times fit round robin, so the waits under that balancer are taken off")
+                : Message("the file names no instances, so only the wait in one common queue is taken off its times"));
+    return std::move(work.seconds);
 }
 
 // The tenth of the requests, but at least 100, that arrive most slowly.
@@ -60,12 +99,8 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     if (!log.hasTimes) return;
     if (step.time || step.p50) return addOnce(warnings, Message("the stated time replaces the times of the file"));
     if (job.statesWorkers && log.hasExactArrivals && instancesOfQueue > 0) {
-        step.setSamples(workBehindQueues(log, instancesOfQueue * tier.workers));
-        if (!step.samples.empty() && instancesOfQueue > 1)
-            warnings.push_back(
-                Message("the file names no instances, so only the wait in one common queue is taken off its times"));
+        step.setSamples(workWithoutWaits(log, instancesOfQueue, tier.workers, warnings));
         if (!step.samples.empty()) return;
-        warnings.push_back(Message("more requests ran at once than %1 workers allow", {instancesOfQueue * tier.workers}));
     }
     std::vector<double> times(log.requests.size());
     std::ranges::transform(log.requests, times.begin(), &LoggedRequest::seconds);

@@ -41,7 +41,7 @@ public:
                 return ColumnTitle(title).match({" arrival arrivaltime user ", UnitSuffix::word}).has_value();
             });
         });
-        if (!heading) return failure("a table of requests needs a column 'arrival' or 'user'");
+        if (!heading) return failure("a table of requests needs a column 'arrival' or 'user', and at least one more");
         std::vector<ColumnDef> defs;
         defs.reserve(titles_.size());
         for (const std::string& synonyms : titles_) defs.push_back({synonyms, UnitSuffix::word});

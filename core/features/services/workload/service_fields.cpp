@@ -16,15 +16,11 @@ namespace {
 
 constexpr double kMaxRate = 1e7, kMaxStepSeconds = 1e6, kMaxSpread = 100;
 
-// Unless they are stated, there are enough instances to be about 70 % busy at the peak.
 std::optional<Spec> platformOfService(const SystemJob& made, const Spec& /*system*/) {
-    constexpr double kUsualLoad = 0.7, kUsualInstances = 4;
     const ServiceJob& job = **made.get<ServiceJob>();
     const ServiceTier& first = job.tiers.front();
-    const double needed = std::ceil(job.peakRate * job.holdingTimes().front() / first.workers / kUsualLoad);
-    const auto usual = static_cast<std::uint32_t>(std::min<double>(needed > 0 ? needed : kUsualInstances, kMaxInstances / 10.0));
     return Spec{"star",
-                {{"nodes", std::to_string(first.instances.value_or(usual))},
+                {{"nodes", std::to_string(first.instances.value_or(usualInstancesOf(job)))},
                  {"cores", std::to_string(first.cores.value_or(std::min(first.workers, 1024U)))}}};
 }
 
@@ -164,6 +160,17 @@ Result<SystemJob> buildService(const std::string& /*name*/, const Params& params
 }
 
 }  // namespace
+
+std::uint32_t usualInstancesOf(const ServiceJob& job) {
+    constexpr double kUsualLoad = 0.7, kUsualInstances = 4;
+    const ServiceTier& first = job.tiers.front();
+    double computing = 0;
+    for (const ServiceStep& step : first.steps) computing += step.computes ? step.mean : 0;
+    const double needed = std::ceil(std::max(job.peakRate * job.holdingTimes().front() / first.workers,
+                                             job.peakRate * computing / first.cores.value_or(first.workers)) /
+                                    kUsualLoad);
+    return static_cast<std::uint32_t>(std::min<double>(needed > 0 ? needed : kUsualInstances, kMaxInstances / 10.0));
+}
 
 void describeServiceJob(Fields& f, JobPointer& job) {
     ServiceJob stated;

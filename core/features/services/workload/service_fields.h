@@ -10,6 +10,10 @@ void describeServiceJob(Fields& f, JobPointer& job);
 Generator serviceGenerator();
 
 struct ScenarioFile;
+struct ServiceJob;
+
+// Enough instances of the first tier to be about 70 % busy at the peak.
+std::uint32_t usualInstancesOf(const ServiceJob& job);
 
 // The paths of a service's settings, in the way in which a scenario writes it. The generator's second tier has only its
 // workers and its time, and its first change of the rate is the spike.

@@ -125,16 +125,24 @@ Result<double> settleRates(ServiceJob& job) {
     return requests;
 }
 
-// The peak is that of the busiest twentieth of the requests.
+// The peak is the rate of the busiest period with at least a twentieth of the requests. A short period is often busy by chance,
+// so periods are ranked by their rate less six standard errors of a Poisson count.
 void settleRatesOfRows(ServiceJob& job) {
     const std::vector<double>& arrivals = job.rows.arrivals;
     job.span = arrivals.back();
     if (!(job.span > 0)) return;
     job.peakRate = job.meanRate = static_cast<double>(arrivals.size()) / job.span;
-    const std::size_t window = std::max<std::size_t>(arrivals.size() / 20, 200);
-    for (std::size_t i = window; i < arrivals.size(); ++i)
-        if (const double seconds = arrivals[i] - arrivals[i - window]; seconds > 0)
-            job.peakRate = std::max(job.peakRate, static_cast<double>(window) / seconds);
+    const auto certainShare = [](std::size_t count) { return 1 - 6 / std::sqrt(static_cast<double>(count)); };
+    double best = job.meanRate * certainShare(arrivals.size());
+    for (std::size_t window = std::max<std::size_t>(arrivals.size() / 20, 200); window < arrivals.size(); window += window / 4) {
+        double rate = job.meanRate;
+        for (std::size_t i = window; i < arrivals.size(); ++i)
+            if (const double seconds = arrivals[i] - arrivals[i - window]; seconds > 0)
+                rate = std::max(rate, static_cast<double>(window) / seconds);
+        if (rate * certainShare(window) <= best) continue;
+        best = rate * certainShare(window);
+        job.peakRate = rate;
+    }
 }
 
 // The time that the slowest user of a table needs, if requests take the mean time and never wait.

@@ -20,6 +20,8 @@ BusyCores::BusyCores(const Run& run, Holds holds)
       runsOn_(graph_->taskCount()),
       life_(graph_->taskCount()),
       lives_(demand_.size()),
+      ofSystem_(computingCoresOf(*run.scenario)),
+      computing_(demand_.size()),
       tellsHolds_(holds == Holds::told),
       bounds_(*graph_, *platform_, RecordBounds::kAny) {}
 
@@ -27,6 +29,8 @@ std::span<const BusyCores::Change> BusyCores::fold(const Record& record) {
     changes_.clear();
     holds_.clear();
     if (!bounds_.fit(record)) return {};
+    if (ofSystem_)
+        for (const auto& [node, by] : ofSystem_->fold(record)) change(computing_, node, by);
     switch (record.kind) {
         case RecordKind::computeBegin:
             begin(record);
@@ -40,7 +44,7 @@ std::span<const BusyCores::Change> BusyCores::fold(const Record& record) {
             nodeDown(record);
             break;
         case RecordKind::phaseEntered:
-            setIdle(record.node(), isWork(static_cast<AttemptPhase>(record.b)) ? 0 : graph_->cores(record.task()));
+            setIdle(record.node(), !ofSystem_ && isWork(static_cast<AttemptPhase>(record.b)) ? 0 : graph_->cores(record.task()));
             break;
         case RecordKind::partHeld:
             held_.hold(record);
@@ -63,9 +67,9 @@ void BusyCores::setIdle(NodeId node, std::int64_t cores) {
     if (!idle_.empty()) add(node, std::exchange(idle_[node.index()], cores) - cores);
 }
 
-void BusyCores::add(NodeId node, std::int64_t cores) {
+void BusyCores::change(std::vector<std::int64_t>& counts, NodeId node, std::int64_t cores) {
     const std::int64_t before = busyOf(node);
-    demand_[node.index()] += cores;
+    counts[node.index()] += cores;
     if (const std::int64_t by = busyOf(node) - before; by != 0) changes_.push_back({node, by});
 }
 
@@ -98,7 +102,8 @@ void BusyCores::end(const Record& record) {
     setIdle(node, 0);
     const bool withNode = life_[record.subject] != lives_[node.index()];
     if (!withNode) add(node, -demand(record.task(), node));
-    if (tellsHolds_) holds_.push_back({record.task(), node, -std::int64_t{lanesTogether(*graph_, *platform_, record.task(), node)}, withNode});
+    if (tellsHolds_)
+        holds_.push_back({record.task(), node, -std::int64_t{lanesTogether(*graph_, *platform_, record.task(), node)}, withNode});
 }
 
 void BusyCores::nodeDown(const Record& record) {
@@ -115,7 +120,7 @@ std::int64_t BusyCores::demand(TaskId task, NodeId node) const {
 
 // Tasks that share cores may ask for more than there are.
 std::int64_t BusyCores::busyOf(NodeId node) const {
-    return std::min<std::int64_t>(demand_[node.index()], platform_->node(node).slotCount());
+    return std::min<std::int64_t>(demand_[node.index()] + computing_[node.index()], platform_->node(node).slotCount());
 }
 
 void StepBuilder::set(Time time, double value) {
@@ -214,9 +219,8 @@ Series readySeries(const Run& run) {
     std::size_t ready = 0;
     StepBuilder steps;
     const RecordBounds bounds(*run.scenario->graph, *run.scenario->platform);
-    for (const Record& record :
-         RecordScan(*run.trace, {RecordKind::taskReady, RecordKind::taskPlaced, RecordKind::computeBegin,
-                                 RecordKind::taskRetry, RecordKind::taskDropped})) {
+    for (const Record& record : RecordScan(*run.trace, {RecordKind::taskReady, RecordKind::taskPlaced, RecordKind::computeBegin,
+                                                        RecordKind::taskRetry, RecordKind::taskDropped})) {
         Wait next = Wait::no;
         if (record.kind == RecordKind::taskReady) next = Wait::ready;
         if (record.kind == RecordKind::taskPlaced) next = Wait::placed;

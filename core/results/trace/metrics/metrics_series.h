@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <vector>
 
+#include "core/results/trace/computing_cores.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/metrics/metrics.h"
 #include "core/results/trace/record_fits.h"
@@ -12,13 +14,11 @@
 namespace loom {
 
 // Cores computing, kept record by record. An attempt ends with its own end record or with one of its nodes, what a process
-// computes with its node. The worker of a replica holds its cores throughout, but counts only while it computes.
+// computes with its node. The worker of a replica holds its cores throughout, but counts only while it computes, or as
+// far as the ComputingCores of its system say.
 class BusyCores {
 public:
-    struct Change {
-        NodeId node;
-        std::int64_t by = 0;
-    };
+    using Change = CoreChange;
     // An attempt takes lanes of a node, or gives them back.
     struct Hold {
         TaskId task;
@@ -39,18 +39,21 @@ private:
     void work(const Record& record);
     void nodeDown(const Record& record);
     void setIdle(NodeId node, std::int64_t cores);
-    void add(NodeId node, std::int64_t cores);
+    void add(NodeId node, std::int64_t cores) { change(demand_, node, cores); }
+    void change(std::vector<std::int64_t>& counts, NodeId node, std::int64_t cores);
     void add(TaskId task, std::span<const HeldLanes> lanes, int sign);
     [[nodiscard]] std::int64_t demand(TaskId task, NodeId node) const;
     [[nodiscard]] std::int64_t busyOf(NodeId node) const;
 
     const TaskGraph* graph_;
     const Platform* platform_;
-    std::vector<std::int64_t> demand_;  // by node: cores that are asked for there
-    std::vector<std::int64_t> idle_;    // by node: cores of a worker that waits; empty without replicas
-    std::vector<NodeId> runsOn_;        // by task; none when it does not run
-    std::vector<std::uint32_t> life_;   // by task: lives_ of its node when it began
-    std::vector<std::uint32_t> lives_;  // by node: times it went down
+    std::vector<std::int64_t> demand_;          // by node: cores that are asked for there
+    std::vector<std::int64_t> idle_;            // by node: cores of a worker that waits; empty without replicas
+    std::vector<NodeId> runsOn_;                // by task; none when it does not run
+    std::vector<std::uint32_t> life_;           // by task: lives_ of its node when it began
+    std::vector<std::uint32_t> lives_;          // by node: times it went down
+    std::shared_ptr<ComputingCores> ofSystem_;  // copies share it, so only one of them may fold further records
+    std::vector<std::int64_t> computing_;       // by node: what ofSystem_ says
     HeldParts held_;
     RunningWork work_;
     std::vector<Change> changes_;

@@ -71,7 +71,11 @@ bool hasAssumedCluster(const PlanSubject& subject) {
     if (given == nullptr) return false;
     if (const std::optional<RecordedReplay>& replay = subject.scenario->report.replay; replay && *given == replay->platform)
         return true;
-    if (*given == subject.scenario->report.cluster || *given == fittingPlatform(file)) return true;
+    std::optional<Spec> fitting = fittingPlatform(file);
+    // Whoever states the cores of an instance has not said how many instances there are.
+    if (const std::string* cores = given->find("cores"); fitting && cores != nullptr && countsInstances(subject))
+        fitting->set("cores", *cores);
+    if (*given == subject.scenario->report.cluster || *given == fitting) return true;
     if (const auto* work = std::get_if<Spec>(&file.workload); work != nullptr && *given == usualPlatformOfGenerator(*work))
         return true;
     Spec builder = *given;

@@ -151,6 +151,11 @@ Result<SystemComparison> planSystemComparison(const std::vector<ScenarioInput>& 
 
 void warnOfRefused(const SystemComparison& plan, const Caller& caller) {
     for (const auto& [name, cause] : plan.refused) caller.warn(Message("%1 is left out: %2", {name, cause}));
+    if (const SystemPlan* only = plan.sweeps.front().base->system.get();
+        plan.entrants.size() == 1 && plan.refused.empty() && only != nullptr && only->system->variants != nullptr)
+        caller.warn(
+            Message("only one system is named, so nothing is ranked; to rank its variants, give it as %1 'system=%2' instead",
+                    {caller.option("set"), plan.entrants.front().system}));
 }
 
 ReportValue systemComparisonData(const SystemComparison& plan, const std::vector<SweepResult>& results, bool times) {
