@@ -3844,6 +3844,25 @@
     </message>
 </context>
 <context>
+    <name>PythonQuestion</name>
+    <message>
+        <source>Run a file of Python?</source>
+        <translation>运行 Python 文件？</translation>
+    </message>
+    <message>
+        <source>%1 is Python. It can do all that you can, such as reading or deleting your files. Run it only if you trust it.</source>
+        <translation>%1 是 Python 代码。它拥有你的全部权限，例如读取或删除你的文件。请只在信任它时运行。</translation>
+    </message>
+    <message>
+        <source>Run the file</source>
+        <translation>运行此文件</translation>
+    </message>
+    <message>
+        <source>%1 may run until the window closes.</source>
+        <translation>在窗口关闭之前，%1 可以运行。</translation>
+    </message>
+</context>
+<context>
     <name>RankAnswersWording</name>
     <message numerus="yes">
         <source>%Ln rank(s)</source>
@@ -5470,18 +5489,6 @@
     <message>
         <source>“Add…” sets another run beside it.</source>
         <translation>用“添加…”可以把另一次运行放在旁边。</translation>
-    </message>
-    <message>
-        <source>Your move gains %4: %1, where %2 has %3.</source>
-        <translation>你的移动赢得了 %4：结果为 %1，而 %2 为 %3。</translation>
-    </message>
-    <message>
-        <source>Your move costs %4: %1, where %2 has %3.</source>
-        <translation>你的移动损失了 %4：结果为 %1，而 %2 为 %3。</translation>
-    </message>
-    <message>
-        <source>Your move gains nothing: %1, as under %2.</source>
-        <translation>你的移动没有带来收益：结果为 %1，与 %2 相同。</translation>
     </message>
     <message>
         <source>Your schedule is a fixed plan, and does not react as %1 does.</source>
@@ -9938,6 +9945,17 @@ Click for the other formulas.</source>
     </message>
 </context>
 <context>
+    <name>loom::ChangesView</name>
+    <message>
+        <source>What would help</source>
+        <translation>怎样改进</translation>
+    </message>
+    <message>
+        <source>Click to try it.</source>
+        <translation>点击即可尝试。</translation>
+    </message>
+</context>
+<context>
     <name>loom::ChartBoard</name>
     <message>
         <source>%1 at %2</source>
@@ -12435,6 +12453,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>There is no difference that can be split into parts.</source>
         <translation>没有可以分解的差距。</translation>
     </message>
+    <message>
+        <source>It loses because it misses the deadline or the budget.</source>
+        <translation>它因超出截止时间或预算而落败。</translation>
+    </message>
 </context>
 <context>
     <name>loom::GraphPanel</name>
@@ -13934,6 +13956,14 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>waiting for data</source>
         <translation>接收输入</translation>
     </message>
+    <message>
+        <source>%L1 of them busy</source>
+        <translation>其中 %L1 个忙碌</translation>
+    </message>
+    <message>
+        <source>no core busy</source>
+        <translation>没有核在忙</translation>
+    </message>
 </context>
 <context>
     <name>loom::OffersDialog</name>
@@ -14650,14 +14680,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>%1，糟糕的一%2</translation>
     </message>
     <message>
-        <source>⚠ The kept answer differs from the present one: %1 (seeds %2, Clusterloom %3)</source>
-        <translation>⚠ 保留的答案与当前答案不同：%1（种子 %2，Clusterloom %3）</translation>
-    </message>
-    <message>
-        <source>Kept in the scenario: %1 (seeds %2, Clusterloom %3)</source>
-        <translation>场景中保留的答案：%1（种子 %2，Clusterloom %3）</translation>
-    </message>
-    <message>
         <source>Open a workflow first.</source>
         <translation>请先打开一个工作流。</translation>
     </message>
@@ -14708,6 +14730,18 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>%1, if it is worse (%2)</source>
         <translation>%1 变差时（%2）</translation>
+    </message>
+    <message>
+        <source>⚠ The kept answer differs from the present one: %1 (%2)</source>
+        <translation>⚠ 保留的答案与当前答案不同：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Kept in the scenario: %1 (%2)</source>
+        <translation>场景中保留的答案：%1（%2）</translation>
+    </message>
+    <message>
+        <source>seeds %1, %2</source>
+        <translation>种子 %1，%2</translation>
     </message>
 </context>
 <context>
@@ -15672,6 +15706,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <source>Scheduler</source>
         <translation>调度器</translation>
     </message>
+    <message>
+        <source>%1 (late or over budget)</source>
+        <translation>%1（超时或超预算）</translation>
+    </message>
 </context>
 <context>
     <name>loom::RealRunPanel</name>
@@ -15977,17 +16015,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Cost</source>
         <translation>费用</translation>
-    </message>
-</context>
-<context>
-    <name>loom::ChangesView</name>
-    <message>
-        <source>What would help</source>
-        <translation>怎样改进</translation>
-    </message>
-    <message>
-        <source>Click to try it.</source>
-        <translation>点击即可尝试。</translation>
     </message>
 </context>
 <context>
@@ -16592,10 +16619,6 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>脚本…</translation>
     </message>
     <message>
-        <source>Lua scripts (*.lua)</source>
-        <translation>Lua 脚本 (*.lua)</translation>
-    </message>
-    <message>
         <source>Open a scheduler script</source>
         <translation>打开调度器脚本</translation>
     </message>
@@ -16606,6 +16629,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>recorded order</source>
         <translation>记录的顺序</translation>
+    </message>
+    <message>
+        <source>Scripts (*.lua *.py)</source>
+        <translation>脚本 (*.lua *.py)</translation>
     </message>
 </context>
 <context>
@@ -18082,16 +18109,16 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>以上全部</translation>
     </message>
     <message>
-        <source>Lua scripts (*.lua)</source>
-        <translation>Lua 脚本 (*.lua)</translation>
-    </message>
-    <message>
         <source>Names with parameters, separated by commas as on the command line:</source>
         <translation>带参数的名称，写法同命令行，用英文逗号分隔：</translation>
     </message>
     <message>
         <source>%1 runs, on all cores.</source>
         <translation>共 %1 次运行，使用全部核心。</translation>
+    </message>
+    <message>
+        <source>Scripts (*.lua *.py)</source>
+        <translation>脚本 (*.lua *.py)</translation>
     </message>
 </context>
 <context>

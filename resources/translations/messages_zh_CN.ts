@@ -28,12 +28,16 @@
   <translation>星号表示与该行最优者有显著差异（Wilcoxon 符号秩检验，Holm 校正，5%）。</translation></message>
 <message><source> By Condorcet's formula it takes %1 independent answers to each item.</source>
   <translation>按孔多塞公式，每道题需要 %1 份独立的回答。</translation></message>
+<message><source> In brackets are the runs that met the deadline and the budget; only a scheduler that met them most often can be best.</source>
+  <translation>括号内是满足截止时间和预算的运行次数；只有最常满足它们的调度器才可能是最佳者。</translation></message>
 <message><source> So few runs do not prove the %1 that were asked for.</source>
   <translation>这些运行还不足以证明所要求的 %1。</translation></message>
 <message><source> Tests need several seeds that change the scenario.</source>
   <translation>检验需要多个会改变场景的种子。</translation></message>
 <message><source> The %1 of %2 has another %select{group|tag}3 than that receive.</source>
   <translation>%2 的 %1 与该接收操作的%select{组|标签}3不同。</translation></message>
+<message><source> The last row takes the %1 inputs as its sample.</source>
+  <translation>最后一行以这 %1 个输入为样本。</translation></message>
 <message><source> and %1 are paused for lack of memory, such as %2 with %3 that it cannot spill</source>
   <translation>，%1 个因内存不足而暂停，如 %2，它有 %3 无法溢写</translation></message>
 <message><source> and %1 jitter</source>
@@ -414,6 +418,8 @@
   <translation>%1 可达到目标%3。</translation></message>
 <message><source>%1 %plural{message|messages}1 to %2 dropped</source>
   <translation>丢弃发往 %2 的 %1 条消息</translation></message>
+<message><source>%1 %plural{misses|miss}2 the deadline or the budget.</source>
+  <translation>%1 超出了截止时间或预算。</translation></message>
 <message><source>%1 %plural{month|months}1</source>
   <translation>%1 个月</translation></message>
 <message><source>%1 %plural{node changes|nodes change}1 over time</source>
@@ -470,8 +476,8 @@
   <translation>%2 个机架中的 %1 个节点用 %4 个数据块保存 %3。节点每 %5 丢失一次数据%6%7。</translation></message>
 <message><source>%1 %plural{node|nodes}1 like '%2'</source>
   <translation>%1 个与“%2”相同的节点</translation></message>
-<message><source>%1 %plural{node|nodes}1, %select{on-demand|spot|reserved}2</source>
-  <translation>%1 个%select{按需|竞价|预留}2节点</translation></message>
+<message><source>%1 %plural{node|nodes}1, %select{on-demand|spot|reserved|purchased}2</source>
+  <translation>%1 个%select{按需|竞价|预留|自购}2节点</translation></message>
 <message><source>%1 %plural{node|nodes}1, after %2 of silence</source>
   <translation>%1 个节点，失联 %2 后判定</translation></message>
 <message><source>%1 %plural{node|nodes}1: %2.</source>
@@ -728,6 +734,8 @@
   <translation>%1 仅为示例</translation></message>
 <message><source>%1 (could not meet its deadline)</source>
   <translation>%1（无法在截止时间前完成）</translation></message>
+<message><source>%1 (in %2 % of its runs)</source>
+  <translation>%1（在其 %2 % 的运行中）</translation></message>
 <message><source>%1 (its device left)</source>
   <translation>%1（所在设备已离开）</translation></message>
 <message><source>%1 (log scale)</source>
@@ -884,6 +892,8 @@
   <translation>%1 可能是 %2，也可能是 %3：请写其中一个，不要带逗号</translation></message>
 <message><source>%1 could be hours and minutes or minutes and seconds; write h:min:s, as 0:05:00</source>
   <translation>%1 可能是“时：分”，也可能是“分：秒”；请写成“时：分：秒”，如 0:05:00</translation></message>
+<message><source>%1 counts more events of %2 than %2 itself does</source>
+  <translation>%1 计入的 %2 的事件比 %2 自己计入的还多</translation></message>
 <message><source>%1 crashes</source>
   <translation>%1 崩溃</translation></message>
 <message><source>%1 days</source><comment>training</comment>
@@ -1000,6 +1010,8 @@
   <translation>%1 已有十分钟联系不上其他工作进程</translation></message>
 <message><source>%1 has run 60,000 times, and does not finish</source>
   <translation>%1 已运行 60,000 次，仍无法完成</translation></message>
+<message><source>%1 has the new %plural{step|steps}3 %2.</source>
+  <translation>%1 有新步骤 %2。</translation></message>
 <message><source>%1 has two values at the time %2</source>
   <translation>%1 在时刻 %2 有两个值</translation></message>
 <message><source>%1 has used up its attempts (%2), so the loop gives up</source>
@@ -1054,6 +1066,8 @@
   <translation>假设 %2 的价格与 %3 相同，都是 %1%hint{；比较两者的费用之前，请给出 --price}</translation></message>
 <message><source>%1 is best here: the next, %2, takes %3 longer.</source>
   <translation>这里 %1 最好：其次是 %2，用时多 %3。</translation></message>
+<message><source>%1 is best in %2 of those that keep the deadline and the budget%select{ most often|}6: %3. %4 has %5, but does not count.</source>
+  <translation>在%select{最常|}6满足截止时间和预算的调度器中，%1 的 %2 最佳：%3。%4 为 %5，但不计入。</translation></message>
 <message><source>%1 is best on average in %2, and %3 is next.</source>
   <translation>按 %2，%1 平均最好，其次是 %3。</translation></message>
 <message><source>%1 is best on average: the next, %2, takes %3 longer.</source>
@@ -1602,6 +1616,8 @@
   <translation>从存储读取了 %1；这些读取已计入运行时间</translation></message>
 <message><source>%1 where it is known, else Dawid–Skene</source>
   <translation>%1（没有真值时用 Dawid–Skene）</translation></message>
+<message><source>%1 wins, because the others miss the deadline or the budget more often.</source>
+  <translation>%1 获胜，因为其他调度器更常超出截止时间或预算。</translation></message>
 <message><source>%1 with %2</source><comment>plan</comment>
   <translation>%1（%2）</translation></message>
 <message><source>%1 with copies</source>
@@ -1676,6 +1692,8 @@
   <translation>%1，%2 可使 %4，%5。这是初步答案。</translation></message>
 <message><source>%1, %2 %plural{keeps|keep}3 %4, %5; allowing for the simulation's error, you need %6.</source>
   <translation>%1，%2 可使 %4，%5；计入仿真误差，所需副本数 %6。</translation></message>
+<message><source>%1, %2 and %3 need two or more %4</source>
+  <translation>%1、%2 和 %3 需要在 %4 中给出至少两个调度器</translation></message>
 <message><source>%1, %2 and %3 replace that; write it there</source>
   <translation>%1、%2 和 %3 会替换这一项；请把它写在那里</translation></message>
 <message><source>%1, %2 found by checksums</source>
@@ -1698,6 +1716,8 @@
   <translation>%1，且属于 %2</translation></message>
 <message><source>%1, and the plan counts in %2</source>
   <translation>%1，而规划以 %2 计</translation></message>
+<message><source>%1, but %2</source><comment>goals</comment>
+  <translation>%1，但%2</translation></message>
 <message><source>%1, cores %select{≤|&gt;}2 %3</source>
   <translation>%1，核心数 %select{≤|&gt;}2 %3</translation></message>
 <message><source>%1, every %2</source>
@@ -1752,12 +1772,16 @@
   <translation>%1：%2 会替换调度器及其参数；请把它们写在那里</translation></message>
 <message><source>%1: %2 today</source>
   <translation>%1：现在为 %2</translation></message>
+<message><source>%1: %2%select{| instead of %4}3, where %5 has %6.</source>
+  <translation>%1：%2%select{|（此前为 %4）}3，而 %5 为 %6。</translation></message>
 <message><source>%1: %2, %3</source>
   <translation>%1：%2，%3</translation></message>
 <message><source>%1: %2, %3 %plural{process|processes}3</source>
   <translation>%1：%2，%3 个进程</translation></message>
 <message><source>%1: %2, from %3 on, with node %4%select{|; its task made it again}5</source>
   <translation>%1：%2，自 %3 起随节点 %4 丢失%select{|；已由其任务重新生成}5</translation></message>
+<message><source>%1: %2, so only the times of its tasks are used</source>
+  <translation>%1：%2，因此只使用其各任务的时间</translation></message>
 <message><source>%1: %2.</source>
   <translation>%1：%2。</translation></message>
 <message><source>%1: %2. It met the goals in %3 of %4 runs.</source>
@@ -2096,6 +2120,8 @@
   <translation>无法满足%select{截止时间|预算|目标}1：%2</translation></message>
 <message><source>%select{The load is|Bursts of requests come}4 so near saturation that the %select{latency|time to first token}1 cannot be trusted: if steps take %2 longer, its p99 is %3.</source>
   <translation>%select{负载|突发请求}4已使副本接近饱和，%select{延迟|首词元延迟}1的预测不可靠：如果每步耗时增加 %2，它的 p99 就是 %3。</translation></message>
+<message><source>%select{The report does not tell dots from slashes, so '%2' may be wrong|'%2' is not found}1, and pytest refuses a list with a missing file%hint{; --assume tests=FILE reads today's files}.</source>
+  <translation>%select{报告不区分点和斜杠，因此“%2”可能有误|找不到“%2”}1，而 pytest 会拒绝含有缺失文件的列表%hint{；--assume tests=FILE 可读取当前的文件}。</translation></message>
 <message><source>%select{The run|Under %2 the job|The last workload|The job}1</source>
   <translation>%select{运行|在 %2 下，作业|最后一个工作负载|作业}1</translation></message>
 <message><source>%select{The size of the nodes is assumed|The nodes are taken to offer all their cores and memory}1%hint{; give 'kubectl get nodes -o json' as --platform}.</source>
@@ -2692,10 +2718,14 @@
   <translation>'%1' 既不是这个场景里的名字，也不是带单位的数。</translation></message>
 <message><source>'%1' is no channel between two of the processes, such as A-B or A-&gt;B</source>
   <translation>“%1”不是两个进程之间的通道，应写成 A-B 或 A-&gt;B</translation></message>
+<message><source>'%1' is no clock; write %select{a whole number|%3 whole numbers in brackets}2 from 0 to %4</source>
+  <translation>“%1”不是时钟值；请写%select{一个整数|方括号中的 %3 个整数}2，范围为 0 到 %4</translation></message>
 <message><source>'%1' is no list of parameters, such as [bug=no-disk]</source>
   <translation>“%1”不是参数列表，应写成 [bug=no-disk]</translation></message>
 <message><source>'%1' is no time on the clock, such as 9:00, tomorrow 9:00 or Fri 17:00</source>
   <translation>'%1' 不是钟点；应写成 9:00、tomorrow 9:00 或 Fri 17:00 这样的形式</translation></message>
+<message><source>'%1' is none of the schedulers</source>
+  <translation>“%1”不在这些调度器之中</translation></message>
 <message><source>'%1' is not KEY=VALUE, such as runtime=10s</source>
   <translation>'%1' 不是 KEY=VALUE 的形式，例如 runtime=10s</translation></message>
 <message><source>'%1' is not NAME=VALUE</source>
@@ -2992,6 +3022,8 @@
   <translation>(n - 1) / 间隔</translation></message>
 <message><source>(none)</source>
   <translation>（未指明）</translation></message>
+<message><source>(of the %1 events of single requests, only the first %2 are listed)</source>
+  <translation>（单个请求的事件共 %1 个，只列出前 %2 个）</translation></message>
 <message><source>(p − 1) / (v m)</source>
   <translation>(p − 1) / (v m)</translation></message>
 <message><source>(right guesses + items left to people × their accuracy) / items</source>
@@ -3238,6 +3270,8 @@
   <translation>；加速器上的任务不占核心</translation></message>
 <message><source>; that %select{does not bear|bears}1 the loss of %2</source>
   <translation>；这%select{经不起|经得起}1损失 %2</translation></message>
+<message><source>; that %select{does not bear|bears}1 the loss of %2 %select{in|until at least}1 %3</source>
+  <translation>；%select{到|至少到}1 %3，这%select{经不起|都经得起}1损失 %2</translation></message>
 <message><source>; that is still %1 of the time that a job waits and runs</source>
   <translation>；这仍相当于作业等待和运行总时间的 %1</translation></message>
 <message><source>; the '%1' at %2 is not closed</source>
@@ -3658,6 +3692,8 @@
   <translation>自动伸缩…</translation></message>
 <message><source>Autoscaling</source>
   <translation>自动伸缩</translation></message>
+<message><source>Averages of the %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is better.%select{| The value of a seed is its mean over %4.}5</source>
+  <translation>%1 在 %2 个种子上的平均值（多个种子时附 95 % 置信区间）；%select{越小|越大}3越好。%select{|每个种子的值是它在 %4 上的平均值。}5</translation></message>
 <message><source>B / T</source>
   <translation>B / T</translation></message>
 <message><source>B s / T</source>
@@ -3704,6 +3740,8 @@
   <translation>站点之间已传输：%1</translation></message>
 <message><source>Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; --assume 'split=*' spreads their tests}.</source>
   <translation>只要不拆分文件，超过 %1 后再增加几乎没有帮助：最快为 %2，取决于 %3%hint{；--assume 'split=*' 可分散其中的测试}。</translation></message>
+<message><source>Beyond %1, more hardly help: the best is %2, although the longest chain needs only %3.</source>
+  <translation>超过 %1 后再增加几乎没有帮助：最短为 %2，尽管最长的任务链只需 %3。</translation></message>
 <message><source>Beyond %1, more hardly help: the best is %2, as the longest chain is %3.</source>
   <translation>超过 %1 后再增加几乎没有帮助：最短为 %2，因为最长的任务链中%3。</translation></message>
 <message><source>Beyond %1, more hardly help: the best is %2.</source>
@@ -3994,6 +4032,8 @@
   <translation>%select{|假定}3“%1”的每个竞价节点平均每 %2 被回收一次%select{|%hint{；可用报价的“reclaimEvery”设定}}3。</translation></message>
 <message><source>Each task is assumed to wait for those that had ended before it; %1.</source>
   <translation>假设每个任务等待在它之前结束的任务；%1。</translation></message>
+<message><source>Each worker counts as a machine; on one machine, as with %1, more workers give a best case.</source>
+  <translation>每个工作节点按一台机器计；若在同一台机器上（如 %1），更多工作节点的时间只是最好情况。</translation></message>
 <message><source>Each worker thread is a replica, so the same requests go to %1 instead of %2.</source>
   <translation>每个工作线程是一个副本，因此同样的请求由 %1 个副本处理，而不是 %2 个。</translation></message>
 <message><source>Edge %1 → %2</source>
@@ -4050,7 +4090,7 @@
   <translation>预计为 %1%select{|，目标留有余量|，因此可能达不到目标}2%3。</translation></message>
 <message><source>Expect %1, so %select{the goal has a margin|the goal may be missed|it may help only a little}2%3.</source>
   <translation>预计为 %1，%select{目标留有余量|因此可能达不到目标|因此可能收效甚微}2%3。</translation></message>
-<message><source>Expect a %1 of %2%3%4.</source>
+<message><source>Expect the %1 to be %2%3%4.</source>
   <translation>预计 %1 为 %2%3%4。</translation></message>
 <message><source>Failure detector</source>
   <translation>故障检测器</translation></message>
@@ -4090,6 +4130,8 @@
   <translation>%1 个请求同时到达时</translation></message>
 <message><source>For %1 concurrent %plural{user|users}1</source>
   <translation>有 %1 个并发用户时</translation></message>
+<message><source>For %1 of the waiting, the jobs would have fitted on nodes that ran nothing for a day or more.</source>
+  <translation>在 %1 的等待时间里，作业本可以放到空闲了一天以上的节点上。</translation></message>
 <message><source>For the teacher: %1</source>
   <translation>给教师：%1</translation></message>
 <message><source>Forget all guesses of this lesson?</source><comment>player</comment>
@@ -4180,8 +4222,6 @@
   <translation>长期来看，%1。</translation></message>
 <message><source>In the longest chain</source>
   <translation>在最长链上</translation></message>
-<message><source>In the recorded runs, tasks %select{hardly |}1slow each other.</source>
-  <translation>在记录的运行中，任务%select{几乎不会|会}1互相拖慢。</translation></message>
 <message><source>In this run the %1 is %2, and the plan says %3.</source>
   <translation>这次运行的 %1 为 %2，规划给出的是 %3。</translation></message>
 <message><source>In this run the %1 is %2, because its arrivals end.</source>
@@ -4220,6 +4260,8 @@
   <translation>它还没有预留：只有 %1 个作业能得到预留。</translation></message>
 <message><source>It is assumed that %select{less|more}2 of %1 is better. A protocol states that with the key 'better' of its metric.</source>
   <translation>假定 %1 %select{越小|越大}2越好。协议可用其指标的键“better”来说明。</translation></message>
+<message><source>It is assumed that %select{less|more}2 of %1 is better; %1[better=%select{more|less}2] reverses that.</source>
+  <translation>假定 %1 %select{越小|越大}2越好；%1[better=%select{more|less}2] 可反转方向。</translation></message>
 <message><source>It is first in the queue and does not fit (cores needed: %1, free: %2) until %3 should end at %4.</source>
   <translation>它排在队首，但空位不够（需要 %1 个核心，空闲 %2 个），要等 %3 结束，预计在 %4。</translation></message>
 <message><source>It is first in the queue and does not fit (cores needed: %1, free: %2) until %3 should end at %4. Reserved for it: %5.</source>
@@ -4494,8 +4536,6 @@
   <translation>MapReduce 不做缓存：每个作业都从文件系统读取输入</translation></message>
 <message><source>MapReduce has no pools: its jobs are served in order</source>
   <translation>MapReduce 没有调度池：作业按顺序执行</translation></message>
-<message><source>Mean %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is better.%select{| The value of a seed is its mean over %4.}5</source>
-  <translation>%1 在 %2 个种子上的均值及 95% 置信区间；越%select{小|大}3越好。%select{|每个种子的值是它对 %4 的均值。}5</translation></message>
 <message><source>Mean of %1 runs</source><comment>player</comment>
   <translation>%1 次运行的平均值</translation></message>
 <message><source>Mean response time</source>
@@ -4608,6 +4648,8 @@
   <translation>%1 次试验均未发现缺陷。</translation></message>
 <message><source>No change that was tried helps.</source>
   <translation>所试的改动都没有帮助。</translation></message>
+<message><source>No cheaper mix was found without reclaims either.</source>
+  <translation>即使不被回收，也没有找到更便宜的组合。</translation></message>
 <message><source>No checkpoint is ever due: the failure plan has no random crashes, and no mtbf is given.</source>
   <translation>不会写检查点：故障设置中没有随机崩溃，也没有给出 mtbf。</translation></message>
 <message><source>No checkpoints are taken in this scenario.</source>
@@ -4708,6 +4750,8 @@
   <translation>本次运行中未发现违规。</translation></message>
 <message><source>No winner: every scheduler failed in some run.</source>
   <translation>没有胜者：每个调度器都有失败的运行。</translation></message>
+<message><source>No winner: none keeps the deadline and the budget in any run.</source>
+  <translation>没有胜者：没有调度器在任何一次运行中满足截止时间和预算。</translation></message>
 <message><source>No winner: that takes at least %1 seeds.</source>
   <translation>没有胜者：至少要 %1 个种子才能判断。</translation></message>
 <message><source>No worker is a spammer or worse than chance, as far as their answers show.</source>
@@ -4750,10 +4794,16 @@
   <translation>节点共宕机 %1 次。</translation></message>
 <message><source>Nodes with %1</source><comment>plan</comment>
   <translation>采用 %1 的节点</translation></message>
+<message><source>None keeps the deadline and the budget in any case, so none is best.</source>
+  <translation>在任何用例中都没有调度器满足截止时间和预算，因此没有最佳者。</translation></message>
+<message><source>None keeps the deadline and the budget, so none is best. In %1, %2 has %3 and %4 has %5.</source>
+  <translation>都未能满足截止时间和预算，因此没有最佳者。在 %1 上，%2 为 %3，%4 为 %5。</translation></message>
 <message><source>None of the sizes that were asked for was found to be enough.</source>
   <translation>在所问的规模中，没有找到足够的。</translation></message>
 <message><source>Not at all</source><comment>player</comment>
   <translation>没把握</translation></message>
+<message><source>Not counted are the messages that cannot have led there, and %1 %plural{repeat|repeats}1 such as heartbeats.</source>
+  <translation>未计入不可能导致这一结果的消息，以及心跳等 %1 条重复消息。</translation></message>
 <message><source>Not counting the scenario's 'failures': %1</source>
   <translation>不计场景中的“failures”：%1</translation></message>
 <message><source>Not every result passes one link: what is used where it was made does not move.</source>
@@ -4794,6 +4844,8 @@
   <translation>在 %1 上，任务从到达到结束平均需要 %2；负载中%3。</translation></message>
 <message><source>On %1, the run takes %2; its critical path limits it, %3.</source>
   <translation>在 %1 上，运行需要 %2；瓶颈是关键路径，其中%3。</translation></message>
+<message><source>On %1, the run takes %2; its schedule limits it, as another takes %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是调度，另一种调度只需 %3。</translation></message>
 <message><source>On %1, the run takes %2; the load limits it, %3.</source>
   <translation>在 %1 上，运行需要 %2；瓶颈是负载，其中%3。</translation></message>
 <message><source>On %1, the run takes %2; time outside the tasks limits it, and its work is %3.</source>
@@ -4826,6 +4878,8 @@
   <translation>只有 %1 跑完了所有计入的运行。</translation></message>
 <message><source>Only %1 has the scenario's parameters.</source>
   <translation>只有 %1 使用场景中的参数。</translation></message>
+<message><source>Only %1 of today's nodes, and of any that are added, are taken to be usable.</source>
+  <translation>假定现有节点和新增节点都只有 %1 可用。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the checkpoint of superstep %2; the others send them logged messages.</source>
   <translation>只有丢失的 %3 个分区从超步 %1 回到超步 %2 的检查点；其余分区向它们发送日志中的消息。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the input and superstep %2; the others send them logged messages.</source>
@@ -4962,6 +5016,8 @@
   <translation>提议者</translation></message>
 <message><source>Published runs %1 took %2 to %3 times as long as predicted, which gives the range.</source>
   <translation>已发表的 %1 训练运行耗时为预测值的 %2 到 %3 倍，范围由此得出。</translation></message>
+<message><source>Python has printed '%1' in place of an answer</source>
+  <translation>Python 输出了“%1”，而不是应答</translation></message>
 <message><source>QOS %1</source>
   <translation>QOS %1</translation></message>
 <message><source>QOS '%1'</source>
@@ -4986,6 +5042,8 @@
   <translation>Rabenseifner（先近后远）</translation></message>
 <message><source>Ranks</source>
   <translation>进程</translation></message>
+<message><source>Ratios of %1 to %2, as geometric means over %3 %plural{seed|seeds, with 95 % confidence intervals}3; %select{less|more}4 is better.</source>
+  <translation>%1 相对于 %2 的比值，取 %3 个种子上的几何平均（多个种子时附 95 % 置信区间）；%select{越小|越大}4越好。</translation></message>
 <message><source>RayTaskError: %1 raised an exception</source>
   <translation>RayTaskError：%1 抛出了异常</translation></message>
 <message><source>Raykar-Yu</source>
@@ -5026,8 +5084,6 @@
   <translation>租用的节点需要时间启动。</translation></message>
 <message><source>Repair</source><comment>button</comment>
   <translation>修复</translation></message>
-<message><source>Repeated messages, such as heartbeats, are left out: %1.</source>
-  <translation>已省略心跳等重复消息：%1 条。</translation></message>
 <message><source>Repeated steps (%1) took %2: %3 times what was simulated.</source>
   <translation>重复的 %1 步用了 %2：是所仿真部分的 %3 倍。</translation></message>
 <message><source>Replayed on it, the jobs wait %1 on average, and %2 at the 95th percentile. Predictions start at the record, and change as the replay does.</source>
@@ -5202,6 +5258,8 @@
   <translation>调度器</translation></message>
 <message><source>Scheduler</source><comment>queue</comment>
   <translation>调度器</translation></message>
+<message><source>Schedulers that search, such as annealing, are not tried%hint{; 'clusterloom compare' has them}.</source>
+  <translation>未尝试 annealing 等搜索型调度器%hint{；“clusterloom compare”包含它们}。</translation></message>
 <message><source>Schedules of a parallel loop</source>
   <translation>并行循环的调度</translation></message>
 <message><source>Score</source><comment>player</comment>
@@ -5468,6 +5526,10 @@
   <translation>申请不足一个核心的任务会占用整个工作线程。</translation></message>
 <message><source>Tasks that were dropped: %1.</source>
   <translation>被丢弃的任务：%1。</translation></message>
+<message><source>Tasks took hardly longer on more cores.</source>
+  <translation>核数更多时任务耗时几乎没有增加。</translation></message>
+<message><source>Tasks took longer on more cores. They are assumed to slow each other, but other data may be the cause.</source>
+  <translation>核数更多时任务耗时更长。假定任务互相拖慢，但原因也可能是数据不同。</translation></message>
 <message><source>Tasks wait for the %2 %plural{slot|slots}2 of the pool '%1', so a larger pool may help.</source>
   <translation>任务在等待池“%1”的 %2 个槽位，因此扩大该池可能有帮助。</translation></message>
 <message><source>Term or ballot</source>
@@ -5522,6 +5584,8 @@
   <translation>actor %task 被 ray.kill 终止。</translation></message>
 <message><source>The added nodes copy all of today's in turn, so fewer of one kind may do%hint{; cluster.add says which}.</source>
   <translation>新增节点依次复制现有的各个节点，因此只增加某一类节点时可能更少就够%hint{；可用 cluster.add 指定}。</translation></message>
+<message><source>The added nodes may cost %1; today's do not count towards that.</source>
+  <translation>新增节点最多可花费 %1；现有节点不计入其中。</translation></message>
 <message><source>The answer</source><comment>player</comment>
   <translation>答案</translation></message>
 <message><source>The answer is the cluster of the log, on which it is replayed. Only the others are predictions.</source>
@@ -5668,6 +5732,8 @@
   <translation>公式假设请求按泊松过程到达；突发流量会使等待更久。</translation></message>
 <message><source>The formulas assume a random router; a better one makes requests wait less.</source>
   <translation>公式假设随机路由；更好的路由策略会缩短等待。</translation></message>
+<message><source>The formulas assume that all %1 instances are up. This table has the %2 that were up on average.</source>
+  <translation>公式假定全部 %1 个实例都在运行。此表按平均在运行的 %2 个实例计算。</translation></message>
 <message><source>The formulas ignore the prefix cache.</source>
   <translation>公式不考虑前缀缓存。</translation></message>
 <message><source>The given constants predict the benchmark better than fitted ones, so they stay. A step's time is uncertain by %1.</source>
@@ -5772,6 +5838,10 @@
   <translation>瓶颈是最长的任务链，从开始算起需要 %1，其中%2：只有缩短任务或使用更快的核才有帮助。</translation></message>
 <message><source>The limit is the number of nodes: with %1%2</source>
   <translation>瓶颈是节点数：增加到 %1 个 %2</translation></message>
+<message><source>The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.</source>
+  <translation>%1 这一限制对应场景自身的种子。其他种子会抽到不同的任务，有些运行结束得更早。</translation></message>
+<message><source>The limit on the monthly cost is for all nodes, including today's.</source>
+  <translation>每月成本的上限针对所有节点，包括现有节点。</translation></message>
 <message><source>The limit that held jobs longest is %1.</source>
   <translation>使作业等待最久的限额是 %1。</translation></message>
 <message><source>The limits on users and queues hold the jobs back: without them%1</source>
@@ -5784,14 +5854,14 @@
   <translation>列表给出的是单个测试，但此测试运行器只接受完整文件或包的列表。</translation></message>
 <message><source>The lists name the tests as the report does.</source>
   <translation>列表中的测试名称与报告相同。</translation></message>
-<message><source>The load grows %1, to %2 times today's after %3. %select{Months count from now|Dates count from the end of the record, in %5}4.</source>
-  <translation>负载的增长率为 %1，%3 后达到现在的 %2 倍。%select{月数从现在算起|日期从记录结束时（%5）算起}4。</translation></message>
+<message><source>The load grows %1, to %2 times today's after %3. %select{Months count from now|Dates count from the end of the record, in %5|Dates count from %5}4.</source>
+  <translation>负载的增长率为 %1，%3 后达到现在的 %2 倍。%select{月数从现在算起|日期从记录结束时（%5）算起|日期从 %5 算起}4。</translation></message>
 <message><source>The load is so near the capacity that the formulas are rough.</source>
   <translation>负载已接近容量，公式只是粗略估计。</translation></message>
 <message><source>The load is taken to grow %1.</source>
   <translation>假定负载的增长率为 %1。</translation></message>
-<message><source>The load is taken to stay as it is. %select{A rise of 5 % would miss the goal|It may rise by about %2 %|It may double}1.</source>
-  <translation>假定负载保持不变。%select{增加 5% 就达不到目标|它还可以增加约 %2%|它还可以翻倍}1。</translation></message>
+<message><source>The load is taken to stay as it is. %select{A rise of 1 % would miss the goal|It may rise by about %2 %|It may double}1.</source>
+  <translation>假定负载保持不变。%select{增加 1% 就达不到目标|它还可以增加约 %2%|它还可以翻倍}1。</translation></message>
 <message><source>The load on the average core: %1.</source>
   <translation>每个核的平均负载：%1。</translation></message>
 <message><source>The load: %1 of work.</source>
@@ -5902,6 +5972,10 @@
   <translation>页面改为播放录制的运行。</translation></message>
 <message><source>The page plays recorded runs, because %1.</source>
   <translation>此页面播放录制的运行，原因是：%1。</translation></message>
+<message><source>The partition in line %1 adds to the earlier one, which has not healed.</source>
+  <translation>第 %1 行的网络分区叠加在尚未恢复的前一个分区之上。</translation></message>
+<message><source>The partition in line %1 does not name %2, which can therefore reach every side.</source>
+  <translation>第 %1 行的网络分区没有提到 %2，因此 %2 仍能与每一侧通信。</translation></message>
 <message><source>The people are too few: there are %1.</source>
   <translation>人太少：只有 %1 人。</translation></message>
 <message><source>The placed pods request %1, without DaemonSets. The plan counts requests, not usage.</source>
@@ -5930,6 +6004,8 @@
   <translation>规划中的时间已按该比例校正。</translation></message>
 <message><source>The pods that operators create for %1 custom %plural{resource|resources}1 are not counted</source>
   <translation>未计入 Operator 为 %1 个自定义资源创建的 Pod</translation></message>
+<message><source>The pool '%1' has only %2 %plural{slot|slots}2 in %3, and allows more in %4.</source>
+  <translation>池“%1”在 %3 中只有 %2 个槽位，在 %4 中则更多。</translation></message>
 <message><source>The prediction failed: %1</source>
   <translation>预测失败：%1</translation></message>
 <message><source>The price is assumed%hint{; --price sets yours}.</source>
@@ -5986,6 +6062,8 @@
   <translation>%node 的 raylet 把 %task 的请求转给 %other：不占资源的 actor 放到随机节点。</translation></message>
 <message><source>The raylet of %node, at a utilisation of %1, sends the request for %task to %other, which it knows at %2 and with enough free resources.</source>
   <translation>%node 的 raylet（利用率 %1）把 %task 的请求转给 %other：据它所知，后者利用率为 %2 且有空位。</translation></message>
+<message><source>The record ends in %1, but the stated beginning moves that to %2. Dates and growth count from there%hint{; leave out --begins to count from the record}.</source>
+  <translation>记录结束于 %1，但指定的开始时间把它移到了 %2。日期和增长都从那时算起%hint{；去掉 --begins 则从记录算起}。</translation></message>
 <message><source>The recorded answers, of which %1 are right, hold no more; a plan cannot ask for new ones.</source>
   <translation>已记录的回答（正确率 %1）已经用尽，规划不能再要新的回答。</translation></message>
 <message><source>The recorded run</source>
@@ -6050,6 +6128,8 @@
   <translation>截止时间为 %1，这次运行按时完成。</translation></message>
 <message><source>The run misses the deadline of %1 by %2.</source>
   <translation>截止时间为 %1，这次运行晚了 %2。</translation></message>
+<message><source>The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times near its size may be too long.</source>
+  <translation>耗时 %1 的那次运行被模拟为 %2，尽管任务时间相同：它的顺序或限制不同。该规模附近的时间可能偏长。</translation></message>
 <message><source>The run stops at %1, unfinished.</source><comment>player</comment>
   <translation>运行在 %1 停止，未能完成。</translation></message>
 <message><source>The run was stopped at %1: %2.</source>
@@ -6668,6 +6748,10 @@
   <translation>你的猜测</translation></message>
 <message><source>Your load of %1 is %select{below that range|below that limit, but within its range|above that limit}2.</source>
   <translation>你的负载（%1）%select{低于该范围|低于该上限，但处于其误差范围内|超过该上限}2。</translation></message>
+<message><source>Your move %select{gains nothing|gains %2|costs %2}1</source>
+  <translation>你的移动%select{没有带来改善|改善了 %2|多用了 %2}1</translation></message>
+<message><source>Your moves together %select{gain nothing|gain %2|cost %2}1</source>
+  <translation>你的几次移动合计%select{没有带来改善|改善了 %2|多用了 %2}1</translation></message>
 <message><source>Your name</source><comment>player</comment>
   <translation>你的姓名</translation></message>
 <message><source>Your program</source><comment>player</comment>
@@ -6874,6 +6958,8 @@
   <translation>使用日期时，需要给出运行开始的日期，如 "begins": "2026-03-02 00:00"</translation></message>
 <message><source>a day has 1 to %1 values, not %2</source>
   <translation>一天应有 1 到 %1 个值，而不是 %2 个</translation></message>
+<message><source>a deadline of a workflow, of its scheduler or of the key 'plan', or a budget</source>
+  <translation>工作流、其调度器或键“plan”的截止时间，或者预算</translation></message>
 <message><source>a delay is a runtime on cores of 1 Gflop/s; faster ones shorten it, unlike in Batsim</source>
   <translation>delay 是在 1 Gflop/s 的核上的运行时间；与 Batsim 不同，更快的核会缩短它</translation></message>
 <message><source>a digit's label is out of range</source>
@@ -7038,6 +7124,8 @@
   <translation>方法在它的 actor 所在的节点上运行</translation></message>
 <message><source>a metric is written 'figure: words | EXPRESSION'</source>
   <translation>指标写作 'figure: words | EXPRESSION'</translation></message>
+<message><source>a metric of your own takes only [better=more] or [better=less]</source>
+  <translation>自定义指标只接受 [better=more] 或 [better=less]</translation></message>
 <message><source>a million blanks in a row</source>
   <translation>连续出现一百万个空白字符</translation></message>
 <message><source>a million output tokens</source>
@@ -7264,6 +7352,8 @@
   <translation>有一条结果缺少“unique_id”；0.19 版之前的 dbt 会写出这样的文件</translation></message>
 <message><source>a result is 0, so the percentages are of results that are raised by a hundredth of their range</source>
   <translation>有结果为 0，因此百分比按加上极差百分之一后的结果计算</translation></message>
+<message><source>a result that misses the deadline or the budget ranks behind all that keep them</source>
+  <translation>超出截止时间或预算的结果排在所有满足它们的结果之后</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
   <translation>只有带“start_times”的结果才能读出逐渐上升的请求速率</translation></message>
 <message><source>a root task goes to the same worker as its neighbour</source>
@@ -7306,6 +7396,8 @@
   <translation>必须先写出场景或运行的名称，如 'photos, platform.nodes = 5'</translation></message>
 <message><source>a scheduler cannot name the nodes of a task's parts where inputs are fetched ahead</source>
   <translation>提前获取输入时，调度器不能指定任务各份所在的节点</translation></message>
+<message><source>a scheduler in Python takes part only in whole simulations; write it in Lua for this</source>
+  <translation>Python 调度器只能用于完整的模拟；此处请改用 Lua 编写</translation></message>
 <message><source>a scheduler object serves one workload; give the others a "scheduler"</source>
   <translation>一个调度器对象只服务于一个工作负载；请给其余工作负载指定 "scheduler"</translation></message>
 <message><source>a scheduler on a node or with delays</source>
@@ -7354,6 +7446,8 @@
   <translation>一种结构最多由 %1 个数描述</translation></message>
 <message><source>a share runs from 0 to 1; write '%1 %'</source>
   <translation>比例的范围是 0 到 1；请写 '%1%'</translation></message>
+<message><source>a shrinking load needs the most nodes today, so plan without a growth</source>
+  <translation>负载下降时，现在需要的节点最多，因此规划时不必指定增长率</translation></message>
 <message><source>a side such as 224, or two such as 320x240</source>
   <translation>一个边长（如 224）或两个边长（如 320x240）</translation></message>
 <message><source>a sign cannot take %1</source>
@@ -7438,8 +7532,8 @@
   <translation>人员表需要表头，其中要有名字和一项特征，例如 'name,kind,accuracy'</translation></message>
 <message><source>a table of predictions has the heading item,label,confidence, and perhaps truth</source>
   <translation>预测表的表头应为 item,label,confidence，还可以有 truth</translation></message>
-<message><source>a table of requests needs a column 'arrival' or 'user'</source>
-  <translation>请求表需要 'arrival' 或 'user' 列</translation></message>
+<message><source>a table of requests needs a column 'arrival' or 'user', and at least one more</source>
+  <translation>请求表需要 'arrival' 或 'user' 列，以及至少另一列</translation></message>
 <message><source>a table of tasks needs a heading with the columns 'task' and 'duration', and may have 'depends on, cores, memory, output size'</source>
   <translation>任务表的表头需要有“任务”（'task'）和“耗时”（'duration'）两列，还可以有“前置任务、核数、内存、输出大小”（'depends on, cores, memory, output size'）</translation></message>
 <message><source>a table of the addresses of processes</source>
@@ -7828,6 +7922,8 @@
   <translation>前面已有一列是购买价格</translation></message>
 <message><source>an earlier file is called '%1'; to read it, give only 'id' and 'consumers'</source>
   <translation>已有文件名为 '%1'；要读取它，只需给出 'id' 和 'consumers'</translation></message>
+<message><source>an earlier line already gives %1 this part of its starting state</source>
+  <translation>前面已有一行给出了 %1 的这部分初始状态</translation></message>
 <message><source>an earlier line says that already</source>
   <translation>前面已有一行说明了这一点</translation></message>
 <message><source>an earlier offer has the same name</source>
@@ -8038,6 +8134,8 @@
   <translation>要求在 %1 上运行，但 %2</translation></message>
 <message><source>assessment</source>
   <translation>评估</translation></message>
+<message><source>assumed: %1 %plural{instance|instances}1, as if each worker had a core; 'instances' changes that</source>
+  <translation>假定：%1 个实例，按每个工作进程各有一个核计算；可用 'instances' 更改</translation></message>
 <message><source>assumed: %1 requests arrive a second; 'rate' changes that</source>
   <translation>假定：每秒到达 %1 个请求；可用 'rate' 更改</translation></message>
 <message><source>assumed: a request takes %1; 'time' changes that</source>
@@ -8050,6 +8148,8 @@
   <translation>假定：负载均衡器采用轮询；可用系统的参数 'balancer' 更改</translation></message>
 <message><source>assumed: the spike lasts %1, which is a quarter of 'duration'</source>
   <translation>假定：高峰持续 %1，即 'duration' 的四分之一</translation></message>
+<message><source>assumed: the steps of '%1' only wait, so the bill counts all cores as idle; 'computes' changes that</source>
+  <translation>假定：“%1”的步骤只是等待，因此账单把所有核都算作空闲；可用 'computes' 更改</translation></message>
 <message><source>assumed: times vary exponentially; state 'spread', or 'p50' and 'p99'</source>
   <translation>假定：时间服从指数分布；可给出 'spread'，或 'p50' 和 'p99'</translation></message>
 <message><source>assumes that messages take no time and that past heartbeats were regular</source>
@@ -8696,6 +8796,8 @@
   <translation>核心时间</translation></message>
 <message><source>core time after timeouts</source>
   <translation>超时之后消耗的核心时间</translation></message>
+<message><source>core time of the first tier</source>
+  <translation>第一层的核时</translation></message>
 <message><source>cores</source><comment>slider</comment>
   <translation>核数</translation></message>
 <message><source>cores asked for / core</source>
@@ -8736,8 +8838,8 @@
   <translation>每道题的费用</translation></message>
 <message><source>cost per request</source>
   <translation>每个请求的费用</translation></message>
-<message><source>costs %1 more%select{|, and lasts %3 longer}2</source>
-  <translation>贵 %1%select{|，可多维持 %3}2</translation></message>
+<message><source>costs %1 more%select{|, and lasts %3 longer|, and lasts at least %3 longer}2</source>
+  <translation>贵 %1%select{|，可多维持 %3|，至少可多维持 %3}2</translation></message>
 <message><source>costs nothing</source>
   <translation>不产生费用</translation></message>
 <message><source>costs the same</source>
@@ -8846,6 +8948,8 @@
   <translation>天数</translation></message>
 <message><source>deadline</source>
   <translation>截止时间</translation></message>
+<message><source>deadline and budget met</source>
+  <translation>满足截止时间和预算</translation></message>
 <message><source>deadline where none is stated</source>
   <translation>未给出时的截止时间</translation></message>
 <message><source>deadline: %1</source>
@@ -9344,6 +9448,8 @@
   <translation>应为“名称[参数]”形式的文本、{"file": ...} 或 {"tasks": ...}，实际为 %1</translation></message>
 <message><source>expected one for each of the %1 in "vertices"</source>
   <translation>"vertices" 中有 %1 个顶点，应为每个顶点各给出一个</translation></message>
+<message><source>expected one for each of the %1 schedulers, found %2</source>
+  <translation>%1 个调度器应各有一个，实际有 %2 个</translation></message>
 <message><source>expected one student's name, without further columns</source>
   <translation>应为一名学生的姓名，不带其他列</translation></message>
 <message><source>expected one word, such as eu-west</source>
@@ -10030,6 +10136,8 @@
   <translation>为 %1，但 '%2' 的任务同时需要 %3 个核心</translation></message>
 <message><source>is %1, more than the count of %2</source>
   <translation>为 %1，大于副本数 %2</translation></message>
+<message><source>is Python, which can do all that you can, so it runs only with your consent%hint{; if you trust it, add --allow %1}</source>
+  <translation>是 Python 代码，拥有你的全部权限，因此只在你同意后才运行%hint{；如果信任它，请加上 --allow %1}</translation></message>
 <message><source>is a device, a pipe or standard output, not a file that can be replaced</source>
   <translation>是设备、管道或标准输出，不是可以替换的文件</translation></message>
 <message><source>is a device, not a file</source>
@@ -12114,6 +12222,8 @@
   <translation>单边通信按计算处理，用时与记录相同</translation></message>
 <message><source>only %1</source>
   <translation>仅 %1</translation></message>
+<message><source>only %1 %2</source><comment>few runs</comment>
+  <translation>仅 %1 个 %2</translation></message>
 <message><source>only %1 of the first %2 commands are in the log</source>
   <translation>前 %2 条命令中只有 %1 条在日志里</translation></message>
 <message><source>only 'shown' has %1</source>
@@ -12150,6 +12260,8 @@
   <translation>只从 slurm.conf 读取节点和分区；'scontrol show node' 还会给出哪些节点不可用</translation></message>
 <message><source>only one site can hold the inputs; without 'storage', every site has them</source>
   <translation>只能由一个站点存放输入；不写“storage”时，每个站点都有输入</translation></message>
+<message><source>only one system is named, so nothing is ranked; to rank its variants, give it as %1 'system=%2' instead</source>
+  <translation>只指定了一个系统，因此没有排名；要给它的各个变体排名，请改用 %1 'system=%2'</translation></message>
 <message><source>only one thread per rank is replayed; other threads and devices are left out</source>
   <translation>每个进程只回放一个线程；其他线程和设备不计入</translation></message>
 <message><source>only series have a range, not %1</source>
@@ -12768,6 +12880,8 @@
   <translation>多进程运行需要 MPI，但无法加载 %1；请用 'apt install %select{mpich|openmpi-bin}2' 安装，或把 CLUSTERLOOM_MPI 设为它的路径，或不用 mpirun 运行</translation></message>
 <message><source>rate</source><comment>of requests</comment>
   <translation>请求率</translation></message>
+<message><source>ratios need values of '%1' above 0; the baseline 'none' gives the values themselves</source>
+  <translation>计算比值要求“%1”的值大于 0；基线取“none”则给出原值</translation></message>
 <message><source>ray takes no additions: write tasks that start tasks as "calls"</source>
   <translation>ray 不支持运行中加入的任务：请把会启动其他任务的任务写成 "calls"</translation></message>
 <message><source>ray.get in the driver raised %1</source>
@@ -13076,6 +13190,8 @@
   <translation>重试次数最多为 %1%2% 的首次尝试次数%3</translation></message>
 <message><source>retry budget</source>
   <translation>重试预算</translation></message>
+<message><source>return the idle nodes to service</source>
+  <translation>让空闲节点恢复服务</translation></message>
 <message><source>right</source>
   <translation>正确率</translation></message>
 <message><source>right</source><comment>crowd</comment>
@@ -14128,6 +14244,8 @@
   <translation>OTF2 库无法读取它：%1</translation></message>
 <message><source>the OTF2 library cannot read it: it is damaged, of a later version, or in SION files</source>
   <translation>OTF2 库无法读取它：它已损坏、版本过新，或存放在 SION 文件中</translation></message>
+<message><source>the Python module reads the workload differently; it may be of another version</source>
+  <translation>Python 模块对工作负载的读取结果不同；它可能是其他版本</translation></message>
 <message><source>the QOS and PriorityTier of partitions count only if slurm.conf is also read as a file of limits%hint{; see --limits}</source>
   <translation>只有同时把 slurm.conf 作为限额文件读取，分区的 QOS 和 PriorityTier 才会生效%hint{；参见 --limits}</translation></message>
 <message><source>the acknowledged additions sum to %1%select{, and the others cannot explain the difference|}2</source>
@@ -14456,8 +14574,12 @@
   <translation>文件本身的 p99 为 %1；若仿真结果远高于它，说明工作进程或实例太少</translation></message>
 <message><source>the file lists no node</source>
   <translation>文件中没有节点</translation></message>
+<message><source>the file names no instances, and its times fit neither one queue nor round robin for %1 instances of %2 workers; there were more of them, or the balancer was another</source>
+  <translation>文件未指明实例，其时间既不符合单一队列，也不符合 %1 个实例（各 %2 个工作进程）的轮询；实际数量更多，或者用了别的负载均衡器</translation></message>
 <message><source>the file names no instances, so only the wait in one common queue is taken off its times</source>
   <translation>文件没有给出实例，因此只从其时间中扣除在一个公共队列中的等待</translation></message>
+<message><source>the file names no instances; its times fit round robin, so the waits under that balancer are taken off</source>
+  <translation>文件未指明实例；其时间符合轮询，因此按该负载均衡器扣除等待时间</translation></message>
 <message><source>the file of -with-dag beside it would state them%hint{, or --assume dependencies=FILE}</source>
   <translation>把 -with-dag 写出的文件放在旁边即可给出依赖%hint{，或者使用 --assume dependencies=FILE}</translation></message>
 <message><source>the file of its edges, NAME.e or as "graph.NAME.edge-file" says, cannot be read beside it</source>
@@ -14826,6 +14948,8 @@
   <translation>%1 的内存必须是有限的非负数</translation></message>
 <message><source>the messages, timers and shown variables of processes such as '%1' take more than %2 MB</source>
   <translation>“%1”等进程的消息、定时器和显示的变量占用超过 %2 MB</translation></message>
+<message><source>the metric %1 is a part of a program in Python or C++ and is known only there</source>
+  <translation>指标 %1 是某个 Python 或 C++ 程序的一部分，只能在那里使用</translation></message>
 <message><source>the metric '%1' is %2, and must be at %select{most|least}3 %4</source>
   <translation>指标“%1”为 %2，但必须%select{不高于|不低于}3 %4</translation></message>
 <message><source>the minimum cut of the task graph, compared with all tasks on the other side and with the cut for the other tier</source>
@@ -14962,6 +15086,8 @@
   <translation>“%1”消息的数量为 %2</translation></message>
 <message><source>the objects may not fit into the store of %1, which has no disk: spilling takes no time there</source>
   <translation>%1 的对象存储可能放不下这些对象，而该节点没有磁盘：在那里溢写不花时间</translation></message>
+<message><source>the offer '%1' cannot be compared, because its price is '%2'</source>
+  <translation>报价“%1”的价格是“%2”，因此无法比较</translation></message>
 <message><source>the offer '%1' has neither a price nor a rent</source>
   <translation>报价“%1”既没有价格也没有租金</translation></message>
 <message><source>the offer has a lifetime, but no price; leave out the lifetime of a rental</source>
@@ -15332,6 +15458,10 @@
   <translation>此处未显示运行 %1</translation></message>
 <message><source>the run begins at %1 of the log; 'begins' with a date chooses another time</source>
   <translation>运行从日志中的 %1 开始；给 'begins' 指定日期可另选时间</translation></message>
+<message><source>the run cannot be packed: %1</source>
+  <translation>无法打包此运行：%1</translation></message>
+<message><source>the run cannot be unpacked: %1</source>
+  <translation>无法解包此运行：%1</translation></message>
 <message><source>the run could not be examined: %1</source>
   <translation>无法检查这次运行：%1</translation></message>
 <message><source>the run did not complete</source>
@@ -15380,6 +15510,8 @@
   <translation>同上，计入重计算</translation></message>
 <message><source>the saved run does not keep this file, and reads none from disk; open the record itself</source>
   <translation>保存的运行中没有这个文件，它也不从磁盘读取文件；请直接打开运行记录</translation></message>
+<message><source>the saved scenario gives another answer: %1</source>
+  <translation>保存的场景给出了另一个答案：%1</translation></message>
 <message><source>the scenario %1 is different</source>
   <translation>场景 %1 不同</translation></message>
 <message><source>the scenario begins on no particular date</source>
@@ -15720,6 +15852,8 @@
   <translation>%2 道题目中有 %1 道没有给出真值；假定模型的正确率与置信度一致，据此随机生成真值</translation></message>
 <message><source>the truth of %1: %2</source>
   <translation>%1 的真值：%2</translation></message>
+<message><source>the unit of '%1' is not known; give g/kWh, kg/MWh or lb/MWh</source>
+  <translation>无法识别“%1”的单位；请使用 g/kWh、kg/MWh 或 lb/MWh</translation></message>
 <message><source>the units of %1 and %2 are incompatible</source>
   <translation>%1 与 %2 的单位不匹配</translation></message>
 <message><source>the user '%1'</source>
@@ -15894,6 +16028,8 @@
   <translation>没有给出任务数</translation></message>
 <message><source>there is no placement group '%1'</source>
   <translation>没有名为 '%1' 的放置组</translation></message>
+<message><source>there is no python3</source>
+  <translation>找不到 python3</translation></message>
 <message><source>there is no rank %1 to be the root</source>
   <translation>没有进程 %1，无法以它为根进程</translation></message>
 <message><source>there is no rank %1; the ranks are 0 to %2</source>
@@ -15920,6 +16056,8 @@
   <translation>没有可回答的内容：工作负载不是标注作业（如 'digits'）</translation></message>
 <message><source>there may be 1 to %1 shards</source>
   <translation>分片数只能是 1 到 %1</translation></message>
+<message><source>these bytes are not a packed run</source>
+  <translation>这些字节不是打包的运行</translation></message>
 <message><source>these columns are ignored: %1</source>
   <translation>忽略了这些列：%1</translation></message>
 <message><source>these keys are not modelled and are ignored: %1</source>
@@ -15990,10 +16128,14 @@
   <translation>这个指标是计数，不是比例</translation></message>
 <message><source>this model needs ONNX Runtime, which app/start.sh installs from apt or, where micromamba, mamba or conda is there, from conda-forge</source>
   <translation>此模型需要 ONNX Runtime；app/start.sh 会从 apt 安装它，若有 micromamba、mamba 或 conda，也可从 conda-forge 安装</translation></message>
+<message><source>this needs the Python module clusterloom (%1); install it, or set CLUSTERLOOM_PYTHON to an interpreter that has it</source>
+  <translation>这需要 Python 模块 clusterloom（%1）；请安装它，或把 CLUSTERLOOM_PYTHON 设为装有该模块的解释器</translation></message>
 <message><source>this number gives away the answer to %1 in line %2</source>
   <translation>这个数值泄露了第 %2 行问题 %1 的答案</translation></message>
 <message><source>this one is added later than '%1'</source>
   <translation>这个任务比 '%1' 加入得晚</translation></message>
+<message><source>this program reads no tables</source>
+  <translation>此程序不读取表格</translation></message>
 <message><source>this quantisation is not known; set 'quantization' to the nearest scheme</source>
   <translation>无法识别这种量化方式；请把“quantization”设为最接近的方案</translation></message>
 <message><source>this rule can only clear %select{below|above}1 a threshold</source>
@@ -16796,6 +16938,8 @@
   <translation>一条边只写它的两个顶点，不要写 %1</translation></message>
 <message><source>write bandwidth</source>
   <translation>写带宽</translation></message>
+<message><source>write each sentence on a line of its own</source>
+  <translation>请把每句话单独写成一行</translation></message>
 <message><source>write it as 'p95(wait) &lt; 10 min', 'end before 06:00' or 'cost &lt;= 50 EUR'</source>
   <translation>请写成“p95(wait) &lt; 10 min”、“end before 06:00”或“cost &lt;= 50 EUR”</translation></message>
 <message><source>write quorum</source><comment>protocol</comment>

@@ -16,7 +16,7 @@ from xml.sax.saxutils import escape
 ROOT = Path(__file__).resolve().parents[2]
 CATALOGUE = ROOT / "resources/translations/messages_zh_CN.ts"
 LAYERS = ("core", "sim", "app")
-ENGLISH_ONLY = re.compile(r"/(cli|python|api)/")
+ENGLISH_ONLY = re.compile(r"/(cli|api)/|\bapp/python/")
 
 LITERAL = r'"(?:[^"\\\n]|\\.)*"'
 LITERALS = rf"{LITERAL}(?:\s*{LITERAL})*"

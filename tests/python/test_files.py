@@ -33,6 +33,9 @@ class InFolder(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout
 
+    def data(self, *words):
+        return json.loads(self.answer(*words, "--json"))
+
 
 class Schedulers(InFolder):
     def test_the_command_gives_the_run_of_the_module_and_of_the_same_script_in_lua(self):
@@ -61,7 +64,7 @@ class Pinned:
             view.schedule.place(task, view.params["node"])
 """)
         self.write("s.json", RENTED)
-        rows = json.loads(self.answer("sweep", "s.json", "--scheduler", "two.py:Pinned", "--vary", "scheduler.node=0,1", "--json"))
+        rows = self.data("sweep", "s.json", "--scheduler", "two.py:Pinned", "--vary", "scheduler.node=0,1")
         self.assertEqual([row["makespan"] for row in rows["rows"]], [3600, 1800])
         self.assertIn("fast", self.answer("schedule", "s.json", "--scheduler", "two.py:Pinned[node=1]"))
         self.assertIn("choose one as in two.py:Pinned", self.command("run", "s.json", "--scheduler", "two.py").stderr)
@@ -98,7 +101,7 @@ def dice(view):
         if options := view.nodes.fitting(task):
             view.place(task, random.choice(options)[0])
 """)
-        first, again, other = (json.loads(self.answer("run", GRAPHS[0], "--scheduler", "dice.py", "--seed", seed, "--json"))["fingerprint"]
+        first, again, other = (self.data("run", GRAPHS[0], "--scheduler", "dice.py", "--seed", seed)["fingerprint"]
                                for seed in (1, 1, 2))
         self.assertEqual(first, again)
         self.assertNotEqual(first, other)
@@ -109,8 +112,9 @@ class Metrics(InFolder):
         self.write("half.py", "def half(run):\n    return run.makespan / 2\n")
         self.write("s.json", RENTED)
         for better, winner in (("less", "heft"), ("more", "fifo")):
-            printed = json.loads(self.answer("compare", "s.json", "--schedulers", "heft,fifo", "--rank-by", f"half.py[better={better}]", "--json"))
-            study = clusterloom.compare(RENTED, "heft,fifo", rank_by=clusterloom.using(lambda run: run.makespan / 2, better=better))
+            printed = self.data("compare", "s.json", "--schedulers", "heft,fifo", "--rank-by", f"half.py[better={better}]")
+            half = clusterloom.using(lambda run: run.makespan / 2, better=better)
+            study = clusterloom.compare(RENTED, "heft,fifo", rank_by=half)
             for result in (printed, study.json):
                 self.assertEqual(result["contest"]["cases"][0]["values"], [900, 1800])
                 self.assertTrue(result["sentence"].startswith(winner), result["sentence"])
@@ -126,7 +130,8 @@ class Papers(InFolder):
         study = clusterloom.compare(GRAPHS, "heft,fifo", repeat=4, baseline="fifo")
         times = study.makespans
         ratios = [math.prod(times[2 * graph] / times[2 * graph + 1]) ** (1 / 4) for graph in range(3)]
-        for point, ratio in zip([*study.tests["points"], study.tests["all"]], [*ratios, math.prod(ratios) ** (1 / 3)], strict=True):
+        ratios.append(math.prod(ratios) ** (1 / 3))
+        for point, ratio in zip([*study.tests["points"], study.tests["all"]], ratios, strict=True):
             self.assertAlmostEqual(point["schedulers"][0]["mean"], ratio)
             self.assertEqual(point["schedulers"][1]["mean"], 1)
 
@@ -161,7 +166,8 @@ class Papers(InFolder):
     def test_listed_scripts_get_their_warnings(self):
         self.write("extra.lua", "function plan() for _, t in ipairs(tasks.topological()) do schedule.place(t, 1, 100) end end")
         for command in ("compare", "sweep", "tournament"):
-            self.assertIn("extra.lua, line 1", self.command(command, GRAPHS[0], "--schedulers", "heft,extra.lua", "--repeat", 1).stderr)
+            done = self.command(command, GRAPHS[0], "--schedulers", "heft,extra.lua", "--repeat", 1)
+            self.assertIn("extra.lua, line 1", done.stderr)
 
 
 if __name__ == "__main__":

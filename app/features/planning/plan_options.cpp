@@ -131,7 +131,7 @@ Result<PlanQuestion> questionOfInputs(const PlanInputs& inputs, const PlanBasisP
     const bool mayBuy = inputs.axis.path == kClusterNodes && inputs.axis.listed.empty() && inputs.second.path.empty() &&
                         mayAskPurchase(keys, *basis);
     PlanKeys ofPurchase = keys;
-    if (inputs.maxNights == basis->defaults.maxNights) ofPurchase.erase("nights");
+    if (inputs.maxNights == basis->defaults.maxNights && !basis->file->plan.contains("nights")) ofPurchase.erase("nights");
     keys["vary"] = joinTexts(axes, "; ", [](const Axis& axis) { return axisText(axis.path, axis.values); });
     Result<PlanQuestion> question = planQuestionOf(mayBuy ? ofPurchase : keys, basis);
     if (mayBuy && question && !question->purchase) question = planQuestionOf(keys, basis);

@@ -46,6 +46,7 @@ private:
         box->setDefaultButton(QMessageBox::Cancel);
         connect(run, &QPushButton::clicked, this, [this, path] {
             allowPythonFile(path.toStdString());
+            emit studio_.notice(tr("%1 may run until the window closes.").arg(path));
             Document& document = studio_.document();
             // Runs are cached by the identity of their file, so an equal copy makes them be computed again.
             if (!document.empty()) document.renewFiles(std::make_shared<const ScenarioFile>(*document.model().file));

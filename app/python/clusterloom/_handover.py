@@ -72,8 +72,9 @@ def _failure(problem: BaseException, paths: list[str]) -> list[str]:
 
 def _forget_neighbours(paths: list[str]) -> None:
     """The modules beside the user's files may be edited before the next request."""
+    folders = {os.path.dirname(path) for path in paths}
     for name, module in list(sys.modules.items()):
-        if os.path.dirname(getattr(module, "__dict__", {}).get("__file__") or "") in map(os.path.dirname, paths):
+        if os.path.dirname(getattr(module, "__dict__", {}).get("__file__") or "") in folders:
             del sys.modules[name]
 
 

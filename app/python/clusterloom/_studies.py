@@ -44,8 +44,8 @@ def compare(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], schedulers: 
     asked = _Request(changes, repeat, jobs, schedulers=schedulers, systems=systems, platforms=platforms, networks=networks,
                      measures=_metrics(metrics, measures))
     natives = [asked.scenario(each) for each in _listed(scenarios, "scenarios")]
-    options = {**asked.options, "rank_by": asked.metric(rank_by), "labels": _labels(labels),
-               "baseline": "" if baseline is None else asked.word("schedulers", baseline)}
+    options: dict[str, object] = {**asked.options, "rank_by": asked.metric(rank_by), "labels": _labels(labels),
+                                  "baseline": "" if baseline is None else asked.word("schedulers", baseline)}
     with watching(progress) as watcher:
         parts = studies.compare(natives, options, asked.own.makers, watcher)
     return Comparison(parts)
@@ -203,8 +203,11 @@ class _Request:
 
 def _split(items: list[Any]) -> list[Any]:
     """Takes apart the texts with commas that name a file of Python; the engine does so for the others."""
-    return [part for item in items for part in (
-        re.split(r"\s*,\s*(?![^[]*\])", item) if isinstance(item, str) and ".py" in item and not os.path.isfile(item) else [item])]
+    def parts(item: Any) -> list[Any]:
+        is_list = isinstance(item, str) and ".py" in item and not os.path.isfile(item)
+        return re.split(r"\s*,\s*(?![^[]*\])", item) if is_list else [item]
+
+    return [part for item in items for part in parts(item)]
 
 
 def _listed(given: Any, name: str) -> list[Any]:

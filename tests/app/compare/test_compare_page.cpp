@@ -262,7 +262,7 @@ private slots:
         QVERIFY2(said().text.startsWith("fifo is best in makespan of those that keep the deadline and the budget"),
                  qPrintable(said().text));
         QVERIFY2(said().detail.contains("heft misses"), qPrintable(said().detail));
-        QVERIFY(rowsOf("compareRanking").contains("heft (late or too dear), 30 min"));
+        QVERIFY(rowsOf("compareRanking").contains("heft (late or over budget), 30 min"));
     }
 
     void aFileOfPythonRunsOnlyAfterItIsConfirmed() {

@@ -221,7 +221,7 @@ void RankingPanel::showRows() {
     QList<QList<TwinCell>> cells;
     for (const Row& row : all) {
         if (!showsAll_ && all.size() > 10 && row.pane < 0 && !row.isUsual && shown_.size() >= 3) continue;
-        const QString name = row.isBroken ? tr("%1 (late or too dear)").arg(nameOf(row)) : nameOf(row);
+        const QString name = row.isBroken ? tr("%1 (late or over budget)").arg(nameOf(row)) : nameOf(row);
         shown_.push_back(row);
         bars.push_back({name.toStdString(), row.value, row.failure.isEmpty() ? "…" : tr("no result").toStdString(), row.pane,
                         row.isClairvoyant});

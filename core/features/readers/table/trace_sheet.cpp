@@ -87,7 +87,7 @@ Result<std::map<double, double>> traceOfSheet(std::string_view content, const st
         SheetRows rows(*text, separator);
         std::vector<std::string> titles;
         for (std::size_t row = 0; row < kRowsAboveTrace && rows.next(); ++row, titles = rows.cells())
-            if (rows.cells().size() > 1 && ranges::any_of(rows.cells(), isDatedCell))
+            if (rows.writtenCells() > 1 && ranges::any_of(rows.cells(), isDatedCell))
                 return readTraceRows(rows, titles, column, isPrice);
     }
     return failure("expected a date and a time, such as 2026-03-02 22:00");

@@ -188,7 +188,8 @@ Message methodOfMeans(const SweepPlan& plan, const MetricCurves& curves) {
     for (std::size_t a = 1; a < plan.axes.size(); ++a) pooled.push_back(titleOfAxis(plan, plan.axes[a]));
     if (plan.networks.size() > 1) pooled.emplace_back("network");
     return Message(
-        "Mean %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is better.%select{| The value "
+        "Averages of the %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is "
+        "better.%select{| The value "
         "of a seed is its mean over %4.}5",
         {curves.title, plan.repeat, curves.metric.prefersMore, joinTexts(pooled, ", "), !pooled.empty()});
 }

@@ -53,7 +53,7 @@ TEST(RankTests, HolmMultipliesByTheTestsLeftAndKeepsTheOrder) {
 
 TEST(MetricCurves, KeepNamesAsText) {
     const CurvePoint point{.label = "[a]--\n%", .bySeed = {{1}}, .means = {1}, .half95 = {0}};
-    const MetricCurves curves{RankMetric(), "", "x", {R"(\input{a_b}&$#^~<)"}, {point, point}};
+    const MetricCurves curves{RankMetric(), "", "x", {Spec()}, {R"(\input{a_b}&$#^~<)"}, {point, point}};
     EXPECT_THAT(curvesLatex(curves),
                 testing::HasSubstr(R"(\textbackslash{}input\{a\_b\}\&\$\#\textasciicircum{}\textasciitilde{}\textless{})"));
     EXPECT_THAT(curvesLatex(curves), testing::HasSubstr(R"({}[a]-{}- \% &)"));
