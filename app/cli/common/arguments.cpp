@@ -3,6 +3,7 @@
 #include <charconv>
 #include <cmath>
 #include <cstdio>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -18,6 +19,7 @@
 #include "core/base/units.h"
 #include "core/base/wall_time.h"
 #include "core/base/os/kept_pipe.h"
+#include "core/io/archive/input_file.h"
 #include "core/scenario/setting_text.h"
 #include "core/schedule/python_files.h"
 
@@ -122,7 +124,11 @@ void addSettings(CLI::App& command, Overrides& overrides) {
     // Every file of Python that the user has typed is allowed, so this option has nothing to store.
     command.add_option("--allow", "let this file of Python run, if an input names it as a scheduler or metric; repeatable")
         ->type_name("FILE")->take_all()->expected(1)->check(CLI::Validator(
-            [](const std::string& word) { return namesPython(word) ? "" : "expected a file of Python, NAME.py"; }, ""));
+            [](const std::string& word) {
+                std::error_code failed;
+                const bool isThere = std::filesystem::exists(fileHolding(fileOfScript(word)), failed);
+                return namesPython(word) && isThere ? "" : "expected the path of a file of Python, NAME.py";
+            }, ""));
 }
 
 void addBegins(CLI::App& command, const Function<void(const std::string&)>& take) {
