@@ -24,6 +24,17 @@ bool holdsSlot(const TaskStatus& task, const NodeStatus& node) {
 
 }  // namespace
 
+// The fold cannot go back, so its changes are kept.
+struct Replay::CoresOfSystem {
+    struct Step {
+        std::size_t position = 0;  // from which it holds
+        std::int64_t cores = 0;
+    };
+    std::unique_ptr<ComputingCores> fold;
+    std::vector<std::vector<Step>> steps;  // by node; each begins at position 0
+    std::size_t read = 0;                  // records
+};
+
 Replay::Replay(const TaskGraph& graph, const Platform& platform, const Trace& trace)
     : graph_(&graph), platform_(&platform), trace_(&trace), bounds_(graph, platform, RecordBounds::kAny) {
     state_.tasks.resize(graph.taskCount());
@@ -37,17 +48,6 @@ Replay::Replay(const TaskGraph& graph, const Platform& platform, const Trace& tr
     }
     checkpoints_ = std::make_unique<CheckpointStore>(state_);
 }
-
-// The fold cannot go back, so its changes are kept.
-struct Replay::CoresOfSystem {
-    struct Step {
-        std::size_t position = 0;  // from which it holds
-        std::int64_t cores = 0;
-    };
-    std::unique_ptr<ComputingCores> fold;
-    std::vector<std::vector<Step>> steps;  // by node; each begins at position 0
-    std::size_t read = 0;                  // records
-};
 
 Replay::Replay(const Run& run) : Replay(*run.scenario->graph, *run.scenario->platform, *run.trace) {
     if (std::unique_ptr<ComputingCores> fold = computingCoresOf(*run.scenario))
