@@ -19,6 +19,7 @@
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/setting_text.h"
+#include "core/scenario/workload/logged_values.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -190,6 +191,9 @@ Result<ScenarioFile> ScenarioVariation::with(std::span<const Setting> settings) 
                          {base_.workloads[0].name});
     const bool whole = concerns(settings, "workload") || concerns(settings, "platform");
     Json json = whole ? tree_->whole : tree_->brief;
+    for (const Setting& setting : settings)
+        if (const std::optional<Setting> logged = loggedValueToKeep(base_, setting))
+            if (const Status kept = applySetting(json, *logged, {}); !kept) return kept.error();
     for (const Setting& setting : settings)
         if (const Status status = applySetting(json, setting, settings); !status)
             return failureAt(setting.path + "=" + setting.value, status.error().cause);

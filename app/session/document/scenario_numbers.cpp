@@ -1,17 +1,20 @@
 #include "app/session/document/scenario_numbers.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "app/text/marks.h"
 #include "app/text/text.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/io/fields/number_walk.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/key_group.h"
 #include "core/scenario/scenario_fields.h"
+#include "core/scenario/workload/logged_values.h"
 #include "sim/real/kernels/kernel.h"
 
 namespace loom {
@@ -77,6 +80,8 @@ std::optional<ScenarioNumber> findNumber(const ScenarioFile& file, const std::st
 }
 
 bool setNumber(ScenarioFile& file, const std::string& path, std::optional<double> value) {
+    if (const std::optional<Setting> logged = loggedValueToKeep(file, {path, value ? exactNumber(*value) : "null"}))
+        searchNumbers(file, {logged->path, true, std::strtod(logged->value.c_str(), nullptr)});
     return !path.empty() && !searchNumbers(file, {path, true, value}).empty();
 }
 

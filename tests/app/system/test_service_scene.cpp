@@ -4,6 +4,7 @@
 #include "app/features/pictures/picture_view.h"
 #include "app/features/services/remedies_view.h"
 #include "app/frame/panel_bar.h"
+#include "app/session/document/scenario_numbers.h"
 #include "core/features/services/service_plan.h"
 #include "tests/app/support/opening_test.h"
 #include "tests/app/support/qt_test.h"
@@ -53,6 +54,14 @@ private slots:
         press("+");
         QTRY_COMPARE_WITH_TIMEOUT(plan().job->tiers.back().workers, 9U, test::kHangTimeout);
         QCOMPARE(plan().instancesOf(0), instances);
+    }
+
+    void aSliderKeepsTheWorkersOfALog() {
+        const QString log = write("results.jtl", "timeStamp,elapsed\n1799091514000,1000\n");
+        ScenarioFile file;
+        file.workload = Spec{"service", {{"requests", log.toStdString()}, {"workers", "2"}}};
+        QVERIFY(setNumber(file, "workload.workers", 3) && setNumber(file, "workload.workers", 4));
+        QCOMPARE(findNumber(file, "workload.loggedWorkers").value().value.value_or(0), 2.0);
     }
 
     void theRateAlsoChangesAfterTheSpike() {

@@ -91,15 +91,24 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     const double first = log.requests.front().arrival;
     for (const LoggedRequest& request : log.requests) job.rows.arrivals.push_back(request.arrival - first);
     ServiceTier& tier = job.tiers.front();
-    const std::size_t instancesOfQueue = log.instances > 0 ? 1 : tier.instances.value_or(0);
-    if (!tier.instances && log.instances > 0) tier.instances = log.instances;
+    const std::uint32_t workers = tier.loggedWorkers.value_or(job.statesWorkers ? tier.workers : 0);
+    const std::uint32_t instances = log.instances > 0 ? log.instances : tier.loggedInstances.value_or(tier.instances.value_or(0));
+    if (!tier.instances && instances > 0) tier.instances = instances;
+    if (tier.loggedInstances > 0U && tier.loggedInstances != instances)
+        warnings.push_back(
+            Message("'loggedInstances' has no effect, because the log names its %1 %plural{instance|instances}1", {instances}));
     if (const auto failed = ranges::count(log.requests, true, &LoggedRequest::hasFailed); failed > 0)
         warnings.push_back(
             Message("%1 of its %2 requests failed; the simulation answers them like the others", {failed, log.requests.size()}));
     if (!log.hasTimes) return;
     if (step.time || step.p50) return addOnce(warnings, Message("the stated time replaces the times of the file"));
-    if (job.statesWorkers && log.hasExactArrivals && instancesOfQueue > 0) {
-        step.setSamples(workWithoutWaits(log, instancesOfQueue, tier.workers, warnings));
+    const bool knowsServers = workers > 0 && instances > 0;
+    if (knowsServers && log.hasExactArrivals) {
+        warnings.push_back(
+            Message("the log is read as recorded on %1 %plural{instance|instances}1 of %2 %plural{worker|workers}2; "
+                    "'loggedInstances' and 'loggedWorkers' state that apart from what is simulated",
+                    {instances, workers}));
+        step.setSamples(workWithoutWaits(log, log.instances > 0 ? 1 : instances, workers, warnings));
         if (!step.samples.empty()) return;
     }
     std::vector<double> times(log.requests.size());
@@ -121,12 +130,14 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     step.setSamples(std::move(times));
     warnings.push_back(
         Message("logged times include queueing, so the work is taken from the quietest period, with %1 requests of %2 on "
-                "average%select{|; state 'workers' to take the waits off instead|; state 'workers' and 'instances' to take the "
+                "average%select{|; state '%4' to take the waits off instead|; state '%4' and '%5' to take the "
                 "waits off instead}3",
                 {quiet.size(), formatDuration(step.mean),
-                 !log.hasExactArrivals || (job.statesWorkers && instancesOfQueue > 0) ? 0
-                 : log.instances > 0                                                  ? 1
-                                                                                      : 2}));
+                 !log.hasExactArrivals || knowsServers ? 0
+                 : instances > 0                       ? 1
+                                                       : 2,
+                 std::string(tier.loggedWorkers ? "loggedWorkers" : "workers"),
+                 std::string(tier.loggedInstances ? "loggedInstances" : "instances")}));
 }
 
 }  // namespace loom

@@ -135,7 +135,8 @@ Status readRequestFile(ServiceJob& job, const JobSources& sources, Messages& war
     if (!sources.read || !namesJobFile(job.requests)) return failureAt("requests", "must be a path, such as requests.csv");
     const Result<std::string> text = sources.read(job.requests);
     if (!text) return text.error();
-    const Status read = isRequestLog(*text) ? readRequestLog(*text, job, warnings) : RequestTable(job, warnings).read(*text);
+    job.isLogged = isRequestLog(*text);
+    const Status read = job.isLogged ? readRequestLog(*text, job, warnings) : RequestTable(job, warnings).read(*text);
     if (!read) return read.error().in(job.requests);
     if (job.rows.arrivals.empty() && job.rows.ofUsers.empty()) return Done{};
     if (!job.changes.empty() || job.users > 0 || job.backlog > 0 || (job.rate && job.rows.arrivals.empty()))

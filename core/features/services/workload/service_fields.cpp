@@ -47,6 +47,12 @@ void describeServiceTier(Fields& f, ServiceTier& tier) {
     f.key("instances", "default: 1; those of the first tier are the nodes, and this sizes the default platform")
         .whole(tier.instances, 1, kMaxInstances);
     f.key("workers", "requests that an instance handles at once").byDefault(1).whole(tier.workers, 1, kMaxWorkers);
+    f.key("loggedWorkers", "its workers when the log was recorded; 0 counts as 1; default: 'workers' as first stated")
+        .mayHaveNoEffect("the requests may come from no log")
+        .whole(tier.loggedWorkers, 0, kMaxWorkers);
+    f.key("loggedInstances", "its instances when the log was recorded; 0 is unknown; default: 'instances' as first stated")
+        .mayHaveNoEffect("the requests may come from no log")
+        .whole(tier.loggedInstances, 0, kMaxInstances);
     f.key("cores", "cores of an instance; default: those of its node, or one for each worker")
         .mayHaveNoEffect("only steps that compute need a core")
         .whole(tier.cores, 1, kMaxWorkers);
@@ -103,7 +109,12 @@ struct ServiceDescription final : JobDescription {
     [[nodiscard]] Json json() const override {
         return writeFields([&](Fields& f) { describeService(f, const_cast<ServiceJob&>(stated)); });
     }
-    [[nodiscard]] Result<SystemJob> build(const JobSources& sources) const override { return makeServiceJob(stated, sources); }
+    [[nodiscard]] Result<SystemJob> build(const JobSources& sources) const override {
+        ServiceJob job = stated;
+        // A tier that stated no workers had one.
+        if (job.tiers.front().loggedWorkers == 0U) job.tiers.front().loggedWorkers = 1;
+        return makeServiceJob(std::move(job), sources);
+    }
     [[nodiscard]] bool drawsFromSeed() const override { return false; }
     [[nodiscard]] JobDefaults defaults() const override { return kServiceDefaults; }
 
@@ -147,7 +158,9 @@ Result<SystemJob> buildService(const std::string& /*name*/, const Params& params
                   .instances = params.optionalCount("instances"),
                   .queue = params.optionalCount("queue"),
                   .workers = params.count("workers"),
-                  .steps = {own}}};
+                  .steps = {own},
+                  .loggedWorkers = params.optionalCount("loggedWorkers"),
+                  .loggedInstances = params.optionalCount("loggedInstances")}};
     if (params.has("pool")) {
         job.tiers.front().steps.push_back({.calls = {"database"}});
         job.tiers.push_back({.name = "database",
@@ -223,7 +236,13 @@ Generator serviceGenerator() {
                                 "in place of a rate: users who think, send a request and wait for its end"),
                    time("think", "mean time for which a user thinks"),
                    integerParam("backlog", "0", 0, kMaxWorkers, "requests that are there at the start"),
-                   textParam("requests", "", "the path of a table of requests, an access log or the results of a load test")}},
+                   textParam("requests", "", "the path of a table of requests, an access log or the results of a load test"),
+                   integerParam("loggedWorkers", "", 0, kMaxWorkers,
+                                "workers of an instance when the log was recorded; 0 = unknown; empty = workers as first stated")
+                       .mayHaveNoEffect("the requests may come from no log"),
+                   integerParam("loggedInstances", "", 0, kMaxInstances,
+                                "instances when the log was recorded; 0 = unknown; empty = instances as first stated")
+                       .mayHaveNoEffect("the requests may come from no log")}},
         .buildJob = buildService,
         .fileParameter = "requests",
         .readsFile = isRequestLog,

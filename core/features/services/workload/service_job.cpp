@@ -248,6 +248,9 @@ Result<SystemJob> makeServiceJob(ServiceJob stated, const JobSources& sources) {
     if (stated.backlog > 0 && stated.meanRate > 0 && !stated.duration)
         warnings.push_back(
             Message("assumed: further requests arrive for %1; 'duration' changes that", {formatDuration(stated.span)}));
+    const auto statesLogged = [](const ServiceTier& tier) { return tier.loggedWorkers || tier.loggedInstances; };
+    if (!stated.isLogged && ranges::any_of(stated.tiers, statesLogged))
+        warnings.push_back(Message("'loggedWorkers' and 'loggedInstances' have no effect without a log"));
     for (const ServiceTier& tier : stated.tiers)
         for (const ServiceStep& step : tier.steps) {
             if (!step.samples.empty() && step.spread && !step.time)

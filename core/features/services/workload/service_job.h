@@ -57,6 +57,8 @@ struct ServiceTier {
     std::uint32_t workers = 1;
     CallPolicy policy{};  // that of the first tier belongs to the system
     std::vector<ServiceStep> steps{};
+    // What the first tier had when its log was recorded; 0: unknown. Without a value, it had what is stated above.
+    std::optional<std::uint32_t> loggedWorkers{}, loggedInstances{};
 };
 
 // The rows of a file of requests. Columns that the file lacks are empty. Times are in s.
@@ -80,6 +82,7 @@ struct ServiceJob {
 
     // The rest is set by makeServiceJob().
     RequestRows rows{};
+    bool isLogged = false;              // the file is a log or the result of a load test, and no table
     double span = 0;                    // s for which requests are sent
     double meanRate = 0, peakRate = 0;  // requests/s; 0 for users and for a backlog alone
     double p99Alone = 0;                // s; the p99 of requests that never wait, on cores of 1 Gflop/s
