@@ -19,6 +19,7 @@
 #include "sim/features/planning/words/judged_figure.h"
 #include "sim/features/planning/words/node_phrases.h"
 #include "sim/features/planning/words/plan_evidence.h"
+#include "sim/features/planning/words/plan_tables.h"
 #include "sim/features/planning/words/remarks.h"
 #include "sim/features/planning/words/simulated_purchase_summary.h"
 #include "sim/features/planning/words/wait_report.h"
@@ -98,7 +99,8 @@ private:
             source,
             remarkOnVerdict(result_, cell, goal().isMetBy(value) && std::isfinite(value)),
             cell.isOverloaded ? HUGE_VAL : cell.objective,
-            source == result_.chosen || !std::isfinite(value) ? Message() : fewRunsPhrase(question_, cell, goal_)};
+            source == result_.chosen || !std::isfinite(value) ? Message() : fewRunsPhrase(question_, cell, goal_),
+            cell.nodes};
     }
 
     void chart(const PlanOutcome* tried) {
@@ -109,6 +111,7 @@ private:
                         : numbers.empty() ? PlanSummary::Axis::names
                                           : PlanSummary::Axis::quantities;
         summary_.sizeTitle = ofNodes ? sizeTitle(subject_) : pathTitle(axis.path, *subject_.file);
+        if (hasImpliedSizes(result_)) summary_.nodesTitle = sizeTitle(subject_);
         summary_.metricTitle = judgedTitle(result_, goal_);
         summary_.unit = goal().measure.isCost() && !question_.currency.empty() ? MeasureUnit::money : goal().measure.unit;
         summary_.currency = question_.currency;

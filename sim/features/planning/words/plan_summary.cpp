@@ -67,9 +67,16 @@ ReportTable tableOfPoints(const PlanSummary& summary, const Message& title, cons
                        {.title = titleIf(hasCost || hasObjective, hasObjective ? summary.objectiveTitle : Text("cost"))},
                        {.title = titleIf(hasVerdict, Text("verdict", "on a cell"))},
                        {.title = lastTitle}});
-    for (const auto& [action, point, remark] : rows)
-        table.add({action, columnText(summary, point.value.value), rangeOf(point.value), costOf(point),
-                   summary.verdictText(point), remark});
+    // The name of a configuration or an option says its size already.
+    const bool hasNodes = !summary.nodesTitle.empty() && title == summary.sizeTitle;
+    if (hasNodes) table.columns.insert(table.columns.begin() + 1, ReportColumn{.title = summary.nodesTitle});
+    for (const auto& [action, point, remark] : rows) {
+        ReportRow row{
+            action, columnText(summary, point.value.value), rangeOf(point.value), costOf(point), summary.verdictText(point),
+            remark};
+        if (hasNodes) row.insert(row.begin() + 1, point.nodes > 0 ? ReportCell(point.nodes) : ReportCell());
+        table.add(std::move(row));
+    }
     return table;
 }
 

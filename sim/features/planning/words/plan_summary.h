@@ -24,10 +24,11 @@ struct SummaryPoint {
     Prediction value{};  // infinite where the run does not finish
     Message cost{};
     PlanVerdict verdict = PlanVerdict::misses;
-    std::size_t source = 0;  // by which the planner finds the configuration again
-    Message reason{};        // why it misses, if its value does not show that
-    double objective = 0;    // s; see PlanSummary::objectiveTitle
-    Message caveat{};        // on its value; it is shown with the verdict
+    std::size_t source = 0;   // by which the planner finds the configuration again
+    Message reason{};         // why it misses, if its value does not show that
+    double objective = 0;     // s; see PlanSummary::objectiveTitle
+    Message caveat{};         // on its value; it is shown with the verdict
+    std::uint32_t nodes = 0;  // see PlanSummary::nodesTitle
 };
 
 struct SummaryOption {
@@ -47,6 +48,7 @@ struct PlanSummary {
     Axis axis = Axis::counts;
     Message sizeTitle{}, metricTitle{};
     Message objectiveTitle{};  // of a time that is minimised within a budget; tables have it instead of a second cost
+    Message nodesTitle{};      // of a further column, where the size of the cluster follows what is varied
     MeasureUnit unit = MeasureUnit::seconds;
     std::string currency{};
     std::optional<WallTime> clock{};  // of time 0, where the metric is a time of day

@@ -103,10 +103,24 @@ Report describeAnswer(const PlanResult& result, const std::optional<PlanLimit>& 
     return {answer, remarks};
 }
 
+bool hasImpliedSizes(const PlanResult& result) {
+    if (result.question.axes.empty() || result.question.sizeAxis() != nullptr) return false;
+    bool differs = false, isImplied = false;
+    for (std::size_t index = 0; index < result.outcomes.size(); ++index)
+        if (const std::uint32_t nodes = result.outcomes[index].nodes; nodes > 0) {
+            differs = differs || nodes != result.answer().nodes;
+            isImplied = isImplied || result.varied(index).front().value != std::to_string(nodes);
+        }
+    return differs && isImplied;
+}
+
 ReportTable planCellsTable(const PlanResult& result, const std::vector<std::size_t>& cells, bool withRuns) {
     double longest = 0;
     for (const std::size_t index : cells) longest = longerMedian(longest, result.outcomes[index]);
-    const std::vector<OutcomeColumn> figures = outcomeColumnsOf(result, longest, withRuns);
+    std::vector<OutcomeColumn> figures = outcomeColumnsOf(result, longest, withRuns);
+    if (hasImpliedSizes(result))
+        figures.push_back({{.title = sizeTitle(*result.question.subject)},
+                           [](const PlanOutcome& cell, std::size_t) { return ReportCell(cell.nodes); }});
     ReportTable table;
     for (const Axis& axis : result.question.axes)
         table.columns.push_back({.title = axis.path == kClusterNodes ? Text("nodes") : Message::verbatim(axis.path)});

@@ -15,6 +15,10 @@ namespace loom {
 Report describeAnswer(const PlanResult& result, const std::optional<PlanLimit>& limit, const Messages& notes,
                       const Evidence& evidence, const SettingNames& names = {});
 
+// Whether the configurations have different numbers of nodes that no varied value states, as when the cluster follows the
+// workload.
+bool hasImpliedSizes(const PlanResult& result);
+
 // A row for each of these configurations, which begins with its varied values. Without `withRuns` it is narrower: it leaves out
 // the number of runs, and the verdict where it has the share of the runs that meet the goals.
 ReportTable planCellsTable(const PlanResult& result, const std::vector<std::size_t>& cells, bool withRuns);

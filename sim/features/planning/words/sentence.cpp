@@ -170,7 +170,7 @@ Message pathTitle(const std::string& path, ScenarioFile file) {
     if (search.found.empty()) return parameterTitle(key);
     Messages owners = search.found.front().owners;
     std::erase(owners, Message());
-    if (owners.empty() || owner == "platform" || owner == "system") return search.found.front().title;
+    if (owners.empty() || owner == "platform" || owner == "system" || owner == "workload") return search.found.front().title;
     return {Text("%1 (%2)", "owner of a setting"), {search.found.front().title, owners.back()}};
 }
 
