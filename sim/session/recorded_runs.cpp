@@ -83,15 +83,34 @@ std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportC
     return record ? std::optional(std::move(*record)) : std::nullopt;
 }
 
+// The recorded nodes may have more cores than were ever busy.
+static std::uint32_t coresOfRecordedNodes(const RecordedReplay& replay) {
+    const auto count = [&](const char* key) {
+        return replay.platform.find(key) ? finiteNumber(*replay.platform.find(key)).value_or(1) : 1;
+    };
+    return static_cast<std::uint32_t>(std::max<double>(replay.cores, std::min(count("nodes") * count("cores"), 1e9)));
+}
+
+std::uint32_t recordedCores(const Scenario& scenario) {
+    double cores = 0;
+    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
+    if (scenario.recorded != nullptr)
+        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
+    return static_cast<std::uint32_t>(std::min(cores, 1e9));
+}
+
+TaskContention::Record recordBeside(const Scenario& scenario) {
+    for (const TaskContention::Record& run : scenario.file.taskChanges.contention.runs)
+        if (run.cores == scenario.platform->totalCores() && run.time > 0) return run;
+    const std::optional<RecordedReplay>& replay = scenario.report.replay;
+    return {replay ? coresOfRecordedNodes(*replay) : recordedCores(scenario), scenario.recordedMakespan.value_or(0)};
+}
+
 bool isBestCase(const Scenario& scenario, double cores) {
     const std::optional<RecordedReplay>& replay = scenario.report.replay;
     if (!replay || replay->runs > 1 || (replay->hasTests && replay->cores == 1) || scenario.file.taskChanges.contention.cores > 0)
         return false;
-    // The recorded nodes may have more cores than were ever busy.
-    const auto count = [&](const char* key) {
-        return replay->platform.find(key) ? finiteNumber(*replay->platform.find(key)).value_or(1) : 1;
-    };
-    return cores / scenario.requestShare > std::max<double>(replay->cores, count("nodes") * count("cores"));
+    return cores / scenario.requestShare > coresOfRecordedNodes(*replay);
 }
 
 Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> others, const Overrides& overrides,

@@ -30,6 +30,12 @@ Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record);
 // None unless the scenario's workload is the record of one run.
 std::optional<ReplayedRecord> replayedRecordOf(const Scenario& scenario, ImportCache& imports, const Progress& progress);
 
+// The cores on which the run was recorded, or 0. Of a tool's record, they are the most that were busy or that it was given.
+std::uint32_t recordedCores(const Scenario& scenario);
+// The record to show beside a simulation: the one on as many cores if there is such, or else that of the workload. Its time and
+// its cores are 0 if they are not known.
+TaskContention::Record recordBeside(const Scenario& scenario);
+
 // Whether the scenario has more cores than its one record, so that tasks may slow each other by an unknown amount. Tests that
 // ran one by one are shared out to machines of their own.
 bool isBestCase(const Scenario& scenario, double cores);

@@ -3,6 +3,7 @@
 #include "core/base/units.h"
 #include "core/io/report/number_formats.h"
 #include "core/systems/system.h"
+#include "sim/session/recorded_runs.h"
 #include "sim/session/session.h"
 
 namespace loom::cli {
@@ -17,8 +18,12 @@ Message answerOfRun(const RunMeasures& measures) {
     if (metrics.tasks == 0) return Message("The run ends after %1.", {seconds(run.trace->end().seconds())});
     const std::uint32_t cores = scenario.platform->totalCores();
     Message text("The run takes %1 on %2 %plural{core|cores}2", {seconds(metrics.makespan), cores});
-    if (const double recorded = scenario.recordedMakespan.value_or(0); recorded > 0)
-        text += Message(" (recorded: %1)", {formatDuration(recorded, 4, metrics.makespan)});
+    if (const TaskContention::Record record = recordBeside(scenario); record.time > 0) {
+        const std::string time = formatDuration(record.time, 4, metrics.makespan);
+        text += record.cores == 0 || record.cores == cores
+                    ? Message(" (recorded: %1)", {time})
+                    : Message(" (recorded: %1 on %2 %plural{core|cores}2)", {time, record.cores});
+    }
     if (const Result<MeasureValue> wait = measures.value("meanWait"); wait && scenario.work.arrives)
         text += Message(", and its tasks wait %1 on average", {seconds(wait->value)});
     else if (const ScenarioPtr independent = withoutAssumedDependencies(scenario)) {

@@ -107,7 +107,7 @@ public:
         markRecorded();
         drawCentred(own.x, labels_.centre().y, out_.say(workersPhrase(analysis_.own.workers, analysis_.unit)),
                     {picture::Ink::accent, 0.5, true});
-        drawTime(own, analysis_.own.time, {picture::Ink::accent, 0.5, true});
+        drawTime(own, analysis_.own, {picture::Ink::accent, 0.5, true});
         std::vector<picture::Rect> places;
         for (const WorkerPoint& point : analysis_.curve)
             if (point.workers != analysis_.own.workers)
@@ -159,9 +159,9 @@ private:
         if (out_.text(room, text, style)) out_.occupy(room.inset(0, 0.2 * line_));
     }
 
-    // The curve falls, so the room above a point is to its right.
-    void drawTime(picture::Point place, double time, const picture::TextStyle& style) {
-        const std::string text = analysis_.timeText(time);
+    // The curve falls, so the room above a point is to its right. The words "at best" would not fit between the points.
+    void drawTime(picture::Point place, const WorkerPoint& point, const picture::TextStyle& style) {
+        const std::string text = (point.isBestCase ? "≥ " : "") + analysis_.timeText(point.time);
         drawCentred(place.x + 0.45 * out_.widthOf(text), place.y - 0.85 * line_, text, style);
     }
 
@@ -169,7 +169,7 @@ private:
         const picture::Point place = placeOf(point.workers, point.time);
         out_.box(picture::Rect::around(place, 0.4 * line_, 0.4 * line_), {picture::Ink::accent}, {}, line_);
         drawCentred(place.x, labels_.centre().y, std::to_string(point.workers), {picture::Ink::muted, 0.5});
-        drawTime(place, point.time, {hasRuns() ? picture::Ink::text : picture::Ink::muted, 0.5});
+        drawTime(place, point, {hasRuns() ? picture::Ink::text : picture::Ink::muted, 0.5});
         if (hasRuns() && analysis_.coresOf(point.workers) > analysis_.contention().runs.back().cores)
             drawCentred(place.x, place.y + 0.9 * line_, out_.say(rangeText(analysis_, point)), {picture::Ink::accent, 0.5});
         return picture::Rect::around(place, line_, line_);

@@ -15,6 +15,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/model/graph/graph_measures.h"
+#include "core/model/graph/job_cores.h"
 #include "core/results/trace/limiting_path.h"
 
 namespace loom {
@@ -65,7 +66,8 @@ QColor workloadColor(std::size_t workload) { return groupColor(static_cast<std::
 
 std::vector<double> workOfKinds(const TaskGraph& graph) {
     std::vector<double> work(graph.kindCount());
-    for (std::size_t t = 0; t < graph.taskCount(); ++t) work[graph.kind(TaskId(t)).index()] += referenceSeconds(graph, TaskId(t));
+    for (std::size_t t = 0; t < graph.taskCount(); ++t)
+        work[graph.kind(TaskId(t)).index()] += referenceSeconds(graph, TaskId(t)) * exactJobCores(graph, TaskId(t));
     return work;
 }
 

@@ -35,7 +35,7 @@ inline constexpr std::uint8_t kNoGroup = 255;
 // Of a workload, by its place in the scenario.
 [[nodiscard]] QColor workloadColor(std::size_t workload);
 
-// By kind: the reference seconds of its tasks.
+// By kind: the reference seconds of its tasks, times their cores.
 [[nodiscard]] std::vector<double> workOfKinds(const TaskGraph& graph);
 
 // Which tasks of a scenario share a group's colour. What has none of its own shares the last, kOtherGroup.

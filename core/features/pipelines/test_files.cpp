@@ -206,13 +206,14 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
         draft.addTask({.name = names.take(name), .kind = file.name, .runtime = seconds, .work = {}, .cores = {}});
     };
     std::size_t tests = 0;
-    bool sharesOverhead = false;
+    bool sharesOverhead = false, keepsFileWhole = false;
     for (const File& file : files_) {
         const double sum = timeOfTests(file);
         tests += file.tests.size();
         const bool isSplit =
             spread || ranges::any_of(patterns, [&](const std::string& pattern) { return fitsPattern(pattern, file.name); });
         if (!isSplit || file.tests.size() < 2) {
+            keepsFileWhole = keepsFileWhole || file.tests.size() > 1;
             add(file.name, file, std::max(0.0, sum + file.overhead));
             continue;
         }
@@ -235,6 +236,9 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
             Message("each test is a task: whole files could not have ended in the time of the run, so the runner spread them"));
     draft.tellDropped(repeated_,
                       Text("%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once"));
+    // pytest-xdist spreads single tests unless it is told to keep files whole. No option splits only some files.
+    if (keepsFileWhole && !run.workersOption.empty())
+        run.workersOption = draft.taskCount() > files_.size() ? "" : "pytest --dist loadfile -n";
     run.hasTests = true;
     run.listAdvice = joinSentences({missing, listAdvice(draft.taskCount() > files_.size())});
     draft.replayAs(std::move(run));

@@ -12,6 +12,7 @@
 #include "sim/features/analysis/improvements.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/verdict/shards.h"
+#include "sim/features/planning/words/bottleneck.h"
 #include "sim/features/planning/words/sentence.h"
 #include "sim/features/planning/words/wait_report.h"
 
@@ -20,15 +21,6 @@ namespace loom {
 namespace {
 
 constexpr std::size_t kShownSteps = 3;
-
-// The cores on which the run was recorded, or 0.
-std::uint32_t recordedCores(const Scenario& scenario) {
-    double cores = 0;
-    if (const std::optional<RecordedReplay>& replay = scenario.report.replay) return replay->cores;
-    if (scenario.recorded != nullptr)
-        for (const RecordedMachine& machine : scenario.recorded->machines) cores += machine.cores.value_or(0);
-    return static_cast<std::uint32_t>(std::min(cores, 1e9));
-}
 
 bool hasRecordedSize(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
@@ -139,7 +131,9 @@ ReportSection limitSection(const RunAnalysis& analysis) {
     const bool hasKinds = !ranges::all_of(steps.first(shown), isOneTask);
     ReportTable table({{"", Text("step")},
                        {"", Text("tasks")},
-                       {"", analysis.isOfLoad() && !graph.coreCounts().empty() ? Text("core time") : Text("work")},
+                       {"", graph.coreCounts().empty() ? Text("work")
+                            : analysis.isOfLoad()      ? Text("core time")
+                                                       : Text("time")},
                        {"", Text("share")},
                        {"", titleIf(hasKinds, Text("longest task"))}});
     const auto share = [&](double time) { return all > 0 ? formatNumber(std::round(100 * time / all)) + " %" : kNoFigure; };
@@ -225,11 +219,13 @@ Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (const std::vector<TaskContention::Record>& runs = analysis.contention().runs;
         !runs.empty() && analysis.enough->workers > analysis.curve.back().workers)
         return Message("The runs tell little about more than %1.", {workersPhrase(analysis.curve.back().workers, analysis.unit)});
+    const Message before = timeBeforeTasksSentence(*analysis.run->scenario, analysis.leastTime);
     if (const std::string file = longestTestFile(*analysis.run->scenario); !file.empty())
-        return Message(
-            "Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; --assume 'split=*' spreads their "
-            "tests}.",
-            {size, analysis.timeText(analysis.leastTime), shortStepName(file)});
+        return joinSentences({Message("Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; "
+                                      "--assume 'split=*' spreads their "
+                                      "tests}.",
+                                      {size, analysis.timeText(analysis.leastTime), shortStepName(file)}),
+                              before});
     if (const Message pool = analysis.limit == Bottleneck::load ? poolSentence(*analysis.run->scenario) : Message();
         !pool.empty())
         return joinSentences(
@@ -239,8 +235,10 @@ Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (constexpr double kLeastShareOfChain = 0.85; analysis.chainTime < kLeastShareOfChain * analysis.leastTime)
         return Message("Beyond %1, more hardly help: the best is %2, although the longest chain needs only %3.",
                        {size, analysis.timeText(analysis.leastTime), analysis.timeText(analysis.chainTime)});
-    return Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
-                   {size, analysis.timeText(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))});
+    return joinSentences(
+        {Message("Beyond %1, more hardly help: the best is %2, as the longest chain is %3.",
+                 {size, analysis.timeText(analysis.leastTime), mainSteps(stepsOfLongestChain(*analysis.run->scenario->graph))}),
+         before});
 }
 
 Message limitCaption(const RunAnalysis& analysis) {
@@ -255,9 +253,12 @@ Message limitCaption(const RunAnalysis& analysis) {
         if (path.beforeRelease > 0) parts.push_back(Message("%1 outside the tasks", {analysis.timeText(path.beforeRelease)}));
         return Message("The load on the average core: %1.", {joinMessages(parts, Text("%1 + %2"))});
     }
+    // The time of a task on several cores is less than its work.
+    const bool hasWideTasks = !analysis.run->scenario->graph->coreCounts().empty();
     for (const PathTimeRow& row : kPathTimeRows)
         if (path.*row.time > 0 || parts.empty())
-            parts.emplace_back(row.phrase, Message::Arguments{analysis.timeText(path.*row.time)});
+            parts.emplace_back(hasWideTasks && row.time == &PathTimes::work ? Text("%1 in the tasks") : row.phrase,
+                               Message::Arguments{analysis.timeText(path.*row.time)});
     return Message("The critical path: %1.", {joinMessages(parts, Text("%1 + %2"))});
 }
 
@@ -293,11 +294,12 @@ Message analysisHeadline(const RunAnalysis& analysis) {
         return Message("On %1, the run takes %2; its schedule limits it, as another takes %3.",
                        {workers, time, analysis.timeText(*better)});
     // In the order of Bottleneck.
-    constexpr Text kHeadlines[]{Text("On %1, the run takes %2; its critical path limits it, %3."),
-                                Text("On %1, the run takes %2; the load limits it, %3."),
-                                Text("On %1, the run takes %2; waiting for data limits it, and its work is %3."),
-                                Text("On %1, the run takes %2; time outside the tasks limits it, and its work is %3."),
-                                Text("On %1, the mean time from a task's arrival to its end is %2; the load is %3.")};
+    constexpr Text kHeadlines[]{
+        Text("On %1, the run takes %2; its critical path limits it, %3."),
+        Text("On %1, the run takes %2; the load limits it, %3."),
+        Text("On %1, the run takes %2; waiting for data limits it, and the tasks on its critical path are %3."),
+        Text("On %1, the run takes %2; time outside the tasks limits it, and the tasks on its critical path are %3."),
+        Text("On %1, the mean time from a task's arrival to its end is %2; the load is %3.")};
     return {kHeadlines[static_cast<std::size_t>(analysis.limit)], {workers, time, steps}};
 }
 

@@ -32,9 +32,14 @@ Setting listSetting(const char* path, const std::vector<std::string>& entries) {
 
 Improvement smallerRequests(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
-    std::vector<std::string> entries;
+    std::vector<std::string> entries, steps;
     for (const RecordedUse& use : scenario.report.replay->uses) entries.push_back(requestEntry(use.kind, use.cores, use.memory));
-    const Message what("Request only the cores and memory used, in %1 %plural{step|steps}1", {entries.size()});
+    // The steps with most work come first.
+    for (const StepTotal& step : analysis.loadSteps)
+        if (ranges::count(scenario.report.replay->uses, scenario.graph->kindName(scenario.graph->kind(step.longest)),
+                          &RecordedUse::kind) > 0)
+            steps.push_back(step.name);
+    const Message what("Request only the cores and memory used, in %1", {listOfSteps(steps)});
     for (const auto& [tasks, cores, memory] : scenario.file.taskChanges.requests)
         entries.push_back(requestEntry(tasks, cores, memory));
     // More tasks then run at once, and only several runs tell how that slows them.

@@ -24,21 +24,38 @@ double timeOfRecord(const ReplayedRecord& record) { return record.recorded() > 0
 
 // The parts of a gap follow the schedule, and so may hide the task whose own time has caused it.
 Message changedStepSentence(const Scenario& slower, const Scenario& faster, double gap) {
-    using Times = std::map<std::string_view, std::array<double, 2>>;  // s in the faster and in the slower run
+    using Times = std::map<std::string_view, std::array<double, 2>>;  // core-seconds in the faster and in the slower run
     Times tasks, kinds;
     for (const Scenario* run : {&faster, &slower})
         for (std::size_t i = 0; i < run->graph->taskCount(); ++i) {
-            const double time = run->graph->work(TaskId(i)) / run->platform->node(NodeId(0)).speed;
+            const double time =
+                run->graph->work(TaskId(i)) * exactJobCores(*run->graph, TaskId(i)) / run->platform->node(NodeId(0)).speed;
             tasks[run->graph->name(TaskId(i))][run == &slower ? 1 : 0] += time;
             kinds[run->graph->kindName(run->graph->kind(TaskId(i)))][run == &slower ? 1 : 0] += time;
         }
     const auto growth = [](const Times::value_type& each) { return each.second[1] - each.second[0]; };
     const auto &task = *std::ranges::max_element(tasks, {}, growth), &kind = *std::ranges::max_element(kinds, {}, growth);
-    if (growth(kind) < gap / 10) return Message("No step took notably longer.");
+    if (growth(kind) < gap / 10) return Message("No step has notably more work.");
     // A task without a counterpart may only have another name.
     const auto& [name, times] = 2 * growth(task) > growth(kind) && task.second[0] > 0 ? task : kind;
-    return Message("The work of %1 grew most, from %2 to %3.",
-                   {shortStepName(name), formatDuration(times[0], 3, times[1]), formatDuration(times[1])});
+    return Message("The work of %1 grew most, from %2 to %3%select{ of core time|}4.",
+                   {shortStepName(name), formatDuration(times[0], 3, times[1]), formatDuration(times[1]),
+                    slower.graph->coreCounts().empty() && faster.graph->coreCounts().empty()});
+}
+
+// Of the steps inside the tasks, such as those of CI jobs, that both records have.
+Message slowerInnerStepSentence(const RecordedReplay& slower, const RecordedReplay& faster, double gap) {
+    using Times = std::map<std::pair<std::string, std::string>, std::array<double, 2>>;  // by task and step: s in each run
+    Times steps;
+    for (const RecordedStep& step : faster.steps) steps[{step.task, step.name}][0] += step.seconds;
+    for (const RecordedStep& step : slower.steps)
+        if (const auto known = steps.find({step.task, step.name}); known != steps.end()) known->second[1] += step.seconds;
+    const auto growth = [](const Times::value_type& each) { return each.second[1] - each.second[0]; };
+    const auto most = std::ranges::max_element(steps, {}, growth);
+    if (most == steps.end() || growth(*most) < gap / 10) return {};
+    const auto& [names, times] = *most;
+    return Message("Within the jobs, the step '%1' of %2 slowed most, from %3 to %4.",
+                   {names.second, shortStepName(names.first), formatDuration(times[0], 3, times[1]), formatDuration(times[1])});
 }
 
 // A reader may leave out a pool that has a slot for each of its tasks.
@@ -54,23 +71,60 @@ Message smallerPoolSentence(const ReplayedRecord& slower, const ReplayedRecord& 
 
 // The parts of a gap may count a new step as idle cores.
 Message newStepsSentence(const ReplayedRecord& slower, const ReplayedRecord& faster) {
-    constexpr std::size_t kNamedSteps = 3;
     const TaskGraph &graph = *slower.replay->scenario->graph, &other = *faster.replay->scenario->graph;
     std::set<std::string_view> known;
     for (std::size_t kind = 0; kind < other.kindCount(); ++kind) known.insert(other.kindName(KindId(kind)));
     std::vector<std::pair<TaskId, double>> added;
     for (TaskId task(0); task.index() < graph.taskCount(); ++task.value)
         if (!known.contains(graph.kindName(graph.kind(task)))) added.emplace_back(task, graph.work(task));
-    const std::vector<StepTotal> steps = timesBySteps(graph, added);
-    Messages names;
-    for (const StepTotal& step : steps)
-        if (names.size() < kNamedSteps) names.push_back(Message::verbatim(shortStepName(step.name)));
-    if (steps.size() > kNamedSteps) names.back() = Message("%1 others", {steps.size() - kNamedSteps + 1});
-    return steps.empty() ? Message()
-                         : Message("%1 has the new %plural{step|steps}3 %2.", {slower.name, joinAsList(names), steps.size()});
+    std::vector<std::string> names;
+    for (const StepTotal& step : timesBySteps(graph, added)) names.push_back(step.name);
+    return names.empty() ? Message()
+                         : Message("%1 has the new %plural{step|steps}3 %2.", {slower.name, listOfSteps(names), names.size()});
+}
+
+// A step with more tasks has more work, although none of its tasks may be slower. Names the step that gains most by them.
+Message moreTasksSentence(const ReplayedRecord& slower, const ReplayedRecord& faster) {
+    const TaskGraph &graph = *slower.replay->scenario->graph, &other = *faster.replay->scenario->graph;
+    struct Step {
+        std::size_t before = 0, after = 0;  // tasks
+        double addedWork = 0;               // flop of the tasks that the faster run lacks
+        TaskId added = {};                  // the first of them
+    };
+    std::map<std::string_view, Step> steps;
+    std::set<std::string_view> known;
+    for (TaskId task(0); task.index() < other.taskCount(); ++task.value) {
+        ++steps[other.kindName(other.kind(task))].before;
+        known.insert(other.name(task));
+    }
+    for (TaskId task(0); task.index() < graph.taskCount(); ++task.value) {
+        Step& step = steps[graph.kindName(graph.kind(task))];
+        ++step.after;
+        if (known.contains(graph.name(task))) continue;
+        step.addedWork += graph.work(task) * exactJobCores(graph, task);
+        if (!step.added.valid()) step.added = task;
+    }
+    std::erase_if(steps, [](const auto& each) {
+        return each.second.before == 0 || each.second.after <= each.second.before || !each.second.added.valid();
+    });
+    if (steps.empty()) return {};
+    const Step& most = std::ranges::max_element(steps, {}, [](const auto& each) { return each.second.addedWork; })->second;
+    return Message(
+        "%1 has %2 tasks of %3 instead of %4, including the new %5%select{|, and more tasks of %7 other %plural{step|steps}7}6.",
+        {slower.name, most.after, shortStepName(kindTitleOf(graph, most.added)), most.before,
+         shortStepName(graph.name(most.added)), steps.size() > 1, steps.size() - 1});
 }
 
 }  // namespace
+
+Message listOfSteps(std::span<const std::string> steps) {
+    constexpr std::size_t kNamedSteps = 3;
+    Messages names;
+    for (const std::string& step : steps.first(std::min(steps.size(), kNamedSteps)))
+        names.push_back(Message::verbatim(shortStepName(step)));
+    if (steps.size() > kNamedSteps) names.back() = Message("%1 others", {steps.size() - kNamedSteps + 1});
+    return joinAsList(names);
+}
 
 RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     const auto [faster, slower] = std::ranges::minmax(records, {}, timeOfRecord);
@@ -81,9 +135,10 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
         gap.parts.push_back({Text("waiting that the replays leave out"), total - gap.total});
     gap.total = total;
-    comparison.changes = joinSentences({smallerPoolSentence(slower, faster),
-                                        changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
-                                        newStepsSentence(slower, faster)});
+    comparison.changes = joinSentences(
+        {smallerPoolSentence(slower, faster), changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
+         slowerInnerStepSentence(*slower.replay->scenario->report.replay, *faster.replay->scenario->report.replay, total),
+         newStepsSentence(slower, faster), moreTasksSentence(slower, faster)});
     return comparison;
 }
 

@@ -11,12 +11,15 @@
 
 namespace loom {
 
+// "A, B and 2 others".
+Message listOfSteps(std::span<const std::string> steps);
+
 // The slowest run against the fastest. The parts add up to the difference of the recorded times.
 struct RunComparison {
     std::string slower, faster;
     double slowerTime = 0, fasterTime = 0;  // s
     RunGap gap = {};
-    Message changes = {};  // names a smaller pool, the step whose work grew most, and new steps
+    Message changes = {};  // names a smaller pool, the step whose work grew most, and new steps and tasks
 };
 RunComparison compareRecords(std::span<const ReplayedRecord> records);
 Message comparisonSentence(const RunComparison& comparison);

@@ -1,7 +1,9 @@
 // The overview of a user's own file at 1280x720, and the way there.
 #include <QComboBox>
 
+#include "app/features/analysis/advice_picture.h"
 #include "app/features/analysis/advice_view.h"
+#include "app/features/pictures/course/drawing_svg.h"
 #include "app/views/canvas/task_groups.h"
 #include "app/views/cluster/cluster_view.h"
 #include "app/views/timeline/schedule_canvas.h"
@@ -67,6 +69,27 @@ private slots:
                                   test::kHangTimeout);
         QCOMPARE(window_->page().viewsInSight().join(' '), "advice");
         QCOMPARE(makespan(), 24);
+    }
+
+    // ALIGN takes 10 min on 9 cores and SORT 10 min on one, in four waves.
+    void workCountsTheCoresAndTheCurveMarksBestCases() {
+        QString trace = "name\tstatus\tcpus\tsubmit\tduration\trealtime\n";
+        for (int wave = 0; wave < 4; ++wave)
+            for (const auto& [step, cores] : {std::pair("ALIGN", 9), {"SORT", 1}})
+                trace += QString("%1 (s%2)\tCOMPLETED\t%3\t2026-11-03 10:%4:00.000\t10m\t10m\n")
+                             .arg(step)
+                             .arg(wave)
+                             .arg(cores)
+                             .arg(10 * wave + 10);
+        QSignalSpy opened(&studio(), &Studio::opened);
+        window_->openPaths({write("trace.txt", trace.toUtf8())});
+        QVERIFY(opened.wait(test::kHangTimeout) && waitForRun());
+        const std::vector<double> work = workOfKinds(*studio().view().run()->scenario->graph);
+        QCOMPARE(std::ranges::max(work), 9 * std::ranges::min(work));
+        QTRY_VERIFY_WITH_TIMEOUT(advice().analysis() != nullptr, test::kHangTimeout);
+        picture::Drawing out({0, 0, 900, 600}, picture::svgTypeface(Language::english));
+        drawAdvice(out, *advice().analysis());
+        QVERIFY(std::ranges::any_of(out.shapes(), [](const picture::Shape& shape) { return shape.text.starts_with("≥ "); }));
     }
 
     void aLongNoticeCoversNoPartOfThePage() {

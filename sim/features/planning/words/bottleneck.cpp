@@ -1,5 +1,7 @@
 #include "sim/features/planning/words/bottleneck.h"
 
+#include <algorithm>
+
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/results/trace/limiting_path.h"
@@ -48,7 +50,53 @@ Message workAloneSentence(const PlanQuestion& question) {
     return {};
 }
 
+// The s before any task can start. Tasks that arrive over time have none.
+double timeBeforeTasks(const Scenario& scenario) {
+    const std::span<const double> releases = scenario.graph->releases();
+    return releases.empty() || scenario.work.arrives ? 0 : std::ranges::min(releases);
+}
+
+// "10 min of set-up and 2 s outside the tasks".
+Message partsBeforeTasks(const Scenario& scenario) {
+    const double setup = scenario.file.taskChanges.setup, outside = timeBeforeTasks(scenario) - setup;
+    Messages parts;
+    if (setup > 0) parts.push_back(Message("%1 of set-up", {formatDuration(setup)}));
+    if (outside > 0) parts.push_back(Message("%1 outside the tasks", {formatDuration(outside)}));
+    return joinAsList(parts);
+}
+
+Message chainSentence(const PlanQuestion& question) {
+    const Scenario& scenario = *question.subject->scenario;
+    const double chain = question.subject->longestChain, fixed = timeBeforeTasks(scenario);
+    if (scenario.work.arrives && scenario.graph->edgeCount() == 0)
+        return Message(
+            "The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from "
+            "the start. If they waited for each other, state those dependencies instead.",
+            {formatDuration(chain)});
+    constexpr double kAnyTask = 1e-9;  // s
+    if (fixed > 0 && ranges::any_of(question.goals, [&](const PlanGoal& goal) { return goal.endsBefore(fixed + kAnyTask); }))
+        return Message("The limit is the time before the first task, which alone uses up the deadline: %1.",
+                       {partsBeforeTasks(scenario)});
+    const Message before = timeBeforeTasksSentence(scenario, chain);
+    if (const std::string file = longestTestFile(scenario); !file.empty())
+        return joinSentences(
+            {Message("The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.",
+                     {file}),
+             before});
+    if (const Message pool = poolSentence(scenario); !pool.empty()) return joinSentences({pool, before});
+    return joinSentences({Message("The limit is the longest chain of tasks, %1 from the start, %2%select{|: only shorter tasks "
+                                  "or faster cores help}3.",
+                                  {formatDuration(chain), mainSteps(stepsOfLongestChain(*scenario.graph)), before.empty()}),
+                          before});
+}
+
 }  // namespace
+
+Message timeBeforeTasksSentence(const Scenario& scenario, double total) {
+    constexpr double kNotableShare = 0.1;
+    if (!(timeBeforeTasks(scenario) > kNotableShare * total)) return {};
+    return Message("The time before the first task counts, too: %1.", {partsBeforeTasks(scenario)});
+}
 
 Message overloadClause(const PlanOutcome& cell) {
     const RunBounds& bounds = cell.bounds;
@@ -130,20 +178,7 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         case LimitKind::cannotRun:
             return tooLittleMemorySentence(result);
         case LimitKind::chain:
-            if (question.subject->scenario->work.arrives && question.subject->scenario->graph->edgeCount() == 0)
-                return Message(
-                    "The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from "
-                    "the start. If they waited for each other, state those dependencies instead.",
-                    {formatDuration(question.subject->longestChain)});
-            if (const std::string file = longestTestFile(*question.subject->scenario); !file.empty())
-                return Message(
-                    "The limit is %1, whose tests run on one node%hint{; --assume 'split=*' spreads the tests of each file}.",
-                    {file});
-            if (Message pool = poolSentence(*question.subject->scenario); !pool.empty()) return pool;
-            return Message(
-                "The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.",
-                {formatDuration(question.subject->longestChain),
-                 mainSteps(stepsOfLongestChain(*question.subject->scenario->graph))});
+            return chainSentence(question);
         case LimitKind::conflict:
             return Message("The goals exclude each other: each is met by some configuration, but none meets all.");
         case LimitKind::budget:

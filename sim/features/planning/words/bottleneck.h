@@ -19,6 +19,8 @@ Message systemSentences(const PlanQuestion& question);
 Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal);
 // That of a sufficient answer, or else the one that rules out the next smaller size or the autoscaler's minimum. May be empty.
 Message boundOfAnswerSentence(const PlanResult& result, std::size_t goal, const SettingNames& names);
+// Names the set-up and the time outside the tasks. Empty unless they are a notable part of `total`, in s.
+Message timeBeforeTasksSentence(const Scenario& scenario, double total);
 Message limitSentence(const PlanResult& result, const PlanLimit& limit);
 
 }  // namespace loom
