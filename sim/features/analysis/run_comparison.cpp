@@ -38,8 +38,9 @@ Message changedStepSentence(const Scenario& slower, const Scenario& faster, doub
     if (growth(kind) < gap / 10) return Message("No step has notably more work.");
     // A task without a counterpart may only have another name.
     const auto& [name, times] = 2 * growth(task) > growth(kind) && task.second[0] > 0 ? task : kind;
+    const double usual = slower.recordedMakespan.value_or(times[1]);  // gives the unit of the table of steps
     return Message("The work of %1 grew most, from %2 to %3%select{ of core time|}4.",
-                   {shortStepName(name), formatDuration(times[0], 3, times[1]), formatDuration(times[1]),
+                   {shortStepName(name), formatDuration(times[0], 3, usual), formatDuration(times[1], 3, usual),
                     slower.graph->coreCounts().empty() && faster.graph->coreCounts().empty()});
 }
 
