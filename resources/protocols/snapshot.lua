@@ -8,6 +8,15 @@
 
 local opening_balance = 100
 
+-- Amounts may have decimals. A sum keeps 15 digits of its largest number, so that 0.1 + 0.2 is 0.3.
+local function add(a, b)
+  local sum = a + b
+  if math.type(sum) == "integer" then return sum end
+  local exponent = tonumber(string.format("%e", math.max(math.abs(a), math.abs(b), math.abs(sum))):match("e(.+)"))
+  sum = tonumber(string.format("%." .. math.min(math.max(14 - exponent, 0), 99) .. "f", sum))
+  return math.tointeger(sum) or sum
+end
+
 program {
   description = "The Chandy-Lamport snapshot records a consistent state of a running system.",
   reference = "Chandy and Lamport, Distributed Snapshots: Determining Global States of Distributed Systems, 1985",
@@ -31,7 +40,8 @@ program {
       local total, expected = 0, 0
       for _, node in ipairs(state) do
         if node.role ~= "recorded" then return not final, node.id .. " has not finished its snapshot" end
-        total, expected = total + node.snapshot.balance + node.snapshot.in_transit, expected + (node.opening or opening_balance)
+        total = add(add(total, node.snapshot.balance), node.snapshot.in_transit)
+        expected = add(expected, node.opening or opening_balance)
       end
       return total == expected, "the snapshot holds " .. total .. " instead of " .. expected
     end,
@@ -89,22 +99,22 @@ function deliver.marker(msg)
   show("snapshot", snapshot)
   if not next(recording) then
     role("recorded")
-    measure("money_recorded", snapshot.balance + snapshot.in_transit)
+    measure("money_recorded", add(snapshot.balance, snapshot.in_transit))
     measure("money_in_transit", snapshot.in_transit)
   end
 end
 
 function deliver.transfer(msg)
-  balance = balance + msg.amount
+  balance = add(balance, msg.amount)
   show("balance", balance)
   if recording[msg.src] and params.bug ~= "no-channel-state" then
-    snapshot.in_transit = snapshot.in_transit + msg.amount
+    snapshot.in_transit = add(snapshot.in_transit, msg.amount)
     show("snapshot", snapshot)
   end
 end
 
 local function pay(peer, amount)
-  balance = balance - amount
+  balance = add(balance, -amount)
   show("balance", balance)
   send_in_order(peer, {type = "transfer", amount = amount})
 end

@@ -13,6 +13,25 @@ namespace {
 
 using StepKind = ExerciseStep::Kind;
 
+struct BrokenRule {
+    Message why{}, sentence{};
+    Time at{};
+};
+
+// A rule that breaks only at the end says that something is unfinished, which an exercise may leave so.
+std::optional<BrokenRule> brokenRuleOf(const Exercise& exercise, const Run& run) {
+    const std::vector<ProgramCheck> checks = checkPrograms(run);
+    if (checks.empty() || checks.front().validity != Validity::invalid || checks.front().at >= exercise.file.until) return {};
+    const ProgramCheck& check = checks.front();
+    const Message rule = Message::ofRegistry(check.rule);
+    const ProcessId process = processOfRecord((*run.trace)[check.record]);
+    if (run.scenario->population->hasJsonPrograms() || !process.valid())
+        return BrokenRule{check.text, Message("The rule '%1' is broken: %2.", {rule, check.text}), check.at};
+    // The texts of Raft's rules have names such as "exercise.B", which no script uses.
+    const Message why("%1 breaks the rule '%2'", {exercise.processes[process.index()], rule});
+    return BrokenRule{why, Message("%1.", {why}), check.at};
+}
+
 class StepChecker {
 public:
     StepChecker(const Exercise& exercise, const Run& run) : exercise_(exercise), run_(run), ordered_(orderedRunOf(run)) {}
@@ -25,13 +44,26 @@ public:
         else if (!run_.failure.empty())
             blame(ordered_.events.back(), run_.failure);
         if (first_) return first_;
-        for (const ExerciseStep& step : exercise_.steps) blame(step.line, whyImpossible(step));
         for (const OrderedEvent& event : ordered_.events)
             if (exercise_.kind->objection != nullptr) blame(event, exercise_.kind->objection(exercise_, ordered_, event));
+        for (const ExerciseStep& step : exercise_.steps) blame(step.line, whyImpossible(step));
+        if (!first_) blameStartingState();
         return first_;
     }
 
 private:
+    // A correct algorithm breaks its rules only from a state that it cannot reach. Raft's faster kinds of reads may be stale.
+    void blameStartingState() {
+        int line = 0;
+        for (const ExerciseStep& step : exercise_.steps)
+            if (step.at == Time::zero() && step.kind == StepKind::input) line = step.line;
+        const std::string* reads = exercise_.file.programs.front().run.find("reads");
+        const bool isCorrect = plantedBugOf(exercise_).empty() && (reads == nullptr || *reads == "index");
+        if (const auto broken = line > 0 ? brokenRuleOf(exercise_, run_) : std::nullopt;
+            broken && (isCorrect || broken->at == Time::zero()))
+            blame(line, unreachableStart(broken->why));
+    }
+
     void blame(int line, const Message& why) {
         if (!why.empty() && (!first_ || line < first_->line)) first_ = {line, why};
     }
@@ -123,26 +155,14 @@ void solveHistory(ExerciseSolution& made) {
         : hasTimes            ? Message("The history is sequentially consistent, but not linearizable.")
                    : Message("The history is sequentially consistent. Without times, its linearizability cannot be judged.");
     made.conclusion.detail =
-        Message("%select{Each register is 0 at first|Each register has no value at first}1.", {history.initial == "null"});
-}
-
-// A rule that breaks only at the end says that something is unfinished, which an exercise may leave so.
-void addBrokenRule(ExerciseSolution& made) {
-    const std::vector<ProgramCheck> checks = checkPrograms(*made.run);
-    if (checks.empty() || checks.front().validity != Validity::invalid || checks.front().at >= made.exercise.file.until) return;
-    const Message rule = Message::ofRegistry(checks.front().rule);
-    const ProcessId at = processOfRecord((*made.run->trace)[checks.front().record]);
-    // The texts of Raft's rules have names such as "exercise.B", which no script uses.
-    const bool isOfRaft = !made.run->scenario->population->hasJsonPrograms() && at.valid();
-    const Message why =
-        isOfRaft ? Message("%1 breaks the rule '%2'", {made.exercise.processes[at.index()], rule}) : checks.front().text;
-    const Message broken = isOfRaft ? Message("%1.", {why}) : Message("The rule '%1' is broken: %2.", {rule, why});
-    if (checks.front().at == Time::zero() && !made.exercise.mistake && !made.exercise.steps.empty()) {
-        for (const ExerciseStep& step : made.exercise.steps)
-            if (step.at == Time::zero() && step.process == at)
-                made.exercise.mistake = {step.line, Message("the algorithm cannot reach this starting state: %1", {why})};
-    }
-    made.conclusion.detail = joinSentences({broken, made.conclusion.detail});
+        Message("%select{Each register is 0 at first|Each register has no value at first}1.", {history.initial != "0"});
+    const auto readsZero = [](const ClientOperation& each) { return each.function == "read" && each.result == "0"; };
+    const auto writesZero = [](const ClientOperation& each) { return each.argument == "0" || each.argument.ends_with(",0]"); };
+    if (history.initial != "0" && ranges::any_of(history.operations, readsZero) &&
+        ranges::none_of(history.operations, writesZero))
+        made.conclusion.detail = joinSentences(
+            {made.conclusion.detail,
+             Message("A read returns 0, which nobody writes. If a register starts at 0, begin the history with a write of 0.")});
 }
 
 // Says where the partitions act otherwise than a reader may expect.
@@ -225,9 +245,10 @@ ExerciseSolution solveExercise(std::string_view text, const std::string& folder,
         return made;
     }
     made.conclusion = made.exercise.kind->conclude(made.exercise, made.diagram());
-    if (const std::string* bug = made.exercise.file.programs.front().run.find("bug"); bug != nullptr && *bug != "none")
-        made.conclusion.detail = Message("The program has the bug '%1', so the right algorithm may give other results.", {*bug});
-    addBrokenRule(made);
+    if (const std::string bug = plantedBugOf(made.exercise); !bug.empty())
+        made.conclusion.detail = Message("The program has the bug '%1', so the right algorithm may give other results.", {bug});
+    made.conclusion.detail = joinSentences({brokenRuleOf(made.exercise, *made.run).value_or(BrokenRule()).sentence,
+                                            made.exercise.assumption, made.conclusion.detail});
     addPartitionNotes(made);
     return made;
 }

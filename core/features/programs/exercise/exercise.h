@@ -40,6 +40,7 @@ struct Exercise {
     std::size_t listed = 0;  // so many of them stand in the first line; the others are proposers
     int firstLine = 1;
     std::vector<ExerciseStep> steps{};
+    Message assumption{};  // about the starting state, beyond what the lines say; may be empty
 
     std::optional<ClientHistory> history{};
     bool hasTimes = true;  // of the history's operations

@@ -1,11 +1,11 @@
 #include "core/features/programs/exercise/exercise_kinds.h"
 
 #include <map>
-#include <set>
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/programs/exercise/paxos_exercise.h"
+#include "core/features/programs/exercise/raft_exercise.h"
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/lines.h"
 
@@ -98,19 +98,18 @@ ExerciseConclusion concludeSnapshot(const Exercise& exercise, const OrderedRun& 
         made.table.add({processNameIn(exercise, event.process), valueIn(event.recorded)});
         ++recorders;
     }
-    const std::string* bug = exercise.file.programs.front().run.find("bug");
     bool awaitsMarker = false;
     for (const OrderedMessage& message : run.messages) {
         awaitsMarker = awaitsMarker || (message.content.values.empty() && (!message.reached || message.isLost));
         if (!message.isInTransit || message.isDuplicate || message.content.values.empty() ||
-            (bug != nullptr && *bug == "no-channel-state"))
+            plantedBugOf(exercise) == "no-channel-state")
             continue;
         inTransit += finiteNumber(message.content.values.front()).value_or(0);
         made.table.add({Message("in transit, %1 to %2",
                                 {processNameIn(exercise, run.senderOf(message)), processNameIn(exercise, message.to)}),
                         message.content.values.front()});
     }
-    const auto text = [](double amount) { return formatNumber(amount, 12); };
+    const auto text = [](double amount) { return formatNumber(amount, 14); };
     const bool isFinished = recorders == exercise.processes.size() && !awaitsMarker;
     if (isFinished) made.table.add({Message(Text("in all", "cost")), text(recorded + inTransit)});
     made.answer = recorders == 0 ? Message("Nobody has started a snapshot.")
@@ -126,10 +125,12 @@ ExerciseConclusion concludeSnapshot(const Exercise& exercise, const OrderedRun& 
 Message objectToSnapshot(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& event) {
     const std::string& own = processNameIn(exercise, event.process);
     if (valueIn(event.state).starts_with('-')) return Message("%1 does not have that much", {own});
+    if (event.kind == EventKind::input && event.input.type == "start" && !event.hasEffect)
+        return Message("%1 has recorded its state already, and an exercise has one snapshot", {own});
     if (event.kind == EventKind::crash ||
         ranges::any_of(run.messages, [&](const OrderedMessage& each) { return each.isLost && &run.events[each.sent] == &event; }))
         return Message("the algorithm assumes that no process crashes and no message is lost");
-    if (const std::string* bug = exercise.file.programs.front().run.find("bug"); bug != nullptr && *bug == "no-fifo")
+    if (plantedBugOf(exercise) == "no-fifo")
         return Message("the channels of an exercise keep their order, so bug=no-fifo would change nothing");
     const std::string* channels = exercise.file.programs.front().run.find("channels");
     for (const OrderedMessage& message : run.messages) {
@@ -165,31 +166,6 @@ ExerciseConclusion concludeCommit(const Exercise& exercise, const OrderedRun& ru
         if (groups.contains(key)) sentences.push_back(Message(text, {joinAsList(groups[key]), groups[key].size()}));
     return {joinSentences(sentences), Message("A participant in doubt asks only the coordinator, and only when it times out. A "
                                               "transaction without a record counts as aborted.")};
-}
-
-ExerciseConclusion concludeRaft(const Exercise& exercise, const OrderedRun& run) {
-    Messages sentences;
-    for (std::size_t i = 0; i < run.events.size(); ++i) {
-        const OrderedEvent& event = run.events[i];
-        const std::string role = valueIn(event.state), &own = processNameIn(exercise, event.process),
-                          term = role.substr(role.rfind(' ') + 1);
-        if (event.kind != EventKind::timeout || !event.state.front().isNew) continue;
-        std::set<ProcessId> voters;
-        bool wins = false;
-        for (const OrderedEvent& later : std::span(run.events).subspan(i)) {
-            if (!valueIn(later.state).ends_with(' ' + term)) continue;
-            if (valueIn(later.state, "vote") == own) voters.insert(later.process);
-            wins = wins || (later.process == event.process && valueIn(later.state).starts_with("leader"));
-        }
-        Messages names;
-        for (const ProcessId each : voters) names.push_back(Message::verbatim(processNameIn(exercise, each)));
-        sentences.push_back(
-            Message("%1 %select{does not become|becomes}2 the leader of term %3; it has the %plural{vote|votes}5 of %4%select{|, "
-                    "but does not get a majority of them in time}6.",
-                    {own, wins, term, joinAsList(names), names.size(), !wins && 2 * names.size() > exercise.listed}));
-    }
-    return {sentences.empty() ? Message("No server has started an election.") : joinSentences(sentences),
-            Message("A log is written as the terms of its entries. A new leader appends an empty entry of its own term.")};
 }
 
 ExerciseConclusion concludeBully(const Exercise& exercise, const OrderedRun& run) {
@@ -264,6 +240,13 @@ std::string valueIn(const std::vector<StateLine>& state, std::string_view name) 
 
 const std::string& processNameIn(const Exercise& exercise, ProcessId process) { return exercise.processes[process.index()]; }
 
+std::string plantedBugOf(const Exercise& exercise) {
+    const std::string* bug = exercise.file.programs.front().run.find("bug");
+    return bug == nullptr || *bug == "none" ? std::string() : *bug;
+}
+
+Message unreachableStart(const Message& why) { return Message("the algorithm cannot reach this starting state: %1", {why}); }
+
 std::span<const ExerciseKind> exerciseKinds() {
     static const std::vector<ExerciseKind> kinds{
         {.names = "paxos",
@@ -282,6 +265,8 @@ std::span<const ExerciseKind> exerciseKinds() {
                        {"{at} is in term {rest}", Does::start, "log term", ""},
                        {"{at} gets command|request {rest}", Does::input, "", "S1 gets command x=7"}},
          .conclude = concludeRaft,
+         .objection = objectToRaft,
+         .assume = assumeRaftTerms,
          .hasTimeouts = true},
         {.names = "two-phase commit|two phase commit|2pc",
          .program = "two-phase-commit[coordinator=decides]",

@@ -38,9 +38,12 @@ struct ExerciseKind {
     ExerciseConclusion (*conclude)(const Exercise&, const OrderedRun&) = nullptr;
     // Why the algorithm does not allow the event; empty if it does. May be null.
     Message (*objection)(const Exercise&, const OrderedRun&, const OrderedEvent&) = nullptr;
+    // Completes the starting state after the last line. May be null.
+    void (*assume)(Exercise&) = nullptr;
     const char* plainType = "";   // messages of this type are called by their first value alone
     const char* firstInput = "";  // that every process gets at time zero; may be empty
-    bool hasTimeouts = false, isFifo = false, hasProposers = false;
+    bool hasTimeouts = false, hasProposers = false;
+    bool isFifo = false;  // its channels keep their order and lose nothing
     bool hasIds = false;  // the names of the processes hold numbers
 };
 
@@ -49,5 +52,8 @@ std::span<const ExerciseKind> exerciseKinds();
 // The first line has the empty name if it is a role or the only one. Empty if there is no such line.
 std::string valueIn(const std::vector<StateLine>& state, std::string_view name = {});
 const std::string& processNameIn(const Exercise& exercise, ProcessId process);
+// Empty if the first line plants none.
+std::string plantedBugOf(const Exercise& exercise);
+Message unreachableStart(const Message& why);
 
 }  // namespace loom

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "core/base/ranges.h"
+#include "core/base/units.h"
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/io/text/lines.h"
 
@@ -45,20 +46,55 @@ void explainAdoption(const Exercise& exercise, const OrderedRun& run, const std:
     }
 }
 
-// Whether an acceptor starts otherwise than a line says, or with another value than an earlier one has under the same ballot.
-bool contradictsStart(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& start) {
-    const std::string accepted = valueIn(start.state, "accepted");
-    for (const ProgramInput& input : exercise.file.programs.front().inputs) {
-        if (input.at > Time::zero() || !input.to.ends_with('.' + processNameIn(exercise, start.process))) continue;
+// Whether an acceptor starts otherwise than a line says.
+bool contradictsStart(const Exercise& exercise, const OrderedEvent& start) {
+    return ranges::any_of(exercise.file.programs.front().inputs, [&](const ProgramInput& input) {
+        if (input.at > Time::zero() || !input.to.ends_with('.' + processNameIn(exercise, start.process))) return false;
         const std::string ballot(jsonMember(input.word, "ballot")), value(jsonUnquoted(jsonMember(input.word, "value")));
-        if (value.empty() ? finiteNumber(ballot) != finiteNumber(valueIn(start.state, "promised"))
-                          : !accepted.ends_with(": " + value))
-            return true;
+        return value.empty() ? finiteNumber(ballot) != finiteNumber(valueIn(start.state, "promised"))
+                             : !valueIn(start.state, "accepted").ends_with(": " + value);
+    });
+}
+
+struct PaxosProposal {
+    double ballot = 0;
+    std::string value{};
+    auto operator<=>(const PaxosProposal&) const = default;
+};
+
+// With its acceptors, each proposal that has been accepted up to and in `last`.
+std::map<PaxosProposal, std::set<ProcessId>> acceptedUpTo(const OrderedRun& run, const OrderedEvent& last) {
+    std::map<PaxosProposal, std::set<ProcessId>> acceptors;
+    for (const OrderedEvent& event : std::span(run.events.data(), &last + 1)) {
+        const std::string accepted = valueIn(event.state, "accepted");
+        if (const std::size_t colon = accepted.find(": "); colon != std::string::npos)
+            acceptors[{finiteNumber(accepted.substr(0, colon)).value_or(0), accepted.substr(colon + 2)}].insert(event.process);
     }
-    return accepted.find(':') != std::string::npos && std::any_of(run.events.data(), &start, [&](const OrderedEvent& other) {
-               const std::string theirs = valueIn(other.state, "accepted");
-               return theirs != accepted && theirs.starts_with(accepted.substr(0, accepted.find(':') + 1));
-           });
+    return acceptors;
+}
+
+// A ballot has one value, and all ballots above a chosen one have its value (Lamport, Paxos Made Simple, P2).
+Message objectToProposals(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& event) {
+    auto proposals = acceptedUpTo(run, event);
+    for (const ProgramInput& input : exercise.file.programs.front().inputs)
+        if (event.kind == OrderedEvent::Kind::input && input.at == event.time) {
+            PaxosProposal stated{finiteNumber(jsonMember(input.word, "ballot")).value_or(0),
+                                 std::string(jsonUnquoted(jsonMember(input.word, "value")))};
+            if (ranges::any_of(proposals, [&](const auto& each) { return each.first.ballot == stated.ballot; }))
+                proposals.try_emplace(std::move(stated));
+        }
+    for (const auto& [lower, acceptors] : proposals)
+        for (const auto& [higher, others] : proposals) {
+            if (higher.ballot < lower.ballot || higher.value == lower.value) continue;
+            if (higher.ballot == lower.ballot)
+                return Message("the ballot %1 is used already, and no two proposals may share one",
+                               {formatNumber(lower.ballot, 15)});
+            if (2 * acceptors.size() > exercise.listed && plantedBugOf(exercise).empty())
+                return unreachableStart(
+                    Message("a majority accepts %1 with ballot %2, so ballot %3 cannot have the value %4",
+                            {lower.value, formatNumber(lower.ballot, 15), formatNumber(higher.ballot, 15), higher.value}));
+        }
+    return {};
 }
 
 }  // namespace
@@ -91,13 +127,16 @@ ExerciseConclusion concludePaxos(const Exercise& exercise, const OrderedRun& run
 }
 
 Message objectToPaxos(const Exercise& exercise, const OrderedRun& run, const OrderedEvent& event) {
-    if (event.kind == OrderedEvent::Kind::start && contradictsStart(exercise, run, event))
-        return Message("this contradicts another line: a promise is at least the accepted ballot, and a ballot has one value");
+    if (event.kind == OrderedEvent::Kind::start && contradictsStart(exercise, event))
+        return Message("this contradicts another line: a promise is at least the accepted ballot");
     const bool isAsked = event.message && run.messages[*event.message].content.type == "prepare";
     const bool hasState = event.kind == OrderedEvent::Kind::start && !event.state.empty();
-    return (isAsked || hasState) && event.process.index() >= exercise.listed
-               ? Message("%1 is no acceptor", {processNameIn(exercise, event.process)})
-               : Message();
+    if ((isAsked || hasState) && event.process.index() >= exercise.listed)
+        return Message("%1 is no acceptor", {processNameIn(exercise, event.process)});
+    // Only the event that brings a conflict about is blamed for it.
+    const Message conflict = objectToProposals(exercise, run, event);
+    return conflict.empty() || &event == run.events.data() || objectToProposals(exercise, run, *(&event - 1)).empty() ? conflict
+                                                                                                                      : Message();
 }
 
 }  // namespace loom

@@ -331,6 +331,8 @@ Status ScriptReader::readFailure(const LineWords& words, std::string_view line) 
     if (fault.at > Time::zero() || !fault.duration.isNever() || fault.jitter > 0 ||
         fault.loss + fault.duplicate + fault.delay != 1)
         return failure("an exercise has no times and no chances; say that a message is lost, is late or arrives twice");
+    if (fault.loss > 0 && made_.kind->isFifo)
+        return failure("the algorithm assumes that no process crashes and no message is lost");
     std::tie(fault.at, fault.duration) = std::pair(now_, now_ > Time::zero() ? kStepTime : Time::never());
     std::tie(fault.delay, fault.inOrder) = std::pair(0, isLate && made_.kind->isFifo);
     addStep(ExerciseStep::Kind::fault, false).messages = fault;
@@ -339,6 +341,7 @@ Status ScriptReader::readFailure(const LineWords& words, std::string_view line) 
 }
 
 void ScriptReader::finish() {
+    if (made_.kind->assume != nullptr) made_.kind->assume(made_);
     made_.file.until = now_ + kStepTime;
     for (MessageFault& fault : late_) fault.heldUntil = made_.file.until + kStepTime;
     for (const std::vector<MessageFault>* rules : {&arrivals_, &late_})

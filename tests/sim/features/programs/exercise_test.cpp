@@ -118,6 +118,38 @@ TEST(Exercise, ASnapshotCountsWhatIsInTransit) {
     EXPECT_THAT(columnOf(solved(exampleText("snapshot")), 1), ElementsAre("60", "70", "25", "20", "5", "180"));
 }
 
+TEST(Exercise, DecimalAmountsAddUpExactly) {
+    const ExerciseSolution solution =
+        solved("Snapshot with A, B\nA has 0.3, B has 10.25\nA sends 0.1 to B\nA sends 0.2 to B\nA starts the snapshot");
+    EXPECT_THAT(columnOf(solution, 1), ElementsAre("0", "10.55", "10.55"));
+    EXPECT_THAT(solution.conclusion.detail.english(), testing::Not(HasSubstr("broken")));
+}
+
+TEST(Exercise, AnEntryProvesThatAMajorityHasReachedItsTerm) {
+    const std::string script = "Raft with A, B, C\nA has log 1\nB has log 1 2 2 2\nA times out";
+    EXPECT_EQ(answerOf(script), "A becomes the leader of term 3; it has the votes of A and C.");
+    EXPECT_THAT(solved(script).conclusion.detail.english(), HasSubstr("A and C are assumed to start in term 2"));
+    EXPECT_EQ(lastState(solved("Raft with A, B, C\nA has log 1\nB has log 1 2, C has log 1 2"), 0, ""), "follower, term 1");
+}
+
+TEST(Exercise, ACandidateHasOnlyTheVotesThatReachIt) {
+    EXPECT_EQ(answerOf("Raft with A, B, C\nA times out\nvoted is lost"),
+              "A does not become the leader of term 1; it has the vote of A. B and C also vote for A, but their replies do not "
+              "arrive in time.");
+}
+
+TEST(Exercise, AnElectionBeginsAfterItsPreVote) {
+    EXPECT_EQ(answerOf("Raft[preVote=true] with A, B\nA times out"),
+              "A becomes the leader of term 1; it has the votes of A and B.");
+}
+
+TEST(Exercise, AFileOfEventsSaysWhyAFirstZeroFitsNoOrder) {
+    EXPECT_THAT(solved(R"({"process":0,"type":"invoke","f":"write","value":1} {"process":0,"type":"ok","f":"write","value":1}
+                          {"process":1,"type":"invoke","f":"read","value":null} {"process":1,"type":"ok","f":"read","value":0})")
+                    .conclusion.detail.english(),
+                HasSubstr("A read returns 0, which nobody writes."));
+}
+
 // Ongaro and Ousterhout 2014, figure 7: the leader of term 8 has the votes of all but (c) and (d), and repairs every log.
 TEST(Exercise, RaftRepairsTheLogsOfItsPaper) {
     const std::string script =
@@ -191,6 +223,20 @@ TEST(Exercise, AnImpossibleStepGetsItsLineAndReason) {
              {"Raft with A, B\nA has log 2 1", "2: the terms of a log never fall"},
              {"Raft with A, B\nA has log 1 3\nB has log 2 3",
               "3: the algorithm cannot reach this starting state: B breaks the rule"},
+             {"Paxos with A, B, C\nA has accepted x with ballot 2\nP proposes y with ballot 2 to B, C",
+              "3: the ballot 2 is used already"},
+             {"Paxos with A, B, C\nA has accepted x with ballot 1, B has accepted x with ballot 1\nC has accepted y with ballot "
+              "2\nP proposes z with ballot 3",
+              "3: the algorithm cannot reach this starting state: a majority accepts x with ballot 1"},
+             {"Paxos with A, B, C\nA has accepted x with ballot 2\nP proposes y with ballot 1 to B, C",
+              "3: the algorithm cannot reach"},
+             {"Raft with A, B, C\nA has log 1 2\nB is in term 1, C is in term 1",
+              "3: the algorithm cannot reach this starting state: A has an entry of term 2"},
+             {"Raft with A, B, C\nA has log 1 1 in term 1\nB has log 1 2\nC has log 1\nA times out",
+              "5: A would be a second leader of term 2"},
+             {"Raft with A, B\nA gets command x=1", "2: A knows no leader"},
+             {bank + "A starts the snapshot\nB starts the snapshot", "3: B has recorded its state already"},
+             {bank + "A sends 15 to B\n15 is lost", "3: the algorithm assumes"},
              {"History\nA: W(x)1 from 0 to 3, R(x)1 from 2 to 4", "2: two operations of A overlap"}})
         EXPECT_THAT(mistakeOf(script), testing::StartsWith(mistake)) << script;
 }
