@@ -122,7 +122,8 @@ Message requestWords(const ClientOperation& operation, const Aliases& aliases) {
     if (operation.function == "cas") {
         assert(pair.size() == 2);
         if (exactAlias(aliases, operation.function) == nullptr) words = Text("change", "register");
-        return Message("%1 %2 from %3 to %4", {words, key, valueWords(pair[0], aliases), valueWords(pair[1], aliases)});
+        if (!key.empty()) words += Message::verbatim(' ' + key);
+        return Message(Text("%1 from %2 to %3", "register"), {words, valueWords(pair[0], aliases), valueWords(pair[1], aliases)});
     }
     std::string rest = key.empty() ? key : ' ' + key;
     if (operation.argument != "null")
