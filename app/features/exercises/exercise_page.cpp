@@ -145,7 +145,7 @@ ExercisePage::ExercisePage(Studio* studio)
     fillExercises(*menu, *studio);
     menu->removeAction(menu->actions().constFirst());
     examples->setMenu(menu);
-    addTool("exerciseSave", tr("Save…"), [this] { save(); });
+    addTool("exerciseSave", tr("Save…"), [this] { save(true); });
     addSentenceAction("exerciseVariants", tr("Variants for a class…"),
                       [this] { (new VariantsDialog(problemKindOf(draft_.solution()->exercise), this))->open(); });
     sheet_ = addSentenceAction("exerciseSheet", tr("Export a sheet"), [this] { exportSheet(); });
@@ -168,7 +168,7 @@ ExercisePage::ExercisePage(Studio* studio)
 
     connect(&draft_, &ExerciseDraft::solved, this, &ExercisePage::showSolution);
     connect(side_, &Segments::chosen, this, &ExercisePage::showSolution);
-    connect(edit_, &CodeEdit::saveRequested, this, &ExercisePage::save);
+    connect(edit_, &CodeEdit::saveRequested, this, [this] { save(false); });
     draft_.solve();
     showSolution();
 }
@@ -205,10 +205,12 @@ void ExercisePage::showSolution() {
                                                                    : messageText(solution->conclusion.detail)});
 }
 
-void ExercisePage::save() {
+void ExercisePage::save(bool asksForName) {
     const bool hasFile = draft_.path().endsWith(QLatin1String(".exercise"));
-    const QString path = QFileDialog::getSaveFileName(this, tr("Save the exercise"), hasFile ? draft_.path() : "my.exercise",
-                                                      tr("Exercises") + " (*.exercise)");
+    const QString path = hasFile && !asksForName ? draft_.path()
+                                                 : QFileDialog::getSaveFileName(this, tr("Save the exercise"),
+                                                                                hasFile ? draft_.path() : "my.exercise",
+                                                                                tr("Exercises") + " (*.exercise)");
     if (path.isEmpty()) return;
     const Status saved = draft_.saveAs(path.endsWith(QLatin1String(".exercise")) ? path : path + ".exercise");
     emit message(saved ? tr("Saved as %1.").arg(draft_.path()) : messageText(saved.error().message()));

@@ -25,7 +25,8 @@ public:
 
 private:
     void showSolution();
-    void save();
+    // A text without a file of its own needs a name in any case.
+    void save(bool asksForName);
     void exportSheet();
 
     ExerciseDraft& draft_;

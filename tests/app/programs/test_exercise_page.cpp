@@ -40,6 +40,23 @@ private slots:
         QVERIFY(!figure->summary().contains("[1,"));
     }
 
+    void theShortcutSavesAnOpenedExerciseInItsFile() {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath("own.exercise"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("Paxos with A, B") > 0);
+        file.close();
+        MainWindow window(Remember::no);
+        window.show();
+        QVERIFY(window.studio().part<ExerciseDraft>().open(file.fileName()));
+        window.showView("exercise");
+        auto* edit = window.findChild<CodeEdit*>("exerciseText");
+        QTest::keyClick(edit, Qt::Key_End);
+        QTest::keyClicks(edit, ", C");
+        QTest::keyClick(edit, Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), "Paxos with A, B, C");
+    }
+
     void variantsAreWrittenForAClassAndOverwriteNothing() {
         const QTemporaryDir folder;
         MainWindow window(Remember::no);
