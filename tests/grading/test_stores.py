@@ -43,6 +43,13 @@ function on.submit(msg)
   continue()
 end"""
 ANY_ACKNOWLEDGEMENT = "for old, each in pairs(leaving) do if each.number == move.number then leaving[old] = nil end end"
+ASSERTS_GROWING_NUMBERS = """
+local passOn, newest = on.txn, {}
+function on.txn(request)
+  assert(request.msg_id >= (newest[request.src] or 0))
+  newest[request.src] = request.msg_id
+  passOn(request)
+end"""
 READS_AT_ONCE = """if #command.steps == 1 and command.steps[1][1] == "r" and not command.client:find("shard") then
   return reply(msg, {txn = {execute(shard, command.steps[1])}})
 end"""
@@ -112,6 +119,21 @@ class PrimaryBackup(Lab, Course):
         self.assertRegex(report, rf'"type":"txn","txn":\[\["append",\d+,{doubled}\]')
         self.assertRegex(report, r'"store":.*\.\.\.,"view":\d+}')
 
+    def test_the_clients_of_a_shrunk_run_still_wait_for_their_replies(self):
+        self.write("", {"wrong.lua": self.bug("store, hasStore = msg.store", "store.lists, hasStore = msg.store.lists"),
+                        "right.lua": self.right + ASSERTS_GROWING_NUMBERS})
+        with_losses = 0
+        for seed in (1, 2, 3, 4, 11):
+            report = self.call(f"grade primary-backup wrong.lua --test duplicates --seed {seed} --feedback back").stdout
+            if "are lost" in report:  # a change of view can double a request too
+                with_losses += 1
+                self.assertRegex(report, r'lost +s\d +c\d +{"type":"txn_ok"')
+                self.assertRegex(report, r'(?s)({"type":"txn","txn":\[\["append",[^\n]*}).*\1')
+            self.assertNotIn("start_ok", report)
+            self.assertIn("inputsWait=true", self.read("back/wrong.lua/duplicates.json"))
+            self.expect("back/wrong.lua/duplicates.json right.lua", {"right": 1})
+        self.assertGreater(with_losses, 0)
+
     def test_bugs(self):
         forward = "  isBusy, sequence = true"
         reads = 'if msg.command.steps[1][1] == "r" then return answer(msg) end'
@@ -153,6 +175,8 @@ class ShardedStore(Lab, Course):
         report = self.call("grade sharded-store.json wrong.lua --test late-messages --seed 1").stdout
         self.assertIn("from server to server.g1,", report)
         self.assertRegex(report, r'received +g1 +g2 +{"type":"install_ok"')
+        self.assertRegex(report, r'"install_ok",[^\n]* answers {"type":"install"')
+        self.assertRegex(report, r"Besides its operations, this run has \d+ probes")
         self.assertIn("passes 0 of 1 test, which gives no points", report)
 
     def test_a_late_transfer_fails_under_every_seed(self):

@@ -10,6 +10,7 @@
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/features/programs/protocols/clients/client_plan.h"
 #include "core/features/programs/protocols/clients/clients.h"
+#include "core/features/programs/results/client_conflict.h"
 #include "core/model/process/happens_before.h"
 #include "core/model/process/json_body.h"
 #include "core/model/process/message_paths.h"
@@ -21,6 +22,7 @@ namespace {
 // In the order in which they get rows.
 enum CauseRank : std::uint8_t {
     conflictCause,
+    retryCause,
     valueCause,
     outageCause,
     lastWordCause,
@@ -35,31 +37,8 @@ enum CauseRank : std::uint8_t {
     quietCause,
     causeRanks
 };
-constexpr std::size_t kRowsOfRank[causeRanks]{6,  8, 5, 3, 4, 3, 4,
-                                              10, 5, 2, 6, 4, 0};  // of kMaxCauseRows, before any rank gets more
-
-// Whether the value is in the JSON text as a whole member or element.
-bool carriesValue(std::string_view body, std::string_view value) {
-    for (std::size_t at = body.find(value, 1); at != std::string_view::npos; at = body.find(value, at + 1))
-        if (body.find_first_of(":[,", at - 1) == at - 1 && body.find_first_of(",]}", at + value.size()) == at + value.size())
-            return true;
-    return false;
-}
-
-// The values that a transaction writes or, of each read, the one that was written last and those that occur twice.
-std::set<std::string> valuesOfTransaction(const ClientOperation& operation, bool withReads) {
-    std::set<std::string> values;
-    for (const std::string_view text : jsonElements(withReads && operation.ok() ? operation.result : operation.argument)) {
-        const std::vector<std::string_view> step = jsonElements(text);
-        if (step.size() != 3 || step[2] == "null" || step[2] == "[]") continue;
-        const std::vector<std::string_view> list = jsonElements(step[2]);
-        values.emplace(list.empty() ? step[2] : list.back());
-        std::set<std::string_view> seen;
-        for (const std::string_view element : list)
-            if (!seen.insert(element).second) values.emplace(element);
-    }
-    return values;
-}
+constexpr std::size_t kRowsOfRank[causeRanks]{6, 6,  8, 5, 3, 4, 3,
+                                              4, 10, 5, 2, 6, 4, 0};  // of kMaxCauseRows, before any rank gets more
 
 class CauseFinder {
 public:
@@ -68,7 +47,8 @@ public:
           population_(*run.scenario->population),
           causality_(causalityOf(*run.trace, population_.processes.size(), last)) {
         if (const ProcessId at = processOfRecord((*run.trace)[last]); at.valid() && isClients(population_.programOf(at))) {
-            findConflict(population_.programOf(at), last);
+            conflict_ = clientConflictAt(run, population_.programOf(at), last);
+            clientsStart_ = ClientPlan(population_, population_.programOf(at)).start;
             isStalled_ = (*run.trace)[last].kind == RecordKind::messageSent;
         }
         isObserved_ = isObserver(processOfRecord((*run.trace)[last]));
@@ -80,6 +60,7 @@ public:
 
     CauseEvents choose(std::size_t most) {
         promoteLastOfEachType();
+        promoteLastLoss();
         for (const std::vector<CauseEvent>& rank : ranks_) result_.total += rank.size();
         // The requests to a stalled cluster are all alike.
         if (std::vector<CauseEvent>& asked = ranks_[clientCause]; isStalled_ && asked.size() > kRowsOfRank[clientCause])
@@ -129,7 +110,19 @@ private:
         sorted.reserve(types.size());
         for (const auto& [kind, type] : types) sorted.push_back(type);
         stableSort(sorted, [](const auto& a, const auto& b) { return a.first > b.first; });
-        for (const auto& [count, last] : sorted) promote(last, typeCause);
+        // A type that ends before the clients begin belongs to the setting up.
+        for (const auto& [count, last] : sorted)
+            if ((*run_.trace)[last.record].time >= clientsStart_) promote(last, typeCause);
+    }
+
+    // Losses may be the only fault of a run, so one of them gets a row.
+    void promoteLastLoss() {
+        const auto isLoss = [&](const CauseEvent& each) { return (*run_.trace)[each.record].kind == RecordKind::messageLost; };
+        for (const CauseRank rank : {conflictCause, retryCause, valueCause})
+            if (ranges::any_of(ranks_[rank], isLoss)) return;
+        const std::vector<CauseEvent>& losses = ranks_[lossCause];
+        if (const auto last = std::find_if(losses.rbegin(), losses.rend(), isLoss); last != losses.rend())
+            promote(CauseEvent(*last), retryCause);
     }
 
     void promote(const CauseEvent& event, CauseRank rank) {
@@ -204,32 +197,6 @@ private:
         for (const CauseEvent& event : std::exchange(lastNews_[node], {})) promote(event, forgottenCause);
     }
 
-    static std::string_view valueOfOperation(const ClientOperation& operation) {
-        if (operation.function == "cas") return jsonElements(operation.argument)[1];
-        if (operation.function == "transact") return jsonElements(operation.argument)[0];
-        return operation.argument != "null" ? operation.argument : operation.result;
-    }
-
-    // The wrong operation, the one that it contradicts, and the updates whose values these two have read.
-    void findConflict(const ProgramInstance& clients, std::size_t position) {
-        const ClientHistory history = historyOfClients(run_, clients);
-        const ClientWorkload& workload = ClientPlan(population_, clients).workload;
-        const std::optional<std::size_t> rival = checkHistory(workload, history).rival;
-        for (auto each = history.operations.rbegin(); each != history.operations.rend(); ++each) {
-            const bool isInConflict = each->call == position || each->end == position || each->call == rival;
-            const bool isTransaction = each->function == "txn";
-            std::set<std::string> values =
-                isTransaction ? valuesOfTransaction(*each, isInConflict) : std::set{std::string(valueOfOperation(*each))};
-            if (!isInConflict) std::erase_if(values, [&](const std::string& value) { return !values_.contains(value); });
-            const bool isSource = (isTransaction || (workload.hasKeys && each->function != "read")) && !values.empty();
-            if (!isInConflict && !isSource) continue;
-            conflict_.insert((*run_.trace)[each->call].subject);
-            if (each->end > 0) conflict_.insert((*run_.trace)[each->end].subject);
-            for (const std::string& value : values)
-                if (value != "null") values_[value] = each->call;
-        }
-    }
-
     void read(std::size_t index, const Record& record) {
         const auto addIf = [&](RecordKind kind, CauseRank rank, const Text& what) {
             if (record.kind == kind) ranks_[rank].push_back({index, what});
@@ -302,7 +269,12 @@ private:
         const CauseEvent event{index, isLost   ? Text("lost", "event")
                                       : isCopy ? Text("duplicate", "event")
                                                : Text("received", "event")};
-        if (conflict_.contains(record.subject)) return ranks_[conflictCause].push_back(event);
+        if (conflict_.messages.contains(record.subject)) return ranks_[conflictCause].push_back(event);
+        // The rows of a rank are taken from its end, and a repeated update does more harm than a repeated read.
+        if (const auto retry = conflict_.retries.find(record.subject); retry != conflict_.retries.end()) {
+            ranks_[retryCause].insert(retry->second ? ranks_[retryCause].end() : ranks_[retryCause].begin(), event);
+            return;
+        }
         // A checker compares the operations of all clients, also where no message connects them.
         if (!from.valid() || population_.programOf(from).program->isFixture || population_.programOf(to).program->isFixture)
             return ranks_[isLost || isCopy ? lossCause : clientCause].push_back(event);
@@ -326,7 +298,7 @@ private:
         const NodeId sender = population_.processes[from.index()].node;
         const bool outlivesSender = lastCrash_.contains(sender) && message.sent < lastCrash_[sender];
         if (!isLost && !repeats && !outlivesSender) lastSaid_[sender] = event;
-        for (const auto& [value, since] : values_) {
+        for (const auto& [value, since] : conflict_.values) {
             // The first retry of a message with the value is kept, because it may be carried out twice.
             const bool isNews = !repeats || (!isLost && channel.values.contains({value, false}));
             if (index > since && isNews && carriesValue(content, value) && channel.values.emplace(value, repeats).second)
@@ -358,11 +330,11 @@ private:
     const Run& run_;
     const Population& population_;
     Causality causality_;
-    bool isStalled_ = false;                     // the check failed at a request, whose causal past lacks what the servers did
-    bool isObserved_ = false;                    // it failed at an observer, of which the same holds
-    std::set<std::uint32_t> conflict_;           // the requests and replies of the operations in conflict
-    std::map<std::string, std::size_t> values_;  // of those operations, with the record from which on they can travel
-    std::vector<SentMessage> messages_;          // by number
+    bool isStalled_ = false;   // the check failed at a request, whose causal past lacks what the servers did
+    bool isObserved_ = false;  // it failed at an observer, of which the same holds
+    ClientConflict conflict_;
+    Time clientsStart_;                                           // zero unless the check failed at a client
+    std::vector<SentMessage> messages_;                           // by number
     std::map<std::array<std::uint32_t, 4>, Channel> channels_;    // by sender, receiver, kind and fate
     std::map<std::pair<ProcessId, ProcessId>, Time> newestSent_;  // of the messages that have arrived, by sender and receiver
     std::map<NodeId, std::vector<CauseEvent>> lastNews_;          // the last arrivals there that were no repeats

@@ -20,9 +20,9 @@ struct CauseEvents {
     std::size_t repeats = 0;         // messages that say the same as an earlier one, such as heartbeats
 };
 
-// Takes the operations in conflict, the messages that carry their values, the last news before a crash, the late answers that
-// may have ended a retry before a stall, and the latest faults, changes of role and messages in the causal past of the record. It
-// leaves out the program that the scenario names "observer", but for the record itself.
+// Takes the operations in conflict and their retries, the messages that carry their values, the last news before a crash, the
+// late answers that may have ended a retry before a stall, and the latest faults, changes of role and messages in the causal past
+// of the record. It leaves out the program that the scenario names "observer", but for the record itself.
 CauseEvents causeEventsOf(const Run& run, std::size_t record, std::size_t most = kMaxCauseRows);
 
 // The worst check of a finished run; none if it has no rules. An error of a program counts as invalid, and names no rule.

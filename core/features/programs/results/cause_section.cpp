@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/base/join.h"
+#include "core/base/ranges.h"
 #include "core/features/programs/protocols/canonical_json.h"
 #include "core/model/process/json_body.h"
 #include "core/model/process/message_paths.h"
@@ -11,8 +12,9 @@ namespace loom {
 
 namespace {
 
-constexpr std::size_t kMaxCauseBytes = 130;  // of a message that people read
-constexpr std::size_t kMinMemberBytes = 16;  // that remain of a shortened member
+constexpr std::size_t kMaxCauseBytes = 130;   // of a message that people read
+constexpr std::size_t kMinRequestBytes = 50;  // that remain of a request behind its reply
+constexpr std::size_t kMinMemberBytes = 16;   // that remain of a shortened member
 
 std::string cutAfterBytes(std::string_view text, std::size_t most) {
     if (text.size() <= most + 3) return std::string(text);
@@ -21,16 +23,34 @@ std::string cutAfterBytes(std::string_view text, std::size_t most) {
 }
 
 // An object loses the ends of its longest members, because a short one such as a view's number often decides.
-ReportCell abridgedCause(const std::string& text) {
+std::string abridgedText(const std::string& text, std::size_t bytes) {
     const auto members = jsonMembers(text);
     std::string shown = text;
-    for (std::size_t most = kMaxCauseBytes; !members.empty() && shown.size() > kMaxCauseBytes && most >= kMinMemberBytes; --most)
+    for (std::size_t most = bytes; !members.empty() && shown.size() > bytes && most >= kMinMemberBytes; --most)
         shown =
             '{' +
             joinTexts(members, ",",
                       [&](const auto& member) { return std::string(member.first) + ':' + cutAfterBytes(member.second, most); }) +
             '}';
-    return ReportCell(text, cutAfterBytes(shown, kMaxCauseBytes));
+    return cutAfterBytes(shown, bytes);
+}
+
+ReportCell abridgedCause(const std::string& text) { return {text, abridgedText(text, kMaxCauseBytes)}; }
+
+// The request of the JSON reply in that record. It is empty if the request has a row of its own.
+std::string requestWithoutRow(const Run& run, const CauseEvents& events, std::size_t index) {
+    const Record reply = (*run.trace)[index];
+    const std::string id(jsonMember(bodyText((*run.messages)[reply.subject]), "in_reply_to"));
+    bool isBeforeReply = false;  // an id may be used again after a restart
+    for (std::size_t i = index; !id.empty() && i-- > 0;) {
+        const Record record = (*run.trace)[i];
+        isBeforeReply = isBeforeReply || (record.kind == RecordKind::messageSent && record.subject == reply.subject);
+        if (!isBeforeReply || record.kind != RecordKind::messageArrived || record.a != reply.b || record.b != reply.a) continue;
+        std::string request(bodyText((*run.messages)[record.subject]));
+        if (jsonMember(request, "msg_id") != id) continue;
+        return ranges::count(events.chosen, i, &CauseEvent::record) > 0 ? "" : request;
+    }
+    return {};
 }
 
 // The new role, or the variable with its value.
@@ -42,7 +62,7 @@ std::string shownByRecord(const Run& run, const Record& record) {
     return labels.values[record.extra] + " = " + valueText(program, run.messages.get(), valueOf(record));
 }
 
-ReportRow causeRow(const Run& run, const MessagePaths& paths, const CauseEvent& event) {
+ReportRow causeRow(const Run& run, const MessagePaths& paths, const CauseEvents& events, const CauseEvent& event) {
     const Record& record = (*run.trace)[event.record];
     if (record.kind == RecordKind::partitionBegin || record.kind == RecordKind::partitionEnd) {
         const std::vector<Partition>& partitions = run.scenario->file.failures.partitions;
@@ -68,7 +88,15 @@ ReportRow causeRow(const Run& run, const MessagePaths& paths, const CauseEvent& 
     const ProgramLabel* label = program.json ? nullptr : messageWord(population, path.from, path.to, path.kind);
     std::string text = label != nullptr ? label->name + " " : "";
     if (program.tell != nullptr && run.messages != nullptr) text += program.tell(path.kind, (*run.messages)[path.number]);
-    return {record.time, event.what, nameOf(path.from), nameOf(path.to), abridgedCause(text)};
+    ReportCell cell = abridgedCause(text);
+    const std::string request = program.json && run.messages != nullptr ? requestWithoutRow(run, events, event.record) : "";
+    if (!request.empty()) {
+        const std::string reply = abridgedText(text, kMaxCauseBytes);
+        cell = {text, Message("%1 answers %2",
+                              {reply, abridgedText(request, std::max(kMinRequestBytes,
+                                                                     kMaxCauseBytes - std::min(kMaxCauseBytes, reply.size())))})};
+    }
+    return {record.time, event.what, nameOf(path.from), nameOf(path.to), cell};
 }
 
 }  // namespace
@@ -82,7 +110,7 @@ ReportTable causeTable(const Run& run, const CauseEvents& events) {
                        {"from", Text("from", "message")},
                        {"to", Text("to", "message")},
                        {"message", Text("message")}});
-    for (const CauseEvent& event : shown) table.add(causeRow(run, paths, event));
+    for (const CauseEvent& event : shown) table.add(causeRow(run, paths, events, event));
     table.caption = total == shown.size() ? Message("The messages and faults that led there:")
                                           : Message("%1 of the %2 messages and faults that led there:", {shown.size(), total});
     return table;

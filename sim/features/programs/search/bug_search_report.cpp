@@ -1,7 +1,9 @@
 #include "sim/features/programs/search/bug_search_report.h"
 
-#include "core/features/programs/protocols/checkers/client_history.h"
+#include "core/features/programs/protocols/clients/client_plan.h"
+#include "core/features/programs/protocols/clients/clients.h"
 #include "core/features/programs/results/cause_section.h"
+#include "core/features/programs/results/program_checks.h"
 #include "core/features/programs/scenario/clock_faults.h"
 #include "core/results/faults/plan_messages.h"
 #include "core/scenario/scenario_data.h"
@@ -23,6 +25,16 @@ ReportRow counterexampleSize(const Text& title, const Counterexample& example) {
     }
     for (std::size_t i = 0; i <= example.record; ++i) messages += (*run.trace)[i].kind == RecordKind::messageSent ? 1U : 0U;
     return {title, scenario.platform->nodeCount(), operations, faultCountOf(scenario), messages};
+}
+
+std::size_t probesUntilBug(const Counterexample& example) {
+    const Population& population = *example.run->scenario->population;
+    std::size_t probes = 0;
+    for (const ProgramInstance& program : population.programs)
+        if (isClients(program) && !ClientPlan(population, program).probes.isNever())
+            for (const ClientOperation& each : historyOfClients(*example.run, program).operations)
+                probes += each.isFinal && each.call <= example.record ? 1U : 0U;
+    return probes;
 }
 
 }  // namespace
@@ -72,6 +84,11 @@ Report bugSearchReport(const BugSearchResult& result) {
                                             {"shrunk", sizes.data(sizes.size() - 1)},
                                             {"scenario", scenarioData(scenarioOfCounterexample(shrunk))}}));
     section.table(std::move(sizes));
+    if (const std::size_t probes = probesUntilBug(shrunk); probes > 0)
+        section.paragraph(
+            Message("Besides its operations, this run has %1 %plural{probe|probes}1. Probes are requests that the clients send "
+                    "after the faults, to see whether the servers have recovered.",
+                    {probes}));
     Messages faults = verbatim(failurePlanSentences(shrunk.run->scenario->file.failures, false));
     for (const Message& sentence : clockFaultSentences(shrunk.run->scenario->file)) faults.push_back(sentence);
     if (!faults.empty()) section.paragraph(Message("Its faults:"));

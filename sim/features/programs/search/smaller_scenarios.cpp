@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "core/base/ranges.h"
+#include "core/features/programs/protocols/clients/client_plan.h"
+#include "core/features/programs/protocols/clients/clients.h"
 #include "core/features/programs/results/program_checks.h"
 #include "core/features/programs/scenario/clock_faults.h"
 #include "core/scenario/cluster/cluster_settings.h"
@@ -65,6 +68,18 @@ void keepEdited(List& list, const Edit& edit) {
     for (auto entry = list.begin(); entry != list.end();) entry = edit(*entry) ? entry + 1 : list.erase(entry);
 }
 
+// The clients that remain get no more requests at a time than they had, because servers may rely on that number.
+void lowerConcurrency(ProgramSpec& spec, const Scenario& scenario, std::size_t index, std::span<const NodeId> removed) {
+    const ProgramInstance& program = scenario.population->programs[index];
+    if (!isClients(program) || !program.params.has("concurrency")) return;
+    const std::size_t concurrency = program.params.count("concurrency"),
+                      ofEach = (concurrency + program.count - 1) / program.count;
+    std::size_t most = 0;
+    for (std::size_t i = 0; i < program.count; ++i)
+        if (ranges::count(removed, scenario.population->processes[program.process(i).index()].node) == 0) most += ofEach;
+    spec.run.set("concurrency", std::to_string(std::min(concurrency, most)));
+}
+
 // The parts of a period that are left when a half or a quarter is cut off one end, in whole milliseconds.
 std::vector<std::pair<Time, Time>> shorterPeriods(Time at, Time duration) {
     std::vector<std::pair<Time, Time>> periods;
@@ -107,6 +122,7 @@ ScenarioFile withoutNodes(const Scenario& scenario, std::span<const NodeId> node
         if (isPlaced && program.on.empty()) return scenario.file;
         keepEdited(program.inputs, [&](ProgramInput& input) { return rename(input.to) && rename(input.word); });
     }
+    for (std::size_t i = 0; i < file.programs.size(); ++i) lowerConcurrency(file.programs[i], scenario, i, nodes);
     FailurePlan& plan = file.failures;
     keepEdited(plan.crashes, [&](NodeCrash& crash) { return rename(crash.node); });
     keepEdited(plan.pauses, [&](NodePause& pause) { return rename(pause.node); });
@@ -131,7 +147,11 @@ ScenarioFile withListedOperations(const Run& run, bool withProbes) {
         if (operations.empty()) continue;
         file.programs[i].inputs = std::move(operations);
         file.programs[i].run.set(program.program->sizes.front(), "0");
-        if (withProbes && program.params.isGiven("progress")) file.programs[i].run.set("progress", "none");
+        // Servers may rely on a client that waits, and another edit or another server changes when the replies come.
+        if (hasMaelstromStyle(program.params)) file.programs[i].run.set("inputsWait", "true");
+        // A right server may miss a share that was set for many operations if only a few remain.
+        for (const auto& [demand, none] : {std::pair("progress", "none"), {"availability", "0"}, {"faultFreeAvailability", "0"}})
+            if (withProbes && program.params.isGiven(demand)) file.programs[i].run.set(demand, none);
     }
     return file;
 }

@@ -15,7 +15,8 @@ extern const RemovableParts kRemovableFaults, kRemovableInputs, kRemovableNodes;
 
 // Leaves out the nodes and what refers to them. Later nodes take over their names, so that the platform only loses its last.
 ScenarioFile withoutNodes(const Scenario& scenario, std::span<const NodeId> nodes);
-// The run's scenario with the clients' random operations written out as inputs. Probes that are written out demand no progress.
+// The run's scenario with the clients' random operations written out as inputs. If the probes are written out too,
+// the clients demand neither progress nor availability.
 ScenarioFile withListedOperations(const Run& run, bool withProbes = false);
 // The inputs come at whole milliseconds.
 ScenarioFile withRoundedInputs(ScenarioFile file);

@@ -1,6 +1,7 @@
 // The client of one node. An open one begins its operations at their planned times, whether or not earlier ones were answered.
 // In Maelstrom's style (client.clj) it stands for some clients that each wait for their reply.
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <optional>
 
@@ -60,7 +61,9 @@ public:
     void asked(Words words, ProcessContext& context) override {
         const Result<ClientRequest> request = plan_.request(bodyText(words));
         if (!request) return context.fail(request.error().cause);
-        invoke(*request, 0, context);
+        if (!params_.boolean("inputsWait")) return invoke(*request, 0, context);
+        listed_.emplace_back(context.now(), *request);
+        beginDue(context);
     }
 
     void elapsed(WaitId wait, ProcessContext& context) override {
@@ -164,6 +167,9 @@ private:
     }
 
     void beginDue(ProcessContext& context) {
+        for (; !listed_.empty() && mayBegin(); listed_.pop_front())
+            if (auto& [due, request] = listed_.front(); context.now() <= due + kMaxClientLag)
+                invoke(std::move(request), 0, context);
         for (; begun_ < next_ && mayBegin(); ++begun_)
             if (!plan_.isMaelstrom || context.now() <= times_[begun_] + kMaxClientLag)
                 invoke(*plan_.request(randomOperation(numberOf(begun_), context.rng())), numberOf(begun_), context);
@@ -263,6 +269,7 @@ private:
     std::size_t workers_ = 0;            // its part of the concurrency
     std::size_t finalReads_ = 0;         // index into ownServers_
     std::size_t probes_ = 0;             // how many it has sent
+    std::deque<std::pair<Time, ClientRequest>> listed_;  // the inputs that wait for a reply to another, with their times
     std::optional<KafkaClient> kafka_;
     WaitId nextWait_ = 0;
     std::uint64_t lastId_ = 0;

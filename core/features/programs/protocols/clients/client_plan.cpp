@@ -18,7 +18,9 @@ const ProgramInstance* serversOfClients(const Population& population, const Prog
     return nullptr;
 }
 
-bool hasMaelstromStyle(const Params& clients) { return clients.text("style") == "maelstrom" || clients.has("concurrency"); }
+bool hasMaelstromStyle(const Params& clients) {
+    return clients.text("style") == "maelstrom" || clients.has("concurrency") || clients.boolean("inputsWait");
+}
 
 ClientPlan::ClientPlan(const Population& all, const ProgramInstance& instance)
     : population(all),

@@ -46,6 +46,9 @@ std::vector<ParamDef> workloadClientParams() {
             .since(kWithSlotSharing),
         integerParam("concurrency", "", 1, 1e6, "number of Maelstrom's clients, which implies that style; not given: one a node")
             .since(kWithSlotSharing),
+        booleanParam("inputsWait", false,
+                     "whether listed operations wait for replies as random ones do, which implies Maelstrom's style")
+            .since(kWithContention),
         choiceParam("consistency", "strict-serializable", isolationLevelNames(),
                     "transactions: the consistency model that is checked")
             .since(kWithSlotSharing),
@@ -77,8 +80,9 @@ Status checkWorkloadClients(const Population& population, const ProgramInstance&
         if (params.isGiven(parameter.name) && !workload.uses(parameter.name))
             return failure("'%1' has no effect on the workload %2", {parameter.name, workload.name});
     if (const Result<IsolationLevel> level = workload.isolation(params.text("consistency")); !level) return level.error();
-    if (params.has("concurrency") && params.isGiven("style") && params.text("style") == "open")
-        return failure("open clients do not wait for replies, so they have no 'concurrency'");
+    if (hasMaelstromStyle(params) && params.isGiven("style") && params.text("style") == "open")
+        return failure("open clients do not wait for replies, so they have no '%1'",
+                       {params.has("concurrency") ? "concurrency" : "inputsWait"});
     // Each checker would take the updates of the other clients for inventions of the servers.
     for (const ProgramInstance& other : population.programs)
         if (&other != &clients && isClients(other) && serversOfClients(population, other) == servers)
